@@ -1,0 +1,32 @@
+package io.rvi.bench.load.warmup;
+
+import java.util.List;
+
+/**
+ * The record of one warm-up. Plain data, stored with the measurement that followed it.
+ *
+ * @param windows in order; empty if there was no warm-up
+ * @param steady whether the warm-up ended in a steady state
+ */
+public record WarmUpCurve(List<Window> windows, boolean steady) {
+  /** Copies the list. */
+  public WarmUpCurve {
+    windows = List.copyOf(windows);
+  }
+
+  /** The length of the whole warm-up. */
+  public double seconds() {
+    return windows.stream().mapToLong(Window::lengthMs).sum() / 1e3;
+  }
+
+  /**
+   * One stretch of warm-up load.
+   *
+   * @param load names the load shape; only latencies of one shape are comparable
+   * @param operations those that succeeded
+   * @param p50Ns their median latency; 0 if none succeeded
+   * @param compilationMs JIT compilation time of the JVM that compiled most in this window
+   */
+  public record Window(
+      String load, long lengthMs, long operations, long p50Ns, long compilationMs) {}
+}
