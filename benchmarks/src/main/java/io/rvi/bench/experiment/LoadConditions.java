@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param jvms pauses of the harness and of each node that is a process
  * @param processors what the same processes took of the processors; null where the kernel did not
  *     count it for all of them, and in bundles of earlier versions
+ * @param cores the CPUs available to those processes; null if not recorded
  */
 public record LoadConditions(
     long measuredNs,
@@ -31,7 +32,8 @@ public record LoadConditions(
     @Nullable Double harnessCores,
     @Nullable Long leaderMoves,
     List<JvmPauses> jvms,
-    @Nullable List<ProcessorUse> processors) {
+    @Nullable List<ProcessorUse> processors,
+    @Nullable Integer cores) {
   private static final double NS_PER_MS = 1e6;
   private static final double PERCENT = 100;
 
@@ -39,6 +41,19 @@ public record LoadConditions(
   public LoadConditions {
     jvms = List.copyOf(jvms);
     processors = processors == null ? null : List.copyOf(processors);
+  }
+
+  /** Conditions without a CPU count. */
+  public LoadConditions(
+      long measuredNs,
+      boolean senderRealTime,
+      @Nullable Double senderCores,
+      @Nullable Double harnessCores,
+      @Nullable Long leaderMoves,
+      List<JvmPauses> jvms,
+      @Nullable List<ProcessorUse> processors) {
+    this(
+        measuredNs, senderRealTime, senderCores, harnessCores, leaderMoves, jvms, processors, null);
   }
 
   /**

@@ -4,6 +4,7 @@ import io.rvi.bench.load.LoadResult;
 import io.rvi.bench.load.Outcome;
 import io.rvi.bench.load.OutcomeCounts;
 import io.rvi.bench.load.Percentile;
+import io.rvi.bench.load.warmup.WarmUpCurve;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  * @param ownNs where links were delayed: what appends at this rate had taken on the same cluster
  *     before they were, as quantiles at even distances, which is the implementation's own time;
  *     else null
+ * @param warmUp the warm-up before the open loop; null if not recorded
+ * @param throughputWarmUp the warm-up before the throughput load; null if not recorded
  */
 public record LoadFinding(
     double targetPerSecond,
@@ -46,30 +49,54 @@ public record LoadFinding(
     OutcomeCounts throughputCounts,
     @Nullable LoadConditions conditions,
     @Nullable LoadBytes bytes,
-    @Nullable List<Long> ownNs) {
+    @Nullable List<Long> ownNs,
+    @Nullable WarmUpCurve warmUp,
+    @Nullable WarmUpCurve throughputWarmUp) {
   /** Copies the list. */
   public LoadFinding {
     ownNs = ownNs == null ? null : List.copyOf(ownNs);
   }
 
-  /**
-   * Without what was stored and sent.
-   *
-   * @param targetPerSecond as above
-   * @param achievedPerSecond as above
-   * @param p50 as above
-   * @param p99 as above
-   * @param p999 as above
-   * @param serviceP50Ns as above
-   * @param latenessP99Ns as above
-   * @param counts as above
-   * @param saturated as above
-   * @param senderLate as above
-   * @param unsteady as above
-   * @param throughputPerSecond as above
-   * @param throughputCounts as above
-   * @param conditions as above
-   */
+  /** A finding without warm-up curves. */
+  public LoadFinding(
+      double targetPerSecond,
+      double achievedPerSecond,
+      Percentile p50,
+      Percentile p99,
+      Percentile p999,
+      long serviceP50Ns,
+      long latenessP99Ns,
+      OutcomeCounts counts,
+      boolean saturated,
+      boolean senderLate,
+      boolean unsteady,
+      double throughputPerSecond,
+      OutcomeCounts throughputCounts,
+      @Nullable LoadConditions conditions,
+      @Nullable LoadBytes bytes,
+      @Nullable List<Long> ownNs) {
+    this(
+        targetPerSecond,
+        achievedPerSecond,
+        p50,
+        p99,
+        p999,
+        serviceP50Ns,
+        latenessP99Ns,
+        counts,
+        saturated,
+        senderLate,
+        unsteady,
+        throughputPerSecond,
+        throughputCounts,
+        conditions,
+        bytes,
+        ownNs,
+        null,
+        null);
+  }
+
+  /** A finding without byte counts or warm-up curves. */
   public LoadFinding(
       double targetPerSecond,
       double achievedPerSecond,
@@ -110,7 +137,7 @@ public record LoadFinding(
    * @param counted null when it was not
    */
   LoadFinding with(@Nullable LoadBytes counted) {
-    return with(counted, ownNs);
+    return with(counted, ownNs, warmUp, throughputWarmUp);
   }
 
   /**
@@ -119,10 +146,19 @@ public record LoadFinding(
    * @param quantilesNs as above
    */
   LoadFinding withOwn(@Nullable List<Long> quantilesNs) {
-    return with(bytes, quantilesNs);
+    return with(bytes, quantilesNs, warmUp, throughputWarmUp);
   }
 
-  private LoadFinding with(@Nullable LoadBytes counted, @Nullable List<Long> quantilesNs) {
+  /** This finding with the warm-ups that preceded its loads. */
+  LoadFinding withWarmUp(WarmUpCurve latency, @Nullable WarmUpCurve throughput) {
+    return with(bytes, ownNs, latency, throughput);
+  }
+
+  private LoadFinding with(
+      @Nullable LoadBytes counted,
+      @Nullable List<Long> quantilesNs,
+      @Nullable WarmUpCurve latency,
+      @Nullable WarmUpCurve throughput) {
     return new LoadFinding(
         targetPerSecond,
         achievedPerSecond,
@@ -139,7 +175,9 @@ public record LoadFinding(
         throughputCounts,
         conditions,
         counted,
-        quantilesNs);
+        quantilesNs,
+        latency,
+        throughput);
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.rvi.bench.experiment;
 
 import io.rvi.bench.load.OutcomeCounts;
+import io.rvi.bench.load.warmup.WarmUpCurve;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param audit the checker's verdict on every append of the load; null when the load did not end
  * @param counts the load's operations by outcome; null likewise
  * @param failure why levels are missing; null when all were tried
+ * @param warmUp the warm-up before the load; null if not recorded
  */
 public record SlowFinding(
     String cell,
@@ -25,10 +27,24 @@ public record SlowFinding(
     List<Level> levels,
     @Nullable AckAudit audit,
     @Nullable OutcomeCounts counts,
-    @Nullable String failure) {
+    @Nullable String failure,
+    @Nullable WarmUpCurve warmUp) {
   /** Copies the list. */
   public SlowFinding {
     levels = List.copyOf(levels);
+  }
+
+  /** A finding without a warm-up curve. */
+  public SlowFinding(
+      String cell,
+      int fork,
+      long seed,
+      long detectionMs,
+      List<Level> levels,
+      @Nullable AckAudit audit,
+      @Nullable OutcomeCounts counts,
+      @Nullable String failure) {
+    this(cell, fork, seed, detectionMs, levels, audit, counts, failure, null);
   }
 
   /** The directory of its raw files, with a slash at the end. */

@@ -73,8 +73,7 @@ public final class Tables {
 
   /** Whether a plan has a step for it: a run of latencies alone leaves some replica counts out. */
   static boolean isMeasured(Plan plan, Cell cell) {
-    return plan.steps().stream()
-        .anyMatch(step -> step instanceof Step.CellStep measured && measured.cell().equals(cell));
+    return plan.cells().contains(cell) && Repetitions.of(plan).has(cell, 0);
   }
 
   private String stamp() {
@@ -95,7 +94,7 @@ public final class Tables {
   private List<String> notes() {
     Shape shape = plan.shape();
     List<String> notes = new ArrayList<>();
-    if (plan.steps().stream().noneMatch(Step.CellStep.class::isInstance)) {
+    if (plan.cells().stream().noneMatch(cell -> isMeasured(plan, cell))) {
       return notes;
     }
     if (shape.lossRecordsOrZero() > 0) {
