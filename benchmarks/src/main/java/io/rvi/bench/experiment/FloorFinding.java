@@ -5,13 +5,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * What one repetition of a floor showed.
  *
- * @param floor the floor's name
+ * @param floor the floor's name, followed by {@code -delayed} or a slow level where one applied;
+ *     neither applies to the closed loop
  * @param fork repetition, from 0
  * @param closedP50Ns median, one operation after the other
  * @param closedP99Ns 99th percentile of the same
  * @param pacedP50Ns median response time of an open loop at the cells' rate
  * @param operations timed in the closed loop
  * @param failure why there are no values, which are then 0; else null
+ * @param pacedP99Ns 99th percentile of the open loop; null in older bundles
+ * @param pacedOperations timed in the open loop; null in older bundles, whose baseline had only one
+ *     append in flight
  */
 public record FloorFinding(
     String floor,
@@ -20,4 +24,22 @@ public record FloorFinding(
     long closedP99Ns,
     long pacedP50Ns,
     long operations,
-    @Nullable String failure) {}
+    @Nullable String failure,
+    @Nullable Long pacedP99Ns,
+    @Nullable Long pacedOperations) {
+  /** A finding with only the median of its open loop. */
+  public FloorFinding(
+      String floor,
+      int fork,
+      long closedP50Ns,
+      long closedP99Ns,
+      long pacedP50Ns,
+      long operations,
+      @Nullable String failure) {
+    this(floor, fork, closedP50Ns, closedP99Ns, pacedP50Ns, operations, failure, null, null);
+  }
+
+  static FloorFinding failed(String floor, int fork, String why) {
+    return new FloorFinding(floor, fork, 0, 0, 0, 0, "floor: " + why, 0L, 0L);
+  }
+}

@@ -12,9 +12,8 @@ import java.time.Duration;
  * percentile of the cell that is no longer than the floor's says nothing of the log, but of the
  * machine: of what else runs on it, and of when it runs at all.
  *
- * <p>It has one operation under way, so it keeps lower rates than a log that gathers appends; past
- * them it carries nothing. Its sender waits for the answer itself, in a thread that goes before
- * others where the system allows that, while an append is ended by an ordinary one.
+ * <p>It sends each record separately, so it saturates at lower rates than a log that batches
+ * appends; it then reports no percentile.
  *
  * @param before as measured right before the cell
  * @param after as measured right after it

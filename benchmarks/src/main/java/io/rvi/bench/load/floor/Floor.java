@@ -1,16 +1,11 @@
 package io.rvi.bench.load.floor;
 
 import io.rvi.bench.load.Arrivals;
-import io.rvi.bench.load.LoadClock;
 import io.rvi.bench.load.LoadResult;
-import io.rvi.bench.load.OpenLoop;
-import io.rvi.bench.load.OpenLoopPlan;
-import io.rvi.bench.load.Outcome;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
+import java.util.function.IntUnaryOperator;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -20,8 +15,6 @@ import org.HdrHistogram.Histogram;
 public final class Floor {
   /** More than any stall of a healthy machine; past it the floor's processes are killed. */
   static final Duration STALL_MAX = Duration.ofSeconds(30);
-
-  private static final int DIGITS = 3;
 
   private Floor() {}
 
@@ -36,56 +29,12 @@ public final class Floor {
    */
   public static Result measure(FloorSpec spec, Path base, Timing timing)
       throws IOException, InterruptedException {
-    try (FloorChain chain = FloorChain.start(spec, base)) {
-      CompletableFuture<Void> watchdog = chain.killAfter(timing.total().plus(STALL_MAX));
-      try {
-        closedLoop(chain, timing.warmUp());
-        Histogram closed = closedLoop(chain, timing.closed());
-        return new Result(closed, paced(chain, timing));
-      } catch (UncheckedIOException e) {
-        throw new IOException(e.getMessage(), e);
-      } finally {
-        watchdog.complete(null);
-      }
+    try (RunningFloor floor = new RunningFloor(spec, base, IntUnaryOperator.identity())) {
+      floor.warmUp(timing.warmUp());
+      Histogram closed = floor.closed(timing.closed());
+      Arrivals arrivals = new Arrivals.Constant(timing.ratePerSecond());
+      return new Result(closed, floor.paced(arrivals, timing.paced(), () -> {}));
     }
-  }
-
-  private static Histogram closedLoop(FloorChain chain, Duration length) throws IOException {
-    Histogram histogram = new Histogram(DIGITS);
-    long endNs = System.nanoTime() + length.toNanos();
-    for (long startNs = System.nanoTime(); startNs < endNs; startNs = System.nanoTime()) {
-      chain.append();
-      histogram.recordValue(System.nanoTime() - startNs);
-    }
-    return histogram;
-  }
-
-  /** The chain serves one operation at a time, so here the sender itself carries it through. */
-  private static LoadResult paced(FloorChain chain, Timing timing) throws InterruptedException {
-    OpenLoopPlan plan =
-        new OpenLoopPlan(
-            new Arrivals.Constant(timing.ratePerSecond()),
-            Duration.ZERO,
-            timing.paced(),
-            1,
-            STALL_MAX);
-    LoadResult result =
-        new OpenLoop(
-                plan,
-                index -> {
-                  try {
-                    chain.append();
-                    return CompletableFuture.completedFuture(null);
-                  } catch (IOException e) {
-                    throw new UncheckedIOException(e);
-                  }
-                },
-                LoadClock.system())
-            .run();
-    if (result.counts().of(Outcome.COMMITTED) < result.intended()) {
-      throw new UncheckedIOException(new IOException("the floor failed at its rate"));
-    }
-    return result;
   }
 
   /**
@@ -96,11 +45,7 @@ public final class Floor {
    * @param paced at a rate
    * @param ratePerSecond the rate, above 0
    */
-  public record Timing(Duration warmUp, Duration closed, Duration paced, double ratePerSecond) {
-    Duration total() {
-      return warmUp.plus(closed).plus(paced);
-    }
-  }
+  public record Timing(Duration warmUp, Duration closed, Duration paced, double ratePerSecond) {}
 
   /**
    * A floor as measured.

@@ -42,6 +42,11 @@ final class FloorFile implements AutoCloseable {
 
   /** Appends what remains of a buffer. */
   void append(ByteBuffer payload) throws IOException {
+    write(payload);
+    sync();
+  }
+
+  void write(ByteBuffer payload) throws IOException {
     while (payload.hasRemaining()) {
       written += channel.write(payload);
     }
@@ -49,6 +54,10 @@ final class FloorFile implements AutoCloseable {
       channel.truncate(0);
       written = 0;
     }
+  }
+
+  /** Does nothing unless the file was opened with {@code sync}. */
+  void sync() throws IOException {
     if (sync) {
       channel.force(false);
     }

@@ -10,16 +10,17 @@ import java.util.List;
  * entry and its start is quick.
  *
  * <p>Arguments: {@code follower RECORD_BYTES SYNC FILE}, or {@code leader RECORD_BYTES SYNC FILE
- * ACKS FOLLOWER_PORT...}, or the same with {@code pipelined-leader}, where SYNC is {@code true} or
- * {@code false}. The node listens on a free port of the loopback address, says {@code ready PORT}
- * on standard output, serves one connection, and ends with it or with its standard input, whichever
- * ends first: so it never outlives the process that started it.
+ * ACKS FOLLOWER_PORT...}, or the same with {@code pipelined-leader}, where SYNC is {@code true},
+ * {@code false} or {@code group}. The node listens on a free port of the loopback address, says
+ * {@code ready PORT} on standard output, serves one connection, and ends with it or with its
+ * standard input, whichever ends first: so it never outlives the process that started it.
  */
 public final class FloorMain {
   static final String READY = "ready ";
   static final String LEADER = "leader";
   static final String PIPELINED_LEADER = "pipelined-leader";
   static final String FOLLOWER = "follower";
+  static final String GROUP = "group";
 
   private static final int FIXED_ARGUMENTS = 4;
 
@@ -34,9 +35,13 @@ public final class FloorMain {
   public static void main(String[] args) throws IOException {
     endWithStandardInput();
     int recordBytes = Integer.parseInt(args[1]);
-    boolean sync = Boolean.parseBoolean(args[2]);
+    boolean group = args[2].equals(GROUP);
+    boolean sync = group || Boolean.parseBoolean(args[2]);
     try (FloorFile file = FloorFile.open(Path.of(args[3]), sync)) {
-      if (args[0].equals(FOLLOWER)) {
+      if (args[0].equals(FOLLOWER) && group) {
+        // A group commit must know when no more records are waiting, which a blocking read cannot.
+        new FloorNode(recordBytes, file, 0, group).run(List.of());
+      } else if (args[0].equals(FOLLOWER)) {
         new FloorFollower(recordBytes, file).run();
       } else {
         List<Integer> followers = new ArrayList<>();
@@ -45,7 +50,7 @@ public final class FloorMain {
         }
         int acks = Integer.parseInt(args[FIXED_ARGUMENTS]);
         if (args[0].equals(LEADER)) {
-          new FloorLeader(recordBytes, file, acks).run(followers);
+          new FloorNode(recordBytes, file, acks, group).run(followers);
         } else {
           new PipelinedLeader(recordBytes, file).run(followers);
         }

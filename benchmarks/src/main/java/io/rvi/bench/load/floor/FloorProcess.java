@@ -24,8 +24,13 @@ final class FloorProcess implements AutoCloseable {
   /** For a killed process to be gone. */
   private static final long KILL_MAX_S = 10;
 
-  /** The collector and heap of a node that allocates nothing once it runs. */
-  private static final List<String> JVM_FLAGS = List.of("-XX:+UseSerialGC", "-Xmx32m");
+  /** A node allocates next to nothing. Its one loop reaches C2 within 1,500 records. */
+  private static final List<String> JVM_FLAGS =
+      List.of(
+          "-XX:+UseSerialGC",
+          "-Xmx32m",
+          "-XX:Tier4InvocationThreshold=1000",
+          "-XX:Tier4CompileThreshold=1000");
 
   private final Process process;
 
@@ -62,6 +67,10 @@ final class FloorProcess implements AutoCloseable {
     } catch (URISyntaxException e) {
       throw new IOException("cannot tell where the floor's classes are", e);
     }
+  }
+
+  ProcessHandle handle() {
+    return process.toHandle();
   }
 
   /** Waits until the node listens. */

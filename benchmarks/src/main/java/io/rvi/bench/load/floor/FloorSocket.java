@@ -6,6 +6,8 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 
@@ -34,6 +36,11 @@ final class FloorSocket implements AutoCloseable {
 
   private static InetSocketAddress loopback(int port) {
     return new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+  }
+
+  /** Makes the connection non-blocking; use only the key's channel afterwards. */
+  SelectionKey register(Selector selector) throws IOException {
+    return channel.configureBlocking(false).register(selector, SelectionKey.OP_READ);
   }
 
   /** Writes what remains of a buffer. */

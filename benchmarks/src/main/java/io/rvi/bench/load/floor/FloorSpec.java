@@ -9,8 +9,8 @@ import java.util.Locale;
  * @param replicas nodes of the chain, 1 or more: a leader and its followers
  * @param acks followers that the leader waits for, 0 to {@code replicas - 1}
  * @param flush {@link Flush#NONE}: each node writes the payload; otherwise it also waits for an
- *     fsync of it, all nodes at the same time. There is one operation under way, so that {@code
- *     GROUP} and {@code EACH} are the same here
+ *     fsync of it, all nodes at the same time. With {@code GROUP}, records that arrive during an
+ *     fsync share the next one
  * @param recordBytes of the payload, 8 to 16 MiB
  */
 public record FloorSpec(int replicas, int acks, Flush flush, int recordBytes) {

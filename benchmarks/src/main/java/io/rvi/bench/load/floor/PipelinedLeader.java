@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.concurrent.Semaphore;
 
 /**
- * Does what {@link FloorLeader} does, with many payloads under way: one thread takes them in,
- * passes them on and writes them, another waits for all followers and answers.
+ * The leader for throughput, on blocking sockets: one thread takes payloads in, passes them on and
+ * writes them, another waits for all followers and answers.
  */
 final class PipelinedLeader {
   private final int recordBytes;

@@ -1,0 +1,149 @@
+package io.rvi.bench.load.floor;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.SocketChannel;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Receives records, forwards them to its followers, writes them, and acknowledges each once enough
+ * followers have. That number is the only difference between the two acknowledgement rules. It
+ * never blocks on a socket, so neither a round trip nor a stalled follower holds up the next
+ * record.
+ */
+final class FloorNode {
+  /** Bounds a group commit, so that a continuous stream of records is still acknowledged. */
+  private static final int GROUP_MAX = 1_024;
+
+  private final ByteBuffer record;
+  private final FloorFile file;
+  private final int acks;
+  private final int recordsPerSync;
+  private final List<Peer> followers = new ArrayList<>();
+  private long committed;
+
+  FloorNode(int recordBytes, FloorFile file, int acks, boolean groupCommit) {
+    this.record = ByteBuffer.allocateDirect(recordBytes);
+    this.file = file;
+    this.acks = acks;
+    this.recordsPerSync = groupCommit ? GROUP_MAX : 1;
+  }
+
+  /** Serves one upstream connection until any peer disconnects. */
+  void run(List<Integer> followerPorts) throws IOException {
+    try (Selector selector = Selector.open()) {
+      for (int port : followerPorts) {
+        followers.add(
+            new Peer(
+                FloorSocket.connect(port).register(selector),
+                ByteBuffer.allocateDirect(Long.BYTES),
+                record.slice(Long.BYTES, record.capacity() - Long.BYTES)));
+      }
+      Peer upstream =
+          new Peer(FloorSocket.acceptOne().register(selector), record, record.slice(0, 0));
+      while (true) {
+        poll(selector, upstream);
+      }
+    } catch (EOFException e) {
+      return; // The measurement is over, or the client sees its connection close.
+    }
+  }
+
+  private void poll(Selector selector, Peer upstream) throws IOException {
+    selector.select();
+    if (selector.selectedKeys().remove(upstream.key)) {
+      replicate(upstream);
+    }
+    for (Peer follower : followers) {
+      if (selector.selectedKeys().remove(follower.key)) {
+        follower.sendUpTo(upstream.received);
+        boolean more = follower.receive();
+        while (more && follower.received < upstream.received) {
+          more = follower.receive();
+        }
+      }
+    }
+    while (committed < upstream.received && acksOf(committed) >= acks) {
+      committed++;
+    }
+    upstream.sendUpTo(committed);
+  }
+
+  private void replicate(Peer upstream) throws IOException {
+    int written = 0;
+    while (written < recordsPerSync && upstream.receive()) {
+      // Forward first, so that the followers write and fsync in parallel with this node.
+      for (Peer follower : followers) {
+        follower.sendUpTo(upstream.received);
+      }
+      file.write(record.flip());
+      written++;
+    }
+    if (written > 0) {
+      file.sync();
+    }
+  }
+
+  private int acksOf(long number) {
+    int count = 0;
+    for (Peer follower : followers) {
+      count += follower.received > number ? 1 : 0;
+    }
+    return count;
+  }
+
+  /**
+   * A connection that carries numbered messages of a fixed size. Messages differ only in their
+   * number, so a backlog is a count and takes no memory.
+   */
+  private static final class Peer {
+    private final SelectionKey key;
+    private final SocketChannel channel;
+    private final ByteBuffer in;
+    private final ByteBuffer header = ByteBuffer.allocateDirect(Long.BYTES);
+    private final ByteBuffer body;
+    private final ByteBuffer[] out;
+    private long sent;
+    private long received;
+
+    Peer(SelectionKey key, ByteBuffer in, ByteBuffer body) {
+      this.key = key;
+      this.channel = (SocketChannel) key.channel();
+      this.in = in;
+      this.body = body;
+      this.out = new ByteBuffer[] {header, body};
+    }
+
+    /** Returns whether this read completed a message. */
+    boolean receive() throws IOException {
+      if (channel.read(in.hasRemaining() ? in : in.clear()) < 0) {
+        throw new EOFException("a peer disconnected");
+      }
+      if (in.hasRemaining()) {
+        return false;
+      }
+      if (in.getLong(0) != received) {
+        throw new IOException("received message " + in.getLong(0) + " instead of " + received);
+      }
+      received++;
+      return true;
+    }
+
+    /** Sends until {@code count} messages are out or the socket buffer is full. */
+    void sendUpTo(long count) throws IOException {
+      while (sent < count) {
+        channel.write(out);
+        if (header.hasRemaining() || body.hasRemaining()) {
+          break;
+        }
+        header.clear().putLong(0, ++sent);
+        body.clear();
+      }
+      key.interestOps(SelectionKey.OP_READ | (sent < count ? SelectionKey.OP_WRITE : 0));
+    }
+  }
+}
