@@ -100,7 +100,7 @@ public final class FaultTrial {
   private static void awaitWhole(Cluster cluster) {
     Optional<String> sick = new Health(cluster, TOPIC).await(PATIENCE);
     if (sick.isPresent()) {
-      throw new LabException("the cluster is not whole before the load: " + sick.get());
+      throw new LabException("the cluster is unhealthy before the load: " + sick.get());
     }
   }
 
@@ -122,7 +122,7 @@ public final class FaultTrial {
     }
     if (!load.untyped().isEmpty()) {
       throw new LabException(
-          "an append ended with no outcome of the API: " + load.untyped().get(0),
+          "an append failed with an exception outside the API contract: " + load.untyped().get(0),
           load.untyped().get(0));
     }
     return outcome;

@@ -15,12 +15,12 @@ final class BundleReadme {
         "# Result bundle " + id,
         "",
         "- `report/report.md`: the decision table, its conditions and its limits",
-        "- `derived/`: every figure as JSON and CSV; follows from `plan.json` and `raw/`",
-        "- `raw/`: histogram logs (`.hlog`, HdrHistogram log format 1.3, nanoseconds), histories of"
-            + " appends and what was read back (`.history`), and every operation of a load"
-            + " (`.csv.gz`: intended start after that of the line before, how late it was sent, and"
-            + " response from the intended start, in nanoseconds)",
-        "- `config/`, `plan.json`, `env/`: what was asked for, planned and present",
+        "- `derived/`: every figure as JSON and CSV, computed from `plan.json` and `raw/`",
+        "- `raw/`: histogram logs (`.hlog`, HdrHistogram log format 1.3, nanoseconds),"
+            + " append and read histories (`.history`), and one line per operation"
+            + " (`.csv.gz`: intended start relative to the previous line, send delay, and"
+            + " response time from the intended start, in nanoseconds)",
+        "- `config/`, `plan.json`, `env/`: the settings, the planned steps and the machine",
         "- `manifest.json`: length and SHA-256 of every file, validity, bundle digest",
         "",
         "A figure is cited as `" + key + "#experiment/cell/metric`.",

@@ -105,7 +105,10 @@ final class Checkup {
     long needed = processes * (config.nodeHeapBytes() + BESIDE_HEAP_BYTES);
     long total = system.getTotalMemorySize();
     String text =
-        (total >> 20) + " MiB in all, about " + (needed >> 20) + " MiB needed at the largest cell";
+        (total >> 20)
+            + " MiB total, about "
+            + (needed >> 20)
+            + " MiB needed for the largest cluster";
     return new Result(
         "memory",
         total < needed ? Grade.UNFIT : Grade.FINE,
@@ -117,7 +120,9 @@ final class Checkup {
     boolean isBusy = load > system.getAvailableProcessors() / 2.0;
     String text = String.format(Locale.ROOT, "load average %.2f", load);
     return new Result(
-        "quiet", isBusy ? Grade.POOR : Grade.FINE, isBusy ? text + "; wait for calm" : text);
+        "quiet",
+        isBusy ? Grade.POOR : Grade.FINE,
+        isBusy ? text + "; other work on this machine will distort the results" : text);
   }
 
   private static Result openFiles(UnixOperatingSystemMXBean unix) {
@@ -159,7 +164,7 @@ final class Checkup {
 
   private Result volumes() {
     if (!RunPlanner.needsVolumes(new RunPlanner(config).plan())) {
-      return new Result("volumes", Grade.FINE, "no disk loses power in this run");
+      return new Result("volumes", Grade.FINE, "this run needs no loop devices");
     }
     Path place = BundleWriter.nearestExisting(config.work());
     return LoopVolume.unavailable(place)
@@ -168,10 +173,10 @@ final class Checkup {
                 new Result(
                     "volumes",
                     Grade.UNFIT,
-                    "power losses need disks that can be hurt: "
+                    "power-loss tests need loop devices: "
                         + why
-                        + "; leave durability out of experiment"))
-        .orElseGet(() -> new Result("volumes", Grade.FINE, "loop mounts can be made"));
+                        + "; remove durability from experiment"))
+        .orElseGet(() -> new Result("volumes", Grade.FINE, "loop devices are available"));
   }
 
   private static Result loopback() {
@@ -213,6 +218,6 @@ final class Checkup {
         config.zookeeper()
             + " does not answer ("
             + failure
-            + "); start it, or drop the key zookeeper so that the run starts its own");
+            + "); start it, or unset zookeeper so that the run starts its own");
   }
 }

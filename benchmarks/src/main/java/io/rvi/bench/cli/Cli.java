@@ -60,7 +60,7 @@ final class Cli {
     }
   }
 
-  private CommandLine commandLine() {
+  CommandLine commandLine() {
     Terminal terminal = context.terminal();
     Failures failures = new Failures(terminal);
     CommandLine commandLine =
@@ -80,9 +80,7 @@ final class Cli {
             .addSubcommand("report", new ReportCommand(context))
             .addSubcommand("node", new NodeCommand(context))
             .addSubcommand("zookeeper", new ZooKeeperCommand(context))
-            .addSubcommand(
-                JMH,
-                described("JMH itself: all that follows are JMH's own options; -h lists them."));
+            .addSubcommand(JMH, described("Run JMH benchmarks; \"rvi jmh -h\" lists the options."));
     backendCommands
         .values()
         .forEach(
@@ -111,7 +109,9 @@ final class Cli {
     commandLine
         .getCommandSpec()
         .usageMessage()
-        .description("Print a completion script: source <(rvi completion), for bash and zsh.");
+        .description(
+            "Print a completion script for bash and zsh.",
+            "Load it with: source <(rvi completion)");
     return commandLine;
   }
 }

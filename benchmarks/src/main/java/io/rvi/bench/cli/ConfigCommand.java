@@ -8,12 +8,11 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Shows what a run would be asked to do. */
-@Command(
-    description = "Every key with its effective value, where that came from, and what it does.")
+@Command(description = "List every setting with its value, origin and description.")
 final class ConfigCommand implements Callable<Integer> {
   @Mixin private ConfigOptions options = new ConfigOptions();
 
-  @Option(names = "--json", description = "As JSON.")
+  @Option(names = "--json", description = "Print JSON.")
   private boolean json;
 
   private final Context context;

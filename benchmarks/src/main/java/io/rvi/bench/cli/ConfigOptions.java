@@ -14,28 +14,28 @@ final class ConfigOptions {
   @Option(
       names = "--preset",
       paramLabel = "NAME",
-      description = "Values to start from, by name; \"rvi config\" lists the names.")
+      description = "Preset to start from (default: quick); \"rvi config\" lists the names.")
   private @Nullable String preset;
 
   @Option(
       names = {"-c", "--config"},
       paramLabel = "FILE",
-      description = "A YAML file of keys; \"rvi config\" lists them.")
+      description = "YAML file of settings; \"rvi config\" lists the keys.")
   private @Nullable Path file;
 
   @Option(
       names = "-P",
       paramLabel = "KEY=VALUE",
-      description = "Sets one key, over file and environment; may be given several times.")
+      description = "Set a key, overriding the file and environment. Repeatable.")
   private List<String> properties = new ArrayList<>();
 
   @Option(
       names = {"-o", "--output"},
       paramLabel = "DIR",
-      description = "The directory that bundles are made in; results by default.")
+      description = "Directory for result bundles (default: results).")
   private @Nullable String output;
 
-  @Option(names = "--seed", paramLabel = "N", description = "Seed of everything that is drawn.")
+  @Option(names = "--seed", paramLabel = "N", description = "Seed for all random choices.")
   private @Nullable String seed;
 
   RunConfig read(Context context) {

@@ -10,11 +10,11 @@ import picocli.CommandLine.Option;
 import tools.jackson.databind.node.ArrayNode;
 
 /** Says whether this machine can carry a run. */
-@Command(description = "Whether this machine can carry the run that the options describe.")
+@Command(description = "Check that this machine meets a run's requirements.")
 final class DoctorCommand implements Callable<Integer> {
   @Mixin private ConfigOptions options = new ConfigOptions();
 
-  @Option(names = "--json", description = "As JSON.")
+  @Option(names = "--json", description = "Print JSON.")
   private boolean json;
 
   private final Context context;

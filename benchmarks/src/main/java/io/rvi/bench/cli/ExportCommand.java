@@ -18,10 +18,10 @@ import picocli.CommandLine.Parameters;
 /** Writes a bundle in another tool's format. */
 @Command(
     description = {
-      "A bundle in another tool's format.",
-      "omb: result JSON of the OpenMessaging Benchmark, hgrm: HdrHistogram's percentile"
-          + " distribution in milliseconds; each a file for every repetition of a cell. csv: every"
-          + " figure, one file."
+      "Export a bundle in another tool's format.",
+      "omb (OpenMessaging Benchmark JSON) and hgrm (HdrHistogram percentiles in"
+          + " milliseconds) write one file per cell and repetition. csv writes all figures"
+          + " to one file."
     })
 final class ExportCommand implements Callable<Integer> {
   @Mixin private ShelfOptions options = new ShelfOptions();
@@ -39,7 +39,7 @@ final class ExportCommand implements Callable<Integer> {
   @Option(
       names = "--to",
       paramLabel = "DIR",
-      description = "Where to write the files; without it a single file goes to standard output.")
+      description = "Output directory. Without it, a single file is printed to standard output.")
   private @Nullable Path to;
 
   private final Context context;
@@ -55,8 +55,7 @@ final class ExportCommand implements Callable<Integer> {
     Map<String, String> files = Export.of(bundle, chosen);
     if (files.isEmpty()) {
       throw new CliException(
-          ExitCode.RUN_INVALID,
-          "bundle " + bundle.id() + " recorded nothing that " + format + " has");
+          ExitCode.RUN_INVALID, "bundle " + bundle.id() + " has no data to export as " + format);
     }
     Path directory = to;
     if (directory != null) {
@@ -66,7 +65,8 @@ final class ExportCommand implements Callable<Integer> {
       context.terminal().out().print(files.values().iterator().next());
     } else {
       throw new CliException(
-          ExitCode.USAGE, format + " makes " + files.size() + " files: say where with --to DIR");
+          ExitCode.USAGE,
+          format + " produces " + files.size() + " files; choose a directory with --to DIR");
     }
     return ExitCode.FINE;
   }
@@ -78,6 +78,6 @@ final class ExportCommand implements Callable<Integer> {
         .orElseThrow(
             () ->
                 new CliException(
-                    ExitCode.USAGE, "--format is omb, hgrm or csv, not \"" + format + "\""));
+                    ExitCode.USAGE, "--format must be omb, hgrm or csv, not \"" + format + "\""));
   }
 }

@@ -49,7 +49,7 @@ final class Failures implements IExecutionExceptionHandler, IParameterExceptionH
     int exitCode = exitCode(e);
     terminal.complain(
         exitCode == ExitCode.INTERNAL
-            ? "a fault of rvi itself: " + e + (isVerbose ? "" : " (--verbose shows where)")
+            ? "internal error: " + e + (isVerbose ? "" : " (--verbose shows the stack trace)")
             : firstLine(e));
     if (isVerbose) {
       e.printStackTrace(terminal.err());

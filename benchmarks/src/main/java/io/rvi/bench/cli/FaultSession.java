@@ -52,7 +52,7 @@ final class FaultSession {
         .ifPresent(
             why -> {
               throw new CliException(
-                  ExitCode.MACHINE, what + ": no disk that could be hurt: " + why);
+                  ExitCode.MACHINE, what + ": disk faults need loop devices: " + why);
             });
   }
 

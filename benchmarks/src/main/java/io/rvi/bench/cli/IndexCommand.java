@@ -6,9 +6,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** Writes the index of a directory of bundles. */
-@Command(
-    description =
-        "Write the directory's index.json and the table of its README.md anew, as after each run.")
+@Command(description = "Rebuild the index of a results directory.")
 final class IndexCommand implements Callable<Integer> {
   @Mixin private ShelfOptions options = new ShelfOptions();
 
@@ -22,7 +20,8 @@ final class IndexCommand implements Callable<Integer> {
   public Integer call() throws BundleException {
     if (options.shelf().directories().isEmpty()) {
       throw new CliException(
-          ExitCode.USAGE, "there is no bundle to list; \"rvi run\" makes one, -o DIR says where");
+          ExitCode.USAGE,
+          "no bundles found; create one with \"rvi run\" or choose a directory with -o DIR");
     }
     options.shelf().index().update();
     context.terminal().say(options.shelf().directories().size() + " bundles listed");

@@ -54,9 +54,10 @@ final class Interruption {
       writer.add(Section.RAW, "findings.json", RunJson.write(findings.get()));
       writer.abandon("it was interrupted");
       terminal.say("");
-      terminal.complain("interrupted; the partial bundle is kept, marked: " + writer.directory());
+      terminal.complain(
+          "interrupted; the partial bundle is kept and marked incomplete: " + writer.directory());
     } catch (BundleException | RuntimeException e) {
-      terminal.complain("interrupted; the bundle is kept as it was left: " + e.getMessage());
+      terminal.complain("interrupted; could not update the partial bundle: " + e.getMessage());
     }
     workPlace.closeOnceEmpty();
   }

@@ -7,11 +7,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** Runs one server of a backend in this process. */
-@Command(description = "One server of a backend in this process, until its standard input ends.")
+@Command(description = "Run one backend node until standard input closes.")
 final class NodeCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "FILE",
-      description = "The server's spec as JSON: backend, cluster, id, listen, peers, dataDir, ...")
+      description =
+          "JSON file describing the node: backend, cluster, id, listen, peers, dataDir, ...")
   private Path spec = Path.of("");
 
   private final Context context;

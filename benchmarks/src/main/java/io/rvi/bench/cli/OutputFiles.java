@@ -22,7 +22,7 @@ final class OutputFiles {
           file
               + ": cannot be written ("
               + e.getClass().getSimpleName()
-              + "); choose another place");
+              + "); choose another directory");
     }
   }
 }

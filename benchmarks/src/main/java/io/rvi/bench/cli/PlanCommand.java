@@ -19,11 +19,11 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Shows what a run would do, in which order, and what theory expects of it. */
-@Command(description = "The steps of a run in their order, and what theory expects; runs nothing.")
+@Command(description = "Print a run's steps, estimated duration and predictions.")
 final class PlanCommand implements Callable<Integer> {
   @Mixin private ConfigOptions options = new ConfigOptions();
 
-  @Option(names = "--json", description = "As JSON.")
+  @Option(names = "--json", description = "Print JSON.")
   private boolean json;
 
   private final Context context;
@@ -51,8 +51,10 @@ final class PlanCommand implements Callable<Integer> {
             + plan.seed()
             + ", about "
             + PlannedTime.of(plan).plusSeconds(59).toMinutes()
-            + " min on a quiet machine of two cores"
-            + (faultSteps.isEmpty() && jmhCells.isEmpty() ? "" : ", JMH and fault steps apart"));
+            + " min on an idle two-core machine"
+            + (faultSteps.isEmpty() && jmhCells.isEmpty()
+                ? ""
+                : ", excluding JMH and fault steps"));
     terminal.print("  of which " + shares(PlannedTime.byKind(plan)));
     int number = 0;
     for (Step step : plan.steps()) {

@@ -20,27 +20,29 @@ import picocli.CommandLine.Parameters;
 /** What theory expects of both protocols under conditions that a file describes. */
 @Command(
     description = {
-      "What theory expects of both protocols with your round trips, fsync times and failure rates:",
-      "latency, failures tolerated, availability, durability, cost. Starts no cluster."
+      "Model both protocols for your network, disks and failure rates.",
+      "Predicts latency, failures tolerated, availability, durability and cost"
+          + " without starting a cluster."
     })
 final class PredictCommand implements Callable<Integer> {
   private static final List<String> LEGEND =
       List.of(
-          "p50, p99: at the rate, client to acknowledgement; no protocol's own processor time but"
-              + " leaderService.",
-          "at most: the rate that the tightest of leader, link and disk bears.",
-          "W, L, Lf: crashes after which writes resume; permanent losses survived by a record of"
-              + " the smallest ack set, and of all replicas.",
-          "down, min/yr: writes impossible, with failures of all nodes at once and with failovers;"
-              + " ISR counts ZooKeeper as always needed.",
-          "loss/yr: probability that all copies of the smallest ack set are lost within a year.",
-          "power: records that a power loss of all nodes takes on average.",
-          "stored, sent: bytes per byte appended; zk: nodes beside the replicas, for all logs.");
+          "p50, p99: append latency at the given rate; leaderService is the only CPU time"
+              + " modelled.",
+          "at most: the highest rate that the bottleneck (leader, link or disk) allows.",
+          "W: crashes tolerated. L, Lf: disk losses tolerated by a record on the fewest"
+              + " replicas allowed, and on all replicas.",
+          "down, min/yr: write unavailability, including correlated failures and"
+              + " failovers; ISR is assumed to need ZooKeeper at all times.",
+          "loss/yr: yearly probability of losing a record held by the fewest replicas"
+              + " allowed; a worst case.",
+          "power: mean number of records lost when all nodes lose power.",
+          "stored, sent: bytes per byte appended. zk: ZooKeeper servers, shared by all logs.");
 
-  @Parameters(paramLabel = "FILE", description = "A YAML file of conditions.")
+  @Parameters(paramLabel = "FILE", description = "YAML file describing the deployment.")
   private @Nullable Path file;
 
-  @Option(names = "--json", description = "As JSON.")
+  @Option(names = "--json", description = "Print JSON.")
   private boolean json;
 
   private final Context context;

@@ -16,8 +16,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Makes a bundle's report again. */
-@Command(
-    description = "Make a bundle's report again from its derived data; prints it, or writes it.")
+@Command(description = "Print or regenerate a bundle's report.")
 final class ReportCommand implements Callable<Integer> {
   @Mixin private ShelfOptions options = new ShelfOptions();
 
@@ -28,20 +27,21 @@ final class ReportCommand implements Callable<Integer> {
       names = "--format",
       paramLabel = "FORMAT",
       defaultValue = "markdown",
-      description = "What to print: markdown, html or adr (a draft of a decision record).")
+      description = "Output format: markdown, html or adr (a draft decision record).")
   private String format = "markdown";
 
   @Option(
       names = "--to",
       paramLabel = "DIR",
-      description = "Write all files of the report there instead, figures with their CSV included.")
+      description =
+          "Write all report files, including charts and their CSV data, to this directory.")
   private @Nullable Path to;
 
   @Option(
       names = "--renew",
       description =
-          "Derive tables, figures, verdicts and report anew with this version, and put them into"
-              + " the bundle; what was measured and the ids that cite it stay.")
+          "Regenerate the bundle's tables, verdicts and report in place. Raw data and"
+              + " result ids do not change.")
   private boolean renew;
 
   private final Context context;
@@ -66,7 +66,7 @@ final class ReportCommand implements Callable<Integer> {
           case "adr" -> ReportFiles.DECISION_RECORD;
           default ->
               throw new CliException(
-                  ExitCode.USAGE, "--format is markdown, html or adr, not \"" + format + "\"");
+                  ExitCode.USAGE, "--format must be markdown, html or adr, not \"" + format + "\"");
         };
     Map<String, String> files = ReportFiles.of(options.shelf().find(name));
     Path directory = to;

@@ -12,21 +12,22 @@ import picocli.CommandLine.ScopeType;
     versionProvider = VersionProvider.class,
     synopsisSubcommandLabel = "COMMAND",
     description = {
-      "Raft versus ISR: two ways to replicate a log, under the same load, faults and durability.",
+      "Compare Raft and ISR log replication under the same load, faults and settings.",
       ""
     },
-    footerHeading = "%nFirst steps%n",
+    footerHeading = "%nExamples:%n",
     footer = {
-      "  rvi doctor                     whether this machine can carry a run",
-      "  rvi run                        compare both backends; a few minutes",
-      "  rvi run -P backend=raft        one backend only",
-      "  rvi predict FILE               the model alone, with your round trips and failure rates",
-      "  rvi config                     every key with its value and where it came from",
-      "  rvi show                       the bundles that there are",
-      "  rvi verify ID                  whether a bundle is as it was written",
+      "  rvi doctor                 check this machine",
+      "  rvi run                    compare both backends (about 9 minutes)",
+      "  rvi run -P backend=raft    measure one backend",
+      "  rvi predict FILE           model your own deployment",
+      "  rvi config                 list all settings",
+      "  rvi show                   list result bundles",
+      "  rvi verify ID              check a bundle's integrity",
       "",
-      "Exit codes: 0 fine, 1 internal, 2 usage, 3 configuration, 4 safety violation, 5 outside band,",
-      "6 machine unfit, 7 run invalid, 8 verification failed, 130 interrupted."
+      "Exit codes: 0 success, 1 internal error, 2 usage, 3 configuration,",
+      "4 safety violation, 5 result contradicts the model, 6 machine unfit,",
+      "7 run invalid, 8 verification failed, 130 interrupted."
     })
 final class RootCommand {
   /** Read by {@link Failures} from the parsed arguments. */

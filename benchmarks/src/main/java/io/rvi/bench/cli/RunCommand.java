@@ -11,8 +11,9 @@ import picocli.CommandLine.Option;
 /** Plans, runs, checks and reports. */
 @Command(
     description = {
-      "Compare the backends: latency at a fixed rate, throughput, and what crashes do, by replica",
-      "count. Prints the decision table and writes a result bundle."
+      "Run experiments and write a result bundle.",
+      "By default, compares the latency, throughput and failure tolerance of both"
+          + " backends at each replica count."
     })
 final class RunCommand implements Callable<Integer> {
   @Mixin private ConfigOptions options = new ConfigOptions();

@@ -27,9 +27,8 @@ import picocli.CommandLine.Option;
  */
 @Command(
     description = {
-      "How much the ratio of two backends changes with a setting: a run as configured, and one"
-          + " more",
-      "for each --vary. Each leaves its bundle; the table says which setting matters."
+      "Measure how settings change the latency ratio of two backends.",
+      "Runs once as configured and once per --vary. Each run writes a bundle."
     })
 final class SensitivityCommand implements Callable<Integer> {
   private static final String AS_CONFIGURED = "as configured";
@@ -40,7 +39,7 @@ final class SensitivityCommand implements Callable<Integer> {
       names = "--vary",
       paramLabel = "KEY=VALUE",
       required = true,
-      description = "One key to change, in a run of its own; may be given several times.")
+      description = "Setting to change in an additional run. Repeatable.")
   private List<String> variations = new ArrayList<>();
 
   private final Context context;
@@ -81,8 +80,7 @@ final class SensitivityCommand implements Callable<Integer> {
     if (config.grid().backends().size() != 2 || config.grid().points().size() != 2) {
       throw new ConfigException(
           variation
-              + ": a ratio is of two backends in one cell each; name two backends, one of replicas"
-              + " and one flush class");
+              + ": sensitivity needs exactly two backends, one replica count and one flush class");
     }
     return config;
   }

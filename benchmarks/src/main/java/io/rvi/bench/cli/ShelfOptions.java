@@ -10,7 +10,7 @@ final class ShelfOptions {
       names = {"-o", "--output"},
       paramLabel = "DIR",
       defaultValue = "results",
-      description = "The directory that bundles are in; results by default.")
+      description = "Directory containing the bundles (default: results).")
   private Path root = Path.of("results");
 
   Path root() {

@@ -31,11 +31,11 @@ final class WorkPlace {
       made = false;
       throw new CliException(
           ExitCode.MACHINE,
-          "work: cannot make directory "
+          "work: cannot create directory "
               + directory
               + " ("
               + e.getClass().getSimpleName()
-              + "); set -P work=DIR to one that can be written");
+              + "); set -P work=DIR to a writable directory");
     }
   }
 

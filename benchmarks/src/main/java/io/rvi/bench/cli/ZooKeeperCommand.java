@@ -7,11 +7,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** Runs one ZooKeeper server in this process. */
-@Command(description = "One ZooKeeper server in this process, until its standard input ends.")
+@Command(description = "Run one ZooKeeper server until standard input closes.")
 final class ZooKeeperCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "FILE",
-      description = "The server's spec as JSON: id, client, quorum, election, tickMs, dataDir.")
+      description =
+          "JSON file describing the server: id, client, quorum, election, tickMs, dataDir.")
   private Path spec = Path.of("");
 
   private final Context context;

@@ -24,16 +24,17 @@ final class KeyChecks {
     if (values.stream().anyMatch(value -> value.toString().isBlank())) {
       return "has an empty entry";
     }
-    return new HashSet<>(values).size() < values.size() ? "names a value twice" : "";
+    return new HashSet<>(values).size() < values.size() ? "contains a duplicate value" : "";
   }
 
   static String complainOfDelay(String text) {
     try {
       return Delay.parse(text) instanceof Delay.Recorded
-          ? "takes no recorded delays: a bundle is to be checked without that file"
+          ? "does not accept recorded delays, because a bundle must be verifiable without"
+              + " external files"
           : "";
     } catch (IllegalArgumentException e) {
-      return "is no delay: " + e.getMessage();
+      return "is not a valid delay: " + e.getMessage();
     }
   }
 

@@ -90,9 +90,9 @@ final class KnownKeys {
     String phrase = Settings.suggestion(wrong, keyByVariable.keySet());
     return phrase.startsWith("; did you mean")
         ? phrase
-        : "; variables are "
+        : "; a variable name is "
             + VARIABLE_PREFIX
-            + " and a key of \"rvi config\", as in "
+            + " followed by a key from \"rvi config\", as in "
             + variable(RunKeys.RECORD_BYTES.key());
   }
 

@@ -17,7 +17,7 @@ final class LatencyKeys {
           "latencyReplicas",
           RunKeys.listOf(SettingType.TEXT),
           EVERY,
-          "The replica counts whose cells are loaded, or every; others are only crashed.",
+          "Replica counts for the latency experiment, or every.",
           LatencyKeys::complainOfReplicas);
 
   static final Setting<Integer> REPETITIONS =
@@ -25,7 +25,8 @@ final class LatencyKeys {
           "latencyRepetitions",
           SettingType.INT,
           "0",
-          "Fresh clusters of each cell under load; 0: as repetitions. Intervals need 10.",
+          "Repetitions of the latency experiment; 0 uses repetitions. Confidence"
+              + " intervals need 10.",
           value -> value < 0 || value > REPETITIONS_MAX ? "must be 0 to " + REPETITIONS_MAX : "");
 
   /** Of {@code io.rvi.bench.experiment.Workload.Rhythm}. */
@@ -36,8 +37,8 @@ final class LatencyKeys {
           "arrivals",
           SettingType.TEXT,
           "constant",
-          "When appends start: constant (evenly spaced), poisson (as independent users do) or bursts"
-              + " (ten at once). The mean rate stays; waiting grows.",
+          "Arrival pattern in the latency experiment: constant, poisson or bursts (ten at"
+              + " once), at the same mean rate.",
           value -> RHYTHMS.contains(value) ? "" : "must be constant, poisson or bursts");
 
   private LatencyKeys() {}

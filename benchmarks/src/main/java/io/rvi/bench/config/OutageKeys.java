@@ -11,7 +11,7 @@ final class OutageKeys {
           "outageTrials",
           SettingType.INT,
           "30",
-          "Trials of each class of events at outageReplicas; intervals need 30.",
+          "Trials per outage event at outageReplicas.",
           value -> value < 1 || value > 1_000 ? "must be 1 to 1000" : "");
 
   static final Setting<Integer> TRIALS_ELSEWHERE =
@@ -19,7 +19,7 @@ final class OutageKeys {
           "outageTrialsElsewhere",
           SettingType.INT,
           "3",
-          "Trials of each class of events at the other replica counts; 0: none.",
+          "Trials per outage event at other replica counts; 0 skips them.",
           value -> value < 0 || value > 1_000 ? "must be 0 to 1000" : "");
 
   static final Setting<List<Integer>> REPLICAS =
@@ -27,7 +27,7 @@ final class OutageKeys {
           "outageReplicas",
           RunKeys.listOf(SettingType.INT),
           "3",
-          "The replica counts at which outages have outageTrials.",
+          "Replica counts that get outageTrials trials.",
           KeyChecks::complainOfCounts);
 
   static final Setting<Integer> RATE =
@@ -35,8 +35,8 @@ final class OutageKeys {
           "outageRatePerSecond",
           SettingType.INT,
           "200",
-          "Appends a second while events happen or something is slow; an outage is resolved to"
-              + " their spacing.",
+          "Append rate in the outage and slow experiments. It sets the resolution of"
+              + " outage times.",
           value -> value < 100 || value > 2_000 ? "must be 100 to 2000" : "");
 
   static final Setting<List<String>> EVENTS =
@@ -44,9 +44,10 @@ final class OutageKeys {
           "outageEvents",
           RunKeys.listOf(SettingType.TEXT),
           ExperimentChoice.EVERY_EVENT,
-          "What happens: every, or some of none, leader-kill, follower-kill, controller-kill,"
-              + " leader-isolated, leader-cut-off, leader-paused, zookeeper-server-lost,"
-              + " zookeeper-quorum-lost, quorum-and-follower-lost, leader-stop, rolling-restart.",
+          "Outage events: every, or any of none, leader-kill, follower-kill,"
+              + " controller-kill, leader-isolated, leader-cut-off, leader-paused,"
+              + " zookeeper-server-lost, zookeeper-quorum-lost, quorum-and-follower-lost,"
+              + " leader-stop, rolling-restart.",
           KeyChecks::complainOfList);
 
   static final Setting<List<String>> EVENTS_ELSEWHERE =
@@ -54,7 +55,7 @@ final class OutageKeys {
           "outageEventsElsewhere",
           RunKeys.listOf(SettingType.TEXT),
           ExperimentChoice.EVERY_EVENT,
-          "What happens at the other replica counts, of what outageEvents names.",
+          "Subset of outageEvents to run at other replica counts.",
           KeyChecks::complainOfList);
 
   private OutageKeys() {}

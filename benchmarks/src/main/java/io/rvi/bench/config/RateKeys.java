@@ -17,8 +17,8 @@ final class RateKeys {
           "rates",
           RunKeys.listOf(SettingType.INT),
           "100, 200, 500, 1000, 2000, 5000, 10000",
-          "Appends a second that experiment rate offers, ascending; it goes no higher than the"
-              + " first rate that is missed.",
+          "Appends per second for the rate sweep, ascending. The sweep stops at the first"
+              + " missed rate.",
           RateKeys::complainOfRates);
 
   static final Setting<Duration> TIME =
@@ -26,7 +26,7 @@ final class RateKeys {
           "rateTime",
           SettingType.DURATION,
           "10s",
-          "How long each of rates is offered; the first third does not count.",
+          "Time at each rate; the first third is not counted.",
           value ->
               value.toMillis() < 1_000 || value.toMillis() > 600_000 ? "must be 1s to 10min" : "");
 
@@ -35,7 +35,7 @@ final class RateKeys {
           "rateLatencyMax",
           SettingType.DURATION,
           "50ms",
-          "The p99 that a rate may have, at the most, to count as sustained.",
+          "Highest p99 at which a rate counts as sustained.",
           value -> value.isZero() || value.toMillis() > 60_000 ? "must be 1us to 60s" : "");
 
   static final Setting<Integer> STEPS =
@@ -43,8 +43,7 @@ final class RateKeys {
           "rateSteps",
           SettingType.INT,
           "2",
-          "Further rates offered between the highest one that is sustained and the next higher one"
-              + " that is not; 0: none.",
+          "Bisection steps between the highest sustained rate and the next rate tried.",
           value -> value < 0 || value > 10 ? "must be 0 to 10" : "");
 
   static final Setting<List<Integer>> REPLICAS =
@@ -52,7 +51,7 @@ final class RateKeys {
           "rateReplicas",
           RunKeys.listOf(SettingType.INT),
           "3",
-          "The replica counts of clusters that rates are offered to.",
+          "Replica counts for the rate sweep.",
           KeyChecks::complainOfCounts);
 
   private RateKeys() {}

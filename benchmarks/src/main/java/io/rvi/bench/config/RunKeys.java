@@ -29,14 +29,15 @@ public final class RunKeys {
           "preset",
           SettingType.oneOf(Preset.class),
           "quick",
-          "The set of values to start from; all others override it.");
+          "Starting values, which other keys override: smoke, quick, standard, full,"
+              + " parity, kafka-defaults or ratis-defaults.");
 
   static final Setting<List<String>> BACKEND =
       new Setting<>(
           "backend",
           listOf(SettingType.TEXT),
           "isr, raft",
-          "The backends to run: one name or a list.",
+          "Backends to run.",
           KeyChecks::complainOfList);
 
   static final Setting<List<String>> ALLOW =
@@ -44,24 +45,20 @@ public final class RunKeys {
           "allow",
           listOf(SettingType.TEXT),
           NOTHING,
-          "Items in which the backends of a run may differ, such as linger; every place that shows"
-              + " the run then says that the pair is DEGRADED. Other differences are refused.",
+          "Settings that may differ between backends, such as linger. An allowed"
+              + " difference marks the run DEGRADED; any other is an error.",
           KeyChecks::complainOfAllowed);
 
   static final Setting<List<Integer>> REPLICAS =
       new Setting<>(
-          "replicas",
-          INTS,
-          "1, 3",
-          "Replica counts; a node for each.",
-          KeyChecks::complainOfCounts);
+          "replicas", INTS, "1, 3", "Replica counts to measure.", KeyChecks::complainOfCounts);
 
   static final Setting<List<Flush>> FLUSH =
       new Setting<>(
           "flush",
           listOf(SettingType.oneOf(Flush.class)),
           "none",
-          "Flush classes, one or a list; the first runs at every replica count.",
+          "Flush classes: none, group or each. The first runs at every replica count.",
           KeyChecks::complainOfList);
 
   static final Setting<List<Integer>> FLUSH_REPLICAS =
@@ -69,7 +66,8 @@ public final class RunKeys {
           "flushReplicas",
           INTS,
           "3",
-          "The replica counts at which flush classes after the first run too.",
+          "Replica counts for the remaining flush classes. Setting flush without this key"
+              + " runs them at every count.",
           KeyChecks::complainOfCounts);
 
   static final Setting<Integer> RECORD_BYTES =
@@ -77,7 +75,7 @@ public final class RunKeys {
           "recordBytes",
           SettingType.BYTES,
           "1KiB",
-          "Payload of each record.",
+          "Payload size of a record.",
           // The harness writes a sequence number and a check sum into each payload.
           value -> value < 32 || value > 16 << 20 ? "must be 32B to 16MiB" : "");
 
@@ -86,7 +84,7 @@ public final class RunKeys {
           "ratePerSecond",
           SettingType.INT,
           "500",
-          "Intended appends a second, open loop; all backends must sustain it.",
+          "Open-loop append rate, which every backend must sustain.",
           value -> value < 1 || value > 20_000 ? "must be 1 to 20000" : "");
 
   static final Setting<Duration> WARMUP =
@@ -94,7 +92,8 @@ public final class RunKeys {
           "warmup",
           SettingType.DURATION,
           "3s",
-          "Load before anything counts; too short measures a cold JVM.",
+          "Uncounted load before a measurement. Setting it without warmupMax fixes the"
+              + " warm-up at this length.",
           value -> value.toHours() >= 1 ? "must be below 1h" : "");
 
   static final Setting<Duration> WARMUP_MAX =
@@ -102,8 +101,8 @@ public final class RunKeys {
           "warmupMax",
           SettingType.DURATION,
           "0ms",
-          "How long the load of experiment latency may go on before anything counts until its"
-              + " median stays where it is, warmup included; 0ms: warmup alone.",
+          "Limit of the automatic warm-up in the latency, rate and slow experiments."
+              + " Presets set it; 0ms uses warmup alone.",
           value -> value.toHours() >= 1 ? "must be below 1h" : "");
 
   static final Setting<Duration> DURATION =
@@ -111,7 +110,7 @@ public final class RunKeys {
           "duration",
           SettingType.DURATION,
           "8s",
-          "Load that counts, in each repetition; too short cannot carry a p99.",
+          "Measured load per replica count and repetition, split into three interleaved rounds.",
           value -> value.toMillis() < 1_000 || value.toHours() > 24 ? "must be 1s to 24h" : "");
 
   static final Setting<Duration> SATURATION =
@@ -119,7 +118,7 @@ public final class RunKeys {
           "saturation",
           SettingType.DURATION,
           "4s",
-          "Pipelined load at full speed, for the throughput; 0ms for none.",
+          "Length of the full-speed load that measures throughput; 0ms skips it.",
           value -> value.toHours() >= 1 ? "must be below 1h" : "");
 
   static final Setting<String> LINK_DELAY =
@@ -127,9 +126,8 @@ public final class RunKeys {
           "linkDelay",
           SettingType.TEXT,
           "0ms",
-          "By how much every link between nodes is delayed, each way, in the cells of experiment"
-              + " latency, such as lognormal(10ms, 0.6), uniform(1ms, 5ms) or 2ms. A loopback"
-              + " hides where the protocols differ most.",
+          "One-way delay between nodes in the latency experiment, such as 2ms,"
+              + " uniform(1ms, 5ms) or lognormal(10ms, 0.6).",
           KeyChecks::complainOfDelay);
 
   static final Setting<Boolean> CRASHES =
@@ -137,14 +135,14 @@ public final class RunKeys {
           "crashes",
           SettingType.BOOLEAN,
           "true",
-          "Whether replicas are killed and restarted to count failures tolerated.");
+          "Whether to kill replicas to count the crashes tolerated.");
 
   static final Setting<Duration> RESUME_MAX =
       new Setting<>(
           "resumeMax",
           SettingType.DURATION,
           "10s",
-          "How long after a kill writes may take to resume; later counts as never.",
+          "How long to wait for writes to resume before a crash counts as not tolerated.",
           value -> value.toMillis() < 1_000 || value.toSeconds() > 60 ? "must be 1s to 60s" : "");
 
   static final Setting<Boolean> JMH =
@@ -152,26 +150,25 @@ public final class RunKeys {
           "jmh",
           SettingType.BOOLEAN,
           "false",
-          "Whether JMH drives a closed-loop append of each backend too, for its JSON in raw files;"
-              + " about 15s a backend.");
+          "Whether to also run JMH's AppendLatency and store its JSON. Costs one more"
+              + " warm-up per backend.");
 
   static final Setting<String> FAULTS =
       Setting.of(
           "faults",
           SettingType.TEXT,
           "[]",
-          "Faults under a load of their own, on a fresh cluster for each cell: a YAML list, as in"
-              + " [{fault: kill, at: 2s, for: 3s, aim: leader}].");
+          "Faults to inject under load, as a YAML list: [{fault: kill, at: 2s, for: 3s,"
+              + " aim: leader}].");
 
   static final Setting<List<ExperimentKind>> EXPERIMENT =
       new Setting<>(
           "experiment",
           listOf(SettingType.oneOf(ExperimentKind.class)),
           "latency, tolerance",
-          "What is measured, one or a list: latency (with throughput), tolerance (crashes and"
-              + " losses), outage (how long writes stop after each class of events), slow (delayed"
-              + " and paused followers, a cut link), rate (latency against offered rate),"
-              + " durability (what power losses and unsafe settings take; needs loop mounts).",
+          "Experiments to run: latency (with throughput), tolerance (crashes and disk"
+              + " losses), outage (write stalls), slow (slow followers), rate (rate sweep) or"
+              + " durability (power loss; needs root).",
           KeyChecks::complainOfList);
 
   static final Setting<List<String>> MIN_IN_SYNC =
@@ -179,8 +176,8 @@ public final class RunKeys {
           "minInSync",
           listOf(SettingType.TEXT),
           AS_SET,
-          "Values of min.insync.replicas that failures tolerated are measured with, where a backend"
-              + " has it: numbers, majority, or as-set for its own setting alone.",
+          "Values of min.insync.replicas for the tolerance experiment: numbers, majority,"
+              + " or as-set for the backend's own setting.",
           KeyChecks::complainOfMinInSync);
 
   static final Setting<Integer> LOSS_RECORDS =
@@ -188,8 +185,7 @@ public final class RunKeys {
           "lossRecords",
           SettingType.INT,
           "50",
-          "Records acked by the smallest legal set, and by all, before replicas are lost for good;"
-              + " 0: permanent loss is not tried.",
+          "Records written to each topic of a disk-loss trial; 0 skips these trials.",
           value -> value < 0 || value > 10_000 ? "must be 0 to 10000" : "");
 
   static final Setting<Integer> DURABILITY_TRIALS =
@@ -197,7 +193,7 @@ public final class RunKeys {
           "durabilityTrials",
           SettingType.INT,
           "3",
-          "Durability trials of each event, flush class and backend.",
+          "Trials per durability event, flush class and backend.",
           value -> value < 1 || value > 1_000 ? "must be 1 to 1000" : "");
 
   static final Setting<List<Integer>> DURABILITY_REPLICAS =
@@ -205,7 +201,7 @@ public final class RunKeys {
           "durabilityReplicas",
           INTS,
           "3",
-          "The replica counts of durability trials.",
+          "Replica counts for durability trials.",
           KeyChecks::complainOfCounts);
 
   static final Setting<List<Flush>> DURABILITY_FLUSH =
@@ -213,7 +209,7 @@ public final class RunKeys {
           "durabilityFlush",
           listOf(SettingType.oneOf(Flush.class)),
           "none, group, each",
-          "The flush classes of durability trials, one or a list.",
+          "Flush classes for durability trials.",
           KeyChecks::complainOfList);
 
   static final Setting<List<String>> DURABILITY_EVENTS =
@@ -221,9 +217,8 @@ public final class RunKeys {
           "durabilityEvents",
           listOf(SettingType.TEXT),
           ExperimentChoice.EVERY_EVENT,
-          "What happens in durability trials: every, or some of follower, leader, ack-set, all,"
-              + " acker-with-laggards, last-standing (these lose power), unclean-election,"
-              + " truncation (to the high watermark).",
+          "Durability events: every, or any of follower, leader, ack-set, all,"
+              + " acker-with-laggards, last-standing, unclean-election, truncation.",
           KeyChecks::complainOfList);
 
   static final Setting<Integer> REPETITIONS =
@@ -231,7 +226,7 @@ public final class RunKeys {
           "repetitions",
           SettingType.INT,
           "1",
-          "Fresh runs of each cell; intervals need several.",
+          "Repetitions of each measurement, each on a fresh cluster.",
           value -> value < 1 || value > 1_000 ? "must be 1 to 1000" : "");
 
   static final Setting<Topology> TOPOLOGY =
@@ -239,14 +234,14 @@ public final class RunKeys {
           "topology",
           SettingType.oneOf(Topology.class),
           "processes",
-          "Where nodes live: embedded (one JVM, not citable) or processes.");
+          "Where nodes run: processes (one JVM each) or embedded (one shared JVM, not citable).");
 
   static final Setting<String> ZOOKEEPER =
       new Setting<>(
           "zookeeper",
           SettingType.TEXT,
           OWN_ZOOKEEPER,
-          "own: the run starts its ZooKeeper; else host:port[,host:port] of an ensemble.",
+          "ZooKeeper ensemble as host:port[,host:port], or own to start one for the run.",
           KeyChecks::complainOfZooKeeper);
 
   static final Setting<Integer> NODE_HEAP =
@@ -254,7 +249,7 @@ public final class RunKeys {
           "nodeHeap",
           SettingType.BYTES,
           "512MiB",
-          "Heap of each node's JVM in topology processes; equal for all backends.",
+          "Heap size of each node process.",
           value -> value < 64 << 20 ? "must be at least 64MiB" : "");
 
   static final Setting<Boolean> OPTIMIZING_COMPILER =
@@ -262,19 +257,17 @@ public final class RunKeys {
           "optimizingCompiler",
           SettingType.BOOLEAN,
           "true",
-          "Whether nodes under load compile with C2 too, in topology processes. On few cores it"
-              + " competes with the load for a minute and more after a start: without it, a short"
-              + " run is steady sooner.");
+          "Whether node processes under load use the C2 compiler. It is on in every preset.");
 
   static final Setting<Long> SEED =
-      Setting.of("seed", SettingType.LONG, "1", "Seed of everything that is drawn.");
+      Setting.of("seed", SettingType.LONG, "1", "Seed for all random choices.");
 
   static final Setting<String> OUTPUT =
       new Setting<>(
           "output",
           SettingType.TEXT,
           "results",
-          "The directory that result bundles are made in.",
+          "Directory for result bundles.",
           value -> value.isBlank() ? "must name a directory" : "");
 
   static final Setting<String> WORK =
@@ -282,7 +275,7 @@ public final class RunKeys {
           "work",
           SettingType.TEXT,
           "results/work.tmp",
-          "The directory of nodes' data while a run lasts; its disk's fsync is what is measured.",
+          "Directory for node data during a run. Put it on the disk you want to measure.",
           value -> value.isBlank() ? "must name a directory" : "");
 
   private static final List<Setting<?>> BEFORE_SLOW =

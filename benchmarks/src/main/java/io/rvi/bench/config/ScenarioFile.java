@@ -67,11 +67,11 @@ public record ScenarioFile(
           "flush",
           SettingType.oneOf(Scenario.Persistence.class),
           "none",
-          "When a copy counts: none, group or each.");
+          "Flush class: none, group or each.");
   private static final Setting<Duration> CLIENT_RTT =
       duration("clientRtt", "200us", "Round trip between client and leader.");
   private static final Setting<Duration> SERVICE =
-      duration("leaderService", "50us", "The leader's own time for a record.");
+      duration("leaderService", "50us", "The leader's processing time per record.");
   private static final Setting<Integer> LINK_RATE =
       new Setting<>(
           "linkBytesPerSecond",
@@ -84,7 +84,7 @@ public record ScenarioFile(
           "isrFetchPipelined",
           SettingType.BOOLEAN,
           "false",
-          "Whether a follower of ISR has several fetches under way.");
+          "Whether an ISR follower keeps several fetches in flight.");
   private static final Setting<Duration> MTTF =
       duration("mttf", "1000h", "Mean time to failure of a node.");
   private static final Setting<Duration> MTTR =
@@ -224,18 +224,17 @@ public record ScenarioFile(
 
   private static Delay ofQuantiles(String name, Settings given, TreeMap<Double, Double> quantiles) {
     if (given.isSet(median(name)) || given.isSet(sigma(name))) {
-      throw new SettingException(
-          name, "has quantiles and a median or sigma; leave one of the two out");
+      throw new SettingException(name, "has quantiles and a median or sigma; use only one form");
     }
     if (quantiles.size() < 2) {
-      throw new SettingException(name, "needs two quantiles at least, such as p50 and p99");
+      throw new SettingException(name, "needs at least two quantiles, such as p50 and p99");
     }
     quantiles.putIfAbsent(0.0, quantiles.firstEntry().getValue());
     double before = 0;
     for (Map.Entry<Double, Double> quantile : quantiles.entrySet()) {
       if (quantile.getValue() < before) {
         throw new SettingException(
-            name, "quantiles must not fall, as at p" + quantile.getKey() * 100);
+            name, "quantiles must not decrease, but do at p" + quantile.getKey() * 100);
       }
       before = quantile.getValue();
     }

@@ -12,7 +12,7 @@ final class SlowKeys {
           "slowDelays",
           RunKeys.listOf(SettingType.DURATION),
           "1ms, 5ms, 20ms, 100ms",
-          "By how much the links of slow followers are delayed, each way; one level each.",
+          "One-way delays to apply in turn to a slow follower's links.",
           SlowKeys::complainOfDelays);
 
   static final Setting<List<Integer>> FOLLOWERS =
@@ -20,7 +20,7 @@ final class SlowKeys {
           "slowFollowers",
           RunKeys.listOf(SettingType.INT),
           "1",
-          "How many followers are slow at once; counts that a cell does not have are left out.",
+          "Numbers of simultaneously slow followers; those too large for a cluster are skipped.",
           KeyChecks::complainOfCounts);
 
   static final Setting<Duration> PAUSE =
@@ -28,7 +28,7 @@ final class SlowKeys {
           "slowPause",
           SettingType.DURATION,
           "300ms",
-          "For how long a follower's process is frozen in every second; 0ms: not tried.",
+          "How long a follower is paused in every second; 0ms skips this.",
           value -> value.toMillis() > 900 ? "must be 0ms to 900ms" : "");
 
   static final Setting<Duration> TIME =
@@ -36,7 +36,7 @@ final class SlowKeys {
           "slowTime",
           SettingType.DURATION,
           "10s",
-          "How long each level of slowness lasts; it is compared with half of that before it.",
+          "How long each slowdown lasts.",
           value -> value.toMillis() < 1_000 || value.toSeconds() > 300 ? "must be 1s to 5min" : "");
 
   static final Setting<List<Integer>> REPLICAS =
@@ -44,7 +44,7 @@ final class SlowKeys {
           "slowReplicas",
           RunKeys.listOf(SettingType.INT),
           "3",
-          "The replica counts of clusters with something slow in them.",
+          "Replica counts for the slow experiment.",
           KeyChecks::complainOfCounts);
 
   static final Setting<Duration> LINK_CUT =
@@ -52,8 +52,8 @@ final class SlowKeys {
           "linkCut",
           SettingType.DURATION,
           "0ms",
-          "For how long experiment slow cuts the one link between the leader and a follower; 0ms:"
-              + " not tried. Preset full: 60s.",
+          "How long the slow experiment partitions the leader from one follower; 0ms"
+              + " skips this.",
           value -> value.toSeconds() > 600 ? "must be 0ms to 10min" : "");
 
   private SlowKeys() {}

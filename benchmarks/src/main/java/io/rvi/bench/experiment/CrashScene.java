@@ -36,7 +36,7 @@ record CrashScene(Cluster cluster, Cell cell, Shape shape, String topic, Random 
         .orElseThrow(
             () ->
                 new TrialException(
-                    known ? "the leader was lost while it was aimed at" : "no leader to aim at",
+                    known ? "the leader was lost before it could be killed" : "no leader to kill",
                     null));
   }
 
@@ -48,7 +48,8 @@ record CrashScene(Cluster cluster, Cell cell, Shape shape, String topic, Random 
   String kill(List<NodeId> nodes) throws TrialException {
     Proof proof = Harm.kill(cluster, nodes).landed();
     if (!proof.landed()) {
-      throw new TrialException("the kill of " + nodes + " did not land: " + proof.evidence(), null);
+      throw new TrialException(
+          "the kill of " + nodes + " did not take effect: " + proof.evidence(), null);
     }
     return proof.evidence();
   }

@@ -143,7 +143,8 @@ final class DurabilityTrial {
   private void requireLevel() throws TrialException {
     String complaint = new Health(cluster, TOPIC).await(LEVEL_MAX).orElse("");
     if (!complaint.isEmpty()) {
-      throw new TrialException("not level before " + event.label() + ": " + complaint, null);
+      throw new TrialException(
+          "replicas did not catch up before " + event.label() + ": " + complaint, null);
     }
   }
 
@@ -271,7 +272,7 @@ final class DurabilityTrial {
   private void prove(Injected injected) throws TrialException {
     Proof proof = injected.landed();
     if (!proof.landed()) {
-      throw new TrialException(injected.what() + " did not land: " + proof.evidence(), null);
+      throw new TrialException(injected.what() + " did not take effect: " + proof.evidence(), null);
     }
     proofs.add(injected.what() + ": " + proof.evidence());
   }

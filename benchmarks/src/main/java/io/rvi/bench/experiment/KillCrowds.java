@@ -58,7 +58,7 @@ final class KillCrowds {
     String complaint =
         new Health(scene.cluster(), scene.topic()).await(CrashScene.SERVING_MAX).orElse("");
     if (!complaint.isEmpty()) {
-      throw new TrialException("not level after a restart: " + complaint, null);
+      throw new TrialException("replicas did not catch up after a restart: " + complaint, null);
     }
     scene.settle();
     return resumed;

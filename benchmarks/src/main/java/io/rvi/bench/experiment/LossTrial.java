@@ -83,7 +83,9 @@ final class LossTrial {
   LossFinding run() throws TrialException, InterruptedException, StartException, IOException {
     if (!cluster.backend().capabilities().contains(Capability.OFFLINE_READING)) {
       throw new TrialException(
-          "backend " + cell.backend() + " cannot read a stopped replica, so no loss can be told",
+          "backend "
+              + cell.backend()
+              + " cannot read a stopped replica, so disk losses cannot be measured",
           null);
     }
     List<NodeId> ackSet;
@@ -108,7 +110,8 @@ final class LossTrial {
   private void requireLevel(String topic) throws TrialException {
     String complaint = new Health(cluster, topic).await(LEVEL_MAX).orElse("");
     if (!complaint.isEmpty()) {
-      throw new TrialException("not level before the losses: " + complaint, null);
+      throw new TrialException(
+          "replicas did not catch up before the disk losses: " + complaint, null);
     }
   }
 
@@ -148,7 +151,7 @@ final class LossTrial {
   private void prove(Injected injected) throws TrialException {
     Proof proof = injected.landed();
     if (!proof.landed()) {
-      throw new TrialException(injected.what() + " did not land: " + proof.evidence(), null);
+      throw new TrialException(injected.what() + " did not take effect: " + proof.evidence(), null);
     }
     proofs.add(injected.what() + ": " + proof.evidence());
   }

@@ -71,7 +71,7 @@ final class CliTest {
           show nothing-here                               | 2 | no bundle nothing-here
           cite rvi:zz#a/b/c                               | 2 | hex digits
           verify -o /nonexistent                          | 2 | BUNDLE
-          index -o /nonexistent                           | 2 | no bundle to list
+          index -o /nonexistent                           | 2 | no bundles found
           cite x --style apa                              | 2 | text, bibtex, cff or csl
           export x --format xml                           | 2 | omb, hgrm or csv
           export x                                        | 2 | --format

@@ -100,7 +100,7 @@ final class FaultsRunTest {
       delimiter = '|',
       textBlock =
           """
-          fault: pause, at: 1s, for: 1s                      | faults[0].fault | no process of their own
+          fault: pause, at: 1s, for: 1s                      | faults[0].fault | cannot be paused
           fault: kill, at: 1s, for: 1s, aim: n2              | faults[0].aim   | a cluster of 1
           fault: kill, at: 1s, for: 1s, aim: follower        | faults[0].aim   | a cluster of 1
           fault: kill, at: 1s, for: 1s, aim: controller      | faults[0].aim   | has no controller

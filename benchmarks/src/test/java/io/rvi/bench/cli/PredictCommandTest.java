@@ -71,8 +71,8 @@ final class PredictCommandTest {
           linkRt: {median: 1ms}                      | linkRt.median: no such key; did you mean linkRtt.median?
           linkRtt: {median: 5}                       | linkRtt.median: "5" is not a duration with its unit
           linkRtt: {p50: 5}                          | linkRtt.p50: "5" is not a duration with its unit
-          linkRtt: {p50: 5ms, p99: 1ms}              | linkRtt: quantiles must not fall, as at p99
-          linkRtt: {p50: 5ms}                        | linkRtt: needs two quantiles
+          linkRtt: {p50: 5ms, p99: 1ms}              | linkRtt: quantiles must not decrease, but do at p99
+          linkRtt: {p50: 5ms}                        | linkRtt: needs at least two quantiles
           linkRtt: {p50: 5ms, p101: 6ms}             | linkRtt.p101: a quantile is p0 to p100
           fsync: {p50: 5ms, p99: 6ms, sigma: 1}      | fsync: has quantiles and a median or sigma
           replicas: 10                               | replicas: "10": must be 1 to 9

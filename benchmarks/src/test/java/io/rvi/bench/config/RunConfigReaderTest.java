@@ -169,7 +169,7 @@ final class RunConfigReaderTest {
           replicas=0                 | replicas           | must be 1 to 9
           replicas=10                | replicas           | must be 1 to 9
           replicas=three             | replicas           | "three" is not a whole number
-          replicas=3,3               | replicas           | names a value twice
+          replicas=3,3               | replicas           | contains a duplicate value
           recordBytes=1024           | recordBytes        | a size with its unit
           recordBytes=1KB            | recordBytes        | a size with its unit
           recordBytes=2MiB           | recordBytes        | record.bytes.max
@@ -305,7 +305,7 @@ final class RunConfigReaderTest {
 
     assertThatThrownBy(() -> read("linkDelay=recorded(" + file + ")"))
         .isInstanceOf(ConfigException.class)
-        .hasMessageContaining("takes no recorded delays");
+        .hasMessageContaining("does not accept recorded delays");
   }
 
   @Test

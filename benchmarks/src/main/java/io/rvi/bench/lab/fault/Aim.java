@@ -39,7 +39,7 @@ public record Aim(Role role, int number) {
   /** Checks the range. */
   public Aim {
     if (number < 1) {
-      throw new IllegalArgumentException("an aim is at 1 node or more, not " + number);
+      throw new IllegalArgumentException("aim must select at least 1 node, not " + number);
     }
   }
 
@@ -68,8 +68,8 @@ public record Aim(Role role, int number) {
     throw new IllegalArgumentException(
         "\""
             + text
-            + "\" is no aim; known: n1, leader, follower, follower(2), controller, any, any(2),"
-            + " all");
+            + "\" is not a valid aim; use n1, leader, follower, follower(2), controller, any,"
+            + " any(2) or all");
   }
 
   /**

@@ -55,7 +55,7 @@ record DataFault(Kind kind, Aim aim) implements Fault {
     Cluster cluster = scene.cluster();
     List<NodeId> nodes = aim.resolve(scene);
     if (nodes.size() != 1) {
-      throw new LabException(name() + " is aimed at one node, not at " + nodes);
+      throw new LabException(name() + " must target exactly one node, not " + nodes);
     }
     NodeId node = nodes.get(0);
     takeDown(cluster, node);
@@ -130,7 +130,7 @@ record DataFault(Kind kind, Aim aim) implements Fault {
           .filter(file -> file.toFile().length() > 0)
           .sorted()
           .max(Comparator.comparingLong(file -> file.toFile().length()))
-          .orElseThrow(() -> new IOException("no file with a byte in it"));
+          .orElseThrow(() -> new IOException("the data directory has no non-empty file"));
     }
   }
 

@@ -67,7 +67,7 @@ public record FaultSchedule(List<Entry> entries, long seed) {
     /** Checks the ranges. */
     public Entry {
       if (at.isNegative() || lasting.isNegative()) {
-        throw new IllegalArgumentException("a fault has no negative times: " + spec.toText());
+        throw new IllegalArgumentException("fault times must not be negative: " + spec.toText());
       }
     }
 

@@ -51,7 +51,7 @@ record PartitionFault(Shape shape, Aim aim, Aim to, CutStyle style) implements F
           case RING -> 4;
         };
     if (style == CutStyle.RESET && spec.wiring() == Wiring.NAMESPACES) {
-      return Optional.of("routes drop packets and reset nothing; cut by silence");
+      return Optional.of("network namespaces cannot reset connections; use style silence");
     }
     return unavailable(name(), least, spec);
   }

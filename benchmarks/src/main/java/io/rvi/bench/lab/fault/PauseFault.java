@@ -21,7 +21,7 @@ record PauseFault(Aim aim) implements Fault {
   @Override
   public Optional<String> unavailable(ClusterSpec spec) {
     return spec.topology() == Topology.EMBEDDED
-        ? Optional.of("nodes of topology embedded have no process of their own to freeze")
+        ? Optional.of("nodes in topology embedded cannot be paused; use topology processes")
         : Optional.empty();
   }
 

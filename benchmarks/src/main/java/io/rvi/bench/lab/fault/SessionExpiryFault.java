@@ -44,7 +44,7 @@ record SessionExpiryFault(Aim aim) implements Fault {
         cluster.zooKeeper().orElseThrow(() -> new LabException("there is no ZooKeeper"));
     List<NodeId> nodes = aim.resolve(scene);
     if (nodes.size() != 1) {
-      throw new LabException(name() + " is aimed at one node, not at " + nodes);
+      throw new LabException(name() + " must target exactly one node, not " + nodes);
     }
     NodeId node = nodes.get(0);
     OptionalLong before = awaitSession(ensemble, node);
@@ -85,7 +85,10 @@ record SessionExpiryFault(Aim aim) implements Fault {
     while (session.isEmpty()) {
       if (deadline - System.nanoTime() < 0) {
         throw new LabException(
-            node + " has no ZooKeeper session to expire, not for " + REGISTRATION_WAIT_MS + " ms");
+            node
+                + " still has no ZooKeeper session to expire after "
+                + REGISTRATION_WAIT_MS
+                + " ms");
       }
       Pause.millis(POLL_MS);
       session = session(ensemble, node);

@@ -31,7 +31,7 @@ record SlowLinkFault(Aim aim, LinkShape shape) implements Fault {
   @Override
   public Optional<String> unavailable(ClusterSpec spec) {
     return spec.wiring() == Wiring.NAMESPACES
-        ? Optional.of("routes delay nothing; start the cluster with links")
+        ? Optional.of("network namespaces cannot add delay; start the cluster with links")
         : PartitionFault.unavailable(name(), 2, spec);
   }
 

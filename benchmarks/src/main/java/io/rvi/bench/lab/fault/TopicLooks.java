@@ -53,7 +53,7 @@ final class TopicLooks {
           name + " has in sync " + partition.inSync() + " of " + partition.replicas());
     }
     if (highWatermark == null) {
-      return Optional.of(name + " had no leader at an earlier look");
+      return Optional.of(name + " had no leader at an earlier poll");
     }
     for (TopicDescription.ReplicaState replica : partition.replicaStates()) {
       if (replica.logEnd() < highWatermark) {
@@ -69,7 +69,7 @@ final class TopicLooks {
     }
     if (partition.replicaStates().size() < partition.replicas().size()) {
       return Optional.of(
-          name + " heard of " + partition.replicaStates().size() + " of its replicas");
+          name + " has the state of only " + partition.replicaStates().size() + " of its replicas");
     }
     return Optional.empty();
   }

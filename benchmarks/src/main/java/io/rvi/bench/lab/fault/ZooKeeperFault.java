@@ -32,7 +32,7 @@ record ZooKeeperFault(boolean quorum) implements Fault {
       return Optional.of("backend " + spec.backend() + " uses no ZooKeeper");
     }
     return spec.services().external().isPresent()
-        ? Optional.of("the ZooKeeper ensemble is not the lab's own")
+        ? Optional.of("cannot inject faults into an external ZooKeeper ensemble")
         : Optional.empty();
   }
 

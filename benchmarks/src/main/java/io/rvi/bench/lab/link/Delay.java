@@ -87,7 +87,7 @@ public sealed interface Delay {
     public Lognormal {
       requireRange(0, medianNs);
       if (!(sigma >= 0 && sigma <= SIGMA_MAX)) {
-        throw new IllegalArgumentException("sigma is 0 to " + SIGMA_MAX + ", not " + sigma);
+        throw new IllegalArgumentException("sigma must be 0 to " + SIGMA_MAX + ", not " + sigma);
       }
     }
 
@@ -216,7 +216,7 @@ public sealed interface Delay {
   private static void requireRange(long low, long high) {
     if (low < 0 || high < low) {
       throw new IllegalArgumentException(
-          "a delay is 0 or more and its bounds in order, not " + low + " to " + high + " ns");
+          "delay bounds must be non-negative and ascending, not " + low + " to " + high + " ns");
     }
   }
 }

@@ -57,7 +57,7 @@ class FaultScheduleTest {
         Arguments.of(
             one(Map.of("fault", "kill", "at", "1s", "for", "1s", "aim", "boss")),
             "faults[0]",
-            "\"boss\" is no aim"),
+            "\"boss\" is not a valid aim"),
         Arguments.of(
             one(Map.of("fault", "slow-link", "at", "1s", "for", "1s", "delay", "slow")),
             "faults[0]",
