@@ -43,7 +43,7 @@ final class Cli {
     // These have option syntaxes of their own, so what follows their names is not parsed here.
     try {
       if (first.equals(JMH)) {
-        return new JmhLauncher(terminal).run(rest);
+        return new JmhLauncher(context).run(rest);
       }
       BackendCommand backendCommand = backendCommands.get(first);
       if (backendCommand != null) {

@@ -1,27 +1,32 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.jmh.BenchmarksMain;
+import io.rvi.bench.config.ConfigException;
+import io.rvi.bench.jmh.JmhCommand;
 import java.io.IOException;
 import java.util.List;
 
-/** Runs JMH in this process, as {@code java -jar benchmarks.jar} does, with its own options. */
-final class JmhLauncher {
-  private final Terminal terminal;
+/** Runs JMH in this process, for both {@code rvi jmh} and {@code java -jar benchmarks.jar}. */
+public final class JmhLauncher {
+  private final Context context;
 
-  JmhLauncher(Terminal terminal) {
-    this.terminal = terminal;
+  JmhLauncher(Context context) {
+    this.context = context;
   }
 
-  /**
-   * Runs it. JMH itself ends the process when a benchmark failed or an option is none of its own.
-   *
-   * @param options JMH's options
-   * @return the exit code of a run that came to its end
-   */
-  int run(List<String> options) {
+  /** Runs JMH with this process's streams and environment, and returns the exit code. */
+  public static int runStandalone(List<String> options) throws IOException {
+    Terminal terminal = Terminal.ofProcess("", System.getenv().getOrDefault("NO_COLOR", ""));
     try {
-      BenchmarksMain.main(options.toArray(new String[0]));
-      return ExitCode.FINE;
+      return new JmhCommand(terminal.out(), terminal.err()).run(options, System.getenv());
+    } catch (ConfigException e) {
+      return new Failures(terminal).report(e, false);
+    }
+  }
+
+  int run(List<String> options) {
+    Terminal terminal = context.terminal();
+    try {
+      return new JmhCommand(terminal.out(), terminal.err()).run(options, context.environment());
     } catch (IOException e) {
       terminal.complain("JMH: " + e.getMessage());
       return ExitCode.INTERNAL;

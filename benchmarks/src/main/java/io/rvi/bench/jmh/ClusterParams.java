@@ -2,6 +2,7 @@ package io.rvi.bench.jmh;
 
 import io.rvi.api.Flush;
 import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
 import io.rvi.spi.SettingType;
 import java.nio.file.Path;
@@ -37,7 +38,10 @@ public class ClusterParams {
   @Param("processes")
   public String topology = "";
 
-  /** The backend's other settings: {@code key=value}, several separated by semicolons. */
+  /**
+   * The backend's other settings: {@code key=value}, several separated by semicolons; {@code
+   * isr:key=value} applies to one backend only. The last value of a key wins.
+   */
   @Param("")
   public String settings = "";
 
@@ -62,7 +66,11 @@ public class ClusterParams {
     for (String setting : settings.split(SETTING_END, -1)) {
       int equals = setting.indexOf('=');
       if (equals > 0) {
-        given.put(setting.substring(0, equals).strip(), setting.substring(equals + 1).strip());
+        int colon = setting.lastIndexOf(':', equals);
+        if (colon < 0 || Lab.backend(setting.substring(0, colon).strip()).name().equals(backend)) {
+          given.put(
+              setting.substring(colon + 1, equals).strip(), setting.substring(equals + 1).strip());
+        }
       } else if (!setting.isBlank()) {
         throw new IllegalArgumentException("settings: \"" + setting + "\" is not key=value");
       }

@@ -43,6 +43,31 @@ final class MisspelledOption {
     return benchmark(options, all);
   }
 
+  /** A warning for each {@code -p} that only benchmarks outside the selection have. */
+  static List<String> unused(JmhOptions options) throws IOException {
+    Set<String> names = new TreeSet<>();
+    Set<String> selected = new TreeSet<>();
+    for (BenchmarkListEntry entry : all()) {
+      Set<String> own = entry.getParams().orElse(Map.of()).keySet();
+      names.addAll(own);
+      if ((options.getIncludes().isEmpty() || matches(options.getIncludes(), entry))
+          && !matches(options.getExcludes(), entry)) {
+        selected.addAll(own);
+      }
+    }
+    return names.stream()
+        .filter(name -> !selected.contains(name) && !options.explicit(name).isEmpty())
+        .map(
+            name ->
+                "-p " + name + ": not used by the selected benchmarks; -lp lists their parameters")
+        .toList();
+  }
+
+  private static boolean matches(List<String> patterns, BenchmarkListEntry entry) {
+    return patterns.stream()
+        .anyMatch(pattern -> Pattern.compile(pattern).matcher(entry.getUsername()).find());
+  }
+
   /** Whether JMH would run every benchmark there is, each with the given parameters. */
   static boolean namesNoBenchmark(List<String> options) {
     try {
@@ -66,8 +91,7 @@ final class MisspelledOption {
             .collect(Collectors.toCollection(TreeSet::new));
     try {
       for (String include : new CommandLineOptions(options.toArray(new String[0])).getIncludes()) {
-        Pattern pattern = Pattern.compile(include);
-        if (all.stream().noneMatch(entry -> pattern.matcher(entry.getUsername()).find())) {
+        if (all.stream().noneMatch(entry -> matches(List.of(include), entry))) {
           return Optional.of(
               "no benchmark matches " + include + Settings.suggestion(include, classes));
         }

@@ -7,10 +7,14 @@ import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.IterationParams;
 import org.openjdk.jmh.profile.InternalProfiler;
 import org.openjdk.jmh.results.AggregationPolicy;
+import org.openjdk.jmh.results.Aggregator;
 import org.openjdk.jmh.results.IterationResult;
 import org.openjdk.jmh.results.Result;
-import org.openjdk.jmh.results.ScalarResult;
+import org.openjdk.jmh.results.ResultRole;
 import org.openjdk.jmh.runner.IterationType;
+import org.openjdk.jmh.util.ListStatistics;
+import org.openjdk.jmh.util.SingletonStatistics;
+import org.openjdk.jmh.util.Statistics;
 
 /**
  * Carries what a trial recorded into JMH's results, each with its unit, one value a fork and
@@ -23,7 +27,7 @@ public final class TrialFigures implements InternalProfiler {
    * because JMH makes the profiler and the benchmark, and lets neither know the other; a fork is a
    * process of its own and runs one benchmark.
    */
-  private static final List<ScalarResult> REPORTED = new ArrayList<>();
+  private static final List<Reported> REPORTED = new ArrayList<>();
 
   /** For JMH. */
   public TrialFigures() {}
@@ -37,7 +41,7 @@ public final class TrialFigures implements InternalProfiler {
    */
   static void report(String name, double value, String unit) {
     synchronized (REPORTED) {
-      REPORTED.add(new ScalarResult(name, value, unit, AggregationPolicy.AVG));
+      REPORTED.add(new Reported(name, new SingletonStatistics(value), unit));
     }
   }
 
@@ -69,6 +73,31 @@ public final class TrialFigures implements InternalProfiler {
       BenchmarkParams benchmark, IterationParams iteration, IterationResult result) {
     synchronized (REPORTED) {
       return iteration.getType() == IterationType.MEASUREMENT ? List.copyOf(REPORTED) : List.of();
+    }
+  }
+
+  /**
+   * A mean over the iterations that reported it. JMH's {@code ScalarResult} has a zero result,
+   * which JMH averages in for every iteration that did not.
+   */
+  private static final class Reported extends Result<Reported> {
+    private static final long serialVersionUID = 1;
+
+    Reported(String name, Statistics values, String unit) {
+      super(ResultRole.SECONDARY, name, values, unit, AggregationPolicy.AVG);
+    }
+
+    @Override
+    protected Aggregator<Reported> getThreadAggregator() {
+      return getIterationAggregator();
+    }
+
+    @Override
+    protected Aggregator<Reported> getIterationAggregator() {
+      return results -> {
+        double[] scores = results.stream().mapToDouble(Reported::getScore).toArray();
+        return new Reported(label, new ListStatistics(scores), unit);
+      };
     }
   }
 }

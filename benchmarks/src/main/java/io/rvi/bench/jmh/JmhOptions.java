@@ -1,0 +1,89 @@
+package io.rvi.bench.jmh;
+
+import io.rvi.bench.config.ConfigException;
+import io.rvi.bench.config.ConfigSources;
+import io.rvi.bench.config.JmhParameters;
+import io.rvi.bench.lab.Lab;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.openjdk.jmh.runner.options.CommandLineOptionException;
+import org.openjdk.jmh.runner.options.CommandLineOptions;
+import org.openjdk.jmh.util.Optional;
+
+/**
+ * JMH's options plus the parameters from a configuration. These do not go through {@code -p}, which
+ * would split a setting or a path at its commas.
+ */
+final class JmhOptions extends CommandLineOptions {
+  private static final long serialVersionUID = 1;
+  private static final String WARM_UP_MAX = "warmUpMaxSeconds";
+
+  private final TreeMap<String, List<String>> configured = new TreeMap<>();
+
+  JmhOptions(List<String> arguments) throws CommandLineOptionException {
+    super(withDefaults(arguments));
+  }
+
+  private static String[] withDefaults(List<String> arguments) throws CommandLineOptionException {
+    CommandLineOptions given = new CommandLineOptions(arguments.toArray(String[]::new));
+    List<String> all = new ArrayList<>(List.of("-prof", TrialFigures.class.getName()));
+    if (!given.shouldFailOnError().hasValue()) {
+      all.addAll(List.of("-foe", "true"));
+    }
+    if (MisspelledOption.namesNoBenchmark(arguments)) {
+      all.add(0, OpenLoopLatency.class.getSimpleName());
+    }
+    all.addAll(arguments);
+    return all.toArray(String[]::new);
+  }
+
+  /** Removes {@code -c FILE}, which JMH does not know, and returns the file if there is one. */
+  static @Nullable Path removeFile(List<String> arguments) {
+    Path file = null;
+    for (Iterator<String> rest = arguments.iterator(); rest.hasNext(); ) {
+      String[] option = rest.next().split("=", 2);
+      if (option[0].equals("-c") || option[0].equals("--config")) {
+        rest.remove();
+        if (file != null || (option.length == 1 && !rest.hasNext())) {
+          throw new ConfigException(option[0] + ": give exactly one file, as in -c run.yaml");
+        }
+        file = Path.of(option.length == 1 ? rest.next() : option[1]);
+        if (option.length == 1) {
+          rest.remove();
+        }
+      }
+    }
+    return file;
+  }
+
+  /** Applies a configuration, and returns a warning for each key that JMH cannot use. */
+  List<String> configure(@Nullable Path file, Map<String, String> environment) {
+    JmhParameters parameters =
+        new JmhParameters(
+            Lab.backends(), new ConfigSources(file, environment, List.of()), this::explicit);
+    configured.putAll(parameters.values());
+    boolean ownWarmUp = getWarmupIterations().hasValue() || getWarmupTime().hasValue();
+    if (ownWarmUp && explicit(WARM_UP_MAX).isEmpty()) {
+      // An explicit -wi or -w replaces the automatic warm-up.
+      configured.put(WARM_UP_MAX, List.of("0"));
+    }
+    return parameters.warnings();
+  }
+
+  /** The values given with {@code -p}; empty if there are none. */
+  Collection<String> explicit(String name) {
+    return super.getParameter(name).orElse(List.of());
+  }
+
+  @Override
+  public Optional<Collection<String>> getParameter(String name) {
+    List<String> values = configured.get(name);
+    return values == null ? super.getParameter(name) : Optional.of(values);
+  }
+}

@@ -1,0 +1,112 @@
+package io.rvi.bench.jmh;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.rvi.bench.config.ConfigException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** How a file, variables and JMH's own options combine. */
+final class JmhOptionsTest {
+  private final List<String> warnings = new ArrayList<>();
+
+  @TempDir private Path directory;
+
+  @Test
+  void shouldPreferExplicitParametersToVariablesAndVariablesToTheFile() throws Exception {
+    JmhOptions options =
+        options(
+            "backend: isr\nreplicas: 2\nrecordBytes: 2KiB",
+            Map.of("RVI_BACKEND", "raft", "RVI_REPLICAS", "4"),
+            "-p replicas=1,5");
+
+    assertThat(options.getParameter("recordBytes").get()).containsExactly("2048");
+    assertThat(options.getParameter("backend").get()).containsExactly("raft");
+    assertThat(options.getParameter("replicas").get()).containsExactly("1", "5");
+    assertThat(options.getParameter("flush").hasValue()).isFalse();
+    assertThat(warnings).isEmpty();
+  }
+
+  @Test
+  void shouldGiveEachBackendItsOwnSettings() throws Exception {
+    String retry = "raft.server.log.appender.retry.policy";
+    JmhOptions options =
+        options(
+            "linger: 1ms\nisr.min.insync.replicas: 2\nraft." + retry + ": 1ms,10",
+            Map.of(),
+            "-p settings=linger=2ms");
+
+    assertThat(settings(options, "isr"))
+        .isEqualTo(Map.of("linger", "2ms", "min.insync.replicas", "2"));
+    assertThat(settings(options, "raft")).isEqualTo(Map.of("linger", "2ms", retry, "1ms,10"));
+  }
+
+  @Test
+  void shouldWarnOfEverythingThatHasNoEffect() throws Exception {
+    JmhOptions options =
+        options(
+            "linkDelay: 5ms\nisr.linger: 1ms",
+            Map.of(),
+            "AppendLatency -p backend=raft -p readBytes=1");
+
+    assertThat(warnings)
+        .satisfiesExactly(
+            warning -> assertThat(warning).contains("linkDelay (file", "not used by JMH"),
+            warning -> assertThat(warning).contains("isr.linger (file", "not selected"));
+    assertThat(MisspelledOption.unused(options))
+        .singleElement()
+        .asString()
+        .startsWith("-p readBytes");
+  }
+
+  @Test
+  void shouldRejectAnUnknownBackendAndAMissingOrSecondFile() {
+    assertThatThrownBy(() -> options("replicas: 1", Map.of("RVI_BACKEND", "rafft"), "-f 1"))
+        .isInstanceOf(ConfigException.class)
+        .hasMessageContainingAll("RVI_BACKEND", "did you mean raft");
+    assertThatThrownBy(() -> options("replicas: 1", Map.of(), "--config=other.yaml"))
+        .hasMessageContaining("exactly one file");
+    assertThatThrownBy(() -> JmhOptions.removeFile(new ArrayList<>(List.of("-c"))))
+        .hasMessageContaining("exactly one file");
+  }
+
+  @Test
+  void shouldLetAnExplicitWarmUpReplaceTheAutomaticOne() throws Exception {
+    String limit = "warmUpMaxSeconds";
+
+    assertThat(options("replicas: 1", Map.of(), "-f 1").getParameter(limit).hasValue()).isFalse();
+    assertThat(options("replicas: 1", Map.of(), "-wi 1").getParameter(limit).get())
+        .containsExactly("0");
+    assertThat(
+            options("replicas: 1", Map.of(), "-w 1 -p " + limit + "=9").getParameter(limit).get())
+        .containsExactly("9");
+  }
+
+  private JmhOptions options(String yaml, Map<String, String> environment, String line)
+      throws Exception {
+    List<String> arguments = new ArrayList<>(List.of(line.split(" ", -1)));
+    arguments.addAll(
+        List.of("-c", Files.writeString(directory.resolve("run.yaml"), yaml).toString()));
+    Path file = JmhOptions.removeFile(arguments);
+    JmhOptions options = new JmhOptions(arguments);
+    warnings.addAll(options.configure(file, environment));
+    return options;
+  }
+
+  private static Map<String, String> settings(JmhOptions options, String backend) {
+    ClusterParams params = new ClusterParams();
+    params.backend = backend;
+    params.replicas = 3;
+    params.recordBytes = 100;
+    params.flush = "none";
+    params.topology = "embedded";
+    params.settings = options.getParameter("settings").get().iterator().next();
+    return params.cell(false).settings();
+  }
+}
