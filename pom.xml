@@ -256,7 +256,8 @@
           </checkstyleRules>
           <consoleOutput>true</consoleOutput>
           <violationSeverity>warning</violationSeverity>
-          <includeTestSourceDirectory>false</includeTestSourceDirectory>
+          <includeTestSourceDirectory>true</includeTestSourceDirectory>
+          <suppressionsLocation>${maven.multiModuleProjectDirectory}/.mvn/checkstyle-suppressions.xml</suppressionsLocation>
           <excludeGeneratedSources>true</excludeGeneratedSources>
         </configuration>
         <dependencies>
