@@ -312,5 +312,12 @@
         <tests.excludedGroups/>
       </properties>
     </profile>
+    <profile>
+      <!-- The class path of .ci/compat's API check. -->
+      <id>japicmp</id>
+      <dependencies>
+        <dependency><groupId>com.github.siom79.japicmp</groupId><artifactId>japicmp</artifactId><version>0.27.0</version><scope>test</scope></dependency>
+      </dependencies>
+    </profile>
   </profiles>
 </project>
