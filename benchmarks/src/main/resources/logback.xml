@@ -7,5 +7,8 @@
   </appender>
   <!-- Nodes of topology embedded: what a user must know of them comes as an exception. -->
   <logger name="org.apache.ratis" level="OFF"/>
+  <!-- ZooKeeper clients log every lost connection as an error, also during shutdown. -->
+  <logger name="org.apache.curator" level="OFF"/>
+  <logger name="org.apache.zookeeper.ClientCnxn" level="OFF"/>
   <root level="ERROR"><appender-ref ref="stderr"/></root>
 </configuration>

@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Prints a citation. */
-@Command(description = "How to quote a bundle, or the figure that an id names.")
+@Command(description = "Print a citation for a bundle or figure.")
 final class CiteCommand implements Callable<Integer> {
   @Mixin private ShelfOptions options = new ShelfOptions();
 
@@ -29,10 +29,10 @@ final class CiteCommand implements Callable<Integer> {
       names = "--style",
       paramLabel = "STYLE",
       defaultValue = "text",
-      description = "text, bibtex, cff or csl (CSL-JSON).")
+      description = "Citation style: text, bibtex, cff or csl (CSL-JSON).")
   private String style = "text";
 
-  @Option(names = "--json", description = "As JSON, with the figure and its bundle.")
+  @Option(names = "--json", description = "Print JSON, including the figure and its bundle.")
   private boolean json;
 
   private final Context context;
@@ -76,6 +76,7 @@ final class CiteCommand implements Callable<Integer> {
         .orElseThrow(
             () ->
                 new CliException(
-                    ExitCode.USAGE, "--style is text, bibtex, cff or csl, not \"" + style + "\""));
+                    ExitCode.USAGE,
+                    "--style must be text, bibtex, cff or csl, not \"" + style + "\""));
   }
 }

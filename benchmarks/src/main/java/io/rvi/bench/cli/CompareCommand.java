@@ -21,9 +21,10 @@ import tools.jackson.databind.node.ObjectNode;
 /** Puts two bundles side by side. */
 @Command(
     description = {
-      "Figures of two bundles side by side, with the conditions that differ first.",
-      "Latencies of 10 repetitions or more have an interval of B/A and a verdict: faster or slower"
-          + " when all of it lies beyond a band of 10 %%, equivalent when within, else inconclusive."
+      "Compare the figures of two bundles.",
+      "Differing conditions are listed first. Latencies with at least 10 repetitions get a"
+          + " confidence interval for B/A and a verdict: faster or slower if the whole interval is"
+          + " more than 10 %% from 1, equivalent if it is within 10 %%, otherwise inconclusive."
     })
 final class CompareCommand implements Callable<Integer> {
   @Mixin private ShelfOptions options = new ShelfOptions();
@@ -31,10 +32,10 @@ final class CompareCommand implements Callable<Integer> {
   @Parameters(index = "0", paramLabel = "A", description = "A bundle's directory or id.")
   private String first = "";
 
-  @Parameters(index = "1", paramLabel = "B", description = "Another.")
+  @Parameters(index = "1", paramLabel = "B", description = "The bundle to compare with A.")
   private String second = "";
 
-  @Option(names = "--json", description = "As JSON.")
+  @Option(names = "--json", description = "Print JSON.")
   private boolean json;
 
   private final Context context;
@@ -74,7 +75,7 @@ final class CompareCommand implements Callable<Integer> {
     terminal.print("A: " + BundleText.line(a));
     terminal.print("B: " + BundleText.line(b));
     if (!comparison.differences().isEmpty()) {
-      terminal.print("Conditions that differ, so that a ratio is of these too:");
+      terminal.print("Conditions that differ and may affect the ratios:");
       comparison.differences().forEach(line -> terminal.print("  " + line));
     }
     for (BundleComparison.Row row : comparison.rows()) {

@@ -2,6 +2,7 @@ package io.rvi.bench.cli;
 
 import io.rvi.bench.experiment.Progress;
 import io.rvi.bench.experiment.Step;
+import io.rvi.bench.result.Mark;
 import java.util.Locale;
 import me.tongfei.progressbar.ConsoleProgressBarConsumer;
 import me.tongfei.progressbar.ProgressBar;
@@ -9,12 +10,16 @@ import me.tongfei.progressbar.ProgressBarBuilder;
 import me.tongfei.progressbar.ProgressBarStyle;
 import org.jspecify.annotations.Nullable;
 
-/** Tells on standard error how a run goes on: a bar on a terminal, and a line for each step. */
+/**
+ * Reports progress on standard error: a bar on a terminal, and one line per step. Baselines are
+ * many and short, so they get a line only if they fail.
+ */
 final class RunProgress implements Progress, AutoCloseable {
   /** Clears what the bar left on the present line. */
   private static final String CLEAR_LINE = "\r\u001b[K";
 
   private static final int REFRESH_MS = 500;
+  private static final int WIDTH_MAX = 120;
 
   private final Terminal terminal;
 
@@ -27,6 +32,11 @@ final class RunProgress implements Progress, AutoCloseable {
 
   RunProgress(Terminal terminal) {
     this.terminal = terminal;
+  }
+
+  /** The width of everything that a run prints. */
+  static int width(Terminal terminal) {
+    return Math.min(WIDTH_MAX, terminal.columns());
   }
 
   @Override
@@ -44,7 +54,7 @@ final class RunProgress implements Progress, AutoCloseable {
               .setInitialMax(of)
               .setStyle(ProgressBarStyle.ASCII)
               .setUpdateIntervalMillis(REFRESH_MS)
-              .setConsumer(new ConsoleProgressBarConsumer(terminal.err(), terminal.columns() - 1))
+              .setConsumer(new ConsoleProgressBarConsumer(terminal.err(), width(terminal) - 1))
               .build();
       bar = current;
     }
@@ -56,10 +66,24 @@ final class RunProgress implements Progress, AutoCloseable {
     if (silent) {
       return;
     }
-    say(String.format(Locale.ROOT, "[%2d/%d] %s: %s", number, of, step.name(), summary));
+    String prefix = String.format(Locale.ROOT, "[%2d/%d] %s: ", number, of, step.name());
+    if (summary.contains(Mark.FAILED.label())) {
+      say(prefix + summary);
+    } else if (!(step instanceof Step.FloorStep)) {
+      say(prefix + shorten(summary, width(terminal) - prefix.length()));
+    }
     if (bar != null) {
       bar.stepTo(number);
     }
+  }
+
+  /** Drops whole clauses from the end, so that no figure is separated from its marks. */
+  private static String shorten(String summary, int width) {
+    if (summary.length() <= width) {
+      return summary;
+    }
+    int end = summary.lastIndexOf("; ", width - "; ...".length());
+    return end < 0 ? "finished" : summary.substring(0, end) + "; ...";
   }
 
   /** Says a line of something that is no step. */

@@ -14,20 +14,19 @@ import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.Calibration;
 import io.rvi.bench.report.Conditions;
-import io.rvi.bench.report.DecisionText;
 import io.rvi.bench.report.Derived;
 import io.rvi.bench.report.FaultFiles;
 import io.rvi.bench.report.FaultTable;
 import io.rvi.bench.report.Rederivation;
 import io.rvi.bench.report.ReportFiles;
 import io.rvi.bench.report.RunJson;
+import io.rvi.bench.report.RunSummary;
 import io.rvi.bench.report.SideTable;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.BundleIndex;
 import io.rvi.bench.result.BundleWriter;
 import io.rvi.bench.result.Environment;
 import io.rvi.bench.result.Json;
-import io.rvi.bench.result.ResultId;
 import io.rvi.bench.result.Section;
 import io.rvi.spi.StartException;
 import java.io.IOException;
@@ -233,7 +232,7 @@ final class RunSession {
     Derived derived = Derived.of(writer.directory(), plan, findings);
     DecisionTable table = derived.table();
     Verdict verdict =
-        Verdict.of(table, findings, config, outcome.isDiskInMemory())
+        Verdict.of(plan, findings, config, outcome.isDiskInMemory())
             .with(DurabilityTable.of(plan, findings), findings.durability())
             .withSlow(findings.slow())
             .withRate(RateTable.of(plan, findings), findings.rate())
@@ -266,12 +265,9 @@ final class RunSession {
     if (outcome.json()) {
       context.terminal().out().print(FaultFiles.withTable(table, found.faults()));
     } else {
-      print(table, sideTables);
+      print(new RunSummary(plan, findings, derived), found.faults());
     }
     conclude(verdict, writer);
-    context
-        .terminal()
-        .say("Cite a figure as rvi:" + digest.substring(0, ResultId.HEX_DIGITS) + "#<its id>.");
     return verdict.exitCode();
   }
 
@@ -279,21 +275,20 @@ final class RunSession {
     return Files.readString(writer.directory().resolve(path));
   }
 
-  private void print(DecisionTable table, List<SideTable> sideTables) {
+  private void print(RunSummary summary, List<FaultFinding> faults) {
     Terminal terminal = context.terminal();
-    new DecisionText(table).lines(terminal.columns()).forEach(terminal::print);
-    sideTables.forEach(side -> side.text(terminal.columns()).forEach(terminal::print));
+    int width = RunProgress.width(terminal);
+    terminal.say("");
+    summary.lines(width).forEach(terminal::print);
+    FaultTable.of(faults).forEach(side -> side.text(width).forEach(terminal::print));
   }
 
   private void conclude(Verdict verdict, BundleWriter writer) {
     Terminal terminal = context.terminal();
-    terminal.say("");
-    terminal.say(verdict.sentence());
-    terminal.say(
-        "Report: "
-            + writer.directory().resolve(Rederivation.HTML_PATH)
-            + "; rvi show and rvi"
-            + " verify take the bundle "
-            + writer.id());
+    for (String line : verdict.lines()) {
+      RunSummary.wrap(line, RunProgress.width(terminal)).forEach(terminal::say);
+    }
+    terminal.say("Details: rvi show " + writer.directory());
+    terminal.say("Report: " + writer.directory().resolve(Rederivation.HTML_PATH));
   }
 }

@@ -22,7 +22,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Shows bundles, or one, or one figure of one. */
-@Command(description = "The bundles that there are; one of them; or the figure that an id names.")
+@Command(description = "List bundles, or show one bundle or figure.")
 final class ShowCommand implements Callable<Integer> {
   @Mixin private ShelfOptions options = new ShelfOptions();
 
@@ -32,7 +32,7 @@ final class ShowCommand implements Callable<Integer> {
       description = "A bundle's directory or id, or rvi:<hex>#experiment/cell/metric.")
   private @Nullable String name;
 
-  @Option(names = "--json", description = "As JSON.")
+  @Option(names = "--json", description = "Print JSON.")
   private boolean json;
 
   private final Context context;
@@ -77,7 +77,7 @@ final class ShowCommand implements Callable<Integer> {
     if (json) {
       context.terminal().out().print(Json.text(nodes));
     } else if (nodes.isEmpty()) {
-      context.terminal().say("No bundles yet; \"rvi run\" makes one.");
+      context.terminal().say("No bundles yet; \"rvi run\" creates one.");
     }
   }
 

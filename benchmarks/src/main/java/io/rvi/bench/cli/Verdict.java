@@ -4,18 +4,25 @@ import io.rvi.api.Flush;
 import io.rvi.bench.campaign.FaultFinding;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.experiment.AckAudit;
+import io.rvi.bench.experiment.CellWarnings;
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.experiment.DurabilityFinding;
 import io.rvi.bench.experiment.DurabilityTable;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.OutageFinding;
+import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.RateFinding;
 import io.rvi.bench.experiment.RateTable;
 import io.rvi.bench.experiment.SlowFinding;
+import io.rvi.bench.experiment.Tables;
+import io.rvi.bench.experiment.Warning;
+import io.rvi.bench.result.Mark;
 import io.rvi.bench.result.Validity;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * What a finished run is good for.
@@ -32,13 +39,13 @@ record Verdict(Validity validity, List<String> reasons, int exitCode) {
   /**
    * Judges a run.
    *
-   * @param table what it showed
+   * @param plan what was to be run
    * @param findings what each step showed
    * @param config what was asked for
    * @param isDiskInMemory whether fsync cost nothing
    */
-  static Verdict of(
-      DecisionTable table, Findings findings, RunConfig config, boolean isDiskInMemory) {
+  static Verdict of(Plan plan, Findings findings, RunConfig config, boolean isDiskInMemory) {
+    DecisionTable table = Tables.of(plan, findings);
     List<String> fatal = new ArrayList<>();
     List<String> reasons = new ArrayList<>();
     if (!findings.complete()) {
@@ -50,11 +57,20 @@ record Verdict(Validity validity, List<String> reasons, int exitCode) {
     if (isDiskInMemory && config.grid().flushes().stream().anyMatch(f -> f != Flush.NONE)) {
       reasons.add("node data lies in memory, where fsync costs nothing");
     }
+    boolean isUnsafe = findings.outages().stream().anyMatch(Verdict::isBroken);
+    Map<String, List<Warning>> warnings = CellWarnings.of(plan, findings);
     for (Row row : table.rows()) {
-      row.marks().stream()
-          .filter(mark -> !mark.equals(DecisionTable.DEGRADED_PAIR)) // The stamp has said it once.
-          .filter(mark -> !mark.startsWith(DecisionTable.LINKS_DELAYED)) // No defect: asked for.
-          .forEach(mark -> (isFatal(mark) ? fatal : reasons).add(row.cell() + ": " + mark));
+      isUnsafe |= row.faults().lost() > 0;
+      for (Warning warning : warnings.getOrDefault(row.cell(), List.of())) {
+        Mark mark = warning.mark();
+        boolean isViolation = mark == Mark.PROMISE_BROKEN || mark == Mark.PROMISE_BROKEN_BY_LOSSES;
+        isUnsafe |= isViolation;
+        if (mark == Mark.FAILED || mark == Mark.NOT_RUN) {
+          fatal.add(row.cell() + ": " + warning.text());
+        } else if (isViolation || affectsHeadline(mark, row)) {
+          reasons.add(row.cell() + ": " + warning.text());
+        }
+      }
     }
     for (OutageFinding outage : findings.outages()) {
       String where = "outages of " + outage.cell() + ", cluster " + (outage.fork() + 1) + ": ";
@@ -65,14 +81,6 @@ record Verdict(Validity validity, List<String> reasons, int exitCode) {
         reasons.add(where + "PROMISE BROKEN");
       }
     }
-    boolean isUnsafe =
-        findings.outages().stream().anyMatch(Verdict::isBroken)
-            || table.rows().stream()
-                .anyMatch(
-                    row ->
-                        row.faults().lost() > 0
-                            || row.marks().stream()
-                                .anyMatch(mark -> mark.startsWith("PROMISE BROKEN")));
     int exitCode = exitCode(table, fatal, isUnsafe);
     fatal.addAll(reasons);
     Validity validity =
@@ -178,6 +186,14 @@ record Verdict(Validity validity, List<String> reasons, int exitCode) {
         isUnsafe = true;
         all.add(where + "PROMISE BROKEN");
       }
+      List<List<Mark>> marks =
+          findings.stream()
+              .filter(other -> other.cell().equals(finding.cell()))
+              .map(SlowFinding::marks)
+              .toList();
+      finding.marks().stream()
+          .filter(Mark.ofMedian(marks)::contains)
+          .forEach(mark -> all.add(where + mark.label()));
       for (SlowFinding.Level level : finding.levels()) {
         if (level.voidBecause() != null) {
           all.add(where + level.level().label() + " void: " + level.voidBecause());
@@ -189,7 +205,8 @@ record Verdict(Validity validity, List<String> reasons, int exitCode) {
 
   /**
    * With what offered rates showed: a climb that was not made to its end makes the run invalid, and
-   * what went on besides degrades it. That a rate was missed is what a climb is there to find.
+   * a mark on the sustained rate degrades it. That a rate was missed is what a climb is there to
+   * find.
    *
    * @param table of the run
    * @param findings every climb of it
@@ -205,7 +222,11 @@ record Verdict(Validity validity, List<String> reasons, int exitCode) {
     boolean isInvalid = !all.isEmpty();
     table
         .sustained()
-        .forEach(one -> one.marks().forEach(mark -> all.add("rate, " + one.cell() + ": " + mark)));
+        .forEach(
+            one ->
+                one.rate()
+                    .marks()
+                    .forEach(mark -> all.add("rate, " + one.cell() + ": " + mark.label())));
     return outweighedBy(all, false, isInvalid);
   }
 
@@ -214,12 +235,26 @@ record Verdict(Validity validity, List<String> reasons, int exitCode) {
     return reasons.isEmpty() ? validity.toString() : validity + ": " + String.join("; ", reasons);
   }
 
+  /** For the terminal: every reason if the run failed, otherwise the first and a count. */
+  List<String> lines() {
+    if (reasons.size() <= 1) {
+      return List.of(sentence());
+    }
+    return exitCode == ExitCode.FINE
+        ? List.of(validity + ": " + reasons.get(0) + "; and " + (reasons.size() - 1) + " more")
+        : Stream.concat(Stream.of(validity + ":"), reasons.stream().map(reason -> "! " + reason))
+            .toList();
+  }
+
   private static boolean isBroken(OutageFinding outage) {
     return outage.audit() != null && !outage.audit().clean();
   }
 
-  private static boolean isFatal(String mark) {
-    return mark.startsWith("FAILED") || mark.equals("NOT RUN");
+  /** A mark that is only on a tail percentile stays with it and does not degrade the bundle. */
+  private static boolean affectsHeadline(Mark mark, Row row) {
+    return mark == Mark.ONE_JVM
+        || row.load().p50().marks().contains(mark)
+        || row.load().throughput().marks().contains(mark);
   }
 
   /** The gravest matter decides: a broken promise, then a failed run, then a wrong prediction. */

@@ -16,9 +16,11 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Checks bundles. */
 @Command(
-    description =
-        "Check every byte of bundles against their manifests, derive again what was derived, and"
-            + " check the directory's index. Without names: every bundle of the directory.")
+    description = {
+      "Check the hashes and derived values of bundles.",
+      "Checks every file against the manifest, recomputes values, verdicts and marks from the raw"
+          + " data, and checks the index. Without arguments, checks every bundle in the directory."
+    })
 final class VerifyCommand implements Callable<Integer> {
   @Mixin private ShelfOptions options = new ShelfOptions();
 
@@ -28,7 +30,7 @@ final class VerifyCommand implements Callable<Integer> {
       description = "Directories, ids or rvi:<hex> of bundles.")
   private List<String> names = List.of();
 
-  @Option(names = "--json", description = "As JSON.")
+  @Option(names = "--json", description = "Print JSON.")
   private boolean json;
 
   private final Context context;
@@ -58,7 +60,8 @@ final class VerifyCommand implements Callable<Integer> {
         options.shelf().directories().stream().map(path -> path.getFileName().toString()).toList();
     if (all.isEmpty()) {
       throw new CliException(
-          ExitCode.USAGE, "there is no bundle to verify; \"rvi run\" makes one, or name a BUNDLE");
+          ExitCode.USAGE,
+          "there is no bundle to verify; \"rvi run\" creates one, or name a BUNDLE");
     }
     return all;
   }

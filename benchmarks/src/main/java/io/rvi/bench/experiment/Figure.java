@@ -1,8 +1,11 @@
 package io.rvi.bench.experiment;
 
+import io.rvi.bench.result.Mark;
 import io.rvi.bench.stats.Bootstrap;
 import io.rvi.bench.stats.Interval;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param forks the sample size, 0 or more: the fresh clusters that it was measured on, or, where
  *     several trials share one, the trials
  * @param remark why there is no value, or how to read it; may be empty
+ * @param marks warnings that are printed with the value
  */
 public record Figure(
     @Nullable Double value,
@@ -27,7 +31,8 @@ public record Figure(
     @Nullable Double high,
     boolean atLeast,
     int forks,
-    String remark) {
+    String remark,
+    List<Mark> marks) {
   /** Fewer trials than this carry no interval. */
   private static final int TRIALS_FOR_INTERVAL = 5;
 
@@ -39,6 +44,19 @@ public record Figure(
     requireFinite(value);
     requireFinite(low);
     requireFinite(high);
+    marks = marks == null ? List.of() : List.copyOf(marks); // Absent in bundle format 1.
+  }
+
+  /** An unmarked figure. */
+  public Figure(
+      @Nullable Double value,
+      String unit,
+      @Nullable Double low,
+      @Nullable Double high,
+      boolean atLeast,
+      int forks,
+      String remark) {
+    this(value, unit, low, high, atLeast, forks, remark, List.of());
   }
 
   /**
@@ -117,11 +135,25 @@ public record Figure(
    * @param words the remark
    */
   public Figure withRemark(String words) {
-    return new Figure(value, unit, low, high, atLeast, forks, words);
+    return new Figure(value, unit, low, high, atLeast, forks, words, marks);
+  }
+
+  /** This figure with additional marks. */
+  public Figure withMarks(Collection<Mark> more) {
+    return new Figure(value, unit, low, high, atLeast, forks, remark, Mark.union(marks, more));
   }
 
   /** Such as {@code 1.23 ms}, {@code >= 10000 ms} or {@code n/a}; three significant digits. */
   public String text() {
+    return valueText() + Mark.suffix(marks);
+  }
+
+  /** Like {@link #text} with marks as letters, for tables that print a {@link Mark#legend}. */
+  public String briefText() {
+    return valueText() + Mark.letters(marks);
+  }
+
+  private String valueText() {
     if (value == null) {
       return "n/a";
     }

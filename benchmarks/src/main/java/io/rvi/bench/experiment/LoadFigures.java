@@ -1,6 +1,7 @@
 package io.rvi.bench.experiment;
 
 import io.rvi.bench.load.Percentile;
+import io.rvi.bench.result.Mark;
 import io.rvi.bench.stats.Bootstrap;
 import io.rvi.bench.stats.Interval;
 import java.util.List;
@@ -13,9 +14,32 @@ import java.util.function.ToDoubleFunction;
  * them, and refused where one repetition does not show what the figure would say.
  *
  * @param seed of the intervals' resampling
+ * @param marksFigures {@link Plan#marksFigures}
  */
-record LoadFigures(long seed) {
+record LoadFigures(long seed, boolean marksFigures) {
   private static final double NS_PER_MS = 1e6;
+
+  LoadFigures(long seed) {
+    this(seed, true);
+  }
+
+  LoadFigures(Plan plan) {
+    this(plan.seed(), plan.marksFigures());
+  }
+
+  /** Adds the marks of the loads that a figure summarizes. */
+  Figure marked(Figure figure, List<LoadFinding> loads, Function<LoadFinding, List<Mark>> marks) {
+    return marksFigures && figure.value() != null
+        ? figure.withMarks(Mark.ofMedian(loads.stream().map(marks).toList()))
+        : figure;
+  }
+
+  Figure throughput(List<LoadFinding> loads) {
+    return marked(
+        median(loads, LoadFinding::throughputPerSecond, "records/s"),
+        loads,
+        LoadFinding::throughputMarks);
+  }
 
   /**
    * A percentile in milliseconds.
@@ -25,7 +49,8 @@ record LoadFigures(long seed) {
    */
   Figure percentile(List<LoadFinding> loads, Function<LoadFinding, Percentile> which) {
     if (loads.stream().anyMatch(LoadFinding::saturated)) {
-      return Figure.missing("ms", "the rate was missed: the figure would be of a growing queue");
+      return Figure.missing("ms", "the rate was missed: the figure would be of a growing queue")
+          .withMarks(marksFigures ? List.of(Mark.SATURATED) : List.of());
     }
     List<Percentile> percentiles = loads.stream().map(which).toList();
     Optional<Percentile> poor =
@@ -35,9 +60,12 @@ record LoadFigures(long seed) {
     }
     Figure figure = median(percentiles, percentile -> percentile.valueNs() / NS_PER_MS, "ms");
     boolean atLeast = percentiles.stream().anyMatch(Percentile::atLeast);
-    return atLeast && figure.value() != null
-        ? Figure.atLeast(figure.value(), "ms", figure.forks())
-        : figure;
+    return marked(
+        atLeast && figure.value() != null
+            ? Figure.atLeast(figure.value(), "ms", figure.forks())
+            : figure,
+        loads,
+        load -> load.marks(which.apply(load)));
   }
 
   /**

@@ -5,6 +5,8 @@ import io.rvi.bench.load.Outcome;
 import io.rvi.bench.load.OutcomeCounts;
 import io.rvi.bench.load.Percentile;
 import io.rvi.bench.load.warmup.WarmUpCurve;
+import io.rvi.bench.result.Mark;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -154,6 +156,29 @@ public record LoadFinding(
     return with(bytes, ownNs, latency, throughput);
   }
 
+  /** This finding with a rate that was judged round by round. */
+  LoadFinding withRate(double achieved, boolean missed) {
+    return new LoadFinding(
+        targetPerSecond,
+        achieved,
+        p50,
+        p99,
+        p999,
+        serviceP50Ns,
+        latenessP99Ns,
+        counts,
+        missed,
+        senderLate,
+        unsteady,
+        throughputPerSecond,
+        throughputCounts,
+        conditions,
+        bytes,
+        ownNs,
+        warmUp,
+        throughputWarmUp);
+  }
+
   private LoadFinding with(
       @Nullable LoadBytes counted,
       @Nullable List<Long> quantilesNs,
@@ -208,5 +233,25 @@ public record LoadFinding(
         throughputPerSecond,
         throughputCounts,
         conditions);
+  }
+
+  /** The marks of one of this load's percentiles, such as {@code marks(p99())}. */
+  public List<Mark> marks(Percentile percentile) {
+    List<Mark> marks = new ArrayList<>(ConditionMarks.ofWarmUp(warmUp));
+    if (saturated) {
+      marks.add(Mark.SATURATED);
+    } else if (unsteady) {
+      marks.add(Mark.NOT_STEADY);
+    }
+    if (percentile.senderLate()) {
+      marks.add(Mark.SENDER_LATE);
+    }
+    return Mark.union(
+        marks, conditions == null ? List.of() : conditions.marks(percentile.quantile()));
+  }
+
+  /** The marks of the throughput. Full CPUs are expected at saturation and are not marked. */
+  public List<Mark> throughputMarks() {
+    return ConditionMarks.ofWarmUp(throughputWarmUp);
   }
 }

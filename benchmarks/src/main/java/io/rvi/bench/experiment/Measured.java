@@ -1,6 +1,7 @@
 package io.rvi.bench.experiment;
 
 import io.rvi.bench.load.Percentile;
+import io.rvi.bench.result.Mark;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -65,14 +66,17 @@ record Measured(Cell cell, String metric, List<Double> ms, List<String> disturbe
     if (percentile.atLeast()) {
       return "the percentile lies among failed appends";
     }
-    if (load.unsteady()) {
-      return "NOT STEADY";
+    for (Mark mark : load.marks(percentile)) {
+      if (mark == Mark.NOT_STEADY || mark == Mark.SENDER_LATE) {
+        return mark.label();
+      }
     }
     LoadConditions conditions = load.conditions();
     return conditions == null
         ? ""
-        : conditions.marks(load).stream()
-            .filter(mark -> mark.startsWith("LEADER ") || mark.startsWith("JVM PAUSES"))
+        : conditions.warnings().stream()
+            .filter(warning -> warning.mark() != Mark.SENDER_BUSY)
+            .map(Warning::text)
             .collect(Collectors.joining("; "));
   }
 

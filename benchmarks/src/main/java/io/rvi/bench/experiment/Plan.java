@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param predictions what theory expects
  * @param differences in which settings the backends differ though none need, each with its values,
  *     as was allowed; empty for an equal pair
+ * @param rules the version of the rules that derive marks and verdicts, from 1 to {@link #RULES}
  */
 public record Plan(
     String name,
@@ -40,13 +41,60 @@ public record Plan(
     @Nullable LoadScope load,
     List<Step> steps,
     List<Prediction> predictions,
-    List<String> differences) {
+    List<String> differences,
+    int rules) {
+  /**
+   * The rules of new runs. Version 1 marks whole cells; version 2 marks individual figures. A
+   * bundle is always derived under the rules it was recorded with.
+   */
+  public static final int RULES = 2;
+
   /** Copies the lists. */
   public Plan {
     cells = List.copyOf(cells);
     steps = List.copyOf(steps);
     predictions = List.copyOf(predictions);
     differences = List.copyOf(differences);
+    if (rules < 1 || rules > RULES) {
+      throw new IllegalArgumentException(
+          "rules version "
+              + rules
+              + " is not between 1 and "
+              + RULES
+              + "; use the rvi release that wrote this plan");
+    }
+  }
+
+  /** A plan under the current rules. */
+  public Plan(
+      String name,
+      long seed,
+      int repetitions,
+      Shape shape,
+      List<Cell> cells,
+      @Nullable OutagePlan outages,
+      @Nullable DurabilityPlan durability,
+      @Nullable SlowPlan slow,
+      @Nullable RatePlan rate,
+      @Nullable LoadScope load,
+      List<Step> steps,
+      List<Prediction> predictions,
+      List<String> differences) {
+    this(
+        name,
+        seed,
+        repetitions,
+        shape,
+        cells,
+        outages,
+        durability,
+        slow,
+        rate,
+        load,
+        steps,
+        predictions,
+        differences,
+        RULES);
   }
 
   /**
@@ -203,7 +251,7 @@ public record Plan(
     cells.stream()
         .filter(repeated::loads)
         .forEach(cell -> all.addAll(Predictions.latency(cell, shape, found)));
-    return with(all, differences);
+    return with(all, differences, rules);
   }
 
   /**
@@ -212,7 +260,7 @@ public record Plan(
    * @param written all of its predictions
    */
   public Plan withPredictions(List<Prediction> written) {
-    return with(written, differences);
+    return with(written, differences, rules);
   }
 
   /**
@@ -221,10 +269,20 @@ public record Plan(
    * @param allowed each difference with its values
    */
   public Plan withDifferences(List<String> allowed) {
-    return with(predictions, allowed);
+    return with(predictions, allowed, rules);
   }
 
-  private Plan with(List<Prediction> expected, List<String> allowed) {
+  /** This plan under the rules it was recorded with. */
+  public Plan withRules(int version) {
+    return with(predictions, differences, version);
+  }
+
+  /** Whether its rules attach marks to individual figures. */
+  public boolean marksFigures() {
+    return rules >= 2;
+  }
+
+  private Plan with(List<Prediction> expected, List<String> allowed, int version) {
     return new Plan(
         name,
         seed,
@@ -238,6 +296,7 @@ public record Plan(
         load,
         steps,
         expected,
-        allowed);
+        allowed,
+        version);
   }
 }

@@ -2,6 +2,8 @@ package io.rvi.bench.experiment;
 
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.Outcome;
+import io.rvi.bench.load.Percentile;
+import io.rvi.bench.result.Mark;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -11,6 +13,7 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -117,7 +120,7 @@ public record RateTable(double latencyMaxMs, List<Row> rows, List<Sustained> sus
       List<RateFinding> found =
           findings.rate().stream().filter(one -> one.cell().equals(cell.name())).toList();
       if (!found.isEmpty()) {
-        OfCell of = new OfCell(rate, cell, found, new LoadFigures(plan.seed()));
+        OfCell of = new OfCell(rate, cell, found, new LoadFigures(plan));
         rows.addAll(of.rows());
         sustained.add(of.sustained());
       }
@@ -133,13 +136,16 @@ public record RateTable(double latencyMaxMs, List<Row> rows, List<Sustained> sus
       return rates.stream().map(this::row).toList();
     }
 
+    private List<LoadFinding> loadsAt(int rate) {
+      return found.stream()
+          .flatMap(one -> one.rungs().stream())
+          .filter(rung -> rung.rate() == rate)
+          .map(RateFinding.Rung::load)
+          .toList();
+    }
+
     private Row row(int rate) {
-      List<LoadFinding> loads =
-          found.stream()
-              .flatMap(one -> one.rungs().stream())
-              .filter(rung -> rung.rate() == rate)
-              .map(RateFinding.Rung::load)
-              .toList();
+      List<LoadFinding> loads = loadsAt(rate);
       String remark = remark(rate, loads.size());
       // Where nobody was offered the rate, its figures say why.
       UnaryOperator<Figure> said = one -> loads.isEmpty() ? one.withRemark(remark) : one;
@@ -161,12 +167,13 @@ public record RateTable(double latencyMaxMs, List<Row> rows, List<Sustained> sus
     }
 
     /** A load that missed its rate is never steady, and says so by that. */
-    private static List<String> marks(List<LoadFinding> loads, String what) {
-      List<String> marks = new ArrayList<>(ConditionMarks.of(loads, what));
+    private List<String> marks(List<LoadFinding> loads, String what) {
+      List<String> marks =
+          new ArrayList<>(Warning.texts(ConditionMarks.of(loads, what, figures.marksFigures())));
       long unsteady = loads.stream().filter(load -> load.unsteady() && !load.saturated()).count();
-      if (unsteady > 0) {
+      if (unsteady > 0 && !figures.marksFigures()) {
         String where = ": in " + unsteady + " of " + loads.size() + " " + what;
-        marks.add("NOT STEADY" + (loads.size() == 1 ? "" : where));
+        marks.add(Mark.NOT_STEADY.label() + (loads.size() == 1 ? "" : where));
       }
       return marks;
     }
@@ -221,10 +228,26 @@ public record RateTable(double latencyMaxMs, List<Row> rows, List<Sustained> sus
       List<LoadFinding> loads =
           found.stream().flatMap(one -> one.rungs().stream()).map(RateFinding.Rung::load).toList();
       List<String> marks = marks(loads, "loads");
+      // A disturbed tail can make a rate fail, but cannot make it hold.
+      Figure highest = marked(highest(climbs), LoadFinding::p50);
       if (cell.topology() == Topology.EMBEDDED) {
-        marks.add("ONE JVM: NOT CITABLE");
+        marks.add(CellWarnings.ONE_JVM.text());
       }
-      return new Sustained(cell.name(), highest(climbs), next(climbs), marks);
+      return new Sustained(cell.name(), highest, marked(next(climbs), LoadFinding::p99), marks);
+    }
+
+    /** Full CPUs and a missed rate are what a search for the limit expects, so neither marks it. */
+    private Figure marked(Figure rate, Function<LoadFinding, Percentile> which) {
+      Double value = rate.value();
+      return value == null
+          ? rate
+          : figures.marked(
+              rate,
+              loadsAt(value.intValue()),
+              load ->
+                  load.marks(which.apply(load)).stream()
+                      .filter(mark -> mark != Mark.CPU_STARVED && mark != Mark.SATURATED)
+                      .toList());
     }
 
     private Figure highest(List<NavigableMap<Integer, RungVerdict>> climbs) {
@@ -265,10 +288,7 @@ public record RateTable(double latencyMaxMs, List<Row> rows, List<Sustained> sus
     }
 
     private boolean carries(int rate) {
-      return found.stream()
-          .flatMap(one -> one.rungs().stream())
-          .filter(rung -> rung.rate() == rate)
-          .allMatch(rung -> rung.load().p99().carried());
+      return loadsAt(rate).stream().allMatch(load -> load.p99().carried());
     }
 
     /** The lowest rate above that which all climbs hold, that one of them did not hold. */

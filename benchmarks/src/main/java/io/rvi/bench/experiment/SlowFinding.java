@@ -2,6 +2,7 @@ package io.rvi.bench.experiment;
 
 import io.rvi.bench.load.OutcomeCounts;
 import io.rvi.bench.load.warmup.WarmUpCurve;
+import io.rvi.bench.result.Mark;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +46,11 @@ public record SlowFinding(
       @Nullable OutcomeCounts counts,
       @Nullable String failure) {
     this(cell, fork, seed, detectionMs, levels, audit, counts, failure, null);
+  }
+
+  /** The marks of every latency measured on this cluster. */
+  public List<Mark> marks() {
+    return ConditionMarks.ofWarmUp(warmUp);
   }
 
   /** The directory of its raw files, with a slash at the end. */

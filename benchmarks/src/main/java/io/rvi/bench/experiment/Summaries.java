@@ -1,6 +1,6 @@
 package io.rvi.bench.experiment;
 
-import java.util.List;
+import io.rvi.bench.result.Mark;
 import java.util.Locale;
 import java.util.NavigableMap;
 import org.jspecify.annotations.Nullable;
@@ -13,13 +13,7 @@ final class Summaries {
     StringBuilder line = new StringBuilder();
     LoadFinding load = finding.load();
     if (load != null) {
-      line.append("p50 ").append(load.p50().text()).append(", p99 ").append(load.p99().text());
-      line.append(
-          String.format(Locale.ROOT, ", %.0f records/s at full speed", load.throughputPerSecond()));
-      line.append(load.saturated() ? ", SATURATED" : "");
-      for (String mark : ConditionMarks.of(List.of(finding))) {
-        line.append(", ").append(mark.replaceFirst(":.*", ""));
-      }
+      line.append("p50 ").append(load.p50().text()).append(Mark.suffix(load.marks(load.p50())));
     }
     CrashFinding crash = finding.crash();
     if (crash != null) {

@@ -1,6 +1,5 @@
 package io.rvi.bench.experiment;
 
-import io.rvi.bench.lab.Topology;
 import io.rvi.bench.stats.Bootstrap;
 import io.rvi.bench.stats.Interval;
 import io.rvi.bench.stats.ZeroEvents;
@@ -37,7 +36,7 @@ public final class Tables {
     this.plan = plan;
     this.findings = findings;
     this.repetitions = Repetitions.of(plan);
-    this.figures = new LoadFigures(plan.seed());
+    this.figures = new LoadFigures(plan);
   }
 
   /**
@@ -64,7 +63,7 @@ public final class Tables {
    * Each cell that a plan has a step for, of whatever kind: a run of outages alone has no cells of
    * its own, and its outages are read by cell all the same.
    */
-  private static Collection<Cell> tabled(Plan plan) {
+  static Collection<Cell> tabled(Plan plan) {
     Map<String, Cell> cells = new LinkedHashMap<>();
     Stream<Cell> own = plan.cells().stream().filter(cell -> isMeasured(plan, cell));
     Stream.concat(own, plan.trialCells()).forEach(cell -> cells.putIfAbsent(cell.name(), cell));
@@ -104,7 +103,7 @@ public final class Tables {
               + " trials.");
     }
     if (shape.hasLoad()) {
-      addLoadNotes(notes);
+      notes.addAll(LoadNotes.of(plan, findings));
     }
     notes.add(
         String.format(
@@ -121,41 +120,6 @@ public final class Tables {
                 + " repetition(s) a cell: no intervals, do not cite differences."
             : "Intervals: 95 %, bootstrap over repetitions.");
     return notes;
-  }
-
-  private void addLoadNotes(List<String> notes) {
-    Shape shape = plan.shape();
-    notes.add(
-        String.format(
-            Locale.ROOT,
-            "Latency: open loop at %.0f records/s%s for %d s, from the intended start, over every"
-                + " intended append; before it %d s with %d appends under way, a collection of garbage,"
-                + " and %d s of the same load.",
-            shape.ratePerSecond(),
-            shape.workloadOrAppends().inWords(),
-            shape.measured().toSeconds(),
-            shape.warmUp().toSeconds(),
-            LoadTrial.WARMING_DEPTH,
-            shape.warmUp().toSeconds()));
-    if (shape.delay().isPresent()) {
-      notes.add(
-          String.format(
-              Locale.ROOT,
-              "Delayed links: JVMs are warmed over plain ones; latency and throughput are over"
-                  + " delayed ones, crashes over plain ones."));
-    }
-    if (shape.saturation().isZero()) {
-      return;
-    }
-    notes.add(
-        String.format(
-            Locale.ROOT,
-            "Throughput: %d appends under way, %.1f s after %.1f s of warm-up, right after the open"
-                + " loop: of JVMs that have run for seconds. Latency, throughput and crashes of a cell"
-                + " share one cluster.",
-            LoadTrial.PIPELINE_DEPTH,
-            shape.saturation().toMillis() * 2 / 3_000.0,
-            shape.saturation().toMillis() / 3_000.0));
   }
 
   private DecisionTable.Row row(Cell cell) {
@@ -175,7 +139,7 @@ public final class Tables {
         cell.topology().name().toLowerCase(Locale.ROOT),
         load(cell, loads),
         faults(cell, crashes, losses),
-        marks(cell, own));
+        Warning.texts(CellWarnings.of(plan, findings, cell)));
   }
 
   private DecisionTable.Load load(Cell cell, List<LoadFinding> loads) {
@@ -192,11 +156,11 @@ public final class Tables {
         figures.percentile(loads, LoadFinding::p99),
         plan.shape().saturation().isZero() && !loads.isEmpty()
             ? Figure.missing("records/s", NOT_MEASURED)
-            : figures.median(loads, LoadFinding::throughputPerSecond, "records/s"),
+            : figures.throughput(loads),
         floor,
         plan.shape().delay(cell).isPresent()
             ? Figure.missing("x", "the cell's links were delayed, the floor's were not")
-            : floorRatio(loads, p50, floors, floor));
+            : floorRatio(loads, p50, floors, floor).withMarks(p50.marks()));
   }
 
   private DecisionTable.Load notLoaded(Figure floor) {
@@ -300,45 +264,5 @@ public final class Tables {
     return outages.isEmpty()
         ? Figure.missing("ms", "writes did not resume, or no trial")
         : figures.median(outages, outage -> outage / NS_PER_MS, "ms");
-  }
-
-  private List<String> marks(Cell cell, List<CellFinding> own) {
-    List<String> marks = new ArrayList<>();
-    if (plan.shape().delay(cell).isPresent()) {
-      marks.add(
-          DecisionTable.LINKS_DELAYED + ": " + plan.shape().linkDelay() + " each way, under load");
-    }
-    if (own.isEmpty() && isMeasured(plan, cell)) {
-      marks.add("NOT RUN");
-    }
-    for (CellFinding finding : own) {
-      if (finding.failure() != null) {
-        marks.add("FAILED: " + finding.failure());
-      }
-    }
-    if (own.stream().map(CellFinding::load).anyMatch(load -> load != null && load.saturated())) {
-      marks.add("SATURATED");
-    }
-    marks.addAll(ConditionMarks.of(own));
-    if (own.stream().map(CellFinding::load).anyMatch(load -> load != null && load.unsteady())) {
-      marks.add("NOT STEADY");
-    }
-    if (own.stream()
-        .map(CellFinding::crash)
-        .anyMatch(crash -> crash != null && !crash.audit().clean())) {
-      marks.add("PROMISE BROKEN");
-    }
-    if (own.stream()
-        .map(CellFinding::loss)
-        .anyMatch(loss -> loss != null && loss.promiseBroken())) {
-      marks.add("PROMISE BROKEN BY LOSSES");
-    }
-    if (!plan.differences().isEmpty()) {
-      marks.add(DecisionTable.DEGRADED_PAIR);
-    }
-    if (cell.topology() == Topology.EMBEDDED) {
-      marks.add("ONE JVM: NOT CITABLE");
-    }
-    return marks;
   }
 }

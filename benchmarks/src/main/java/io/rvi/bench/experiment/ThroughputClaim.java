@@ -16,7 +16,6 @@ final class ThroughputClaim {
   private static final String ID = "C28";
   private static final String CLAIM =
       "at equal replica counts both protocols bear about the same throughput";
-  private static final String UNIT = "records/s";
 
   private final Plan plan;
   private final Findings findings;
@@ -82,6 +81,6 @@ final class ThroughputClaim {
             .filter(Objects::nonNull)
             .filter(load -> load.throughputPerSecond() > 0)
             .toList();
-    return new LoadFigures(plan.seed()).median(loads, LoadFinding::throughputPerSecond, UNIT);
+    return new LoadFigures(plan).throughput(loads);
   }
 }

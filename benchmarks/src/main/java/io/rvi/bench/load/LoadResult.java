@@ -5,6 +5,8 @@ import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.function.IntToLongFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -19,17 +21,17 @@ public record LoadResult(OpenLoopPlan plan, OperationLog operations, SenderCost 
   /** A load that commits less than this share of its target rate is saturated. */
   public static final double SATURATED_BELOW = 0.95;
 
-  /** A sender whose lateness at p99 is above this share of the median response says so. */
+  /** A percentile is marked if the sender's lateness accounts for more than this share of it. */
   public static final double LATE_ABOVE = 0.10;
 
   /**
-   * Medians of the parts of a steady load differ by at most this factor. Wide enough for the noise
-   * of a few thousand operations, and far below the fall of a JVM that is still compiling.
+   * The medians of the first and last third of a load may differ by this factor. Warm medians
+   * scatter by about 30 % on a shared machine.
    */
-  public static final double STEADY_WITHIN = 1.25;
+  public static final double STEADY_WITHIN = 1.4;
 
-  /** Parts of the measured time whose medians are compared. */
-  private static final int STEADY_PARTS = 3;
+  /** The middle third may overshoot by this factor, so that a fall to a plateau is a trend too. */
+  private static final double TREND_SLACK = 1.1;
 
   /** The response time of an operation without success, where times are ranked. */
   private static final long FAILED = Long.MAX_VALUE;
@@ -65,12 +67,18 @@ public record LoadResult(OpenLoopPlan plan, OperationLog operations, SenderCost 
    * @param quantile above 0, below 1
    */
   public Percentile percentile(double quantile) {
-    long[] committed = committedResponsesNs();
+    long[] committed = committedNs(operations::responseNs);
     long intended = intended();
     boolean carried = SampleSize.carries(quantile, intended);
     long rank = Math.max(1, (long) Math.ceil(quantile * intended));
     return rank <= committed.length
-        ? new Percentile(quantile, committed[(int) rank - 1], false, carried, intended)
+        ? new Percentile(
+            quantile,
+            committed[(int) rank - 1],
+            false,
+            carried,
+            intended,
+            committedNs(operations::serviceNs)[(int) rank - 1])
         : new Percentile(quantile, plan.deadline().toNanos(), true, carried, intended);
   }
 
@@ -95,9 +103,9 @@ public record LoadResult(OpenLoopPlan plan, OperationLog operations, SenderCost 
         || counts().of(Outcome.OVERFLOWED) > 0;
   }
 
-  /** Whether the sender was so late that the response times are partly its own. */
+  /** Whether the sender's lateness shows in p50, p99 or p99.9: {@link Percentile#senderLate}. */
   public boolean senderLate() {
-    return latenessNs(0.99) > LATE_ABOVE * percentile(0.5).valueNs();
+    return Stream.of(0.5, 0.99, 0.999).map(this::percentile).anyMatch(Percentile::senderLate);
   }
 
   /**
@@ -117,35 +125,37 @@ public record LoadResult(OpenLoopPlan plan, OperationLog operations, SenderCost 
     return late.length == 0 ? 0 : late[(int) Math.max(1, Math.ceil(quantile * late.length)) - 1];
   }
 
-  /**
-   * Whether the response time stayed where it was: the medians of the thirds of the measured part,
-   * by intended start, lie within {@link #STEADY_WITHIN}. Where they do not, the figures are those
-   * of a warm-up, or of a system that drifts. A third whose median operation failed is not steady.
-   */
+  /** Whether latency did not drift during the measured part: {@link #isSteady}. */
   public boolean steady() {
-    int first = first();
-    int count = operations.size() - first;
-    if (count < STEADY_PARTS) {
-      return false;
-    }
-    long least = Long.MAX_VALUE;
-    long most = 0;
-    for (int part = 0; part < STEADY_PARTS; part++) {
-      long median =
-          medianNs(first + count * part / STEADY_PARTS, first + count * (part + 1) / STEADY_PARTS);
-      least = Math.min(least, median);
-      most = Math.max(most, median);
-    }
-    return most != FAILED && most <= STEADY_WITHIN * least;
+    return isSteady(
+        IntStream.range(first(), operations.size())
+            .mapToLong(
+                i -> operations.outcome(i) == Outcome.COMMITTED ? operations.responseNs(i) : FAILED)
+            .toArray());
   }
 
-  /** Of a range of operations, a failed one as infinite. */
-  private long medianNs(int from, int to) {
-    long[] times = new long[to - from];
-    for (int i = from; i < to; i++) {
-      boolean committed = operations.outcome(i) == Outcome.COMMITTED;
-      times[i - from] = committed ? operations.responseNs(i) : FAILED;
+  /**
+   * Whether response times are free of drift: a monotonic trend in the medians of their thirds that
+   * exceeds {@link #STEADY_WITHIN}. Scatter is not drift. A third whose median operation failed is
+   * not steady.
+   *
+   * @param responsesNs in order of intended start, {@link Long#MAX_VALUE} for a failed operation
+   */
+  public static boolean isSteady(long[] responsesNs) {
+    if (responsesNs.length < 3) {
+      return false;
     }
+    long first = medianOfThird(responsesNs, 0);
+    long middle = medianOfThird(responsesNs, 1);
+    long last = medianOfThird(responsesNs, 2);
+    long low = Math.min(first, last);
+    long high = Math.max(first, last);
+    boolean isTrend = middle * TREND_SLACK >= low && middle <= high * TREND_SLACK;
+    return Math.max(high, middle) != FAILED && !(isTrend && high > STEADY_WITHIN * low);
+  }
+
+  private static long medianOfThird(long[] all, int third) {
+    long[] times = Arrays.copyOfRange(all, all.length * third / 3, all.length * (third + 1) / 3);
     Arrays.sort(times);
     return times[(times.length - 1) / 2];
   }
@@ -159,12 +169,12 @@ public record LoadResult(OpenLoopPlan plan, OperationLog operations, SenderCost 
     return first;
   }
 
-  private long[] committedResponsesNs() {
+  private long[] committedNs(IntToLongFunction timeNs) {
     long[] times = new long[operations.size()];
     int count = 0;
     for (int i = first(); i < operations.size(); i++) {
       if (operations.outcome(i) == Outcome.COMMITTED) {
-        times[count++] = operations.responseNs(i);
+        times[count++] = timeNs.applyAsLong(i);
       }
     }
     long[] committed = Arrays.copyOf(times, count);

@@ -2,6 +2,7 @@ package io.rvi.bench.load;
 
 import io.rvi.bench.stats.SampleSize;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One percentile of the response time over every intended operation.
@@ -13,13 +14,30 @@ import java.util.Locale;
  * @param carried whether there are operations enough for this percentile: {@link SampleSize}; where
  *     not, it is to be shown as not measured
  * @param samples the operations that it was taken over
+ * @param serviceNs the same percentile with each operation's own lateness subtracted; null where
+ *     {@code atLeast}, or if not recorded
  */
 public record Percentile(
-    double quantile, long valueNs, boolean atLeast, boolean carried, long samples) {
+    double quantile,
+    long valueNs,
+    boolean atLeast,
+    boolean carried,
+    long samples,
+    @Nullable Long serviceNs) {
+  /** A percentile of the response time only. */
+  public Percentile(double quantile, long valueNs, boolean atLeast, boolean carried, long samples) {
+    this(quantile, valueNs, atLeast, carried, samples, null);
+  }
+
   /** Such as {@code 1.234 ms}, {@code >= 10000.000 ms}, or {@code n/a} where not carried. */
   public String text() {
     return carried
         ? (atLeast ? ">= " : "") + String.format(Locale.ROOT, "%.3f ms", valueNs / 1e6)
         : "n/a";
+  }
+
+  /** Whether subtracting the sender's lateness lowers it by more than a tenth. */
+  public boolean senderLate() {
+    return carried && serviceNs != null && valueNs - serviceNs > LoadResult.LATE_ABOVE * valueNs;
   }
 }

@@ -6,6 +6,7 @@ import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.experiment.Tables;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
+import io.rvi.bench.result.Mark;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * One column of the decision table.
@@ -37,12 +39,12 @@ record Column(
           new Column("n", 0, true, row -> Integer.toString(row.replicas()), List.of()),
           new Column("backend", 0, false, ReportData::backend, List.of()),
           new Column("flush", 0, false, Row::flush, List.of()),
-          of("p50", 0, row -> row.load().p50().text(), "latency/append.response.p50"),
-          of("p99", 0, row -> row.load().p99().text(), "latency/append.response.p99"),
+          of("p50", 0, row -> row.load().p50().briefText(), "latency/append.response.p50"),
+          of("p99", 0, row -> row.load().p99().briefText(), "latency/append.response.p99"),
           of(
               "p50/floor",
               3,
-              row -> row.load().floorRatio().text(),
+              row -> row.load().floorRatio().briefText(),
               "floor/append.response.p50.ratio"),
           of("records/s", 1, row -> bare(row.load().throughput()), "throughput/append.saturation"),
           of(
@@ -56,7 +58,7 @@ record Column(
               row -> measured(row.faults().writesResume()),
               "tolerance/writes-resume.measured"),
           LOST,
-          of("outage", 1, row -> row.faults().outage().text(), "outage/leader-kill"),
+          of("outage", 1, row -> row.faults().outage().briefText(), "outage/leader-kill"),
           of(
               "L theory",
               2,
@@ -103,10 +105,7 @@ record Column(
     return of(
         title,
         0,
-        row -> {
-          Tolerance of = tolerance.apply(row);
-          return of.measured() == null ? "(" + theory(of) + ")" : measured(of);
-        },
+        row -> tolerance(tolerance.apply(row)),
         figure + ".measured|" + figure + ".theory");
   }
 
@@ -191,10 +190,21 @@ record Column(
   }
 
   /** The number without its unit, which the heading has. */
-  private static String bare(Figure figure) {
-    String text = figure.text();
-    return text.endsWith(" " + figure.unit())
-        ? text.substring(0, text.length() - figure.unit().length() - 1)
-        : text;
+  static String bare(Figure figure) {
+    return figure.briefText().replace(" " + figure.unit(), "");
+  }
+
+  /** Explains the letters that follow the marked figures of these rows. */
+  static Optional<String> legend(List<Row> rows) {
+    return Mark.legend(
+        rows.stream()
+            .map(Row::load)
+            .flatMap(load -> Stream.of(load.p50(), load.p99(), load.throughput()))
+            .flatMap(figure -> figure.marks().stream()));
+  }
+
+  /** The measured count, or the theory in parentheses if there is none. */
+  static String tolerance(Tolerance of) {
+    return of.measured() == null ? "(" + theory(of) + ")" : measured(of);
   }
 }

@@ -4,14 +4,17 @@ import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellFinding;
 import io.rvi.bench.experiment.CrashFinding;
 import io.rvi.bench.experiment.Findings;
+import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.OutageFinding;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Replication;
 import io.rvi.bench.experiment.Tables;
+import io.rvi.bench.load.Percentile;
 import io.rvi.bench.model.Cost;
 import io.rvi.bench.model.Tolerance;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
+import io.rvi.bench.result.Mark;
 import io.rvi.bench.stats.Bootstrap;
 import io.rvi.bench.stats.Interval;
 import io.rvi.bench.stats.SampleSize;
@@ -97,10 +100,10 @@ final class Curves {
 
   private void addPercentiles(Cell cell) throws IOException {
     List<OperationTimes> forks = new ArrayList<>();
-    boolean saturated = false;
+    List<LoadFinding> loads = new ArrayList<>();
     for (CellFinding finding : own(cell)) {
       if (finding.load() != null) {
-        saturated |= finding.load().saturated();
+        loads.add(finding.load());
         Path file = directory.resolve(raw(finding, "latency.csv.gz"));
         forks.add(OperationTimes.read(file, plan.shape().warmUp().toNanos()));
       }
@@ -111,13 +114,15 @@ final class Curves {
     for (double quantile : QUANTILES) {
       FigureId id = new FigureId("latency", cell.name(), percentileMetric(quantile));
       figures.add(
-          saturated
+          loads.stream().anyMatch(LoadFinding::saturated)
               ? CitedFigure.missing(id, "ms", "the rate was missed")
-              : percentile(id, quantile, forks));
+              : percentile(id, quantile, forks, loads));
     }
   }
 
-  private CitedFigure percentile(FigureId id, double quantile, List<OperationTimes> forks) {
+  private CitedFigure percentile(
+      FigureId id, double quantile, List<OperationTimes> forks, List<LoadFinding> loads) {
+    List<List<Mark>> marks = new ArrayList<>();
     double[] values = new double[forks.size()];
     for (int i = 0; i < values.length; i++) {
       OperationTimes times = forks.get(i);
@@ -128,6 +133,15 @@ final class Curves {
         return CitedFigure.missing(id, "ms", "lies among operations that failed");
       }
       values[i] = times.valueNs(quantile) / NS_PER_MS;
+      Percentile percentile =
+          new Percentile(
+              quantile,
+              times.valueNs(quantile),
+              false,
+              true,
+              times.intended(),
+              times.serviceNs(quantile));
+      marks.add(loads.get(i).marks(percentile));
     }
     Interval interval = new Bootstrap(plan.seed()).median(values);
     boolean carriesInterval = values.length >= Tables.FORKS_FOR_INTERVAL;
@@ -139,7 +153,8 @@ final class Curves {
         false,
         values.length,
         "ms",
-        "");
+        "",
+        plan.marksFigures() ? Mark.ofMedian(marks) : List.of());
   }
 
   private void addOutages(Cell cell) {

@@ -115,7 +115,7 @@ public final class DecisionFigures {
   static CitedFigure cite(String experiment, String cell, String metric, Figure figure) {
     FigureId id = new FigureId(experiment, cell, metric);
     return figure.value() == null
-        ? CitedFigure.missing(id, figure.unit(), reason(figure.remark()))
+        ? CitedFigure.missing(id, figure.unit(), reason(figure.remark())).withMarks(figure.marks())
         : new CitedFigure(
             id,
             figure.value(),
@@ -124,7 +124,8 @@ public final class DecisionFigures {
             figure.atLeast(),
             figure.forks(),
             figure.unit(),
-            figure.remark());
+            figure.remark(),
+            figure.marks());
   }
 
   private static String reason(String remark) {

@@ -51,6 +51,7 @@ public final class DecisionText {
       String titles = leftOut.stream().map(Column::title).collect(Collectors.joining(", "));
       lines.addAll(wrap("Left out for width: " + titles + "; the report has them.", width));
     }
+    Column.legend(rows).ifPresent(legend -> lines.addAll(wrap(legend, width)));
     for (DecisionTable.Row row : rows) {
       for (String mark : row.marks()) {
         lines.addAll(wrap("! " + PlainText.escape(row.cell() + ": " + mark), width));

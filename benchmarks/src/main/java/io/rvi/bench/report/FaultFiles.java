@@ -169,10 +169,10 @@ public final class FaultFiles {
         complaints.add(history + ": cannot be judged: " + e.getMessage());
       }
     }
-    if (!RunJson.read(bundle.read(JSON_PATH), Judged.class).trials().equals(findings)) {
+    if (!StoredValues.match(JSON_PATH, bundle.read(JSON_PATH), json(findings))) {
       complaints.add(JSON_PATH + ": does not follow from the histories");
     }
-    if (!bundle.read(CSV_PATH).equals(csv(findings))) {
+    if (!StoredValues.match(CSV_PATH, bundle.read(CSV_PATH), csv(findings))) {
       complaints.add(CSV_PATH + ": does not follow from the histories");
     }
     return complaints;

@@ -1,9 +1,12 @@
 package io.rvi.bench.report;
 
+import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Tables;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
+import io.rvi.bench.result.Mark;
 import io.rvi.bench.stats.Comparison;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -55,6 +58,15 @@ final class LatencyVerdicts {
 
     String verdict() {
       return isDoubted ? NOT_JUDGED : comparison.verdict().name().toLowerCase(Locale.ROOT);
+    }
+
+    /** A ratio inherits the marks of both its terms. */
+    List<Mark> marks(DecisionTable table) {
+      List<String> cells = List.of(id.cell(), otherCell(id).orElse(id.cell()));
+      return table.rows().stream()
+          .filter(row -> cells.contains(row.cell()))
+          .map(row -> (percentile().equals("p50") ? row.load().p50() : row.load().p99()).marks())
+          .reduce(List.of(), Mark::union);
     }
 
     boolean isOfItself() {
@@ -117,6 +129,8 @@ final class LatencyVerdicts {
   static List<String> doubts(Plan plan, Findings findings) {
     return ratios(plan, findings).stream()
         .filter(ratio -> ratio.isOfItself() && ratio.differs())
+        // A noisy tail is left unjudged, but does not degrade the bundle.
+        .filter(ratio -> !plan.marksFigures() || ratio.percentile().equals("p50"))
         .map(
             ratio ->
                 ratio.id().cell()
@@ -181,6 +195,7 @@ final class LatencyVerdicts {
    */
   static List<SideTable> of(Plan plan, Findings findings) {
     List<Ratio> ratios = ratios(plan, findings);
+    DecisionTable table = Tables.of(plan, findings);
     return ratios.isEmpty()
         ? List.of()
         : List.of(
@@ -188,7 +203,7 @@ final class LatencyVerdicts {
                 TITLE,
                 finding(ratios),
                 HEADER,
-                ratios.stream().map(LatencyVerdicts::row).toList(),
+                ratios.stream().map(ratio -> row(ratio, table)).toList(),
                 IntStream.range(0, HEADER.size()).boxed().toList(),
                 LEGEND,
                 ratios.stream()
@@ -218,12 +233,13 @@ final class LatencyVerdicts {
     };
   }
 
-  private static List<String> row(Ratio ratio) {
+  private static List<String> row(Ratio ratio, DecisionTable table) {
     return List.of(
         ratio.id().cell(),
         ratio.percentile(),
         ratio.against(),
-        String.format(Locale.ROOT, "%.3gx", ratio.comparison().ratio().estimate()),
+        String.format(Locale.ROOT, "%.3gx", ratio.comparison().ratio().estimate())
+            + Mark.suffix(ratio.marks(table)),
         String.format(
             Locale.ROOT,
             "%.3g to %.3g",
@@ -234,6 +250,7 @@ final class LatencyVerdicts {
 
   /** The figures, under their ids. */
   static List<CitedFigure> figures(Plan plan, Findings findings) {
+    DecisionTable table = Tables.of(plan, findings);
     return ratios(plan, findings).stream()
         .map(
             ratio ->
@@ -245,7 +262,8 @@ final class LatencyVerdicts {
                     false,
                     ratio.forks(),
                     "x",
-                    ratio.verdict()))
+                    ratio.verdict(),
+                    ratio.marks(table)))
         .toList();
   }
 }

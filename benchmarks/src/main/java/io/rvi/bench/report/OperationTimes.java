@@ -1,6 +1,7 @@
 package io.rvi.bench.report;
 
 import io.rvi.bench.experiment.SlowFinding;
+import io.rvi.bench.load.LoadResult;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -29,10 +30,18 @@ final class OperationTimes {
   /** How late the sender was, of every one, ascending. */
   private final long[] latenessNs;
 
+  /** Service times of the committed operations, ascending. */
+  private final long[] serviceNs;
+
+  /** Response times in order of intended start; a failure counts as infinite. */
+  private final long[] responsesNs;
+
   private OperationTimes(Collected collected) {
+    this.serviceNs = collected.service.build().sorted().toArray();
+    this.responsesNs = collected.responses.build().toArray();
     this.intended = collected.intended;
-    this.committedNs = Arrays.copyOf(collected.times, collected.count);
-    Arrays.sort(committedNs);
+    this.committedNs =
+        Arrays.stream(responsesNs).filter(ns -> ns != Long.MAX_VALUE).sorted().toArray();
     this.ackedWithin = collected.ackedWithin;
     this.byOutcome = Map.copyOf(collected.byOutcome);
     this.latenessNs = collected.lateness.build().sorted().toArray();
@@ -94,17 +103,17 @@ final class OperationTimes {
     private long intended;
     private long ackedWithin;
     private final Map<String, Long> byOutcome = new HashMap<>();
-    private int count;
-    private long[] times = new long[1 << 12];
+    private final LongStream.Builder responses = LongStream.builder();
+    private final LongStream.Builder service = LongStream.builder();
     private final LongStream.Builder lateness = LongStream.builder();
 
     void add(OperationLines.Line line) {
       intended++;
       byOutcome.merge(line.outcome(), 1L, Long::sum);
       lateness.add(line.sentNs() - line.intendedNs());
+      responses.add(line.isCommitted() ? line.endedNs() - line.intendedNs() : Long.MAX_VALUE);
       if (line.isCommitted()) {
-        times = count == times.length ? Arrays.copyOf(times, 2 * count) : times;
-        times[count++] = line.endedNs() - line.intendedNs();
+        service.add(line.endedNs() - line.sentNs());
       }
     }
   }
@@ -136,6 +145,15 @@ final class OperationTimes {
   /** The response time at a quantile, by nearest rank over every intended operation. */
   long valueNs(double quantile) {
     return committedNs[(int) rank(quantile) - 1];
+  }
+
+  /** The same quantile without each operation's lateness; null if it lies among failures. */
+  @Nullable Long serviceNs(double quantile) {
+    return isAmongFailed(quantile) ? null : (Long) serviceNs[(int) rank(quantile) - 1];
+  }
+
+  boolean isSteady() {
+    return LoadResult.isSteady(responsesNs);
   }
 
   /** All of it, as findings have it. */

@@ -10,6 +10,7 @@ import io.rvi.bench.experiment.RungVerdict;
 import io.rvi.bench.load.Outcome;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
+import io.rvi.bench.result.Mark;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Latency against offered rate: a row for each rate of a cell, tidy files, figures. */
@@ -80,16 +82,17 @@ public final class RateReport {
   /** All but what a terminal has no room for. */
   private static final List<Integer> NARROW = List.of(0, 1, 2, 3, 4, 5, 6, 8, 11);
 
-  private static final List<String> LEGEND =
-      List.of(
-          "Each trial is a cluster of its own, warmed at full speed, to which one rate after the"
-              + " other is offered as an open loop; the first third of each does not count. Times"
-              + " are medians over trials, from the intended start, over every intended append:"
-              + " what failed counts as infinite. n/a: too few appends carry it, or a trial missed"
-              + " the rate. sender late: at p99.",
-          "held: trials that kept the rate with a p99 within the bound. A rate is sustained when"
-              + " every trial that was offered it held it and the others, whose steps in between"
-              + " were elsewhere, held a higher one.");
+  private static final String METHOD =
+      ", to which one rate after the"
+          + " other is offered as an open loop; the first third of each does not count. Times"
+          + " are medians over trials, from the intended start, over every intended append:"
+          + " what failed counts as infinite. n/a: too few appends carry it, or a trial missed"
+          + " the rate. sender late: at p99.";
+
+  private static final String HELD =
+      "held: trials that kept the rate with a p99 within the bound. A rate is sustained when"
+          + " every trial that was offered it held it and the others, whose steps in between"
+          + " were elsewhere, held a higher one.";
 
   private RateReport() {}
 
@@ -116,7 +119,16 @@ public final class RateReport {
     table
         .sustained()
         .forEach(one -> one.marks().forEach(mark -> notes.add(one.cell() + ": " + mark)));
-    notes.addAll(LEGEND);
+    Mark.legend(
+            table.rows().stream()
+                .flatMap(row -> Stream.of(row.p50(), row.p99(), row.p999()))
+                .flatMap(figure -> figure.marks().stream()))
+        .ifPresent(notes::add);
+    notes.add(
+        "Each trial is a cluster of its own, "
+            + (plan.rules() == 1 ? "warmed at full speed" : "warmed up")
+            + METHOD);
+    notes.add(HELD);
     return List.of(
         new SideTable(
             TITLE,
@@ -150,16 +162,20 @@ public final class RateReport {
     }
     return String.format(
         Locale.ROOT,
-        "%s: %s%s/s, or a higher rate, sustained with %s by each of %d cluster(s)%s; %s",
+        "%s: %s%s, or a higher rate, sustained with %s by each of %d cluster(s)%s; %s",
         one.cell(),
         one.rate().atLeast() ? "at least " : "",
-        ReportText.plain(rate),
+        ReportText.plain(rate) + "/s" + Mark.suffix(one.rate().marks()),
         bound,
         one.rate().forks(),
         one.rate().remark().isEmpty() ? "" : " (" + one.rate().remark() + ")",
         next == null
             ? one.next().remark()
-            : "the next higher rate tried, " + ReportText.plain(next) + "/s, was not");
+            : "the next higher rate tried, "
+                + ReportText.plain(next)
+                + "/s"
+                + Mark.suffix(one.next().marks())
+                + ", was not");
   }
 
   private static List<String> row(RateTable.Row row) {
@@ -171,9 +187,9 @@ public final class RateReport {
             ? "-"
             : row.held() + (row.missed() > 0 ? " (" + row.missed() + " missed)" : ""),
         row.achieved().text(),
-        row.p50().text(),
-        row.p99().text(),
-        row.p999().text(),
+        row.p50().briefText(),
+        row.p99().briefText(),
+        row.p999().briefText(),
         Long.toString(row.failures()),
         row.latenessP99().text(),
         row.marks().stream()

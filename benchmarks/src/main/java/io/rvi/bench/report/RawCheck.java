@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -140,7 +141,7 @@ final class RawCheck {
         && percentile.carried() == SampleSize.carries(quantile, times.intended());
   }
 
-  private static Optional<String> complaint(OperationTimes times, LoadFinding load) {
+  private Optional<String> complaint(OperationTimes times, LoadFinding load) {
     for (Percentile percentile : List.of(load.p50(), load.p99(), load.p999())) {
       boolean isAmongFailed = times.isAmongFailed(percentile.quantile());
       if (percentile.samples() != times.intended()
@@ -150,17 +151,28 @@ final class RawCheck {
             "quantile " + percentile.quantile() + " of " + RunJson.FINDINGS_PATH + " is not this");
       }
     }
+    if (plan.marksFigures() && load.unsteady() == times.isSteady()) {
+      return Optional.of("the drift recorded in " + RunJson.FINDINGS_PATH + " does not match");
+    }
     return lateness(times, load);
   }
 
   /** Findings without conditions are of an earlier version, whose rule was another. */
-  private static Optional<String> lateness(OperationTimes times, LoadFinding load) {
-    if (load.conditions() == null) {
+  private Optional<String> lateness(OperationTimes times, LoadFinding load) {
+    if (!plan.marksFigures() && load.conditions() == null) {
       return Optional.empty();
     }
     long lateNs = times.latenessNs(0.99);
-    boolean isLate = lateNs > LoadResult.LATE_ABOVE * load.p50().valueNs();
-    return lateNs == load.latenessP99Ns() && isLate == load.senderLate()
+    List<Percentile> all = List.of(load.p50(), load.p99(), load.p999());
+    boolean isLate =
+        plan.marksFigures()
+            ? all.stream().anyMatch(Percentile::senderLate)
+            : lateNs > LoadResult.LATE_ABOVE * load.p50().valueNs();
+    boolean serviceMatches =
+        !plan.marksFigures()
+            || all.stream()
+                .allMatch(one -> Objects.equals(one.serviceNs(), times.serviceNs(one.quantile())));
+    return serviceMatches && lateNs == load.latenessP99Ns() && isLate == load.senderLate()
         ? Optional.empty()
         : Optional.of("the sender's lateness of " + RunJson.FINDINGS_PATH + " is not this");
   }

@@ -70,7 +70,10 @@ public final class Rederivation {
   /** Compares what was measured and what follows from it, not the words around it. */
   private List<String> compare(Derived derived) throws BundleException {
     List<String> complaints = new ArrayList<>();
-    if (!RunJson.table(bundle.read(RunJson.TABLE_PATH)).rows().equals(derived.table().rows())) {
+    if (!StoredValues.match(
+        RunJson.TABLE_PATH,
+        RunJson.write(RunJson.table(bundle.read(RunJson.TABLE_PATH))),
+        RunJson.write(derived.table()))) {
       complaints.add(RunJson.TABLE_PATH + DOES_NOT_FOLLOW);
     }
     compare(FigureFiles.JSON_PATH, FigureFiles.CSV_PATH, derived.figures(), complaints);
@@ -91,7 +94,7 @@ public final class Rederivation {
   private static boolean isSame(String name, String held, String derived) {
     return name.equals(DerivedTables.CLAIMS)
         ? areClaimsUpheld(held, derived)
-        : held.equals(derived);
+        : StoredValues.match(name, held, derived);
   }
 
   /**
@@ -111,7 +114,7 @@ public final class Rederivation {
         .path("claims")
         .valueStream()
         .filter(claim -> !claim.path("status").asString().equals(Claims.Status.NOT_RUN.name()))
-        .allMatch(claim -> claim.equals(now.get(id(claim))));
+        .allMatch(claim -> StoredValues.match(claim, now.getOrDefault(id(claim), Json.object())));
   }
 
   private static String id(JsonNode claim) {
@@ -120,10 +123,11 @@ public final class Rederivation {
 
   private void compare(String json, String csv, List<CitedFigure> figures, List<String> complaints)
       throws BundleException {
-    if (!bundle.figures(json).equals(figures)) {
+    if (!StoredValues.match(
+        json, FigureFiles.json(bundle.figures(json)), FigureFiles.json(figures))) {
       complaints.add(json + DOES_NOT_FOLLOW);
     }
-    if (!bundle.read(csv).equals(FigureFiles.csv(figures))) {
+    if (!StoredValues.match(csv, bundle.read(csv), FigureFiles.csv(figures))) {
       complaints.add(csv + DOES_NOT_FOLLOW);
     }
   }

@@ -1,6 +1,5 @@
 package io.rvi.bench.report;
 
-import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.result.Bundle;
@@ -11,13 +10,12 @@ import io.rvi.bench.result.Validity;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * Derives the tables, figures, verdicts and report of a finished bundle anew, in place, when a
  * later version judges the same data better. What was measured stays as it is, and so do its
- * digest, the ids that cite it, and its validity, unless that rested on what the table no longer
- * says.
+ * digest, the ids that cite it, and its validity, which was decided under the rules that its plan
+ * records.
  */
 public final class Renewal {
   private Renewal() {}
@@ -44,13 +42,8 @@ public final class Renewal {
     Plan plan = RunJson.plan(bundle.read(RunJson.PLAN_PATH));
     Findings findings = RunJson.findings(bundle.read(RunJson.FINDINGS_PATH));
     Derived derived = Derived.of(bundle.directory(), plan, findings);
-    List<String> reasons =
-        Stream.concat(
-                reasons(bundle, plan, derived).stream(),
-                LatencyVerdicts.doubts(plan, findings).stream())
-            .distinct()
-            .toList();
-    Validity validity = validity(bundle, reasons);
+    List<String> reasons = bundle.reasons();
+    Validity validity = bundle.validity();
     Conditions.Standing standing =
         new Conditions.Standing(bundle.id(), bundle.digest().orElseThrow(), validity, reasons);
     Map<String, String> report =
@@ -67,33 +60,5 @@ public final class Renewal {
       writer.add(Section.REPORT, file.getKey(), file.getValue());
     }
     writer.close(validity, reasons);
-  }
-
-  /** Without those that speak of cells which the table has no row for. */
-  private static List<String> reasons(Bundle bundle, Plan plan, Derived derived)
-      throws BundleException {
-    List<String> gone =
-        plan.cells().stream()
-            .map(Cell::name)
-            .filter(name -> derived.table().rows().stream().noneMatch(r -> r.cell().equals(name)))
-            .toList();
-    return bundle.reasons().stream()
-        .filter(reason -> gone.stream().noneMatch(name -> reason.startsWith(name + ": ")))
-        .toList();
-  }
-
-  private static Validity validity(Bundle bundle, List<String> reasons) throws BundleException {
-    boolean isAsBefore = reasons.equals(bundle.reasons());
-    boolean isStillInvalid =
-        reasons.stream()
-            .anyMatch(
-                reason ->
-                    reason.contains("FAILED")
-                        || reason.endsWith("NOT RUN")
-                        || reason.equals("not every step was run"));
-    if (isAsBefore || isStillInvalid) {
-      return bundle.validity();
-    }
-    return reasons.isEmpty() ? Validity.VALID : Validity.DEGRADED;
   }
 }

@@ -4,6 +4,8 @@ import io.rvi.bench.experiment.Claims.Claim;
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.experiment.Prediction;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.Mark;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -102,7 +104,9 @@ record ReportData(
 
   /** What restricts the use of a drawing: a preview is one of loads, not of faults. */
   String stamp(Drawing drawing) {
-    String stamp = table.stamp();
+    List<Mark> marks =
+        drawing.data().stream().map(CitedFigure::marks).reduce(List.of(), Mark::union);
+    String stamp = (table.stamp() + Mark.suffix(marks)).strip();
     return drawing.isOfLoad()
         ? stamp
         : stamp.replaceFirst("^" + DecisionTable.PREVIEW + "(\\. )?", "");

@@ -137,13 +137,20 @@ public final class ReportFiles {
    * @param findings of the run
    */
   public static List<SideTable> sideTables(Plan plan, Findings findings) {
+    List<SideTable> tables = new ArrayList<>(experimentTables(plan, findings));
+    tables.addAll(WarmUpReport.of(findings));
+    tables.addAll(BytesReport.of(BytesTable.of(plan, findings)));
+    tables.addAll(ProcessorReport.of(ProcessorTable.of(plan, findings)));
+    return tables;
+  }
+
+  /** The side tables that answer a requested experiment, without the supporting ones. */
+  static List<SideTable> experimentTables(Plan plan, Findings findings) {
     List<SideTable> tables = new ArrayList<>(LatencyVerdicts.of(plan, findings));
     tables.addAll(OutageReport.of(plan, findings));
     tables.addAll(SlowReport.of(plan, findings));
     tables.addAll(RateReport.of(plan, findings));
     tables.addAll(DurabilityReport.of(plan, findings));
-    tables.addAll(BytesReport.of(BytesTable.of(plan, findings)));
-    tables.addAll(ProcessorReport.of(ProcessorTable.of(plan, findings)));
     return tables;
   }
 

@@ -26,14 +26,15 @@ final class ReportText {
 
   /** The condition that no reader may miss, as every run has it. */
   static final String ONE_HOST =
-      "All nodes, ZooKeeper and the load ran on one host, over loopback: ratios carry further than"
-          + " milliseconds.";
+      "All nodes, ZooKeeper and the load ran on one host, over loopback: times and ratios apply to"
+          + " this machine and these settings only.";
 
   /** What the columns mean. */
   static final String LEGEND =
       "n: replicas; m: min.insync.replicas, 1 where it is not named. p50, p99: response time of an"
           + " append from its intended start, open loop. p50/floor: in parts of what bare sockets and"
-          + " files take. records/s: at full speed, by JVMs that have run for seconds: no capacity. W: crashes after which writes resume. L:"
+          + " files take. records/s: one pipelined producer at full speed, not a capacity."
+          + " W: crashes after which writes resume. L:"
           + " permanent losses survived by a record that the smallest legal set acked; L_full: by"
           + " one that all replicas have. In brackets: theory, not tried. (!): contradicts theory."
           + " lost acked: acked records not read back, of those checked. leader killed, follower"
@@ -55,8 +56,8 @@ final class ReportText {
   static final List<String> LIMITS =
       List.of(
           "All nodes, ZooKeeper and the client share one host and its cores, and links are"
-              + " loopback, delayed only where a mark says so: ratios between cells carry further"
-              + " than the milliseconds do.",
+              + " loopback, delayed only where a mark says so: times and ratios both change with"
+              + " the machine, the links and the load.",
           "W counts crashes after which appends commit again by themselves, with data on disk and"
               + " processes restarted later; it says nothing of permanent loss, which is L.",
           "W is seen for kills of processes: in turn, the leader first or last, or at once, by"
@@ -76,13 +77,13 @@ final class ReportText {
   private static final Map<String, String> MARKS =
       Map.of(
           "SENDER LATE",
-          "the load generator was late by more than a tenth of the median, so that latencies are"
-              + " partly its own",
+          "the load generator sent late, so part of the latency is its own",
+          "CPU STARVED",
+          "the CPUs were overloaded, so latency includes waiting for one",
           "SENDER BUSY",
           "the load generator took more than 15 % of a core",
           "NOT STEADY",
-          "medians of thirds of the time differ by more than a quarter, as JVMs were still"
-              + " compiling",
+          "the warm-up did not reach a steady state, or latency changed during the measurement",
           "JVM PAUSES",
           "a JVM stood still for more than 1 % of the time, which a p99 may show",
           "SATURATED",
@@ -211,6 +212,7 @@ final class ReportText {
       }
     }
     List<String> lines = new ArrayList<>();
+    Column.legend(table.rows()).ifPresent(lines::add);
     cells.forEach(
         (mark, in) -> {
           String meaning = MARKS.getOrDefault(mark, "");

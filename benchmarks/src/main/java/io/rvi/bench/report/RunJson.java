@@ -101,7 +101,8 @@ public final class RunJson {
                       optional(root, "slow", SlowPlan.class),
                       optional(root, "rate", RatePlan.class),
                       optional(root, "load", LoadScope.class)))
-              .withDifferences(differences);
+              .withDifferences(differences)
+              .withRules(root.path("rules").asInt(1));
       JsonNode written = root.path("predictions");
       return written.isArray()
           ? plan.withPredictions(List.of(MAPPER.treeToValue(written, Prediction[].class)))

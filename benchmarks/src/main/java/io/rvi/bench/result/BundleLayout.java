@@ -17,8 +17,8 @@ final class BundleLayout {
   /** Name of this form of bundle; the number grows when an older reader would misread it. */
   static final String SCHEMA_NAME = "rvi-bundle";
 
-  /** Version of this form. */
-  static final int SCHEMA_VERSION = 1;
+  /** The format that is written. Version 2 adds marks on figures, warm-ups and a rules version. */
+  static final int SCHEMA_VERSION = 2;
 
   private static final Pattern BUNDLE_NAME = Pattern.compile("\\d{8}T\\d{6}Z-[0-9a-f]{8}(-\\d+)?");
 

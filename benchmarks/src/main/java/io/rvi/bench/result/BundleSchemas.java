@@ -21,7 +21,7 @@ import tools.jackson.databind.JsonNode;
  * are resources of this package, {@code schema/<name>-<version>.schema.json}; nothing is fetched.
  */
 final class BundleSchemas {
-  /** Name and version of the schema of each path. */
+  /** The schema of each path. Format 2 only adds optional fields, so one schema covers both. */
   private static final Map<String, String> NAMES =
       Map.of(
           BundleLayout.MANIFEST,

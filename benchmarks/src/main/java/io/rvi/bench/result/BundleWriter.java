@@ -302,7 +302,16 @@ public final class BundleWriter {
       throw new BundleException(
           "bundle " + directory + ": a sealed file has changed; the bundle stays incomplete", null);
     }
-    Manifest manifest = new Manifest(id(), started(), validity, reasons, conditions, sealed, files);
+    Manifest manifest =
+        new Manifest(
+            BundleLayout.SCHEMA_VERSION,
+            id(),
+            started(),
+            validity,
+            reasons,
+            conditions,
+            sealed,
+            files);
     BundleSchemas.check(BundleLayout.MANIFEST, manifest.bytes());
     write(directory.resolve(BundleLayout.MANIFEST), manifest.bytes());
     try {

@@ -3,7 +3,11 @@ package io.rvi.bench.result;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.DoubleFunction;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -18,6 +22,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param forks fresh runs behind it: the sample size
  * @param unit such as {@code ms}, {@code records/s}, {@code crashes}; empty for a bare number
  * @param note the reason where there is no value, else what a reader has to know; may be empty
+ * @param marks warnings that are printed with the value
  */
 public record CitedFigure(
     FigureId id,
@@ -27,7 +32,8 @@ public record CitedFigure(
     boolean atLeast,
     int forks,
     String unit,
-    String note) {
+    String note,
+    List<Mark> marks) {
   /** Whole numbers up to here are exact in a double and are written without a point. */
   private static final double EXACT_MAX = 1L << 53;
 
@@ -39,6 +45,20 @@ public record CitedFigure(
     if (value == null && note.isBlank()) {
       throw new IllegalArgumentException(id + " is missing without a reason");
     }
+    marks = List.copyOf(marks);
+  }
+
+  /** An unmarked figure. */
+  public CitedFigure(
+      FigureId id,
+      @Nullable Double value,
+      @Nullable Double low,
+      @Nullable Double high,
+      boolean atLeast,
+      int forks,
+      String unit,
+      String note) {
+    this(id, value, low, high, atLeast, forks, unit, note, List.of());
   }
 
   private static void requireFinite(FigureId id, @Nullable Double number) {
@@ -71,24 +91,29 @@ public record CitedFigure(
 
   /** The value as a citation has it, such as {@code >= 10000 ms}; {@code n/a} without one. */
   public String text() {
-    if (value == null) {
-      return "n/a";
-    }
-    String number = (atLeast ? ">= " : "") + plain(value);
-    return unit.isEmpty() ? number : number + " " + unit;
+    return format(CitedFigure::plain, unit);
   }
 
   /** The value with three significant digits, such as {@code >= 10000 ms} or {@code 1.23 ms}. */
   public String shortText() {
-    if (value == null) {
-      return "n/a";
-    }
-    return (atLeast ? ">= " : "") + threeDigits(value) + (unit.isEmpty() ? "" : " " + unit);
+    return format(CitedFigure::threeDigits, unit);
   }
 
   /** The value with three significant digits and no unit. */
   public String bareText() {
-    return value == null ? "n/a" : (atLeast ? ">= " : "") + threeDigits(value);
+    return format(CitedFigure::threeDigits, "");
+  }
+
+  private String format(DoubleFunction<String> digits, String shownUnit) {
+    String text =
+        value == null ? "n/a" : (atLeast ? ">= " : "") + digits.apply(value) + " " + shownUnit;
+    return text.stripTrailing() + Mark.suffix(marks);
+  }
+
+  /** This figure with additional marks. */
+  public CitedFigure withMarks(Collection<Mark> more) {
+    return new CitedFigure(
+        id, value, low, high, atLeast, forks, unit, note, Mark.union(marks, more));
   }
 
   /** Its interval with three significant digits, or {@code none}. */
@@ -126,6 +151,10 @@ public record CitedFigure(
     node.put("forks", forks);
     node.put("unit", unit);
     node.put("note", note);
+    if (!marks.isEmpty()) {
+      ArrayNode names = node.putArray("marks");
+      marks.forEach(mark -> names.add(mark.name()));
+    }
     return node;
   }
 

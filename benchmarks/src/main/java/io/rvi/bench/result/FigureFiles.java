@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -71,7 +72,7 @@ public final class FigureFiles {
     refuseTwins(figures);
     ObjectNode root = Json.object();
     root.put("schema", "rvi-figures");
-    root.put("version", 1);
+    root.put("version", BundleLayout.SCHEMA_VERSION);
     ArrayNode nodes = root.putArray("figures");
     figures.forEach(figure -> nodes.add(figure.json()));
     return Json.text(root);
@@ -86,7 +87,8 @@ public final class FigureFiles {
   public static String csv(List<CitedFigure> figures) {
     refuseTwins(figures);
     StringBuilder csv =
-        new StringBuilder("experiment,cell,metric,value,low,high,atLeast,forks,unit,note\r\n");
+        new StringBuilder(
+            "experiment,cell,metric,value,low,high,atLeast,forks,unit,note,marks\r\n");
     for (CitedFigure figure : figures) {
       csv.append(
               String.join(
@@ -100,7 +102,8 @@ public final class FigureFiles {
                   Boolean.toString(figure.atLeast()),
                   Integer.toString(figure.forks()),
                   quoted(figure.unit()),
-                  quoted(figure.note())))
+                  quoted(figure.note()),
+                  figure.marks().stream().map(Mark::name).collect(Collectors.joining(" "))))
           .append("\r\n");
     }
     return csv.toString();
@@ -128,7 +131,11 @@ public final class FigureFiles {
               node.path("atLeast").asBoolean(false),
               node.path("forks").asInt(0),
               node.path("unit").asString(""),
-              node.path("note").asString("")));
+              node.path("note").asString(""),
+              node.path("marks")
+                  .valueStream()
+                  .map(mark -> Mark.valueOf(mark.asString()))
+                  .toList()));
     }
     return List.copyOf(figures);
   }

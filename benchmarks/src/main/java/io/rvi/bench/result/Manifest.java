@@ -10,6 +10,7 @@ import tools.jackson.databind.node.ObjectNode;
  * What a bundle says of itself. Its own bytes are guarded by a seal, the digest of the same JSON
  * without the seal, and by having only one form: any other bytes are not a manifest.
  *
+ * @param version the format it was written in, which the seal covers
  * @param id the bundle's id
  * @param started the run's start, ISO 8601, UTC
  * @param validity what the figures are good for
@@ -20,6 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param files every other file, in the order of their paths
  */
 record Manifest(
+    int version,
     String id,
     String started,
     Validity validity,
@@ -54,7 +56,7 @@ record Manifest(
   private ObjectNode unsealed() {
     ObjectNode root = Json.object();
     root.put("schema", BundleLayout.SCHEMA_NAME);
-    root.put("version", BundleLayout.SCHEMA_VERSION);
+    root.put("version", version);
     root.put("id", id);
     root.put("started", started);
     root.put("validity", validity.name());
@@ -97,6 +99,7 @@ record Manifest(
           new BundleFile(text(file, "path"), field(file, "bytes").asLong(), text(file, "sha256")));
     }
     return new Manifest(
+        field(root, "version").asInt(),
         text(root, "id"),
         text(root, "started"),
         Validity.valueOf(text(root, "validity")),
@@ -112,11 +115,11 @@ record Manifest(
           "schema " + text(root, "schema") + " is not " + BundleLayout.SCHEMA_NAME);
     }
     int version = field(root, "version").asInt();
-    if (version != BundleLayout.SCHEMA_VERSION) {
+    if (version < 1 || version > BundleLayout.SCHEMA_VERSION) {
       throw new IllegalArgumentException(
           "schema version "
               + version
-              + " is not "
+              + " is not between 1 and "
               + BundleLayout.SCHEMA_VERSION
               + (version > BundleLayout.SCHEMA_VERSION
                   ? "; a newer rvi wrote it: use that one"

@@ -48,7 +48,7 @@ final class FailedCellTest {
     DecisionTable table = Tables.of(plan, RunJson.findings(RunJson.write(findings)));
     RunConfig config = config("flush=none");
 
-    Verdict verdict = Verdict.of(table, findings, config, false);
+    Verdict verdict = Verdict.of(plan, findings, config, false);
 
     assertThat(verdict.validity()).isEqualTo(Validity.INVALID);
     assertThat(verdict.exitCode()).isEqualTo(ExitCode.RUN_INVALID);
@@ -65,13 +65,13 @@ final class FailedCellTest {
         new Shape(100, Duration.ZERO, Duration.ofSeconds(1), Duration.ZERO, Duration.ZERO, null);
     Plan plan = Plan.of("test", 1, 1, shape, List.of(cell(1)), null);
     Findings findings = new Findings(List.of(), List.of(), List.of(), true);
-    DecisionTable table = Tables.of(plan, findings);
+
     String reason = "node data lies in memory, where fsync costs nothing";
 
-    assertThat(Verdict.of(table, findings, config("flush=group"), true).reasons()).contains(reason);
-    assertThat(Verdict.of(table, findings, config("flush=group"), false).reasons())
+    assertThat(Verdict.of(plan, findings, config("flush=group"), true).reasons()).contains(reason);
+    assertThat(Verdict.of(plan, findings, config("flush=group"), false).reasons())
         .doesNotContain(reason);
-    assertThat(Verdict.of(table, findings, config("flush=none"), true).reasons())
+    assertThat(Verdict.of(plan, findings, config("flush=none"), true).reasons())
         .doesNotContain(reason);
   }
 

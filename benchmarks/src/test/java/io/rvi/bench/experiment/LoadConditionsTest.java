@@ -42,7 +42,7 @@ final class LoadConditionsTest {
   }
 
   private static List<String> marks(boolean senderLate, @Nullable LoadConditions conditions) {
-    return ConditionMarks.of(List.of(cell(0, senderLate, conditions)));
+    return underFirstRules(List.of(cell(0, senderLate, conditions)));
   }
 
   @Test
@@ -78,7 +78,7 @@ final class LoadConditionsTest {
             cell(1, false, conditions(0.01, 1L)),
             cell(2, true, conditions(0.01, 0L)));
 
-    assertThat(ConditionMarks.of(three))
+    assertThat(underFirstRules(three))
         .containsExactly(
             "SENDER LATE: in 2 of 3 repetitions, such as by 1.489 ms at p99; 0.200 ms are 10 % of"
                 + " p50",
@@ -115,5 +115,10 @@ final class LoadConditionsTest {
   @Test
   void shouldFindNoPauseInALogWithout() {
     assertThat(JvmPauses.of("n1", "")).isEqualTo(new JvmPauses("n1", 0, 0, 0));
+  }
+
+  private static List<String> underFirstRules(List<CellFinding> cells) {
+    return Warning.texts(
+        ConditionMarks.of(cells.stream().map(CellFinding::load).toList(), "repetitions", false));
   }
 }

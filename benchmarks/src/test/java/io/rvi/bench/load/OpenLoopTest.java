@@ -166,14 +166,14 @@ class OpenLoopTest {
   /** The sender is held up by 300 us before every fiftieth operation. */
   @ParameterizedTest
   @CsvSource({"2000000, true", "4000000, false"})
-  void shouldHoldTheSendersLatenessAtP99AgainstTheMedianResponse(long responseNs, boolean late)
+  void shouldMarkOnlyThePercentileThatLatenessMoves(long responseNs, boolean late)
       throws Exception {
     ScriptedLog log = ScriptedLog.constant(clock, responseNs);
 
     LoadResult result =
         run(
             1_000,
-            2,
+            4,
             100,
             index -> {
               CompletableFuture<?> future = log.start(index);
@@ -185,6 +185,9 @@ class OpenLoopTest {
     assertThat(result.latenessNs(0.5)).isZero();
     assertThat(result.latenessNs(0.99)).isEqualTo(300_000);
     assertThat(result.percentile(0.5).valueNs()).isEqualTo(responseNs);
+    assertThat(result.percentile(0.5).senderLate()).isFalse();
+    assertThat(result.percentile(0.99).serviceNs()).isEqualTo(responseNs);
+    assertThat(result.percentile(0.99).senderLate()).isEqualTo(late);
     assertThat(result.senderLate()).isEqualTo(late);
   }
 

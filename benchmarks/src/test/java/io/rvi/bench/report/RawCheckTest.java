@@ -1,6 +1,7 @@
 package io.rvi.bench.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
@@ -154,5 +155,28 @@ final class RawCheckTest {
     Files.delete(bundle.directory().resolve(PLACE + "n1.gc.log"));
 
     assertThat(check(findings)).singleElement().asString().startsWith(PLACE + "n1.gc.log");
+  }
+
+  @Test
+  void shouldRecomputeLatenessAndDriftUnderTheCurrentRules() throws IOException {
+    bundle = SampleRun.writeCold(temp.resolve("current"));
+    String found = bundle.read(RunJson.FINDINGS_PATH);
+
+    assertThat(check(found)).isEmpty();
+    assertThat(check(found.replaceFirst("(\"serviceNs\" : )", "$11")))
+        .singleElement()
+        .asString()
+        .contains("lateness");
+    assertThat(check(found.replaceFirst("(\"unsteady\" : )false", "$1true")))
+        .singleElement()
+        .asString()
+        .contains("drift");
+  }
+
+  @Test
+  void shouldDefaultToTheFirstRulesAndRefuseUnknownOnes() {
+    assertThat(RunJson.plan(OLD_PLAN).rules()).isEqualTo(1);
+    assertThatThrownBy(() -> RunJson.plan(OLD_PLAN.replace("\"seed\"", "\"rules\": 99, \"seed\"")))
+        .hasMessageContaining("rules version 99");
   }
 }

@@ -78,6 +78,7 @@ public final class SampleRun {
   private final String prefix;
   private final double slowdown;
   private final Random random = new Random(20261129L);
+  private int rules = 1;
 
   private SampleRun(Path parent, int repetitions, String prefix, double slowdown) {
     this.parent = parent;
@@ -106,8 +107,15 @@ public final class SampleRun {
     return new SampleRun(parent, repetitions, "", slowdown).write();
   }
 
+  /** A bundle under the current rules whose warm-ups did not reach a steady state. */
+  public static Bundle writeCold(Path parent) throws IOException {
+    SampleRun run = new SampleRun(parent, 1, "", 1);
+    run.rules = Plan.RULES;
+    return run.write();
+  }
+
   private Bundle write() throws IOException {
-    Plan plan = RunJson.plan(Json.text(planTree()));
+    Plan plan = RunJson.plan(Json.text(planTree())).withRules(rules);
     BundleWriter writer =
         BundleWriter.create(
             parent, Instant.parse("2026-01-02T03:04:05Z"), RunJson.write(plan).getBytes(UTF_8));
@@ -297,6 +305,11 @@ public final class SampleRun {
       percentile.put("valueNs", times.valueNs(entry.getValue())).put("atLeast", false);
       percentile.put("carried", load.carries(entry.getValue(), times.intended()));
       percentile.put("samples", times.intended());
+      percentile.put("serviceNs", rules == 1 ? null : times.serviceNs(entry.getValue()));
+    }
+    if (rules > 1) {
+      node.put("unsteady", !times.isSteady());
+      node.putObject("warmUp").put("steady", false).putArray("windows");
     }
     node.put("serviceP50Ns", 1).put("latenessP99Ns", times.latenessNs(0.99));
     node.set("counts", counts(times.intended()));

@@ -66,13 +66,13 @@ final class BundleSchemasTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"2, a newer rvi wrote it", "0, an older rvi wrote it"})
+  @CsvSource({"3, a newer rvi wrote it", "0, an older rvi wrote it"})
   void shouldSayWhichRviReadsAnotherVersion(int version, String advice) throws IOException {
     Path directory = complete();
     Path manifest = directory.resolve("manifest.json");
     Files.writeString(
         manifest,
-        Files.readString(manifest).replace("\"version\" : 1", "\"version\" : " + version));
+        Files.readString(manifest).replace("\"version\" : 2", "\"version\" : " + version));
 
     assertThatThrownBy(() -> Bundle.open(directory))
         .hasMessageContaining("schema version " + version)

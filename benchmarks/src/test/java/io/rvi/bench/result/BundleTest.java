@@ -198,11 +198,11 @@ final class BundleTest {
     Path directory = complete();
     Path manifest = directory.resolve("manifest.json");
     Files.writeString(
-        manifest, Files.readString(manifest).replace("\"version\" : 1", "\"version\" : 2"));
+        manifest, Files.readString(manifest).replace("\"version\" : 2", "\"version\" : 3"));
 
     assertThatThrownBy(() -> Bundle.open(directory))
         .isInstanceOf(BundleException.class)
-        .hasMessageContaining("schema version 2");
+        .hasMessageContaining("schema version 3");
   }
 
   private static String complaint(Path directory) {

@@ -1,0 +1,101 @@
+package io.rvi.bench.result;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A warning on a figure or a cell. Names and labels are stored in bundles and must not change.
+ * Constants are in display order.
+ */
+public enum Mark {
+  /** The warm-up did not reach a steady state, or latency drifted during the measurement. */
+  NOT_STEADY('n'),
+  /** The load generator's own lateness accounts for more than a tenth of a percentile. */
+  SENDER_LATE('l'),
+  /** The CPUs were nearly full, so latency includes waiting for one. */
+  CPU_STARVED('c'),
+  /** The load generator's thread used too much CPU time. */
+  SENDER_BUSY('b'),
+  /** The leader changed during the measurement. */
+  LEADER_MOVED('m'),
+  /** A leader change cannot be ruled out. */
+  LEADER_NOT_SEEN('u'),
+  /** A JVM was paused for long enough to affect the figure. */
+  JVM_PAUSES('p'),
+  /** The offered rate was not reached. */
+  SATURATED('s'),
+  /** Links were delayed on request; a condition, not a defect. */
+  LINKS_DELAYED('d'),
+  /** The backends were allowed to differ in a shared setting. */
+  DEGRADED_PAIR('g'),
+  /** All nodes shared the client's JVM. */
+  ONE_JVM('j'),
+  /** The cell was planned but has no result. */
+  NOT_RUN('r'),
+  /** A repetition failed. */
+  FAILED('f'),
+  /** A crash trial violated a guarantee. */
+  PROMISE_BROKEN('x'),
+  /** A disk-loss trial violated a guarantee. */
+  PROMISE_BROKEN_BY_LOSSES('y');
+
+  private final char letter;
+
+  Mark(char letter) {
+    this.letter = letter;
+  }
+
+  /** For example {@code NOT STEADY}. */
+  public String label() {
+    return name().replace('_', ' ');
+  }
+
+  /** The marks of a figure computed from two others: each once, in display order. */
+  public static List<Mark> union(Collection<Mark> first, Collection<Mark> second) {
+    return Stream.concat(first.stream(), second.stream()).distinct().sorted().toList();
+  }
+
+  /**
+   * The marks of a median over repetitions: those that at least half of them have. A minority
+   * cannot move the median outside the range of the unmarked repetitions.
+   */
+  public static List<Mark> ofMedian(List<List<Mark>> repetitions) {
+    return repetitions.stream()
+        .flatMap(List::stream)
+        .distinct()
+        .filter(
+            mark ->
+                2 * repetitions.stream().filter(one -> one.contains(mark)).count()
+                    >= repetitions.size())
+        .sorted()
+        .toList();
+  }
+
+  /** The text that follows a value: a space and the labels in brackets; empty without marks. */
+  public static String suffix(Collection<Mark> marks) {
+    return marks.isEmpty()
+        ? ""
+        : marks.stream().map(Mark::label).collect(Collectors.joining(", ", " [", "]"));
+  }
+
+  /** Like {@link #suffix} with one letter per mark, for tables that print a {@link #legend}. */
+  public static String letters(Collection<Mark> marks) {
+    return marks.isEmpty()
+        ? ""
+        : marks.stream()
+            .map(mark -> String.valueOf(mark.letter))
+            .collect(Collectors.joining("", " [", "]"));
+  }
+
+  /** One line that explains the letters of these marks; empty without marks. */
+  public static Optional<String> legend(Stream<Mark> marks) {
+    return marks
+        .distinct()
+        .sorted()
+        .map(mark -> "[" + mark.letter + "] " + mark.label())
+        .reduce((left, right) -> left + ", " + right);
+  }
+}

@@ -1,0 +1,147 @@
+package io.rvi.bench.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.experiment.CellFinding;
+import io.rvi.bench.experiment.Findings;
+import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.SampleLoads;
+import io.rvi.bench.experiment.Step;
+import io.rvi.bench.experiment.Tables;
+import io.rvi.bench.report.Derived;
+import io.rvi.bench.report.RunSummary;
+import io.rvi.bench.report.SampleRun;
+import io.rvi.bench.result.Bundle;
+import io.rvi.bench.result.Validity;
+import io.rvi.spi.LogBackend;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.ServiceLoader;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+/** What a run prints, and how marks reach its validity and the other commands. */
+final class RunOutputTest {
+  private final ByteArrayOutputStream screen = new ByteArrayOutputStream();
+  private final PrintStream stream = new PrintStream(screen, true, UTF_8);
+  private final Terminal terminal = new Terminal(stream, stream, false, false, 160);
+
+  @TempDir Path temp;
+
+  @Test
+  void shouldFitTheDefaultPlanOnOneScreen() {
+    Plan plan = new RunPlanner(config()).plan();
+    Findings findings = findings(plan, SampleLoads.late(500_000, 5_000_000));
+    try (RunProgress progress = new RunProgress(terminal)) {
+      for (Step step : plan.steps()) {
+        progress.began(step, 1, plan.steps().size());
+        progress.ended(step, "a long summary; ".repeat(20));
+      }
+    }
+    Derived derived = new Derived(Tables.of(plan, findings), List.of(), List.of(), Map.of());
+    List<String> summary =
+        new RunSummary(plan, findings, derived).lines(RunProgress.width(terminal));
+    summary.forEach(terminal::print);
+    Verdict.of(plan, findings, config(), false).lines().forEach(terminal::say);
+
+    // The session adds the step count, an empty line and two paths.
+    assertThat(screen.toString(UTF_8).lines())
+        .hasSizeLessThanOrEqualTo(40 - 4)
+        .allMatch(line -> line.length() <= 120);
+    assertThat(summary.get(0).split(" {2,}", -1))
+        .containsSubsequence(
+            "n", "backend", "p50", "p99", "records/s", "crashes", "disk losses", "failover");
+    assertThat(summary.get(1)).contains("1.00 ms [l]", "10.0 ms [l]", "12345");
+    assertThat(summary.subList(summary.indexOf("") + 1, summary.size()))
+        .hasSize(4)
+        .contains("[l] SENDER LATE");
+  }
+
+  @Test
+  void shouldNeverShortenOrSkipAFailure() {
+    String failure = "FAILED: " + "disk full; ".repeat(30);
+    List<Step> steps = new RunPlanner(config()).plan().steps();
+    try (RunProgress progress = new RunProgress(terminal)) {
+      steps.forEach(step -> progress.ended(step, failure));
+    }
+
+    assertThat(screen.toString(UTF_8).lines())
+        .hasSameSizeAs(steps)
+        .allMatch(line -> line.endsWith(failure));
+    assertThat(new Verdict(Validity.INVALID, List.of("a", "b"), ExitCode.RUN_INVALID).lines())
+        .containsExactly("INVALID:", "! a", "! b");
+  }
+
+  @Test
+  void shouldDegradeForAHeadlineFigureButNotForATail() {
+    assertThat(validity(SampleLoads.late(0, 0))).isEqualTo(Validity.VALID);
+    assertThat(validity(SampleLoads.late(0, 5_000_000))).isEqualTo(Validity.VALID);
+    assertThat(validity(SampleLoads.late(500_000, 0))).isEqualTo(Validity.DEGRADED);
+    assertThat(validity(SampleLoads.warmed(false, true))).isEqualTo(Validity.DEGRADED);
+    assertThat(validity(SampleLoads.warmed(true, false))).isEqualTo(Validity.DEGRADED);
+  }
+
+  @Test
+  void shouldPrintAMarkWhereverItsFigureIs() throws IOException {
+    Bundle bundle = SampleRun.writeCold(temp);
+    String figure = "latency/isr-n3-none-1024/append.response.p50";
+    String id = BundleText.key(bundle) + "#" + figure;
+    String marked = " ms [NOT STEADY]";
+
+    assertThat(rvi("verify")).contains("as it was written");
+    assertThat(rvi("show", id)).contains(marked);
+    assertThat(rvi("show", "--json", id)).contains("\"NOT_STEADY\"");
+    assertThat(rvi("show", bundle.id())).contains(" ms [n]", "[n] NOT STEADY", "Times are cold");
+    assertThat(rvi("cite", id)).contains(marked);
+    assertThat(rvi("compare", bundle.id(), bundle.id())).contains(marked);
+    assertThat(bundle.read("derived/figures.csv")).contains(",ms,,NOT_STEADY");
+    assertThat(bundle.read("derived/curves.csv")).containsPattern("response.p90,.*NOT_STEADY");
+    assertThat(bundle.read("report/report.html")).contains(marked, "Not every warm-up reached");
+    assertThat(bundle.read("report/figures/percentiles.svg")).contains("NOT STEADY");
+  }
+
+  private Validity validity(LoadFinding load) {
+    RunConfig config = config("-P", "repetitions=10");
+    Plan plan = new RunPlanner(config).plan();
+    return Verdict.of(plan, findings(plan, load), config, false).validity();
+  }
+
+  private static Findings findings(Plan plan, LoadFinding load) {
+    return new Findings(
+        plan.cells().stream()
+            .map(cell -> new CellFinding(cell.name(), 0, load, null, null, null))
+            .toList(),
+        List.of(),
+        List.of(),
+        true);
+  }
+
+  private RunConfig config(String... arguments) {
+    return CommandLine.populateCommand(new ConfigOptions(), arguments).read(context());
+  }
+
+  private String rvi(String... arguments) {
+    screen.reset();
+    int code =
+        new Cli(context())
+            .run(Stream.concat(Stream.of(arguments), Stream.of("-o", temp.toString())).toList());
+    assertThat(code).as(screen.toString(UTF_8)).isEqualTo(ExitCode.FINE);
+    return screen.toString(UTF_8);
+  }
+
+  private Context context() {
+    return new Context(
+        terminal,
+        Map.of(),
+        ServiceLoader.load(LogBackend.class).stream().map(ServiceLoader.Provider::get).toList());
+  }
+}

@@ -1,0 +1,140 @@
+package io.rvi.bench.experiment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rvi.api.Flush;
+import io.rvi.bench.lab.Topology;
+import io.rvi.bench.load.LoadResult;
+import io.rvi.bench.result.Mark;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Each mark fires beyond its limit, and only on the figures it affects. */
+final class LoadMarksTest {
+  @ParameterizedTest
+  @CsvSource({"100000, 1000000, false, false", "100001, 0, true, false", "0, 1000001, false, true"})
+  void shouldMarkEachPercentileByItsOwnLateness(long p50Ns, long p99Ns, boolean p50, boolean p99) {
+    LoadFinding load = SampleLoads.late(p50Ns, p99Ns);
+
+    assertThat(load.marks(load.p50())).isEqualTo(only(Mark.SENDER_LATE, p50));
+    assertThat(load.marks(load.p99())).isEqualTo(only(Mark.SENDER_LATE, p99));
+    assertThat(load.marks(load.p999())).as("too few samples to be shown").isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, true", "true, false", "false, true"})
+  void shouldMarkEachFigureByItsOwnWarmUp(boolean latency, boolean throughput) {
+    LoadFinding load = SampleLoads.warmed(latency, throughput);
+    SlowFinding slow = new SlowFinding("c", 0, 1, 600, List.of(), null, null, null, load.warmUp());
+
+    assertThat(load.marks(load.p50())).isEqualTo(only(Mark.NOT_STEADY, !latency));
+    assertThat(slow.marks()).isEqualTo(only(Mark.NOT_STEADY, !latency));
+    assertThat(load.throughputMarks()).isEqualTo(only(Mark.NOT_STEADY, !throughput));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "100, 115, 130, false",
+    "100, 200, 100, false",
+    "100, 200, 150, false",
+    "100, 120, 141, true",
+    "141, 120, 100, true",
+    "500, 100, 105, true"
+  })
+  void shouldTellDriftFromScatter(long first, long middle, long last, boolean isDrift) {
+    LoadFinding load =
+        SampleLoads.load(0, 0, !LoadResult.isSteady(new long[] {first, middle, last}), null);
+
+    assertThat(load.marks(load.p50())).isEqualTo(only(Mark.NOT_STEADY, isDrift));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "130, 70, 2, false",
+    "1500, 2000, 2, false",
+    "1501, 0, 2, true",
+    "500, 2001, 2, true",
+    "1670, 12500, 2, true",
+    "1670, 100, 8, false",
+    "1670, 12500, , false"
+  })
+  void shouldMarkLatencyButNotThroughputWhenCpusAreFull(
+      long ranNs, long waitedNs, @Nullable Integer cores, boolean isStarved) {
+    List<ProcessorUse> use =
+        List.of(new ProcessorUse("harness", 100, 0), new ProcessorUse("n1", ranNs - 100, waitedNs));
+    LoadFinding load =
+        SampleLoads.load(
+            0, 0, false, new LoadConditions(1_000, true, null, null, 0L, List.of(), use, cores));
+
+    assertThat(load.marks(load.p50())).isEqualTo(only(Mark.CPU_STARVED, isStarved));
+    assertThat(load.throughputMarks()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0.15, 0, 10, JVM_PAUSES, false, false",
+    "0.15, 0, 11, JVM_PAUSES, false, true",
+    "0.15, 0, 101, JVM_PAUSES, true, true",
+    "0.16, 0, 0, SENDER_BUSY, true, true",
+    "0.15, 1, 0, LEADER_MOVED, true, true",
+    "0.15, , 0, LEADER_NOT_SEEN, true, true"
+  })
+  void shouldMarkOtherConditions(
+      double sender, @Nullable Long moves, long pausedNs, Mark mark, boolean p50, boolean p99) {
+    List<JvmPauses> pauses = List.of(new JvmPauses("n1", 0, pausedNs, 0));
+    LoadFinding load =
+        SampleLoads.load(
+            0, 0, false, new LoadConditions(1_000, true, sender, null, moves, pauses, null));
+
+    assertThat(load.marks(load.p50())).isEqualTo(only(mark, p50));
+    assertThat(load.marks(load.p99())).isEqualTo(only(mark, p99));
+  }
+
+  @Test
+  void shouldMarkAMedianWhenHalfOfItsRepetitionsAre() {
+    LoadFinding warm = SampleLoads.warmed(true, true);
+    LoadFinding cold = SampleLoads.warmed(false, true);
+
+    assertThat(median(warm, cold)).isEqualTo("1.00 ms [NOT STEADY]");
+    assertThat(median(warm, warm, cold)).isEqualTo("1.00 ms");
+    assertThat(median(warm, warm, warm.withRate(100, true))).isEqualTo("n/a [SATURATED]");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true", "false"})
+  void shouldMarkRateFigures(boolean steady) {
+    Duration second = Duration.ofSeconds(1);
+    Cell cell = new Cell("isr", 3, Flush.NONE, 1_024, Topology.PROCESSES, Map.of(), false);
+    RatePlan rates = new RatePlan(List.of(cell), List.of(500), second, second, second, 0, 1);
+    Plan plan =
+        Plan.ofAll(
+            "test",
+            1,
+            1,
+            new Shape(500, second, second, second, second, null),
+            List.of(),
+            new Plan.Trials(null, null, null, rates));
+    RateFinding.Rung rung = new RateFinding.Rung(500, false, SampleLoads.warmed(steady, true));
+    List<RateFinding> found = List.of(new RateFinding(cell.name(), 0, List.of(rung), null));
+
+    RateTable table =
+        RateTable.of(
+            plan, new Findings(List.of(), List.of(), List.of(), List.of(), List.of(), found, true));
+
+    assertThat(table.rows().get(0).p99().marks()).isEqualTo(only(Mark.NOT_STEADY, !steady));
+    assertThat(table.sustained().get(0).rate().marks()).isEqualTo(only(Mark.NOT_STEADY, !steady));
+  }
+
+  private static String median(LoadFinding... loads) {
+    return new LoadFigures(1, true).percentile(List.of(loads), LoadFinding::p50).text();
+  }
+
+  private static List<Mark> only(Mark mark, boolean fires) {
+    return fires ? List.of(mark) : List.of();
+  }
+}

@@ -1,0 +1,55 @@
+package io.rvi.bench.experiment;
+
+import io.rvi.bench.load.Outcome;
+import io.rvi.bench.load.OutcomeCounts;
+import io.rvi.bench.load.Percentile;
+import io.rvi.bench.load.warmup.WarmUpCurve;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Load findings with one defect at a time. */
+public final class SampleLoads {
+  private static final long MS = 1_000_000;
+
+  private SampleLoads() {}
+
+  /** A steady load with a p50 of 1 ms and a p99 of 10 ms, which include the given lateness. */
+  public static LoadFinding late(long p50Ns, long p99Ns) {
+    return load(p50Ns, p99Ns, false, null);
+  }
+
+  /** A punctual load after warm-ups with the given outcomes. */
+  public static LoadFinding warmed(boolean latency, boolean throughput) {
+    return late(0, 0).withWarmUp(curve(latency), curve(throughput));
+  }
+
+  static LoadFinding load(
+      long p50LateNs, long p99LateNs, boolean drifted, @Nullable LoadConditions conditions) {
+    Percentile p50 = new Percentile(0.5, MS, false, true, 3_000, MS - p50LateNs);
+    Percentile p99 = new Percentile(0.99, 10 * MS, false, true, 3_000, 10 * MS - p99LateNs);
+    Percentile p999 = new Percentile(0.999, 20 * MS, false, false, 3_000, 10 * MS);
+    OutcomeCounts counts = new OutcomeCounts(Map.of(Outcome.COMMITTED, 3_000L));
+    return new LoadFinding(
+            500,
+            500,
+            p50,
+            p99,
+            p999,
+            MS,
+            p99LateNs,
+            counts,
+            false,
+            p50.senderLate() || p99.senderLate(),
+            drifted,
+            12_345,
+            counts,
+            conditions)
+        .withWarmUp(curve(true), curve(true));
+  }
+
+  private static WarmUpCurve curve(boolean steady) {
+    return new WarmUpCurve(
+        List.of(new WarmUpCurve.Window("open loop", 40_000, 20_000, MS, 0)), steady);
+  }
+}

@@ -1,0 +1,84 @@
+package io.rvi.bench.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rvi.bench.result.Bundle;
+import io.rvi.bench.result.BundleWriter;
+import io.rvi.bench.result.Section;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Verification of a derived file that was edited and then given a matching hash. */
+final class StoredValuesTest {
+  @TempDir Path temp;
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      decision-table.json | Latency: open loop | Timed in an open loop | true
+      decision-table.json | each way, under load | in both directions | true
+      decision-table.json | not measured in this preset | skipped | true
+      figures.json | not measured in this preset | skipped | true
+      figures.csv | not measured in this preset | "skipped, ""twice"" even" | true
+      claims.json | "claim" : " | "claim" : "We expect that | true
+      decision-table.json | LINKS DELAYED | SENDER BUSY | false
+      decision-table.json | "marks" : [ | "marks" : [ "NOT STEADY", | false
+      decision-table.json | "stamp" : "PREVIEW | "stamp" : " | false
+      decision-table.json | "value" : 2 | "value" : 3 | false
+      figures.json | "value" : 2 | "value" : 3 | false
+      figures.json | "unit" : "ms" | "unit" : "ms", "marks" : ["NOT_STEADY"] | false
+      figures.csv | ,ms, | ,us, | false
+      figures.csv | ,ms, | ,ms,, | false
+      curves.csv | ,false, | ,true, | false
+      claims.json | CONFIRMED | REFUTED | false
+      """)
+  void shouldIgnoreWordingButNoValue(String file, String from, String to, boolean passes)
+      throws IOException {
+    Bundle bundle = copy(Path.of("../results/20261220T125532Z-5922653b"));
+    String stored = bundle.read("derived/" + file);
+    assertThat(stored).contains(from);
+    Map<String, String> derived = new HashMap<>();
+    for (String path : bundle.files("derived/")) {
+      derived.put(path.substring("derived/".length()), bundle.read(path));
+    }
+    derived.put(file, stored.replace(from, to));
+    BundleWriter writer = BundleWriter.reopen(bundle);
+    for (Map.Entry<String, String> entry : derived.entrySet()) {
+      writer.add(Section.DERIVED, entry.getKey(), entry.getValue());
+    }
+    writer.close(bundle.validity(), bundle.reasons());
+
+    assertThat(new Rederivation(Bundle.open(bundle.directory())).verify())
+        .hasSize(passes ? 0 : 1)
+        .allMatch(complaint -> complaint.startsWith("derived/" + file));
+  }
+
+  @Test
+  void shouldTreatTheVerdictOfAComparisonAsAValue() {
+    String csv = "experiment,note\r\nverdict,slower\r\n";
+    String json = "{\"id\": \"verdict/c/p50\", \"note\": \"slower\"}";
+
+    assertThat(StoredValues.match("a.csv", csv, csv.replace("slower", "faster"))).isFalse();
+    assertThat(StoredValues.match("a.json", json, json.replace("slower", "faster"))).isFalse();
+  }
+
+  private Bundle copy(Path source) throws IOException {
+    Path target = temp.resolve(source.getFileName());
+    try (Stream<Path> files = Files.walk(source)) {
+      for (Path file : files.toList()) {
+        Files.copy(file, target.resolve(source.relativize(file)));
+      }
+    }
+    return Bundle.open(target);
+  }
+}
