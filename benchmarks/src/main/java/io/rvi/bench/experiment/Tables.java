@@ -144,7 +144,7 @@ public final class Tables {
 
   private DecisionTable.Load load(Cell cell, List<LoadFinding> loads) {
     Figure p50 = figures.percentile(loads, LoadFinding::p50);
-    List<FloorFinding> floors = floors(cell);
+    List<FloorFinding> floors = Floors.measured(cell, plan.shape(), findings);
     Figure floor = figures.median(floors, Tables::floorMs, "ms");
     if (!repetitions.loads(cell)) {
       return notLoaded(floor);
@@ -158,7 +158,7 @@ public final class Tables {
             ? Figure.missing("records/s", NOT_MEASURED)
             : figures.throughput(loads),
         floor,
-        plan.shape().delay(cell).isPresent()
+        !Floors.sameLinks(cell, plan.shape(), findings)
             ? Figure.missing("x", "the cell's links were delayed, the floor's were not")
             : floorRatio(loads, p50, floors, floor).withMarks(p50.marks()));
   }
@@ -168,13 +168,6 @@ public final class Tables {
     Figure rate = Figure.missing("records/s", NOT_MEASURED);
     return new DecisionTable.Load(
         plan.shape().ratePerSecond(), rate, ms, ms, rate, floor, Figure.missing("x", NOT_MEASURED));
-  }
-
-  private List<FloorFinding> floors(Cell cell) {
-    String name = Floors.under(cell).name();
-    return findings.floors().stream()
-        .filter(found -> found.floor().equals(name) && found.failure() == null)
-        .toList();
   }
 
   private static double floorMs(FloorFinding found) {

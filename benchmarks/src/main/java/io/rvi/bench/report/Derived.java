@@ -1,5 +1,6 @@
 package io.rvi.bench.report;
 
+import io.rvi.bench.experiment.BaselineTable;
 import io.rvi.bench.experiment.BytesTable;
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.DecisionTable.Row;
@@ -66,6 +67,7 @@ public record Derived(
     curves.addAll(DurabilityReport.figures(DurabilityTable.of(plan, findings)));
     curves.addAll(SlowReport.figures(SlowTable.of(plan, findings)));
     curves.addAll(RateReport.figures(RateTable.of(plan, findings)));
+    curves.addAll(BaselineReport.figures(BaselineTable.of(plan, findings)));
     curves.addAll(BytesReport.figures(BytesTable.of(plan, findings)));
     curves.addAll(ProcessorReport.figures(ProcessorTable.of(plan, findings)));
     curves.addAll(LatencyVerdicts.figures(plan, findings));

@@ -1,5 +1,6 @@
 package io.rvi.bench.report;
 
+import io.rvi.bench.experiment.BaselineTable;
 import io.rvi.bench.experiment.BytesTable;
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.Findings;
@@ -138,6 +139,7 @@ public final class ReportFiles {
    */
   public static List<SideTable> sideTables(Plan plan, Findings findings) {
     List<SideTable> tables = new ArrayList<>(experimentTables(plan, findings));
+    tables.addAll(BaselineReport.of(BaselineTable.of(plan, findings)));
     tables.addAll(WarmUpReport.of(findings));
     tables.addAll(BytesReport.of(BytesTable.of(plan, findings)));
     tables.addAll(ProcessorReport.of(ProcessorTable.of(plan, findings)));
