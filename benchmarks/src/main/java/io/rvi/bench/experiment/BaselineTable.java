@@ -112,6 +112,7 @@ public record BaselineTable(List<Row> rows, List<String> failures) {
       return Figure.missing("ms", "needs both the latency and its baseline");
     }
     int forks = Math.min(latency.forks(), baseline.forks());
-    return new Figure(total - bare, "ms", null, null, latency.atLeast(), forks, latency.remark());
+    return new Figure(total - bare, "ms", null, null, latency.atLeast(), forks, latency.remark())
+        .withMarks(latency.marks());
   }
 }

@@ -3,10 +3,12 @@ package io.rvi.bench.experiment;
 import io.rvi.bench.experiment.SlowFinding.Level;
 import io.rvi.bench.experiment.SlowFinding.Roles;
 import io.rvi.bench.experiment.SlowFinding.Window;
+import io.rvi.bench.result.Mark;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -88,7 +90,7 @@ public record SlowTable(List<Row> rows) {
                   .filter(found -> found.level().equals(level))
                   .toList();
           if (!made.isEmpty()) {
-            rows.add(row(cell.name(), level, made, plan.seed()));
+            rows.add(row(cell.name(), level, made, marks(findings, cell, level), plan.seed()));
           }
         }
       }
@@ -96,7 +98,19 @@ public record SlowTable(List<Row> rows) {
     return new SlowTable(rows);
   }
 
-  private static Row row(String cell, SlowLevel level, List<Level> made, long seed) {
+  /** The marks of a median over the clusters on which a level counts. */
+  private static List<Mark> marks(Findings findings, Cell cell, SlowLevel level) {
+    Predicate<Level> counts = made -> made.level().equals(level) && made.voidBecause() == null;
+    return Mark.ofMedian(
+        findings.slow().stream()
+            .filter(found -> found.cell().equals(cell.name()))
+            .filter(found -> found.levels().stream().anyMatch(counts))
+            .map(SlowFinding::marks)
+            .toList());
+  }
+
+  private static Row row(
+      String cell, SlowLevel level, List<Level> made, List<Mark> marks, long seed) {
     List<Level> good = made.stream().filter(found -> found.voidBecause() == null).toList();
     return new Row(
         cell,
@@ -104,11 +118,11 @@ public record SlowTable(List<Row> rows) {
         good.size(),
         made.size() - good.size(),
         level.addedRoundTripMs(),
-        percentile(good, Level::before, Window::p50Ns, seed),
-        percentile(good, Level::during, Window::p50Ns, seed),
-        percentile(good, Level::settled, Window::p50Ns, seed),
-        percentile(good, Level::before, Window::p99Ns, seed),
-        percentile(good, Level::during, Window::p99Ns, seed),
+        percentile(good, Level::before, Window::p50Ns, seed).withMarks(marks),
+        percentile(good, Level::during, Window::p50Ns, seed).withMarks(marks),
+        percentile(good, Level::settled, Window::p50Ns, seed).withMarks(marks),
+        percentile(good, Level::before, Window::p99Ns, seed).withMarks(marks),
+        percentile(good, Level::during, Window::p99Ns, seed).withMarks(marks),
         Figure.median(values(good, SlowTable::kept), seed, "x"),
         ackedLeast(good),
         sum(good, Roles::evictions),

@@ -86,6 +86,9 @@ final class SummaryTable {
     if (has("p50") || has("achieved")) {
       add("p50", "p50", SummaryTable::mean);
       add("p99", "p99", SummaryTable::mean);
+      if (runs.stream().anyMatch(run -> !run.getSecondaryResults().containsKey("p99"))) {
+        notes.add("n/a: too few operations for this percentile; raise -p seconds.");
+      }
     }
     addMean("baseline p50", "floor.p50");
     addMean("achieved", "achieved");

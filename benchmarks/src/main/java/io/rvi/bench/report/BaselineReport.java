@@ -3,6 +3,7 @@ package io.rvi.bench.report;
 import io.rvi.bench.experiment.BaselineTable;
 import io.rvi.bench.experiment.BaselineTable.Row;
 import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.Mark;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -31,6 +32,8 @@ final class BaselineReport {
         .map(row -> row.cell() + ", " + row.condition() + ": " + row.overhead().remark())
         .distinct()
         .forEach(notes::add);
+    Mark.legend(table.rows().stream().flatMap(row -> row.latency().marks().stream()))
+        .ifPresent(notes::add);
     notes.addAll(LEGEND);
     return List.of(
         new SideTable(
@@ -60,9 +63,9 @@ final class BaselineReport {
         row.cell(),
         row.condition(),
         row.statistic().replace('.', ' '),
-        row.latency().text(),
-        row.baseline().text(),
-        row.overhead().text());
+        row.latency().briefText(),
+        row.baseline().briefText(),
+        row.overhead().briefText());
   }
 
   private static List<String> ids(Row row) {

@@ -8,6 +8,7 @@ import io.rvi.bench.experiment.SlowLevel;
 import io.rvi.bench.experiment.SlowTable;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
+import io.rvi.bench.result.Mark;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -101,6 +102,8 @@ public final class SlowReport {
     rows.stream()
         .filter(row -> row.level().kind() == SlowLevel.Kind.LINK_CUT && row.trials() > 0)
         .forEach(row -> notes.add(linkCut(row)));
+    Mark.legend(rows.stream().flatMap(row -> row.p50During().marks().stream()))
+        .ifPresent(notes::add);
     notes.addAll(LEGEND);
     return List.of(
         new SideTable(
@@ -143,11 +146,11 @@ public final class SlowReport {
         row.level().label(),
         row.trials() + (row.voids() > 0 ? " (" + row.voids() + " void)" : ""),
         row.addedRoundTripMs() > 0 ? row.addedRoundTripMs() + " ms" : "-",
-        row.p50Before().text(),
-        row.p50During().text(),
-        row.p50Settled().text(),
-        row.p99Before().text(),
-        row.p99During().text(),
+        row.p50Before().briefText(),
+        row.p50During().briefText(),
+        row.p50Settled().briefText(),
+        row.p99Before().briefText(),
+        row.p99During().briefText(),
         row.kept().text(),
         share(row.ackedSettled()),
         Integer.toString(row.evictions()),
@@ -162,7 +165,7 @@ public final class SlowReport {
             "cell,level,kind,millis,followers,trials,voids,added_round_trip_ms,p50_before_ms,"
                 + "p50_during_ms,p50_settled_ms,p50_settled_low,p50_settled_high,p99_before_ms,"
                 + "p99_during_ms,at_least,kept,acked_settled_min,evictions,returns,leader_changes,"
-                + "leader_changes_max,epochs,watched_s");
+                + "leader_changes_max,epochs,watched_s,marks");
     for (SlowTable.Row row : table.rows()) {
       csv.row(
           row.cell(),
@@ -188,7 +191,8 @@ public final class SlowReport {
           row.leaderChanges(),
           row.leaderChangesMost(),
           row.epochs(),
-          row.watchedS());
+          row.watchedS(),
+          String.join("; ", row.p50During().marks().stream().map(Mark::label).toList()));
     }
     return csv.text();
   }

@@ -69,7 +69,8 @@ final class SummaryTableTest {
             "Example.trial (ss)",
             "n|backend|flush|p50|p99",
             "3|isr|none|1.00 ms|2.00 ms [SENDER LATE]",
-            "10|isr|group|3.00 ms [NOT STEADY]|n/a");
+            "10|isr|group|3.00 ms [NOT STEADY]|n/a",
+            "n/a: too few operations for this percentile; raise -p seconds.");
   }
 
   @Test
