@@ -9,7 +9,7 @@ public record NodeId(int value) implements Comparable<NodeId> {
   /** Checks the range. */
   public NodeId {
     if (value < 1) {
-      throw new IllegalArgumentException("a node id is 1 or more, not " + value);
+      throw new IllegalArgumentException("a node id must be 1 or more, not " + value);
     }
   }
 

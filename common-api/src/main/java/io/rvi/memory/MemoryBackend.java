@@ -42,8 +42,7 @@ public final class MemoryBackend implements LogBackend {
           new SettingType<>(
               "majority or in-sync", MemoryBackend::readReplication, MemoryBackend::show),
           "majority",
-          "The rule by which records commit and leaders are chosen: majority, or in-sync (a set"
-              + " that shrinks to what runs).");
+          "Commit and election rule: majority, or in-sync (all running replicas).");
 
   private static final String MARK = "memory-disk";
 

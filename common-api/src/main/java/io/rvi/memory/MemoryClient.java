@@ -64,9 +64,9 @@ final class MemoryClient implements LogClient {
           ErrorCode.OVERLOADED,
           "client "
               + spec.clientId()
-              + " holds as much as pendingBytes="
+              + " has reached pendingBytes="
               + pendingBytesMax
-              + "B allows; wait for appends to end");
+              + "B; wait for appends to complete");
       return request.outcome();
     }
     CompletableFuture<T> outcome =

@@ -12,8 +12,8 @@ public final class CommonSettings {
           "flush",
           SettingType.oneOf(Flush.class),
           "group",
-          "When a replica's copy counts: none (page cache), group (an fsync that may cover many"
-              + " requests), each (one fsync a request). Decides what a power loss can take.");
+          "When a replica's copy counts toward a commit: none (in the page cache), group"
+              + " (after a shared fsync) or each (after one fsync per request).");
 
   /** {@code failureDetection}. */
   public static final Setting<Duration> FAILURE_DETECTION =
@@ -21,8 +21,8 @@ public final class CommonSettings {
           "failureDetection",
           SettingType.DURATION,
           "600ms",
-          "The mean time from a crash to its detection; each backend maps it to its own timeouts."
-              + " Shorter: outages end sooner, and pauses are taken for crashes.",
+          "Mean time to detect a crash; each backend derives its timeouts from it. Low"
+              + " values mistake pauses for crashes.",
           value -> value.toMillis() < 100 || value.toMinutes() > 5 ? "must be 100ms to 5min" : "");
 
   /** {@code storage.stall.max}. */
@@ -31,8 +31,8 @@ public final class CommonSettings {
           "storage.stall.max",
           SettingType.DURATION,
           "5000ms",
-          "How long the disk under a node may keep what is written to its logs waiting before the"
-              + " node lets others lead. Too small: a slow fsync costs a change of leader.",
+          "How long a disk operation may stall before the node gives up leadership. An"
+              + " ISR node then needs a restart.",
           value -> value.toMillis() < 100 || value.toHours() > 1 ? "must be 100ms to 1h" : "");
 
   /** {@code record.bytes.max}. */
@@ -41,7 +41,7 @@ public final class CommonSettings {
           "record.bytes.max",
           SettingType.BYTES,
           "1MiB",
-          "The largest payload of one record; a larger one is refused before it is sent.",
+          "Maximum payload size of one record.",
           value -> value < 1 || value > 16 << 20 ? "must be 1B to 16MiB" : "");
 
   /** {@code request.deadline}. */
@@ -50,7 +50,7 @@ public final class CommonSettings {
           "request.deadline",
           SettingType.DURATION,
           "10s",
-          "The time within which every operation of a client ends, retries included.",
+          "Time limit for each client operation, including retries.",
           value -> value.toMillis() < 10 || value.toHours() > 1 ? "must be 10ms to 1h" : "");
 
   /** {@code linger}. */
@@ -59,8 +59,8 @@ public final class CommonSettings {
           "linger",
           SettingType.DURATION,
           "0ms",
-          "How long a client holds a record back for others to share its request, while a request"
-              + " is under way; a record that finds nothing pending goes at once.",
+          "How long a client waits to fill a batch while another request is in flight. An"
+              + " idle client sends at once.",
           value -> value.toMillis() > 10_000 ? "must be at most 10s" : "");
 
   /** {@code batchBytes}. */
@@ -69,8 +69,7 @@ public final class CommonSettings {
           "batchBytes",
           SettingType.BYTES,
           "64KiB",
-          "The payload bytes that one append request gathers at the most; one larger record goes"
-              + " alone.",
+          "Maximum payload bytes per append request. A larger record is sent alone.",
           value -> value < 1 || value > 16 << 20 ? "must be 1B to 16MiB" : "");
 
   /** {@code inFlight}. */
@@ -79,7 +78,7 @@ public final class CommonSettings {
           "inFlight",
           SettingType.INT,
           "5",
-          "Append requests that a client has under way to one partition at the most.",
+          "Maximum append requests in flight per client and partition.",
           value -> value < 1 || value > 1_024 ? "must be 1 to 1024" : "");
 
   /** {@code pendingBytes}. */
@@ -88,8 +87,8 @@ public final class CommonSettings {
           "pendingBytes",
           SettingType.BYTES,
           "64MiB",
-          "Payload bytes that a client holds for appends that have not ended; past it an append"
-              + " fails at once as overloaded.",
+          "Maximum payload bytes of a client's incomplete appends. Further appends fail"
+              + " with OVERLOADED.",
           value -> value < 1 << 10 ? "must be at least 1KiB" : "");
 
   /** {@code leader.imbalance.check.interval}. */
@@ -98,8 +97,7 @@ public final class CommonSettings {
           "leader.imbalance.check.interval",
           SettingType.DURATION,
           "5min",
-          "How often leadership moves back to the preferred leaders, with a short pause of each"
-              + " partition that moves; 0ms: never.",
+          "How often leadership returns to the preferred leaders; 0ms disables this.",
           value -> value.toHours() > 24 ? "must be at most 24h" : "");
 
   private static final List<Setting<?>> ALL =

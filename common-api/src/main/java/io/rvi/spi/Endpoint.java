@@ -13,7 +13,8 @@ public record Endpoint(String host, int port) {
       throw new IllegalArgumentException("an endpoint needs a host, as in 127.0.0.1:9000");
     }
     if (port < 1 || port > 65_535) {
-      throw new IllegalArgumentException("a port is 1 to 65535, not " + port + " (" + host + ")");
+      throw new IllegalArgumentException(
+          "a port must be 1 to 65535, not " + port + " (" + host + ")");
     }
   }
 

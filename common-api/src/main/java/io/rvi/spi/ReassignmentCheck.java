@@ -25,10 +25,10 @@ public final class ReassignmentCheck {
     }
     for (NodeId node : replicas) {
       if (!nodes.contains(node)) {
-        return wish + node + " is no node of the cluster, which has " + known;
+        return wish + node + " is not a node of the cluster, which has " + known;
       }
       if (replicas.indexOf(node) != replicas.lastIndexOf(node)) {
-        return wish + node + " stands there more than once; name each node once";
+        return wish + node + " is listed more than once; name each node once";
       }
     }
     return "";

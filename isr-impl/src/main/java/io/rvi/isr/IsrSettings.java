@@ -36,8 +36,8 @@ public final class IsrSettings {
           "min.insync.replicas",
           SettingType.INT,
           "1",
-          "Appends are refused, and nothing is committed, while fewer replicas are in sync. Higher:"
-              + " losses of more replicas lose no record, and fewer crashes leave it writable.",
+          "Minimum ISR size for accepting and committing appends. Higher values tolerate"
+              + " more disk losses and fewer crashes.",
           value -> value < 1 || value > 100 ? "must be 1 to 100" : "");
 
   /** {@code zookeeper.tick}. */
@@ -46,30 +46,30 @@ public final class IsrSettings {
           "zookeeper.tick",
           SettingType.DURATION,
           "100ms",
-          "The tickTime of the ZooKeeper servers, from which failureDetection finds the session"
-              + " timeout; a wrong one shifts the mean detection by half of its error.",
+          "The ZooKeeper servers' tickTime, used to derive the session timeout. It does"
+              + " not configure the servers.",
           value -> value.toMillis() < 1 || value.toMillis() > 60_000 ? "must be 1ms to 60s" : "");
 
   /** {@code zookeeper.session.timeout}. */
   public static final Setting<Duration> SESSION_TIMEOUT =
       derivable(
           "zookeeper.session.timeout",
-          "The session timeout to ask ZooKeeper for; 0ms: as failureDetection and zookeeper.tick"
-              + " give it. Shorter: crashes are found sooner, and pauses are taken for crashes.");
+          "Session timeout to request; 0ms derives it from failureDetection and"
+              + " zookeeper.tick.");
 
   /** {@code replica.lag.time.max}. */
   public static final Setting<Duration> LAG_TIME_MAX =
       derivable(
           "replica.lag.time.max",
-          "A follower that has not caught up for so long leaves the in-sync set; 0ms: the session"
-              + " timeout. Shorter: appends wait less for a slow follower, and sets shrink sooner.");
+          "A follower that has not caught up for this long leaves the ISR; 0ms uses the"
+              + " session timeout.");
 
   /** {@code replica.fetch.wait.max}. */
   public static final Setting<Duration> FETCH_WAIT_MAX =
       derivable(
           "replica.fetch.wait.max",
-          "How long a leader holds a follower's fetch that finds nothing; 0ms: a quarter of"
-              + " replica.lag.time.max, at most 500ms. Shorter: more idle traffic.");
+          "How long a leader holds a fetch that finds no records; 0ms uses a quarter of"
+              + " replica.lag.time.max, at most 500ms.");
 
   /** {@code replica.fetch.max.bytes}. */
   public static final Setting<Integer> FETCH_BYTES_MAX =
@@ -77,8 +77,7 @@ public final class IsrSettings {
           "replica.fetch.max.bytes",
           SettingType.BYTES,
           "1MiB",
-          "What a follower fetches at once at the most, one larger batch aside. Larger: a follower"
-              + " that is far behind catches up in fewer steps, each holding more memory.",
+          "Maximum record bytes per fetch response. A larger batch is sent alone.",
           value -> value < 1 || value > 32 << 20 ? "must be 1B to 32MiB" : "");
 
   /** {@code replica.fetch.in.flight}. */
@@ -87,8 +86,8 @@ public final class IsrSettings {
           "replica.fetch.in.flight",
           SettingType.INT,
           "1",
-          "How many fetches a follower has under way while records come. More: on a long link a"
-              + " record does not wait for the answer before its own, and there are more messages.",
+          "Maximum fetches in flight per follower. Higher values reduce latency on long"
+              + " links.",
           value ->
               value < 1 || value > FetchRequest.IN_FLIGHT_MAX
                   ? "must be 1 to " + FetchRequest.IN_FLIGHT_MAX
@@ -100,8 +99,7 @@ public final class IsrSettings {
           "log.segment.bytes",
           SettingType.BYTES,
           "128MiB",
-          "The size at which a log begins a new file. Larger: fewer files, and more to read when a"
-              + " killed node starts again.",
+          "Size at which the log rolls to a new segment.",
           value -> value < 1 << 10 || value > 1 << 30 ? "must be 1KiB to 1GiB" : "");
 
   /** {@code log.retention.bytes}. */
@@ -110,8 +108,7 @@ public final class IsrSettings {
           "log.retention.bytes",
           SettingType.LARGE_BYTES,
           "0B",
-          "Each replica deletes its oldest committed records, in whole files, while so much"
-              + " remains; 0B: never. Smaller: less disk, and a reader that is late finds less.");
+          "Log size to retain per replica when deleting old segments; 0B means no limit.");
 
   /** {@code log.retention.ms}. */
   public static final Setting<Duration> RETENTION_MS =
@@ -119,8 +116,7 @@ public final class IsrSettings {
           "log.retention.ms",
           SettingType.DURATION,
           "0ms",
-          "Each replica deletes committed records that were appended longer ago, in whole files;"
-              + " 0ms: never. Shorter: less disk, and a reader that is late finds less.");
+          "Age after which old segments are deleted, with a unit; 0ms means no limit.");
 
   /** {@code truncation}. */
   public static final Setting<TruncationStrategy> TRUNCATION =
@@ -128,8 +124,8 @@ public final class IsrSettings {
           "truncation",
           SettingType.oneOf(TruncationStrategy.class),
           "leader-epoch",
-          "How a follower finds where its log departs from its leader's. high-watermark is the"
-              + " early design, which loses acknowledged records; it is kept to show that.");
+          "How a follower finds its truncation point. high-watermark loses acknowledged"
+              + " records and exists to demonstrate that.");
 
   /** {@code unclean.leader.election.enable}. */
   public static final Setting<Boolean> UNCLEAN_ELECTION =
@@ -137,8 +133,8 @@ public final class IsrSettings {
           "unclean.leader.election.enable",
           SettingType.BOOLEAN,
           "false",
-          "Whether a replica outside the in-sync set may lead when no other can: writes resume, and"
-              + " acknowledged records are lost.");
+          "Whether an out-of-sync replica may lead as a last resort, which can lose"
+              + " acknowledged records.");
 
   /** {@code storage.boot.token}. */
   public static final Setting<String> BOOT_TOKEN =
@@ -146,8 +142,8 @@ public final class IsrSettings {
           "storage.boot.token",
           SettingType.TEXT,
           "",
-          "A file outside the data directory whose content changes when unflushed bytes may have been"
-              + " lost; empty: the kernel's boot id. For a lab that plays power losses on one machine.");
+          "File outside the data directory whose content changes after a power loss;"
+              + " empty uses the kernel's boot id.");
 
   /** {@code start.timeout}. */
   public static final Setting<Duration> START_TIMEOUT =
@@ -155,7 +151,7 @@ public final class IsrSettings {
           "start.timeout",
           SettingType.DURATION,
           "15s",
-          "How long a node that starts waits for ZooKeeper before it gives up.",
+          "How long a starting node waits for ZooKeeper.",
           value -> value.toMillis() < 100 ? "must be at least 100ms" : "");
 
   private static final int BATCHES_REMEMBERED_MIN = 64;
@@ -213,7 +209,10 @@ public final class IsrSettings {
     if (minInsync > nodes) {
       throw new SettingException(
           MIN_INSYNC_REPLICAS.key(),
-          minInsync + " is more than the " + nodes + " nodes of the cluster: no append could end");
+          minInsync
+              + " is more than the "
+              + nodes
+              + " nodes of the cluster: no append could commit");
     }
     Duration session = sessionTimeout(settings);
     long lagMs = orElse(settings, LAG_TIME_MAX, session).toMillis();
@@ -266,8 +265,8 @@ public final class IsrSettings {
     if (settings.get(UNCLEAN_ELECTION)) {
       throw new SettingException(
           UNCLEAN_ELECTION.key(),
-          "true can't be had with log.retention.bytes or log.retention.ms: where logs depart after"
-              + " an unclean election may be deleted");
+          "cannot be combined with log.retention.bytes or log.retention.ms: retention"
+              + " could delete the point where logs diverge after an unclean election");
     }
     long repeatedMs = 2 * settings.get(CommonSettings.REQUEST_DEADLINE).toMillis();
     if (ageMs > 0 && ageMs < repeatedMs) {
@@ -276,7 +275,7 @@ public final class IsrSettings {
           ageMs
               + "ms is less than twice request.deadline, "
               + repeatedMs
-              + "ms: producers may still repeat what is deleted");
+              + "ms: producers could still retry deleted batches");
     }
     return new Retention(
         bytes == 0 ? Long.MAX_VALUE : bytes, ageMs == 0 ? Long.MAX_VALUE : ageMs, repeatedMs);
@@ -292,9 +291,9 @@ public final class IsrSettings {
       throw new SettingException(
           CommonSettings.FAILURE_DETECTION.key(),
           detection.toMillis()
-              + "ms can't be had with a zookeeper.tick of "
+              + "ms is too short for a zookeeper.tick of "
               + tick.toMillis()
-              + "ms: half a tick passes on average before a session expires");
+              + "ms: it must exceed half a tick");
     }
     return session;
   }
@@ -309,7 +308,7 @@ public final class IsrSettings {
           waitMs
               + "ms is not less than half of replica.lag.time.max, "
               + lagMs
-              + "ms: an idle follower would be taken for a dead one");
+              + "ms: an idle follower would be removed from the ISR");
     }
     return new ReplicaConfig.Times(
         lagMs,

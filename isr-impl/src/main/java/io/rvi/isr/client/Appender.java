@@ -211,7 +211,7 @@ final class Appender {
       case FORGOTTEN_DUPLICATE -> giveUp(batch, ErrorCode.LEADER_CHANGED, reason);
       case OUT_OF_ORDER_SEQUENCE, STALE_PRODUCER_EPOCH -> {
         if (first && batch.maybeStored()) {
-          giveUp(batch, ErrorCode.LEADER_CHANGED, "a batch before it was given up; " + reason);
+          giveUp(batch, ErrorCode.LEADER_CHANGED, "an earlier batch failed; " + reason);
         } else if (first) {
           epochBroken = true;
         }

@@ -43,7 +43,7 @@ final class IsrLog implements ReplicatedLog {
           ErrorCode.RECORD_TOO_LARGE,
           "a record of "
               + payload.length
-              + " bytes; record.bytes.max allows "
+              + " bytes is too large; record.bytes.max allows "
               + settings.recordBytesMax());
     }
     if (!client.reserve(payload.length)) {
@@ -51,9 +51,9 @@ final class IsrLog implements ReplicatedLog {
           ErrorCode.OVERLOADED,
           "client "
               + settings.clientId()
-              + " holds as much as pendingBytes="
+              + " has reached pendingBytes="
               + settings.pendingBytesMax()
-              + "B allows; wait for appends to end");
+              + "B; wait for appends to complete");
     }
     PendingAppend append =
         new PendingAppend(payload.clone(), System.nanoTime() + settings.endNanos());

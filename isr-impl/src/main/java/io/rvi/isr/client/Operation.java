@@ -28,7 +28,7 @@ final class Operation<T> {
   private boolean over;
   private @Nullable ScheduledFuture<?> deadline;
   private ErrorCode lastCode = ErrorCode.DEADLINE_EXCEEDED;
-  private String lastReason = "no node has answered yet";
+  private String lastReason = "no node has responded yet";
 
   /**
    * Creates the operation.
@@ -106,7 +106,7 @@ final class Operation<T> {
   }
 
   private void expire() {
-    fail(lastCode, what + " did not end before its deadline; last: " + lastReason);
+    fail(lastCode, what + " did not complete before its deadline; last error: " + lastReason);
   }
 
   private boolean finish() {

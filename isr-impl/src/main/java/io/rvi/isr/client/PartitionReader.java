@@ -152,7 +152,7 @@ final class PartitionReader {
                     + topic.topic()
                     + " has "
                     + topic.partitions().size()
-                    + " partitions, and none of number "
+                    + " partitions; there is no partition "
                     + partition);
           } else {
             operation.again(ErrorCode.NO_LEADER, topic.lastFailure());

@@ -143,14 +143,14 @@ final class TopicRequests {
           } else {
             operation.again(
                 ErrorCode.NO_LEADER,
-                view.topic() + "-" + partition + " is not seen at its new nodes yet");
+                view.topic() + "-" + partition + " is not yet visible on its new nodes");
           }
         });
   }
 
   CompletableFuture<Void> transferLeadership(String topic, int partition, NodeId leader) {
     return client.operate(
-        "hand-over of " + topic + "-" + partition + " to " + leader,
+        "leadership transfer of " + topic + "-" + partition + " to " + leader,
         operation ->
             whenItExists(
                 operation,

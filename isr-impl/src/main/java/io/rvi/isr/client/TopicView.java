@@ -39,7 +39,7 @@ final class TopicView {
   /** Answers in a row that there is no such topic; nodes learn of a new topic one after another. */
   private int unknownInRow;
 
-  private String lastFailure = "no node has answered yet";
+  private String lastFailure = "no node has responded yet";
 
   TopicView(String topic, Nodes nodes, long timeoutNanos) {
     this.topic = topic;

@@ -27,7 +27,7 @@ public final class DumpLogCommand implements BackendCommand {
 
   @Override
   public String summary() {
-    return "A log directory of an ISR node in words; changes nothing.";
+    return "Print the batches of an ISR partition log and report any damage.";
   }
 
   @Override
@@ -38,12 +38,14 @@ public final class DumpLogCommand implements BackendCommand {
     }
     Path directory = Path.of(arguments.get(0));
     if (!Files.isDirectory(directory)) {
-      err.println("error: " + directory + " is no directory; give that of one partition's log");
+      err.println(
+          "error: " + directory + " is not a directory; specify one partition's log directory");
       return USAGE;
     }
     try {
       if (!holdsSegments(directory)) {
-        err.println("error: " + directory + " holds no segment; give the directory of one log");
+        err.println(
+            "error: " + directory + " holds no segment; specify one partition's log directory");
         return USAGE;
       }
       return new LogDump(RealDisk.toRead(), out).print(directory) ? FINE : DAMAGED;

@@ -22,7 +22,7 @@ final class SimulateArguments {
       "usage: rvi simulate [--seed N] [--walks N] [--replicas 3,5] [--faults all|none|KIND,...]\n"
           + "                    [--truncation leader-epoch|high-watermark] [--trace] [--json]\n"
           + "       rvi simulate --schedule S1..S9|all [--legacy] [--trace] [--json]\n"
-          + "exit code: 0 no invariant was violated, 2 arguments, 4 violated\n"
+          + "exit codes: 0 no violation, 2 usage error, 4 invariant violated\n"
           + "kinds of faults: "
           + String.join(", ", kinds());
 
@@ -64,7 +64,7 @@ final class SimulateArguments {
       boolean misplaced = schedule() == null ? name.equals(LEGACY) : OF_WALKS.contains(name);
       if (misplaced) {
         throw new IllegalArgumentException(
-            name + (schedule() == null ? " goes with " : " does not go with ") + SCHEDULE);
+            name + (schedule() == null ? " requires " : " cannot be combined with ") + SCHEDULE);
       }
     }
   }
@@ -119,7 +119,7 @@ final class SimulateArguments {
     boolean fits = text.matches("\\d{1,18}") && Long.parseLong(text) <= max;
     if (!fits) {
       throw new IllegalArgumentException(
-          name + " is a whole number up to " + max + ", not \"" + text + "\"");
+          name + " must be a whole number up to " + max + ", not \"" + text + "\"");
     }
     return Long.parseLong(text);
   }
@@ -135,11 +135,11 @@ final class SimulateArguments {
     for (String kind : text.split(",", -1)) {
       if (!kinds().contains(kind)) {
         throw new IllegalArgumentException(
-            "--faults: no kind \""
+            "--faults: unknown fault \""
                 + kind
                 + "\""
                 + Settings.suggestion(kind, new HashSet<>(kinds()))
-                + "; there are "
+                + "; choose from "
                 + String.join(", ", kinds()));
       }
       faults.add(Fault.valueOf(kind.toUpperCase(Locale.ROOT).replace('-', '_')));
@@ -154,7 +154,7 @@ final class SimulateArguments {
       }
     }
     throw new IllegalArgumentException(
-        "--truncation is leader-epoch or high-watermark, not \"" + text + "\"");
+        "--truncation must be leader-epoch or high-watermark, not \"" + text + "\"");
   }
 
   private static List<String> kinds() {

@@ -33,7 +33,7 @@ public final class SimulateCommand implements BackendCommand {
 
   @Override
   public String summary() {
-    return "Random walks of the ISR protocol under faults, from a seed; prints what is violated.";
+    return "Check the ISR protocol's invariants in a seeded fault simulation.";
   }
 
   @Override
@@ -98,9 +98,9 @@ public final class SimulateCommand implements BackendCommand {
     out.println(failure.message());
     Failure sooner = shortest.failure();
     out.println();
-    out.println("the shortest that was found to violate the same: " + shortest.setting());
+    out.println("shortest scenario found that violates the same invariant: " + shortest.setting());
     shortest.faults().forEach(fault -> out.println("  " + fault));
-    out.println("which goes so:");
+    out.println("its trace:");
     sooner.trace().forEach(out::println);
     out.println("step " + sooner.step() + " violates " + sooner.invariant());
     out.println(sooner.message());

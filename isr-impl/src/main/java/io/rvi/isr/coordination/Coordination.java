@@ -69,7 +69,7 @@ public final class Coordination {
     this.obstacle =
         "ZooKeeper at "
             + spec.connectString()
-            + " does not answer: start it, or correct its address";
+            + " does not respond: start it, or correct its address";
     int timeoutMs = Math.toIntExact(spec.sessionTimeout().toMillis());
     this.connection =
         new Connection(spec.connectString(), timeoutMs, handover, new ConnectionEvents());
@@ -283,7 +283,7 @@ public final class Coordination {
       }
       if (connected.timeoutMs() < askedMs) {
         LOG.warn(
-            "ZooKeeper at {} grants a session timeout of {} ms where {} ms was asked",
+            "ZooKeeper at {} granted a session timeout of {} ms, not the requested {} ms",
             spec.connectString(),
             connected.timeoutMs(),
             askedMs);

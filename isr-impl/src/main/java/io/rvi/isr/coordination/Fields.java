@@ -63,7 +63,7 @@ final class Fields {
       return Long.parseLong(value);
     } catch (NumberFormatException e) {
       throw new IllegalStateException(
-          "znode " + path + ": field " + key + " is no number: " + value, e);
+          "znode " + path + ": field " + key + " is not a number: " + value, e);
     }
   }
 

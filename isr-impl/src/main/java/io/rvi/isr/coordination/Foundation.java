@@ -95,7 +95,7 @@ final class Foundation {
         foreign("holds cluster " + found);
       }
     } else if (code == Code.NONODE) {
-      foreign(expected == null ? "lets nothing be created" : "holds no cluster");
+      foreign(expected == null ? "does not allow creating znodes" : "holds no cluster");
     }
   }
 

@@ -159,7 +159,7 @@ final class Registration {
       listener.inTheWay(
           "node id "
               + node
-              + " is in use by another storage ("
+              + " is in use by a node with another data directory ("
               + Fields.of(found).text(STORAGE_ID)
               + ", session 0x"
               + Long.toHexString(found.owner())

@@ -20,10 +20,10 @@ record Session(ZooKeeper handle, long id, int timeoutMs) {
             + spec.connectString()
             + " grants no session timeout below "
             + timeoutMs
-            + "ms, and "
+            + "ms, but "
             + spec.sessionTimeout().toMillis()
-            + "ms was asked: lower its tickTime or minSessionTimeout, or raise failureDetection or"
-            + " zookeeper.session.timeout",
+            + "ms was requested: lower its tickTime or minSessionTimeout, or raise"
+            + " failureDetection or zookeeper.session.timeout",
         null);
   }
 

@@ -32,6 +32,35 @@
  * <p><b>Threads.</b> Callbacks of ZooKeeper's threads do nothing but hand over to the node's event
  * loop; every class here but {@link io.rvi.isr.coordination.Coordination#close} and its {@link
  * io.rvi.isr.coordination.Coordination#abandon} lives on that loop alone and needs no lock.
+ *
+ * <p><b>Client pitfalls.</b> Tests and comments cite these ids.
+ *
+ * <ul>
+ *   <li>Z1: a disconnected client cannot see its session expire. Authority is suspended after a
+ *       sixth of the timeout; safety rests on compare-and-set alone.
+ *   <li>Z2, Z3, Z20: a write or transaction whose response is lost may have been applied, or may be
+ *       applied later. A second write against the same version settles it.
+ *   <li>Z4: an old session's ephemeral znode can vanish under the new session. It is replaced in
+ *       one transaction.
+ *   <li>Z5: an old session's znode can pass for one's own. Session id and epoch are compared.
+ *   <li>Z6, Z19: a deposed or paused controller can keep acting. Every write checks its epoch;
+ *       Curator's leader latch has no such fencing token.
+ *   <li>Z7, Z8, Z9: watches coalesce, end with the session and miss earlier changes. After each
+ *       connect the watch is set first, then everything is read.
+ *   <li>Z10: a watch per znode does not scale. Each node has one recursive watch.
+ *   <li>Z11: version -1 matches any version. Negative versions are rejected.
+ *   <li>Z12: a recreated znode restarts its versions. States carry the topic id.
+ *   <li>Z13, Z14: sequential creates leave orphans, and containers are collected. Neither is used.
+ *   <li>Z15: reads can be stale. A state is confirmed by a transaction that checks its version.
+ *   <li>Z16: a blocking callback stalls the client. Callbacks only enqueue work on the event loop.
+ *   <li>Z17, Z21: unresolvable hosts and long-lived sessions cause disconnects. The client
+ *       reconnects indefinitely.
+ *   <li>Z18: the session timeout is negotiated. It is read back, and a longer one is rejected.
+ *   <li>Z22: the client sleeps up to a second before reconnecting, which can outlast a session. The
+ *       sleep is shortened.
+ *   <li>Z23: the client abandons a session after its timeout, although none expires while the
+ *       ensemble has no quorum. A new handle resumes the session.
+ * </ul>
  */
 @NullMarked
 package io.rvi.isr.coordination;

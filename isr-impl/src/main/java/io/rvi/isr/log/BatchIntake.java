@@ -45,15 +45,15 @@ final class BatchIntake {
       BatchHeader header = header(batches, position, endOffset, directory);
       if (header.baseOffset() != expected || header.epoch() < epoch) {
         String why =
-            "a batch at offset "
+            "found a batch at offset "
                 + header.baseOffset()
                 + " of epoch "
                 + header.epoch()
-                + " where "
+                + "; expected offset "
                 + expected
                 + " and epoch "
                 + epoch
-                + " or later is due";
+                + " or later";
         throw refused(why, endOffset, directory);
       }
       headers.add(header);

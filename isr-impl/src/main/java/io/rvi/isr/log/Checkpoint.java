@@ -8,6 +8,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a log remembers of itself between restarts, in one file, replaced as one.
  *
+ * <p>Separate files could disagree after a crash. A single file for the whole node would let one
+ * bad sector affect every partition.
+ *
  * @param startOffset where the first segment begins; those before it are deleted, or about to be
  * @param recoveryPoint everything before it was flushed, so recovery need not read it
  * @param highWatermark a lower bound of the high watermark
@@ -28,7 +31,7 @@ record Checkpoint(long startOffset, long recoveryPoint, long highWatermark) {
           field(lines, 1, "recovery-point"),
           field(lines, 2, "high-watermark"));
     } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
-      throw new SideFile.Unreadable(file.path() + " does not hold what it should");
+      throw new SideFile.Unreadable(file.path() + " has invalid content");
     }
   }
 

@@ -53,9 +53,9 @@ public final class Departures {
       throw new LogFailure(
           LogFailure.Kind.DAMAGED,
           file.path()
-              + " does not say in which epoch the replica left ("
+              + " does not record the epoch in which the replica left ("
               + e.getMessage()
-              + "): empty the node's directory, and it replicates everything anew",
+              + "): empty the node's data directory to replicate it again",
           e);
     } catch (IOException e) {
       throw new LogFailure(LogFailure.Kind.DISK, "cannot read " + file.path() + ": " + e, e);

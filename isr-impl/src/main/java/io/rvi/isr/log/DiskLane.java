@@ -84,7 +84,7 @@ public final class DiskLane {
       broken = e;
     } catch (RuntimeException | Error e) {
       // Whatever it was, nobody knows what is on disk now; and who waits has to hear of it.
-      failure = new IOException("the work ended in " + e, e);
+      failure = new IOException("the disk operation failed with " + e, e);
       broken = failure;
     } finally {
       latch.countDown();
@@ -121,7 +121,7 @@ public final class DiskLane {
     CountDownLatch latch = underWay;
     try {
       if (latch != null && !latch.await(CLOSE_MS_MAX, TimeUnit.MILLISECONDS)) {
-        throw new IOException("the disk does not answer within " + CLOSE_MS_MAX + " ms");
+        throw new IOException("the disk did not respond within " + CLOSE_MS_MAX + " ms");
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -129,7 +129,7 @@ public final class DiskLane {
     }
     IOException cause = broken;
     if (latch != null && cause != null) {
-      throw new IOException("the work that was under way failed: " + cause.getMessage(), cause);
+      throw new IOException("a disk operation in progress failed: " + cause.getMessage(), cause);
     }
   }
 

@@ -33,7 +33,7 @@ final class Epochs {
         }
         epochs.starts.add(new EpochStart(Long.parseLong(words[0]), Long.parseLong(words[1])));
       } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
-        throw new SideFile.Unreadable(file.path() + " does not hold what it should");
+        throw new SideFile.Unreadable(file.path() + " has invalid content");
       }
     }
     epochs.accept(epochs.newest());

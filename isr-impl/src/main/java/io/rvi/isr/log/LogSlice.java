@@ -56,7 +56,7 @@ public final class LogSlice {
     target.limit(at + bytes);
     try {
       if (segment.file().read(target, position) < bytes) {
-        throw new IOException(segment.path() + " ends before it should");
+        throw new IOException(segment.path() + " ends unexpectedly");
       }
       if (!fresh) {
         SliceCheck.check(this, target.duplicate().position(at));

@@ -137,7 +137,7 @@ final class Recovery {
         if (digits.matches("\\d{20}")) {
           bases.add(Long.parseLong(digits));
         } else {
-          warnings.add(directory.resolve(name) + " is no segment of this log and is left alone");
+          warnings.add(directory.resolve(name) + " is not a segment of this log and is ignored");
         }
       }
     }
@@ -205,7 +205,7 @@ final class Recovery {
       return;
     }
     if (header != SegmentHeader.State.GOOD) {
-      warnings.add(path + " has an unreadable header; it is written anew from the file's name");
+      warnings.add(path + " has an unreadable header; it is rebuilt from the file name");
       SegmentHeader.write(segment.file(), baseOffset);
     }
     if (!restoreFromIndex(segment, followingBase)) {

@@ -66,7 +66,7 @@ final class SideFile {
     List<String> lines = text.substring(0, lastLine).lines().toList();
     String[] first = lines.isEmpty() ? new String[0] : lines.get(0).split(" ", -1);
     if (first.length != 2 || !first[0].equals(kind)) {
-      throw new Unreadable(path + " is no " + kind + " file");
+      throw new Unreadable(path + " is not a valid " + kind + " file");
     }
     if (Integer.parseInt(first[1]) > version) {
       throw new LogFailure(
@@ -94,7 +94,7 @@ final class SideFile {
   private byte[] readBytes() throws IOException, Unreadable {
     try (DiskFile file = disk.open(path)) {
       if (file.size() > BYTES_MAX) {
-        throw new Unreadable(path + " is larger than such a file can be");
+        throw new Unreadable(path + " exceeds the maximum size for its file type");
       }
       ByteBuffer buffer = ByteBuffer.allocate((int) file.size());
       file.read(buffer, 0);

@@ -22,7 +22,7 @@ final class SliceCheck {
       try {
         var header = BatchBytes.checked(bytes, at);
         if (header.baseOffset() != offset) {
-          throw damaged(slice, at - start, offset, "a batch of another place");
+          throw damaged(slice, at - start, offset, "a batch has an unexpected offset");
         }
         offset = header.nextOffset();
         at += header.bytes();

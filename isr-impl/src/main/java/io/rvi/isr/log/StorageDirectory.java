@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Whoever opens it opens the logs next and replaces the identity if they may lack what was
  * promised; then says {@link #judged}. Until that is durable every start sees the same doubts, also
  * one after a start that was cut short, as opening a log may remove what led to them.
+ *
+ * <p>The replica list is part of the identity file so that the two cannot be lost or updated
+ * separately.
  */
 public final class StorageDirectory {
   /** The directory in it with one directory for each replica. */
@@ -157,7 +160,7 @@ public final class StorageDirectory {
       if (!blank) {
         warnings.add(
             e.getMessage()
-                + "; the storage gets a new identity and has to replicate before it counts");
+                + "; the storage gets a new identity and must catch up before it rejoins the ISR");
       }
       return null;
     }
@@ -232,16 +235,16 @@ public final class StorageDirectory {
       for (String replica : identity.replicas()) {
         Path directory = path.resolve(LOGS).resolve(replica);
         if (!holdsLog(directory)) {
-          losses.add(directory + " held a replica, and is gone or without its log");
+          losses.add(directory + " held a replica, but the directory or its log is missing");
         }
       }
       boolean expected = losses.isEmpty() && !identity.replicas().isEmpty();
       if (expected && !ownsLogs()) {
         losses.add(
             path.resolve(LOGS)
-                + " is not known to hold what this storage wrote last: "
+                + " may hold outdated logs: "
                 + ownerFile.path()
-                + " does not name it");
+                + " does not name this storage");
       }
     } catch (IOException e) {
       throw new LogFailure(
@@ -348,7 +351,7 @@ public final class StorageDirectory {
    */
   public void closeClean() throws LogFailure {
     if (!identity.bootToken().equals(bootToken)) {
-      throw new IllegalStateException("the logs under " + path + " were not judged");
+      throw new IllegalStateException("the logs under " + path + " were not checked");
     }
     try {
       cleanStopFile.write(List.of(STORAGE_ID + identity.storageId()));

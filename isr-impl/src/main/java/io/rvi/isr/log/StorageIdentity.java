@@ -72,7 +72,7 @@ public record StorageIdentity(
     } catch (IllegalArgumentException e) {
       // Reported below: a file whose checksum is right and whose content is not.
     }
-    throw new SideFile.Unreadable(file.path() + " does not hold what it should");
+    throw new SideFile.Unreadable(file.path() + " has invalid content");
   }
 
   private static String value(String line, String name) {

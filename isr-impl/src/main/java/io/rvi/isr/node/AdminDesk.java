@@ -84,17 +84,18 @@ final class AdminDesk {
     if (!TOPIC_NAME.matcher(request.topic()).matches()
         || request.topic().equals(".")
         || request.topic().equals("..")) {
-      return "a topic's name is 1 to 100 letters, digits, dots, underscores or hyphens, not \""
+      return "a topic name must be 1 to 100 letters, digits, dots, underscores or hyphens,"
+          + " not \""
           + request.topic()
           + "\"";
     }
     if (request.partitions() < 1 || request.partitions() > PARTITIONS_MAX) {
-      return "partitions of " + request.topic() + ": 1 to 1000, not " + request.partitions();
+      return "partitions of " + request.topic() + " must be 1 to 1000, not " + request.partitions();
     }
     if (request.replicas() < 1 || request.replicas() > nodes.size()) {
       return "replicas of "
           + request.topic()
-          + ": 1 to "
+          + " must be 1 to "
           + nodes.size()
           + ", the number of nodes, not "
           + request.replicas();
@@ -132,7 +133,10 @@ final class AdminDesk {
     switch (answer.result()) {
       case DONE, EXISTS -> asker.connection().reply(asker.correlation(), new SessionMessage.Done());
       case EXISTS_OTHERWISE ->
-          refuse(asker, WireError.TOPIC_EXISTS, subject + " exists with another shape");
+          refuse(
+              asker,
+              WireError.TOPIC_EXISTS,
+              subject + " exists with a different partition or replica count");
       case INVALID -> refuse(asker, WireError.INVALID_ARGUMENT, subject + ": " + answer.detail());
       case NOT_NOW -> refuse(asker, WireError.NOT_READY, subject + ": " + answer.detail());
       case NOT_CONTROLLER -> refuseAsOther(asker);

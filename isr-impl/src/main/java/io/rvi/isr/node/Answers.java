@@ -117,7 +117,7 @@ final class Answers {
   }
 
   private void refuseFull(Asker asker) {
-    refuse(asker, WireError.OVERLOADED, "too much that was asked for waits to be read");
+    refuse(asker, WireError.OVERLOADED, "too many response bytes are waiting to be read");
   }
 
   void storageFailed(Asker asker, LogFailure failure) {

@@ -177,11 +177,11 @@ final class ControllerOffice {
     try {
       handleQueued();
     } catch (RuntimeException | Error e) {
-      LOG.error("the controller on node {} ends after a fault of this node", self, e);
+      LOG.error("the controller on node {} stops after an internal error", self, e);
       epoch = 0;
       queue.clear();
       parts.view().controller(null); // Nobody is sent here any more.
-      failed.accept("a fault of this node: " + e);
+      failed.accept("internal error: " + e);
     }
   }
 

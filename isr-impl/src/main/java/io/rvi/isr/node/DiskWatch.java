@@ -19,6 +19,11 @@ import org.slf4j.LoggerFactory;
  * Finds a disk that hangs, on a thread of its own that never touches the disk: the node's loop and
  * the threads that flush may be blocked in it for ever, while the session with ZooKeeper is kept up
  * by threads that know nothing of that.
+ *
+ * <p>Operations that complete after the node has left are harmless: a commit needs the whole
+ * maximal ISR, which includes any new leader (R6, R10), and followers accept only the response they
+ * await (R1, R3). Transferring leadership would not be enough, because the ISR would still wait for
+ * this node and could elect it again.
  */
 final class DiskWatch {
   private static final Logger LOG = LoggerFactory.getLogger(DiskWatch.class);
@@ -115,18 +120,18 @@ final class DiskWatch {
     try {
       hangs.accept(found);
     } catch (RuntimeException e) {
-      LOG.error("node {} could not leave its cluster in order: {}", node, found, e);
+      LOG.error("node {} could not leave its cluster gracefully: {}", node, found, e);
     }
   }
 
   private static String words(WatchedDisk.Worker worker, long nanos, long nanosMax) {
     return "the disk hangs: "
         + worker.work()
-        + " has not ended for "
+        + " has been running for "
         + TimeUnit.NANOSECONDS.toMillis(nanos)
-        + " ms, of "
+        + " ms, reaching the limit of "
         + TimeUnit.NANOSECONDS.toMillis(nanosMax)
-        + " ms that it may take by "
+        + " ms set by "
         + CommonSettings.STALL_MAX.key();
   }
 }

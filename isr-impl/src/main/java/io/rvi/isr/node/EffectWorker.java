@@ -75,7 +75,7 @@ final class EffectWorker {
   void dropAskers() {
     List<Asker> waiting = List.copyOf(askers.values());
     askers.clear();
-    waiting.forEach(asker -> asker.connection().close("a fault of the node"));
+    waiting.forEach(asker -> asker.connection().close("internal error"));
   }
 
   /** Does all effects of a turn. */
@@ -296,8 +296,8 @@ final class EffectWorker {
     }
     if (lost.cutToOffset() > lost.toOffset()) {
       LOG.warn(
-          "{}: records {} to {} are cut where unclean elections are allowed, and are lost if this"
-              + " replica led alone when it stopped",
+          "{}: records {} to {} are truncated with unclean election enabled; they are"
+              + " lost if this replica was the only one in sync when it stopped",
           partition,
           lost.toOffset(),
           lost.cutToOffset() - 1);

@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
  * The batches that a leader has appended in this turn, still in the network's buffers. Followers
  * that wait at the log's end are answered from here, all with the same copy, and not from the file.
  * Empty between turns, so that it holds no memory for anybody who is slow.
+ *
+ * <p>The batches are copied so that a slow follower cannot pin a much larger network buffer. {@code
+ * sendfile} is not used because a concurrent truncation would change the bytes sent.
  */
 final class FreshBatches {
   private final List<StoredBatch> batches = new ArrayList<>();

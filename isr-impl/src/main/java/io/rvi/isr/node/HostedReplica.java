@@ -174,7 +174,7 @@ final class HostedReplica implements LogListener {
       // As if it had been lost: the next fetch asks for the same.
       if (damagedAnswers++ == 0) {
         LOG.warn(
-            "{}: the leader's answer arrived damaged, fetching again: {}",
+            "{}: the leader's response arrived damaged, fetching again: {}",
             partition,
             e.fault().words());
       }
@@ -285,8 +285,8 @@ final class HostedReplica implements LogListener {
    * leaves the cluster instead of leading without answering.
    */
   private void halt(Throwable fault) {
-    LOG.error("{} halts after a fault of this node", partition, fault);
-    String reason = "a fault of this node: " + fault;
+    LOG.error("{} halts after an internal error", partition, fault);
+    String reason = "internal error: " + fault;
     around.failed().accept(partition + ": " + reason);
     settled.clear();
     worker.dropAskers();

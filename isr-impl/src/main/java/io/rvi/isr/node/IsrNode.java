@@ -108,7 +108,7 @@ public final class IsrNode implements LogNode {
     if (zooKeeper == null) {
       throw new StartException(
           StartException.Kind.CONFIGURATION,
-          "node " + spec.id() + " needs a ZooKeeper: give its connect string",
+          "node " + spec.id() + " needs ZooKeeper: specify its connect string",
           null);
     }
     IsrNode node = new IsrNode(spec, settings, disk);
@@ -163,9 +163,9 @@ public final class IsrNode implements LogNode {
       joined.tick();
     } catch (RuntimeException | Error e) {
       if (status.state() == NodeStatus.State.RUNNING) {
-        LOG.error("node {} ends after a fault of its own", spec.id(), e);
+        LOG.error("node {} stops after an internal error", spec.id(), e);
       }
-      failed("a fault of this node: " + e);
+      failed("internal error: " + e);
     }
   }
 
@@ -201,7 +201,7 @@ public final class IsrNode implements LogNode {
       throw new CompletionException(e.getCause());
     } catch (TimeoutException e) {
       throw new LogFailure(
-          LogFailure.Kind.DISK, "the disk under " + spec.dataDir() + " does not answer", e);
+          LogFailure.Kind.DISK, "the disk under " + spec.dataDir() + " does not respond", e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new CompletionException(e);
@@ -354,7 +354,7 @@ public final class IsrNode implements LogNode {
     long msMax = disk.isFailed() ? HUNG_STOP_MS_MAX : STOP_MS_MAX;
     if (!hasEnded(last, msMax)) {
       LOG.warn(
-          "node {} has stopped, but {} stays in use until its disk answers",
+          "node {} has stopped, but {} stays locked until its disk responds",
           spec.id(),
           spec.dataDir());
     }

@@ -100,7 +100,7 @@ final class Membership {
     try {
       done.get(HAND_OVER_MS_MAX, TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {
-      LOG.warn("node {} stops although nobody took over from it in time", spec.id());
+      LOG.warn("node {} stops although its leadership transfer timed out", spec.id());
       done.complete(false);
     } catch (ExecutionException e) {
       throw new CompletionException(e.getCause());

@@ -128,7 +128,7 @@ final class NodeStorage {
       opened.log().recovery().warnings().forEach(LOG::warn);
       Optional<Damage> damage = opened.log().recovery().damage();
       if (damage.isPresent()) {
-        LOG.error("{}; the storage gets a new identity and replicates it anew", damage.get());
+        LOG.error("{}; the storage gets a new identity and replicates the log again", damage.get());
         doubtful = true;
       }
       doubtful |= opened.log().recovery().epochForgotten();
@@ -178,7 +178,7 @@ final class NodeStorage {
   private void giveUpWhatIsLost() throws LogFailure {
     List<String> losses = directory.losses();
     for (String loss : losses) {
-      LOG.error("{}; the storage gets a new identity and replicates everything anew", loss);
+      LOG.error("{}; the storage gets a new identity and replicates all logs again", loss);
     }
     if (!losses.isEmpty()) {
       directory.replaceIdentity(UUID.randomUUID());

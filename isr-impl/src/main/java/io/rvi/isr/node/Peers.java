@@ -50,7 +50,7 @@ final class Peers {
 
   /** Closes the links for good; what waits on them is lost. */
   void close() {
-    links.values().forEach(link -> link.close("the node stops"));
+    links.values().forEach(link -> link.close("the node is stopping"));
   }
 
   /**

@@ -146,7 +146,7 @@ final class Replicas {
     } catch (LogFailure e) {
       around.failed().accept(String.valueOf(e.getMessage()));
     } catch (RuntimeException | Error e) { // Else no replica would ever be made again.
-      around.failed().accept("a fault of this node: " + e);
+      around.failed().accept("internal error: " + e);
     }
   }
 
@@ -249,7 +249,7 @@ final class Replicas {
       making.await();
     } catch (IOException e) {
       throw new LogFailure(
-          LogFailure.Kind.DISK, "cannot make the log of a new replica: " + e.getMessage(), e);
+          LogFailure.Kind.DISK, "cannot create the log of a new replica: " + e.getMessage(), e);
     }
   }
 

@@ -122,7 +122,10 @@ final class RequestDesk implements RequestHandler {
         refuse(
             asker,
             WireError.RECORD_TOO_LARGE,
-            "a batch of " + header.bytes() + " bytes; at most " + Transport.BATCH_BYTES_MAX);
+            "a batch of "
+                + header.bytes()
+                + " bytes exceeds the limit of "
+                + Transport.BATCH_BYTES_MAX);
       } else if (largest > recordBytesMax) {
         refuse(
             asker,
@@ -132,7 +135,7 @@ final class RequestDesk implements RequestHandler {
         replica.produce(asker, new StoredBatch(bytes, at, header, false), payload);
       }
     } catch (BatchException e) {
-      refuse(asker, WireError.CORRUPT_BATCH, "the payload is no batch: " + e.fault().words());
+      refuse(asker, WireError.CORRUPT_BATCH, "the payload is not a batch: " + e.fault().words());
     }
   }
 

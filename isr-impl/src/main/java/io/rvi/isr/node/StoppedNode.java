@@ -48,7 +48,10 @@ public final class StoppedNode {
     }
     if (found.size() > 1) {
       throw new IOException(
-          logs + " holds " + found + ", of topics that had one name; remove the older one");
+          logs
+              + " holds "
+              + found
+              + ", from different topics with the same name; remove the older one");
     }
     return StoppedLog.open(disk, logs.resolve(found.get(0)));
   }

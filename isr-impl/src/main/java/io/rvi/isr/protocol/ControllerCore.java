@@ -69,7 +69,7 @@ public final class ControllerCore {
     } else if (event instanceof ControllerEvent.ClusterRead read) {
       load(read, nowMs, out);
     } else if (!loaded) {
-      refuse(event, AdminResult.NOT_NOW, "the controller has just begun: try again", out);
+      refuse(event, AdminResult.NOT_NOW, "the controller is starting: try again", out);
     } else {
       handleInOffice(event, nowMs, out);
     }
@@ -334,7 +334,8 @@ public final class ControllerCore {
   private void shutdown(
       ControllerEvent.ShutdownRequested requested, long nowMs, List<ControllerEffect> out) {
     if (!cluster.stop(requested.node(), requested.incarnation())) {
-      String detail = requested.node() + " is not registered in life " + requested.incarnation();
+      String detail =
+          requested.node() + " is not registered with incarnation " + requested.incarnation();
       TopicCreation.answer(requested.requestId(), AdminResult.INVALID, detail, out);
       return;
     }

@@ -210,7 +210,7 @@ final class FollowerState {
           + leader
           + " of epoch "
           + epoch
-          + " departs at offset "
+          + " diverges at offset "
           + point
           + ", below the high watermark "
           + committed
@@ -237,7 +237,7 @@ final class FollowerState {
           + epoch
           + " begins at offset "
           + start.offset()
-          + " and departs before, below the high watermark "
+          + " and diverges earlier, below the high watermark "
           + log.highWatermark()
           + ": committed records would be lost";
     }

@@ -103,7 +103,7 @@ final class Reassignment {
     } else if (isLast) {
       begin(wish, control, out);
     } else {
-      String detail = "a later wish has replaced this one; its nodes are " + control.target();
+      String detail = "superseded by a newer reassignment to " + control.target();
       answer(wish.requestId(), AdminResult.NOT_NOW, detail, out);
     }
   }
@@ -123,7 +123,7 @@ final class Reassignment {
       control.wantTarget(wish.target());
       answer(wish.requestId(), AdminResult.NOT_NOW, "the target is being stored", out);
     } else {
-      String detail = absent + " would be new to it and must run: start them";
+      String detail = absent + " must be running to receive new replicas: start them";
       answer(wish.requestId(), AdminResult.NOT_NOW, detail, out);
     }
   }
@@ -141,7 +141,7 @@ final class Reassignment {
     if (placement != null && !placement.leaving().isEmpty()) {
       return placement.leaving() + " have not left yet";
     }
-    return cluster.isThisLife(state.leaderMember()) ? "" : "it has no leader that runs";
+    return cluster.isThisLife(state.leaderMember()) ? "" : "it has no running leader";
   }
 
   /** Takes a wish, or says how far it is. */

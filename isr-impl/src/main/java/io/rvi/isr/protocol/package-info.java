@@ -1,7 +1,8 @@
 /**
  * The protocol of in-sync-replica replication, as pure state machines: {@code (state, event, nowMs)
  * -> effects}. No IO, no clock, no thread, no randomness; the same code runs in production and in
- * the simulator. Rules (R1 to R19) and invariants (G1 to G19) are numbered in the module's README.
+ * the simulator. Rules R1 to R20 are listed in {@code docs/isr-protocol.md}, invariants G1 to G19
+ * in {@code docs/testing.md}.
  *
  * <h2>How to drive a replica</h2>
  *

@@ -220,7 +220,7 @@ public final class Connection {
     channel.flush();
     ChannelOutboundBuffer waiting = channel.unsafe().outboundBuffer();
     if (waiting != null && waiting.totalPendingWriteBytes() > ConnectionLimits.OUTBOUND_BYTES_MAX) {
-      close("it does not read what it asked for");
+      close("the peer is not reading its responses");
     }
   }
 

@@ -173,12 +173,12 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Fr
     stalls = incomplete && unfinished == unfinishedBefore ? stalls + 1 : 0;
     boolean stopped = stalls > 0 && (greets || bytesRead == bytesReadBefore);
     if (stopped || stalls >= ConnectionLimits.FRAME_STALLS_MAX) {
-      end("it began a greeting or a frame and did not end it in time", true);
+      end("the peer did not complete a handshake or frame in time", true);
     }
     bytesReadBefore = bytesRead;
     unfinishedBefore = incomplete ? unfinished : NONE;
     if (connection != null && connection.isStuck()) {
-      end("it does not read what it asked for", true);
+      end("the peer is not reading its responses", true);
     }
   }
 
@@ -192,8 +192,8 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Fr
     if (cause instanceof IOException) {
       end("the connection broke: " + cause.getMessage(), false);
     } else {
-      LOG.error("closing the connection with {} after a fault of this node", peerName(), cause);
-      end("a fault of this node", false);
+      LOG.error("closing the connection with {} after an internal error", peerName(), cause);
+      end("internal error", false);
     }
   }
 

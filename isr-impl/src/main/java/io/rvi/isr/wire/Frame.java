@@ -57,7 +57,7 @@ record Frame(MessageType type, int correlation, Message message, ByteBuf payload
     int rest = in.getInt(at);
     if (rest < HEADER_BYTES - Integer.BYTES || rest > bytesMax - Integer.BYTES) {
       throw new WireFormatException(
-          "a frame of " + (rest & 0xffffffffL) + " bytes; at most " + bytesMax + " are taken");
+          "a frame of " + (rest & 0xffffffffL) + " bytes; at most " + bytesMax + " are allowed");
     }
     return rest + Integer.BYTES;
   }

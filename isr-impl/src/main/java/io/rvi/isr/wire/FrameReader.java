@@ -8,6 +8,9 @@ import org.jspecify.annotations.Nullable;
  * Cuts a stream of bytes into frames. Frames that lie whole in what the socket delivered are read
  * in place; one that is split is gathered in a buffer that grows with the bytes that arrived, at
  * most to the frame's own length.
+ *
+ * <p>Netty's {@code ByteToMessageDecoder} is not used because its cumulation buffer takes memory
+ * ahead of the bytes received.
  */
 final class FrameReader {
   /** The first size of a gathering buffer: no claim of a length takes more before bytes arrive. */
@@ -131,9 +134,9 @@ final class FrameReader {
     }
     if (!inbound.take(more, held)) {
       throw new WireFormatException(
-          "the beginning of a frame of "
+          "a partial frame of "
               + totalBytes
-              + " bytes, while unfinished frames of others take all the room for them");
+              + " bytes, while other connections' unfinished frames fill the receive memory");
     }
     held += more;
   }

@@ -7,6 +7,9 @@ import java.util.concurrent.atomic.AtomicLong;
  * Counts the memory that unfinished frames of clients hold on all connections of one node, and says
  * whether there may be more: a few clients that begin a long frame and stop must not take the
  * memory that a node answers and replicates with.
+ *
+ * <p>A client over the limit is disconnected. Pausing reads could deadlock, with every client
+ * holding part of a frame. Nodes are exempt so that replication keeps up.
  */
 final class InboundFrames {
   private final long bytesMax;

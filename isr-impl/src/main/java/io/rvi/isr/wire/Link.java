@@ -95,7 +95,7 @@ public final class Link {
     dialling = greeting;
     greetingTimeout =
         loop.schedule(
-            () -> greeting.giveUp("no answer within the connect timeout"),
+            () -> greeting.giveUp("no response within the connect timeout"),
             target.connectNanosMax(),
             TimeUnit.NANOSECONDS);
     greeting.channel = transport.dial(target, loop, requests, greeting);

@@ -109,12 +109,13 @@ public enum MessageType {
     try {
       message = decoder.read(fields);
     } catch (IndexOutOfBoundsException e) {
-      throw new WireFormatException("a " + this + " is cut short");
+      throw new WireFormatException("a " + this + " is truncated");
     } catch (IllegalArgumentException e) {
-      throw new WireFormatException("a " + this + " is not possible: " + e.getMessage());
+      throw new WireFormatException("a " + this + " is invalid: " + e.getMessage());
     }
     if (fields.isReadable()) {
-      throw new WireFormatException("a " + this + " has " + fields.readableBytes() + " bytes more");
+      throw new WireFormatException(
+          "a " + this + " has " + fields.readableBytes() + " trailing bytes");
     }
     return message;
   }

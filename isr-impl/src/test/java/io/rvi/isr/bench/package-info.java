@@ -1,6 +1,6 @@
 /**
  * What this backend takes for things that no test times: programs to be run by hand. {@code
- * isr-impl/README.md} has the commands and the figures.
+ * docs/backend-costs.md} has the commands and the figures.
  */
 @NullMarked
 package io.rvi.isr.bench;

@@ -46,7 +46,7 @@ final class DumpLogCommandTest {
     int code = run(temp.resolve("nowhere").toString());
 
     assertThat(code).isEqualTo(BackendCommand.USAGE);
-    assertThat(err.toString(UTF_8)).contains("nowhere is no directory");
+    assertThat(err.toString(UTF_8)).contains("nowhere is not a directory");
   }
 
   @Test

@@ -36,7 +36,7 @@ final class SimulateCommandTest {
     assertThat(first)
         .isEqualTo(out.toString(UTF_8))
         .contains("violates G4 IsrCompleteness")
-        .contains("the shortest that was found")
+        .contains("shortest scenario found")
         .containsPattern(
             "to repeat it: rvi simulate --walks 1 --seed \\d+ --replicas 3 --faults kill"
                 + " --truncation high-watermark");
@@ -63,11 +63,11 @@ final class SimulateCommandTest {
     assertThat(run("--faults", "kill,flood")).isEqualTo(BackendCommand.USAGE);
 
     assertThat(err.toString(UTF_8))
-        .contains("--legacy goes with --schedule")
-        .contains("--walks does not go with --schedule")
+        .contains("--legacy requires --schedule")
+        .contains("--walks cannot be combined with --schedule")
         .contains("--seed is given twice")
         .contains("--walks needs a value")
-        .contains("--faults: no kind \"flood\"");
+        .contains("--faults: unknown fault \"flood\"");
   }
 
   @Test
@@ -79,7 +79,7 @@ final class SimulateCommandTest {
   @Test
   void shouldRefuseANumberOutOfRange() {
     assertThat(run("--replicas", "8")).isEqualTo(BackendCommand.USAGE);
-    assertThat(err.toString(UTF_8)).contains("--replicas is a whole number up to 7");
+    assertThat(err.toString(UTF_8)).contains("--replicas must be a whole number up to 7");
   }
 
   @Test

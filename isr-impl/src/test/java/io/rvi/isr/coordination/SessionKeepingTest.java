@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Live nodes keep their sessions, and with them their places in the in-sync sets; Z22 and Z23 of
- * the module's README.
+ * the package Javadoc.
  */
 class SessionKeepingTest {
   private LocalZooKeeper zooKeeper;

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * The pitfalls of ZooKeeper clients, Z1 to Z21 of the module's README, against a real server behind
+ * The pitfalls of ZooKeeper clients, Z1 to Z21 of the package Javadoc, against a real server behind
  * a link that can be cut. Z2, Z4, Z6 and Z18 are in {@link CoordinationTest}, Z12 in {@code
  * io.rvi.isr.protocol.ReassignmentTest}.
  */

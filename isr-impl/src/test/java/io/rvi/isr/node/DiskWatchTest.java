@@ -86,7 +86,8 @@ class DiskWatchTest {
         .isEqualTo(
             "the disk hangs: fsync of "
                 + directory
-                + " has not ended for 1000 ms, of 1000 ms that it may take by storage.stall.max");
+                + " has been running for 1000 ms, reaching the limit of 1000 ms"
+                + " set by storage.stall.max");
     stalling.heal();
     hung.join();
   }

@@ -99,7 +99,7 @@ class HostedReplicaTest {
       // then
       assertThat(answer.get(10, TimeUnit.SECONDS).message()).as("lost").isNull();
       assertThat(lone.onLoop(replica::status).role()).isEqualTo(ReplicaStatus.Role.HALTED);
-      assertThat(lone.told()).singleElement().asString().contains("t-0: a fault of this node");
+      assertThat(lone.told()).singleElement().asString().contains("t-0: internal error");
     }
   }
 

@@ -128,7 +128,8 @@ final class ReassignmentTest {
         .isEqualTo(placed(List.of(N1, N2), List.of(N4, N3), 2));
     committed();
     wish(1, N1, N4);
-    assertThat(only(ControllerEffect.AnswerAdmin.class).detail()).contains("replaced", "[n1, n2]");
+    assertThat(only(ControllerEffect.AnswerAdmin.class).detail())
+        .contains("superseded", "[n1, n2]");
     assertThat(all(ControllerEffect.WriteState.class)).isEmpty();
   }
 
@@ -144,7 +145,8 @@ final class ReassignmentTest {
 
     wish(1, N1, N2, N3);
 
-    assertThat(only(ControllerEffect.AnswerAdmin.class).detail()).contains("replaced", "[n1, n2]");
+    assertThat(only(ControllerEffect.AnswerAdmin.class).detail())
+        .contains("superseded", "[n1, n2]");
     assertThat(all(ControllerEffect.WriteState.class)).isEmpty();
   }
 
@@ -160,7 +162,7 @@ final class ReassignmentTest {
     handle(new ControllerEvent.RegistrationsRead(List.of(M1, M2, M3, M4)));
     wish(1, N1, N4);
 
-    assertThat(only(ControllerEffect.AnswerAdmin.class).detail()).contains("replaced");
+    assertThat(only(ControllerEffect.AnswerAdmin.class).detail()).contains("superseded");
     assertThat(all(ControllerEffect.WriteState.class)).isEmpty();
   }
 
@@ -192,7 +194,7 @@ final class ReassignmentTest {
     inOffice(5, stored, M1, M2, M3, M4);
     wish(1, N1, N4);
 
-    assertThat(only(ControllerEffect.AnswerAdmin.class).detail()).contains("replaced");
+    assertThat(only(ControllerEffect.AnswerAdmin.class).detail()).contains("superseded");
     assertThat(all(ControllerEffect.WriteState.class)).isEmpty();
   }
 

@@ -75,7 +75,7 @@ final class MutationTest {
         .hasMessageContaining("no such");
   }
 
-  /** Everything that finds it; prints the row of the README's table. */
+  /** Everything that finds it; prints the finders as a table row. */
   @ParameterizedTest
   @MethodSource({"mutations", "mutationsOfOwnRules"})
   @Tag("nightly")

@@ -148,7 +148,7 @@ class StalledPeerTest {
     ByteBuf beginning = frame(new SessionMessage.Ping(), 900_000).readSlice(200_000);
     assertThatThrownBy(() -> reader(room, true).read(beginning.duplicate()))
         .isInstanceOf(WireFormatException.class)
-        .hasMessageContaining("all the room");
+        .hasMessageContaining("fill the receive memory");
     assertThatCode(() -> reader(room, false).read(beginning.duplicate()))
         .doesNotThrowAnyException();
 

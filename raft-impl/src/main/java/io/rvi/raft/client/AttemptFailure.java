@@ -31,7 +31,7 @@ record AttemptFailure(String what, boolean silent, boolean handsOver) {
   }
 
   static AttemptFailure superseded(Leader newer) {
-    return new AttemptFailure("last attempt: " + newer.node() + " leads meanwhile", false, false);
+    return new AttemptFailure("last attempt: " + newer.node() + " is now the leader", false, false);
   }
 
   /** What lies under the wrappers of futures. */

@@ -71,7 +71,7 @@ final class Describer {
     return CompletableFuture.failedFuture(
         new RequestFailedException(
             ErrorCode.NO_LEADER,
-            "topic " + topic.name() + ": a partition has no replica that answers"));
+            "topic " + topic.name() + ": no replica of one partition responds"));
   }
 
   private CompletableFuture<TopicDescription.Partition> describe(

@@ -69,7 +69,7 @@ final class GroupCalls {
         deadline,
         () ->
             new RequestFailedException(
-                ErrorCode.DEADLINE_EXCEEDED, what + ": no answer within request.deadline"));
+                ErrorCode.DEADLINE_EXCEEDED, what + ": no response within request.deadline"));
     Futures.onEnd(
         started(start),
         (value, failure) -> {

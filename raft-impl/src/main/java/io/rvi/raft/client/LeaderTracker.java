@@ -195,7 +195,9 @@ final class LeaderTracker {
       running.completeExceptionally(
           new RequestFailedException(
               ErrorCode.NO_LEADER,
-              "none of the replicas on " + replicas + " leads and answers; are they a majority?"));
+              "no leader responds among the replicas on "
+                  + replicas
+                  + "; check that a majority is running"));
       return;
     }
     round++;

@@ -92,7 +92,9 @@ final class PartitionAppender {
     if (!budget.take(payload.length)) {
       return failed(
           ErrorCode.OVERLOADED,
-          "pendingBytes, " + budget.bytesMax() + " bytes, are pending; wait for appends to end");
+          "the client has reached pendingBytes, "
+              + budget.bytesMax()
+              + " bytes; wait for appends to complete");
     }
     PendingRecord pending = new PendingRecord(payload.clone(), clock.now(), budget);
     mailbox.execute(() -> enqueue(pending));

@@ -62,7 +62,7 @@ final class PartitionMoves {
     }
     String open =
         row.target().equals(wanted)
-            ? "has not reached " + wanted + " yet; ready are " + row.ready()
+            ? "has not reached " + wanted + " yet; ready nodes: " + row.ready()
             : "is being moved to " + row.target() + " instead";
     return later(
         found.name() + "/" + partition + " " + open,
@@ -145,7 +145,7 @@ final class PartitionMoves {
                       asked -> {
                         leaders.lost(leader, false);
                         return later(
-                            leader.node() + " has not handed over to " + wanted,
+                            leader.node() + " has not transferred leadership to " + wanted,
                             deadline,
                             () -> transfer(wanted, leaders, deadline));
                       });

@@ -102,7 +102,7 @@ public final class RaftLogClient implements LogClient {
   public CompletableFuture<Void> transferLeadership(String topic, int partition, NodeId leader) {
     long deadline = calls.deadline();
     return calls.bounded(
-        "hand-over of " + topic + "/" + partition + " to " + leader,
+        "leadership transfer of " + topic + "/" + partition + " to " + leader,
         deadline,
         () -> moves.transferLeadership(topic, partition, leader, deadline));
   }

@@ -200,7 +200,8 @@ final class Topics {
   private Optional<String> complaint(CreateTopic command) {
     if (!NAME.matcher(command.name()).matches()) {
       return Optional.of(
-          "a topic's name is 1 to 100 letters, digits, dots, underscores or hyphens, not \""
+          "a topic name must be 1 to 100 letters, digits, dots, underscores or hyphens,"
+              + " not \""
               + command.name()
               + "\"");
     }

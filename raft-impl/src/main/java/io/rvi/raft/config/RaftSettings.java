@@ -20,75 +20,68 @@ public final class RaftSettings {
       duration(
           "raft.server.rpc.timeout.min",
           "306ms",
-          "Shortest election timeout; derived from failureDetection. Too small: elections without"
-              + " need.");
+          "Minimum election timeout; derived from failureDetection and the node count.");
   static final Setting<Duration> TIMEOUT_MAX =
       duration(
           "raft.server.rpc.timeout.max",
           "612ms",
-          "Longest election timeout; derived from failureDetection as twice the shortest.");
+          "Maximum election timeout; derived as twice the minimum.");
   static final Setting<Duration> REQUEST_TIMEOUT =
       duration(
           "raft.server.rpc.request.timeout",
           "612ms",
-          "How long a server waits for a peer's answer; derived as the longest election timeout."
-              + " Too long: slow healing after a partition.");
+          "Timeout for a peer's response; derived as the maximum election timeout.");
   static final Setting<Duration> STEP_DOWN_WAIT =
       duration(
           "raft.server.leaderelection.leader.step-down.wait-time",
           "612ms",
-          "How long a leader that lost its majority may not campaign; derived as the longest"
-              + " election timeout. Upstream's 10 s can leave a group without a leader that long.");
+          "How long a leader that lost its majority waits to campaign; derived as the"
+              + " maximum election timeout.");
   static final Setting<Duration> SLEEP_DEVIATION =
       duration(
           "raft.server.sleep.deviation.threshold",
           "612ms",
-          "A follower that overslept by more skips that election; derived as the longest election"
-              + " timeout.");
+          "A follower paused for longer skips that election; derived as the maximum"
+              + " election timeout.");
   static final Setting<String> APPENDER_RETRY =
       Setting.of(
           "raft.server.log.appender.retry.policy",
           SettingType.TEXT,
           "1ms,10,76ms,100000",
-          "Sleep and count pairs after failed sends; the longer sleep is derived as a quarter of the"
-              + " shortest election timeout. Upstream's backs off to 5 s: slow healing, and a wiped"
-              + " follower never comes back.");
+          "Backoff and count pairs for failed sends; the longer backoff is derived as a"
+              + " quarter of the minimum election timeout.");
   static final Setting<Duration> CLIENT_REQUEST_TIMEOUT =
       duration(
           "raft.client.rpc.request.timeout",
           "2400ms",
-          "How long a client waits for one attempt before it sends again; derived as the greater of"
-              + " 2 s and four times failureDetection. Sending again is safe at any time.");
+          "Timeout per client attempt; derived as four times failureDetection, at least" + " 2s.");
   static final Setting<Integer> FORCE_SYNC_NUM =
       count(
           "raft.server.log.force.sync.num",
           "4096",
-          "Entries after which an fsync is forced; 1 in flush class each. Group commit happens"
-              + " below it whenever the queue is empty.");
+          "Maximum entries between fsyncs; 1 with flush=each.");
   static final Setting<Integer> APPENDER_BYTES =
       bytes(
           "raft.server.log.appender.buffer.byte-limit",
           "2MiB",
-          "Bytes of one message to a follower, so the largest entry; derived from record.bytes.max"
-              + " and batchBytes.");
+          "Maximum size of a message to a follower; derived from record.bytes.max and"
+              + " batchBytes.");
   static final Setting<Integer> WRITE_BUFFER_BYTES =
       bytes(
           "raft.server.log.write.buffer.size",
           "2112KiB",
-          "Direct memory of each group's log writer; derived as a little more than the largest"
-              + " entry.");
+          "Direct memory for each group's log writer; derived from the largest entry" + " size.");
   static final Setting<Integer> SEGMENT_BYTES =
       bytes(
           "raft.server.log.segment.size.max",
           "16MiB",
-          "Size of a log file; the open one of each partition is held in memory, and a cold read"
-              + " loads a whole one. Derived as a 32nd of the heap, divided among the partitions that"
-              + " a node holds; 1 to 32 MiB.");
+          "Segment size; derived as 1/32 of the heap divided by the node's partitions,"
+              + " from 1 to 32 MiB.");
   static final Setting<Integer> MESSAGE_BYTES_MAX =
       bytes(
           "raft.grpc.message.size.max",
           "64MiB",
-          "Largest gRPC message; must exceed the appender's by 1 MiB.");
+          "Maximum gRPC message size; must exceed the appender buffer by 1 MiB.");
 
   /** Keys passed on as they are. */
   private static final List<Setting<?>> PLAIN =
@@ -96,76 +89,77 @@ public final class RaftSettings {
           flag(
               "raft.server.log.log-metadata.enabled",
               "false",
-              "Upstream's true writes, fsyncs and replicates one more entry for each commit."),
+              "Whether each commit writes and replicates an extra metadata entry."),
           flag(
               "raft.server.log.append-entries.compose.enabled",
               "false",
-              "Upstream's true adds two thread hops to each append on a follower."),
+              "Whether a follower chains its appends, which adds two thread handoffs."),
           flag(
               "raft.server.log.read.lock.enabled",
               "false",
-              "Upstream's true makes senders contend with appends for the log's lock."),
+              "Whether log reads take the log's lock."),
           duration(
               "raft.server.log.appender.wait-time.min",
               "1ms",
-              "Least time between two messages with entries to one follower while one is under way;"
-                  + " none else."),
+              "Minimum gap between sends to a follower while entries are in flight."),
           count(
               "raft.server.log.queue.element-limit",
               "16384",
-              "Entries waiting for the log writer; when full, appends wait under the group's lock."),
-          bytes("raft.server.log.queue.byte-limit", "64MiB", "Bytes waiting for the log writer."),
+              "Maximum entries queued for the log writer."),
+          bytes(
+              "raft.server.log.queue.byte-limit",
+              "64MiB",
+              "Maximum bytes queued for the log writer."),
           count(
-              "raft.server.write.element-limit",
-              "16384",
-              "Requests a leader holds; more are refused and sent again by the client."),
-          bytes("raft.server.write.byte-limit", "64MiB", "Bytes of requests that a leader holds."),
+              "raft.server.write.element-limit", "16384", "Maximum pending requests on a leader."),
+          bytes(
+              "raft.server.write.byte-limit",
+              "64MiB",
+              "Maximum pending request bytes on a leader."),
           bytes(
               "raft.server.log.preallocated.size",
               "4MiB",
-              "Zeros written ahead in a log file; 0B: none."),
+              "Space preallocated in a segment; 0B disables this."),
           count(
               "raft.server.log.segment.cache.num.max",
               "1",
-              "Closed log files of a group held in memory."),
+              "Maximum closed segments cached per group."),
           bytes(
               "raft.server.log.segment.cache.size.max",
               "64MiB",
-              "Bytes of closed log files of a group held in memory."),
+              "Maximum bytes of closed segments cached per group."),
           duration(
               "raft.server.rpc.first-election.timeout.min",
               "150ms",
-              "Shortest election timeout right after a start."),
+              "Minimum election timeout at startup."),
           duration(
               "raft.server.rpc.first-election.timeout.max",
               "300ms",
-              "Longest election timeout right after a start."),
+              "Maximum election timeout at startup."),
           duration(
               "raft.server.rpc.slowness.timeout",
               "60000ms",
-              "After how long a silent follower counts as slow."),
+              "Silence after which a follower is reported as slow."),
           flag(
               "raft.server.leaderelection.pre-vote",
               "true",
-              "Ask before campaigning, so that an isolated node does not raise the term."),
+              "Whether a pre-vote keeps an isolated node from raising the term."),
           duration(
               "raft.server.close.threshold",
               "3600000ms",
-              "A server closes itself after a pause of this process longer than this; upstream's"
-                  + " 60 s turns a paused replica into a dead one."),
+              "Process pause after which a server shuts itself down."),
           duration(
               "raft.server.retrycache.expirytime",
               "5000ms",
-              "How long Ratis remembers replies. The producer table recognises batches sent again"
-                  + " for as long as they can come, so this only costs memory."),
+              "How long Ratis caches replies. Deduplication does not depend on it."),
           count(
               "raft.grpc.server.leader.outstanding.appends.max",
               "8",
-              "Messages under way to one follower."),
+              "Maximum messages in flight per follower."),
           flag(
               "raft.grpc.server.heartbeat.channel",
               "true",
-              "Heartbeats over a connection of their own."),
+              "Whether heartbeats use a separate connection."),
           bytes("raft.grpc.flow.control.window", "1MiB", "gRPC flow control window."));
 
   private static final List<Setting<?>> DERIVED =

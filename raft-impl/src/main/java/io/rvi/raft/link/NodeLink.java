@@ -166,7 +166,7 @@ public final class NodeLink {
       throw e;
     } catch (StatusRuntimeException e) {
       broken = true; // Its channel waits longer and longer before it connects again.
-      throw new IOException(peer + " did not answer: " + e.getStatus(), e);
+      throw new IOException(peer + " did not respond: " + e.getStatus(), e);
     }
   }
 

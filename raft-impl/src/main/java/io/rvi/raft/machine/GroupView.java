@@ -113,7 +113,8 @@ final class GroupView {
     try {
       if (doubts.concern(target) || !couldLead(target)) {
         return CompletableFuture.completedFuture(
-            Message.valueOf(target + " is silent, far behind, or did not take over just now"));
+            Message.valueOf(
+                target + " is unresponsive, far behind, or recently failed to take over"));
       }
     } catch (IOException e) {
       return CompletableFuture.completedFuture(Message.valueOf(e.toString()));

@@ -32,6 +32,9 @@ import org.slf4j.LoggerFactory;
  *       begins anew as a replica of no vote that is to be added;
  *   <li>otherwise it waits.
  * </ul>
+ *
+ * <p>A majority of empty nodes is not enough to found a cluster: one new and one wiped node could
+ * create a second catalog while the third is down.
  */
 final class CatalogKeeper {
   private static final Logger LOG = LoggerFactory.getLogger(CatalogKeeper.class);
@@ -102,7 +105,7 @@ final class CatalogKeeper {
     }
     Optional<ReplicaStatus> leader = CatalogPeers.leader(heard);
     if (leader.isPresent() && isDropped(leader.get())) {
-      LOG.warn("{}: no catalog here, but the cluster has one: begins anew, no voter", spec.id());
+      LOG.warn("{}: the local catalog replica is missing; rejoining as a non-voter", spec.id());
       GroupEntry entry = GroupEntry.catalog(others());
       carrier.plan(entry);
       carrier.open(entry);

@@ -175,8 +175,8 @@ final class GroupCarrier {
               + entry.name()
               + ": its directory "
               + home
-              + " is missing; bring it back, or"
-              + " empty the node's data directory to seed it anew",
+              + " is missing; restore it, or empty the node's data directory to replicate it"
+              + " again",
           null);
     }
     requireNewestSegment(entry, home);
@@ -248,7 +248,7 @@ final class GroupCarrier {
                 + entry.name()
                 + ": "
                 + missing.get()
-                + "; bring it back, or empty the node's data directory to seed it anew",
+                + "; restore it, or empty the node's data directory to replicate it again",
             null);
       }
     } catch (IOException | NumberFormatException e) {
@@ -262,7 +262,7 @@ final class GroupCarrier {
     try {
       newest.look(division, directory.groups().resolve(id.getUuid().toString()), nowNanos);
     } catch (IOException e) {
-      LOG.warn("{}: noting the newest log file of {}: {}", spec.id(), id, e.toString());
+      LOG.warn("{}: recording the newest segment of {}: {}", spec.id(), id, e.toString());
     }
   }
 
@@ -276,7 +276,7 @@ final class GroupCarrier {
     try {
       // Half a number is a number too: an earlier term, in which this replica could vote again.
       if (Files.exists(vote) && !Files.readString(vote).endsWith("\n")) {
-        throw unopened(entry, home, "vote file " + vote + " was not written to its end", null);
+        throw unopened(entry, home, "vote file " + vote + " is incomplete", null);
       }
       damage = LogDamage.findUnnoticed(home);
       if (damage.isEmpty()) {
@@ -284,7 +284,7 @@ final class GroupCarrier {
         damage = cut.damage();
         if (cut.bytes() > 0) {
           LOG.warn(
-              "group {}: cut {} bytes of an unfinished write off its log",
+              "group {}: truncated {} bytes of an incomplete write from its log",
               entry.name(),
               cut.bytes());
         }
@@ -311,7 +311,7 @@ final class GroupCarrier {
             + home
             + " can't be opened: "
             + reason
-            + "; restore it, or empty the node's data directory to seed it anew",
+            + "; restore it, or empty the node's data directory to replicate it again",
         cause);
   }
 

@@ -56,7 +56,7 @@ final class GroupCloser {
     while (closing.stream().anyMatch(Thread::isAlive)) {
       long elapsedNanos = System.nanoTime() - startNanos;
       if (elapsedNanos > waitMax.toNanos()) {
-        LOG.error("{}: groups are not closed after {}; they are left alone", name, waitMax);
+        LOG.error("{}: groups did not close within {}; no longer waiting for them", name, waitMax);
         return;
       }
       if (elapsedNanos > EVICTION_MAX.toNanos()) {
@@ -80,7 +80,7 @@ final class GroupCloser {
   }
 
   private void wake(Thread thread) {
-    LOG.warn("{}: a log waits for the thread that waits for it; the wait is ended", name);
+    LOG.warn("{}: interrupting a deadlock between log close and cache eviction", name);
     thread.interrupt();
   }
 }

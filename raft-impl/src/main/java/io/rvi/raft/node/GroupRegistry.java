@@ -55,7 +55,7 @@ final class GroupRegistry {
               + file
               + " is damaged: "
               + e.getMessage()
-              + "; restore it, or empty the node's data directory to seed it anew",
+              + "; restore it, or empty the node's data directory to replicate it again",
           e);
     }
   }

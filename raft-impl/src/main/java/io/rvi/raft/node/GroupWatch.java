@@ -125,7 +125,7 @@ final class GroupWatch {
         note.accept(division, now);
       }
     } catch (RuntimeException e) {
-      LOG.warn("{}: noting the newest files of its groups: {}", spec.id(), e.toString());
+      LOG.warn("{}: recording the newest segments of its groups: {}", spec.id(), e.toString());
     }
   }
 
@@ -144,7 +144,7 @@ final class GroupWatch {
       }
       groups.forEach(this::nudge);
     } catch (RuntimeException e) {
-      LOG.warn("{}: looking after its groups: {}", spec.id(), e.toString());
+      LOG.warn("{}: monitoring its groups: {}", spec.id(), e.toString());
     }
   }
 
@@ -160,7 +160,10 @@ final class GroupWatch {
     RaftLog log = division.getRaftLog();
     boolean stalled = group.stall.isStalled(log.getFlushIndex(), log.getNextIndex() - 1, now);
     if (stalled) {
-      LOG.warn("{}: the log of {} stands still; handing over", spec.id(), division.getMemberId());
+      LOG.warn(
+          "{}: the log of {} is stalled; transferring leadership",
+          spec.id(),
+          division.getMemberId());
     }
     return stalled;
   }

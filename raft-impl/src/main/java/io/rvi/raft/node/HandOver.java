@@ -95,7 +95,7 @@ final class HandOver {
         if (waited.compareTo(WAIT_MAX) > 0
             || hurried.getAsBoolean()
             || Thread.currentThread().isInterrupted()) {
-          LOG.info("{}: {} groups were not handed over", server.getId(), left.size());
+          LOG.info("{}: leadership of {} groups was not transferred", server.getId(), left.size());
           return;
         }
         LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
@@ -136,7 +136,7 @@ final class HandOver {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException e) {
-      LOG.info("a hand-over did not end well: {}", e.toString());
+      LOG.info("a leadership transfer failed: {}", e.toString());
     }
   }
 

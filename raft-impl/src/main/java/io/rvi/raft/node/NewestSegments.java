@@ -88,7 +88,7 @@ final class NewestSegments {
             new LogDamage(
                 home.resolve("current").resolve("log_inprogress_" + noted),
                 noted,
-                "the newest file of the log, or the one it became, is missing"));
+                "the newest segment of the log is missing"));
   }
 
   /** A group was deleted; a look that comes later finds no file of it, and notes none. */

@@ -21,6 +21,9 @@ import java.util.stream.Stream;
  * <p>Holds {@code identity} (backend, cluster, node), {@code nodes} (of the cluster), {@code lock},
  * {@code groups.list} (see {@link GroupRegistry}), {@code groups} (Ratis's directory of each
  * group), {@code marks} (see {@link NewestSegments}) and {@code none}, which stays empty.
+ *
+ * <p>The node list is fixed because placement is recomputed from it when the catalog is replayed.
+ * With another list, a node could delete the only replica of a partition.
  */
 final class NodeDirectory implements AutoCloseable {
   private static final String IDENTITY = "identity";
@@ -97,7 +100,7 @@ final class NodeDirectory implements AutoCloseable {
    */
   static void requireUnused(Path root) throws IOException {
     if (!Files.exists(DirectoryLock.fileOf(root))) {
-      throw new IOException("directory " + root + " is not a raft node's");
+      throw new IOException("directory " + root + " does not belong to a raft node");
     }
     DirectoryLock.takeExisting(root)
         .orElseThrow(
@@ -198,7 +201,7 @@ final class NodeDirectory implements AutoCloseable {
           StartException.Kind.STORAGE,
           "data directory "
               + root
-              + " is not a raft node's, yet holds "
+              + " does not belong to a raft node and holds "
               + strangers
               + "; give this node an empty directory",
           null);
@@ -226,7 +229,7 @@ final class NodeDirectory implements AutoCloseable {
               + known
               + ", not "
               + nodes
-              + "; the nodes of a cluster stay the same: name them, or begin a new cluster",
+              + "; cluster membership is fixed: use the original nodes, or create a new cluster",
           null);
     }
   }

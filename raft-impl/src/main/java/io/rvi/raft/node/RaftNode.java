@@ -216,7 +216,7 @@ public final class RaftNode implements LogNode {
               .map(GroupEntry::name)
               .toList();
       if (!ended.isEmpty() && !ending.isBegun()) {
-        fail("groups " + ended + " have ended by themselves; see the log, and restart the node");
+        fail("groups " + ended + " stopped unexpectedly; see the log, and restart the node");
       }
     }
     return status;
@@ -350,8 +350,8 @@ public final class RaftNode implements LogNode {
             + directory.groups()
             + ": "
             + RootCause.of(cause)
-            + "; put that right, and restart the node");
-    LOG.warn("{}: what failed in group {}: {}", spec.id(), group.getUuid(), cause.toString());
+            + "; fix the cause, and restart the node");
+    LOG.warn("{}: failure in group {}: {}", spec.id(), group.getUuid(), cause.toString());
     carrier.giveUp(group);
     failedGroups.add(group);
     if (group.equals(Names.catalog(spec.cluster()))) {

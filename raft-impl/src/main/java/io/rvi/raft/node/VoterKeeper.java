@@ -175,7 +175,7 @@ final class VoterKeeper {
       }
     }
     LOG.info(
-        "{}: {}: {} stay voters, as only {} are level",
+        "{}: {}: {} remain voters because only {} are caught up",
         spec.id(),
         division.getMemberId(),
         leaving,

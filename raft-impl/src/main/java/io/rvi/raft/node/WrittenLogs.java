@@ -33,7 +33,7 @@ final class WrittenLogs {
     while (!held.stream().allMatch(Held::isWritten)) {
       Duration waited = Duration.ofNanos(System.nanoTime() - startNanos);
       if (hurried.getAsBoolean() || waited.compareTo(waitMax) > 0) {
-        LOG.warn("logs are not written to their end after {}; what is missing is lost", waited);
+        LOG.warn("logs were not fully written within {}; the unwritten entries are lost", waited);
         return;
       }
       LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());

@@ -11,6 +11,9 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 /**
  * What is wrong with a group's log on disk.
  *
+ * <p>The check must run before Ratis opens the log, because Ratis truncates or deletes a damaged
+ * closed segment and the replica may then vote.
+ *
  * @param file the file at fault
  * @param index the log index of the first entry that is missing or damaged
  * @param what in words

@@ -112,7 +112,8 @@ public final class SegmentScanner {
     Optional<EntryFrame> found = EntryFrame.at(bytes, position, written);
     if (found.isEmpty()) {
       boolean unfinished = EntryFrame.isLengthUnfinished(bytes, position, written);
-      return stop(unfinished ? State.TORN : State.DAMAGED, "an entry's length is no number");
+      return stop(
+          unfinished ? State.TORN : State.DAMAGED, "an entry's length is not a valid number");
     }
     EntryFrame frame = found.get();
     if (!frame.isWhole(bytes)) {

@@ -58,7 +58,7 @@ final class TornTail {
    */
   Optional<String> objection(int start, TermIndex before) {
     if (isWholeButForItsLength(start)) {
-      return Optional.of("it is whole but for its length");
+      return Optional.of("only its length field is damaged");
     }
     for (int at = start + 1; at < written; at++) {
       Optional<EntryFrame> frame = EntryFrame.at(bytes, at, written);
@@ -67,7 +67,7 @@ final class TornTail {
         return Optional.of("entry " + later.get().getIndex() + " follows at byte " + at);
       }
       if (checkedBytes > CHECKED_BYTES_MAX) {
-        return Optional.of("what follows looks like too many entries to look at");
+        return Optional.of("too many possible entries follow it to check them all");
       }
     }
     return Optional.empty();
@@ -97,7 +97,7 @@ final class TornTail {
     try {
       out.writeUInt32NoTag(length);
     } catch (IOException e) {
-      throw new IllegalStateException("a length has more bytes than any has: " + length, e);
+      throw new IllegalStateException("a length field is too long: " + length, e);
     }
     CRC32C checksum = new CRC32C();
     checksum.update(varint, 0, out.getTotalBytesWritten());

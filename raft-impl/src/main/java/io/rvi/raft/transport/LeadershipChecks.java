@@ -18,6 +18,8 @@ import org.apache.ratis.server.leader.LogAppender;
  * was committed since the last one. A leader that was frozen while others went on has committed
  * nothing since, and answers from the past as it wakes ({@code
  * ReadIndexHeartbeats.addAppendEntriesListener}). So its linearizable reads are not used.
+ *
+ * <p>A lease would depend on clocks, and an empty entry per read would cost an fsync on a majority.
  */
 public final class LeadershipChecks {
   private static final String KEY = LeadershipChecks.class.getName();
