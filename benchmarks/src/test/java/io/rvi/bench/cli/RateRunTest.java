@@ -52,7 +52,7 @@ final class RateRunTest {
     assertThat(new Rederivation(bundle).verify()).isEmpty();
     assertThat(bundle.validity()).isEqualTo(Validity.DEGRADED);
     assertThat(bundle.reasons())
-        .anyMatch(reason -> reason.equals("rate, " + CELL + ": ONE JVM: NOT CITABLE"))
+        .anyMatch(reason -> reason.equals(CELL + ": ONE JVM: NOT CITABLE"))
         .anyMatch(reason -> reason.startsWith("PREVIEW"));
     assertThat(bundle.files(RAW)).contains(RAW + "rung-200.csv.gz", RAW + "rung-200.hlog");
     assertThat(bundle.read("derived/rates.csv"))
