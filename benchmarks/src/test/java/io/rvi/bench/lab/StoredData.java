@@ -16,6 +16,7 @@ import io.rvi.spi.Service;
 import io.rvi.spi.Settings;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -109,14 +110,18 @@ final class StoredData {
   }
 
   private LogClient start(ZooKeeperHost zooKeeper) throws Exception {
-    boolean isr = backend.name().equals("isr");
-    String segment = isr ? "log.segment.bytes" : "raft.server.log.segment.size.max";
-    Settings settings =
-        Settings.resolve(
-            backend.settings(),
-            Map.of(segment, "8KiB", "failureDetection", "2s", "request.deadline", "40s"));
-    Map<Service, String> services =
-        isr ? Map.of(Service.ZOOKEEPER, zooKeeper.client().toString()) : Map.of();
+    var given = new TreeMap<>(Map.of("failureDetection", "2s", "request.deadline", "40s"));
+    Map<Service, String> services = Map.of();
+    if (backend.name().equals("isr")) {
+      // ISR recovery depends on the kernel's boot id; a fixed one makes every machine alike.
+      Path bootToken = Files.writeString(root.resolveSibling("boot-token"), NAME);
+      given.put("storage.boot.token", bootToken.toString());
+      given.put("log.segment.bytes", "8KiB");
+      services = Map.of(Service.ZOOKEEPER, zooKeeper.client().toString());
+    } else {
+      given.put("raft.server.log.segment.size.max", "8KiB");
+    }
+    Settings settings = Settings.resolve(backend.settings(), given);
     for (var peer : peers.entrySet()) {
       NodeId id = peer.getKey();
       nodes.add(
