@@ -288,7 +288,7 @@ final class RunSession {
     for (String line : verdict.lines()) {
       RunSummary.wrap(line, RunProgress.width(terminal)).forEach(terminal::say);
     }
-    terminal.say("Details: rvi show " + writer.directory());
-    terminal.say("Report: " + writer.directory().resolve(Rederivation.HTML_PATH));
+    Path report = writer.directory().resolve(Rederivation.HTML_PATH);
+    terminal.say("Report: " + report + " (or rvi show " + writer.id() + ")");
   }
 }

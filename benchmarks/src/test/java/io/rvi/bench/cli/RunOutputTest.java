@@ -53,9 +53,9 @@ final class RunOutputTest {
     summary.forEach(terminal::print);
     Verdict.of(plan, findings, config(), false).lines().forEach(terminal::say);
 
-    // The session adds the step count, an empty line and two paths.
+    // The session adds the step count, an empty line and the path of the report.
     assertThat(screen.toString(UTF_8).lines())
-        .hasSizeLessThanOrEqualTo(40 - 4)
+        .hasSizeLessThanOrEqualTo(40 - 3)
         .allMatch(line -> line.length() <= 120);
     assertThat(summary.get(0).split(" {2,}", -1))
         .containsSubsequence(
