@@ -98,7 +98,7 @@ final class DurabilityClaims {
 
   private Claim unclean() {
     String id = "C08";
-    String claim = "unclean election trades loss for availability";
+    String claim = "unclean election trades durability for availability";
     List<DurabilityTable.Row> seen = rows(this::isInSync, DurabilityEvent.UNCLEAN_ELECTION);
     if (seen.isEmpty()) {
       return Claim.notRun(id, claim, "no trial of an unclean election");
@@ -170,8 +170,8 @@ final class DurabilityClaims {
   private Claim majorityWithoutFsync() {
     return losesWithoutFsync(
         "C10",
-        "a majority without an fsync can lose acked data after one node's power loss and an"
-            + " election",
+        "without fsync, a majority can lose acknowledged data after one power loss and"
+            + " an election",
         "records lost in class none, none with an fsync; one node loses power, and elects with a"
             + " laggard",
         rows(row -> !isInSync(row), DurabilityEvent.ACKER_WITH_LAGGARDS));
@@ -179,7 +179,7 @@ final class DurabilityClaims {
 
   private Claim oneOfTheSet() {
     String id = "C11";
-    String claim = "an in-sync set of two or more without an fsync is safe for one power loss";
+    String claim = "without fsync, an ISR of two or more survives one power loss";
     List<DurabilityTable.Row> seen =
         rows(
             row -> isInSync(row) && isUnflushed(row),
@@ -204,7 +204,7 @@ final class DurabilityClaims {
   private Claim all() {
     List<DurabilityTable.Row> seen = rows(row -> true, DurabilityEvent.ALL);
     String id = "C12";
-    String claim = "a power loss of all nodes can take unflushed records of both";
+    String claim = "both protocols can lose unflushed records when all nodes lose power";
     long backends =
         seen.stream()
             .filter(DurabilityClaims::isUnflushed)

@@ -96,7 +96,7 @@ final class LinkClaims {
 
   private Claim twoReplicas() {
     String id = "C15";
-    String claim = "of two replicas both protocols wait for the one follower, for the same time";
+    String claim = "with two replicas, both protocols have the same latency";
     Optional<String> unfit = unfit();
     List<Cell> two = cells(2);
     if (unfit.isEmpty() && two.size() < Replication.values().length) {
@@ -140,8 +140,8 @@ final class LinkClaims {
   private Claim percentiles() {
     String id = "C16";
     String claim =
-        "of three replicas, a majority's p99 is the 90th percentile of one follower, that of an"
-            + " in-sync set the 99.5th";
+        "with three replicas, a majority's p99 is one follower's p90, and ISR's p99 is"
+            + " its p99.5";
     Optional<String> unfit = unfit();
     if (unfit.isEmpty() && !(plan.shape().delay().orElseThrow() instanceof Delay.Lognormal)) {
       unfit = Optional.of("links were not delayed lognormally (linkDelay)");
@@ -237,7 +237,7 @@ final class LinkClaims {
 
   private Claim evenCounts() {
     String id = "C18";
-    String claim = "a majority of four is slower than one of three";
+    String claim = "a majority quorum is slower with four replicas than with three";
     Optional<String> unfit = unfit();
     if (unfit.isPresent()) {
       return Claim.notRun(id, claim, unfit.get());

@@ -83,7 +83,7 @@ final class OutageClaims {
   private Claim failover() {
     return ofBoth(
         "C33",
-        "after a crash of the leader writes resume within detection, votes or controller",
+        "after a leader crash, writes resume within the detection time plus an election",
         OutageEvent.LEADER_KILL,
         "the median outage, with its interval, at most twice the failure detection",
         row -> within(row.detections(), FAILOVER_DETECTIONS));
@@ -146,7 +146,8 @@ final class OutageClaims {
   private Claim equalDetection() {
     String id = "C34";
     String claim =
-        "at equal detection the gap between the two is controller and ZooKeeper writes only";
+        "with equal detection times, failover differs only by ISR's controller and"
+            + " ZooKeeper writes";
     double[][] inSync = killsMs(true, trial -> true);
     double[][] majority = killsMs(false, trial -> true);
     if (trials(inSync) < TRIALS_MIN || trials(majority) < TRIALS_MIN) {
@@ -200,7 +201,7 @@ final class OutageClaims {
 
   private Claim followerCrash() {
     String id = "C35";
-    String claim = "a crash of a follower stalls an in-sync set, and a majority not at all";
+    String claim = "a follower crash stalls ISR but not a majority";
     OutageTable.Row set = row(true, OutageEvent.FOLLOWER_KILL);
     OutageTable.Row majority = row(false, OutageEvent.FOLLOWER_KILL);
     OutageTable.Row control = row(false, OutageEvent.NONE);
@@ -228,7 +229,7 @@ final class OutageClaims {
   private Claim orderlyStop() {
     return ofBoth(
         "C36",
-        "a planned stop of the leader takes milliseconds, not a detection time",
+        "a graceful leader shutdown stalls writes for milliseconds, not for a detection time",
         OutageEvent.LEADER_STOP,
         "median outage below 100 ms for both",
         row -> within(row.outage(), ORDERLY_MS));
@@ -236,7 +237,7 @@ final class OutageClaims {
 
   private Claim controllerToo() {
     String id = "C37";
-    String claim = "a controller on the node that crashed lengthens the failover of an in-sync set";
+    String claim = "ISR failover takes longer when the crashed leader was also the controller";
     double[][] both = killsMs(true, trial -> ended(trial) && trial.victimControlled());
     double[][] apart = killsMs(true, trial -> ended(trial) && !trial.victimControlled());
     if (both.length == 0 || apart.length == 0) {
@@ -267,8 +268,8 @@ final class OutageClaims {
   private Claim withoutQuorum() {
     String id = "C38";
     String claim =
-        "without a ZooKeeper quorum an in-sync set goes on, until its members have to change; a"
-            + " majority does not notice";
+        "without a ZooKeeper quorum, ISR keeps writing until its membership must"
+            + " change; a majority is unaffected";
     Tally goesOn = new Tally(Replication.IN_SYNC_SET);
     Tally stops = new Tally(Replication.IN_SYNC_SET);
     List<String> names = cells(OutageClaims::isInSync).stream().map(Cell::name).toList();

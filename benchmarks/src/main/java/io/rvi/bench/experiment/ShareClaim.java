@@ -16,7 +16,7 @@ import java.util.Locale;
 final class ShareClaim {
   private static final String ID = "C40";
   private static final String CLAIM =
-      "within one data centre replication is not what an append waits for";
+      "within one data centre, replication does not dominate append latency";
   private static final List<String> DATA = List.of("derived/figures.csv", "plan.json");
 
   /** A mean round trip above this is not one within a data centre. */

@@ -174,8 +174,8 @@ final class SlowClaims {
   private Claim slope() {
     String id = "C19";
     String claim =
-        "a slow in-sync follower adds its delay to the median of an in-sync set, and none to that"
-            + " of a majority of three";
+        "with three replicas, a slow in-sync follower adds its delay to ISR's median"
+            + " but not to a majority's";
     // An evicted follower is not waited for any more, which is another matter.
     List<SlowTable.Row> set = delays(true, 3, slowFollowers(1).and(row -> row.evictions() == 0));
     List<SlowTable.Row> majority = delays(false, 3, slowFollowers(1));
@@ -190,8 +190,8 @@ final class SlowClaims {
         id,
         claim,
         Status.ofAll(List.of(judge(set, WHOLE), judge(majority, HIDDEN))),
-        "at every delay the median gets longer by 1 to 1.5 added round trips for the in-sync set,"
-            + " as a record may wait for a fetch under way, and by less than 0.05 for the majority",
+        "at every delay, ISR's median grows by 1 to 1.5 added round trips, as a record"
+            + " may wait for a fetch in flight, and the majority's by less than 0.05",
         words(set) + "; " + words(majority),
         trials(set) + trials(majority),
         DATA);
@@ -203,7 +203,7 @@ final class SlowClaims {
 
   private Claim neverEvicted() {
     String id = "C20";
-    String claim = "a follower slower than all others but within the lag limit is never evicted";
+    String claim = "a slow follower that stays within the lag limit is never evicted";
     // Twice the round trip may pass until a follower is seen to have caught up.
     List<SlowTable.Row> within =
         delays(true, 3, row -> 2 * row.addedRoundTripMs() <= detectionMs());
@@ -240,7 +240,8 @@ final class SlowClaims {
   private Claim twoSlowOfFive() {
     String id = "C21";
     String claim =
-        "a majority of five hides two slow followers and not three; an in-sync set hides none";
+        "with five replicas, a majority hides two slow followers but not three; ISR"
+            + " hides none";
     List<SlowTable.Row> set = delays(true, 5, slowFollowers(1).and(row -> row.evictions() == 0));
     List<SlowTable.Row> one = delays(false, 5, slowFollowers(1));
     List<SlowTable.Row> two = delays(false, 5, slowFollowers(2));

@@ -15,7 +15,7 @@ import java.util.Objects;
 final class ThroughputClaim {
   private static final String ID = "C28";
   private static final String CLAIM =
-      "at equal replica counts both protocols bear about the same throughput";
+      "at equal replica counts, both protocols reach about the same throughput";
 
   private final Plan plan;
   private final Findings findings;

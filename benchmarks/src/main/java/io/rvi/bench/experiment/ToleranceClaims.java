@@ -29,14 +29,15 @@ final class ToleranceClaims {
     return List.of(
         ofEach(
             "C01",
-            "a full in-sync set of n survives any n - 1 losses without an acked record lost",
+            "a full ISR of n replicas survives n - 1 disk losses without losing an"
+                + " acknowledged record",
             "L_full = n - 1 in every trial that goes on until a record is lost or one replica is"
                 + " left",
             ToleranceClaims::fullLoss,
             Replication.IN_SYNC_SET),
         ofEach(
             "C02",
-            "the guarantee follows the in-sync set, not n",
+            "durability depends on the current ISR, not on n",
             "with the in-sync set down, the replicas outside it serve nothing, and nothing is lost",
             (cell, found) -> leftBehind(found),
             Replication.IN_SYNC_SET),
@@ -55,14 +56,14 @@ final class ToleranceClaims {
         equalAtMajority(),
         ofEach(
             "C06",
-            "W + L = n - 1 for both",
+            "W + L = n - 1 for both protocols",
             "W + L = n - 1 in every repetition that shows both",
             ToleranceClaims::sum,
             Replication.IN_SYNC_SET,
             Replication.MAJORITY),
         ofEach(
             "C07",
-            "below min.insync.replicas writes are refused and reads go on",
+            "below min.insync.replicas, writes are refused and reads continue",
             "every append ends as " + REFUSED + ", every read is answered",
             ToleranceClaims::refusal,
             Replication.IN_SYNC_SET));
@@ -244,7 +245,7 @@ final class ToleranceClaims {
     }
     return claim(
         "C05",
-        "an in-sync set with m = majority has the W and L of a majority at equal n",
+        "ISR with m set to a majority has the same W and L as a majority quorum",
         "equal",
         tally,
         seen);

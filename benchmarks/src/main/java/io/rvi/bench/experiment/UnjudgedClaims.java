@@ -9,64 +9,60 @@ final class UnjudgedClaims {
       List.of(
           Claim.notRun(
               "C17",
-              "what an append waits for grows with n for an in-sync set, and not for a majority",
-              "no verdict is made of it; experiment=latency with replicas=2,3,5,7 and linkDelay has"
+              "replication latency grows with n for ISR but not for a majority",
+              "not judged; experiment=latency with replicas=2,3,5,7 and linkDelay measures"
                   + " the latencies"),
           Claim.notRun(
               "C22",
-              "independent hiccups of 1 % of the time are in the p98.01 of an in-sync set of three,"
-                  + " and in the p99.99 of a majority",
-              "no experiment lets followers hiccup by chance, each by itself"),
+              "with three replicas, independent stalls for 1 % of the time appear at p98.01"
+                  + " for ISR and p99.99 for a majority",
+              "no experiment stalls followers independently at random"),
           Claim.notRun(
               "C23",
-              "hiccups that all replicas share make the two protocols alike",
-              "no experiment lets all replicas hiccup at once"),
+              "stalls shared by all replicas affect both protocols equally",
+              "no experiment stalls all replicas at once"),
           Claim.notRun(
               "C24",
-              "a slow disk of the leader slows both protocols alike",
+              "a slow leader disk slows both protocols equally",
               "no experiment makes the fsyncs of one replica slower"),
           Claim.notRun(
               "C25",
-              "with an fsync on every replica, whoever waits for all of them collects the tail of"
-                  + " their times",
-              "no experiment replays measured fsync times; rvi predict has theory's answer for the"
-                  + " quantiles of a disk"),
+              "waiting for every replica's fsync amplifies the tail of fsync latency",
+              "no experiment replays measured fsync times; rvi predict models them from a"
+                  + " disk's quantiles"),
           Claim.notRun(
               "C26",
               "an fsync costs two to three orders of magnitude of throughput",
-              "it is about 1 to 1024 appends under way, which no experiment varies; flush.yaml has"
-                  + " the classes at one depth"),
+              "no experiment varies the appends in flight from 1 to 1024; flush.yaml compares"
+                  + " flush classes at one depth"),
           Claim.notRun(
               "C27",
-              "batching and pipelining outweigh the choice of the protocol",
-              "no experiment varies how many appends are under way"),
+              "batching and pipelining matter more than the choice of protocol",
+              "no experiment varies the number of appends in flight"),
           Claim.notRun(
               "C29",
-              "from three replicas to five a log loses 30 to 35 % of its throughput, mostly to"
-                  + " processing",
-              "it takes a host for each replica: on one, further replicas take processors from the"
-                  + " leader"),
+              "going from three replicas to five costs 30 to 35 % of throughput, mostly in CPU time",
+              "needs a host per replica; on one host, followers take CPU time from the leader"),
           Claim.notRun(
               "C30",
-              "at equal tolerance an in-sync set of f + 1 has up to twice the network headroom of a"
-                  + " majority of 2f + 1",
-              "no experiment bounds what a link carries"),
+              "at equal crash tolerance, ISR with f + 1 replicas has up to twice the network"
+                  + " headroom of a majority with 2f + 1",
+              "no experiment limits link bandwidth"),
           Claim.notRun(
               "C31",
-              "Ratis' shortest wait between appends to a follower changes results more than the"
-                  + " protocol does",
-              "no verdict is made of it; rvi sensitivity has the ratios, with --vary"
+              "Ratis's minimum wait between appends to a follower affects results more than"
+                  + " the protocol does",
+              "not judged; measure it with rvi sensitivity --vary"
                   + " raft.raft.server.log.appender.wait-time.min=10ms"),
           Claim.notRun(
               "C32",
               "a closed loop hides stalls that an open loop shows",
-              "no run puts both loops on one stall; the README of benchmarks works one out in"
-                  + " virtual time"),
+              "no run applies both loops to one stall; docs/methodology.md has a simulated example"),
           Claim.notRun(
               "C39",
-              "a shorter lag limit shortens stalls and lets the in-sync set flap",
-              "no run has several lag limits; experiment=slow with slowPause and"
-                  + " isr.replica.lag.time.max has one of them"));
+              "a shorter lag limit shortens stalls but makes ISR membership flap",
+              "no run compares lag limits; experiment=slow with slowPause and"
+                  + " isr.replica.lag.time.max measures one"));
 
   private UnjudgedClaims() {}
 }
