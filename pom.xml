@@ -52,6 +52,7 @@
     <junit.version>6.1.3</junit.version>
     <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
+    <commonmark.version>0.33.0</commonmark.version>
 
     <!-- Checks. Newer Error Prone, google-java-format and Checkstyle need a JDK later than 17. -->
     <errorprone.version>2.42.0</errorprone.version>
@@ -124,6 +125,7 @@
       <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>${jspecify.version}</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit6</artifactId><version>${archunit.version}</version></dependency>
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${assertj.version}</version></dependency>
+      <dependency><groupId>org.commonmark</groupId><artifactId>commonmark</artifactId><version>${commonmark.version}</version></dependency>
     </dependencies>
   </dependencyManagement>
 

@@ -1,12 +1,17 @@
 package io.rvi.bench.result;
 
+import static io.rvi.bench.docs.Page.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rvi.bench.docs.Page;
 import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.nio.file.Files;
-import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -16,23 +21,14 @@ import org.junit.jupiter.api.Test;
 
 /** Whatever the project's own texts cite is there, is the figure, and is small enough to clone. */
 final class CitedResultsTest {
-  private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
-  private static final List<String> TEXTS =
-      List.of(
-          "README.md",
-          "results/README.md",
-          "benchmarks/README.md",
-          "isr-impl/README.md",
-          "raft-impl/README.md");
-
   /** What examples use, which no bundle has. */
   private static final String EXAMPLE = "rvi:0123456789ab";
 
   private static final Pattern CITATION = Pattern.compile("(rvi:[0-9a-f]{12})(#[\\w./=-]+[\\w])?");
 
-  /** An id without the digest of its bundle, which the text names once. */
+  /** A figure's id, with or without the digest of its bundle. */
   private static final Pattern ID =
-      Pattern.compile("`([a-z]+/(?:isr|raft)-n\\d[\\w-]*/[\\w./=-]+)`");
+      Pattern.compile("[`#]([a-z]+/(?:isr|raft)-n\\d[\\w-]*/[\\w./=-]+)`");
 
   private static final long FILE_MAX = 2 << 20;
   private static final long PAGE_MAX = 3 << 20;
@@ -43,10 +39,9 @@ final class CitedResultsTest {
   /** The ids cited of each bundle. */
   private static Map<String, Set<String>> citations() throws IOException {
     Map<String, Set<String>> citations = new TreeMap<>();
-    for (String text : TEXTS) {
+    for (Page page : Page.all()) {
       // The index below this mark lists what is there, cited or not.
-      String words =
-          Files.readString(ROOT.resolve(text)).replaceFirst("(?s)<!-- INDEX: begin.*", "");
+      String words = page.text().replaceFirst("(?s)<!-- INDEX: begin.*", "");
       Matcher citation = CITATION.matcher(words);
       while (citation.find()) {
         if (!citation.group(1).equals(EXAMPLE)) {
@@ -78,7 +73,7 @@ final class CitedResultsTest {
           .filter(figure -> figure.value() != null)
           .forEach(figure -> held.add(figure.id().toString()));
     }
-    Matcher id = ID.matcher(Files.readString(ROOT.resolve("results/README.md")));
+    Matcher id = ID.matcher(Files.readString(ROOT.resolve("docs/results.md")));
     Set<String> named = new TreeSet<>();
     while (id.find()) {
       named.add(id.group(1));
@@ -96,9 +91,72 @@ final class CitedResultsTest {
     Matcher cited = CITATION.matcher(first);
     assertThat(cited.find()).isTrue();
     String report = shelf.find(cited.group(1)).read("report/report.md");
-    List<String> rows = first.lines().filter(line -> line.startsWith("|")).toList();
-    assertThat(rows).hasSizeGreaterThan(3);
-    assertThat(report.lines()).containsAll(rows);
+    List<Map<String, String>> reported = rows(report);
+    assertThat(rows(first))
+        .hasSizeGreaterThan(3)
+        .allMatch(
+            row -> reported.stream().anyMatch(full -> full.entrySet().containsAll(row.entrySet())),
+            "has the values of one row of the report, under the same column names");
+  }
+
+  @Test
+  void shouldTabulateTheValuesThatTheIdsName() throws Exception {
+    List<Map<String, String>> rows = rows(Files.readString(ROOT.resolve("docs/results.md")));
+    rows.removeIf(row -> !row.containsKey("ISR"));
+    assertThat(rows).hasSizeGreaterThan(10);
+    for (Map<String, String> row : rows) {
+      String id = row.getOrDefault("Id", "").replace("`", "");
+      assertShows(row.getOrDefault("ISR", ""), ResultId.parse(id));
+      assertShows(row.getOrDefault("Raft", ""), ResultId.parse(id.replace("/isr-", "/raft-")));
+    }
+  }
+
+  /** A cell is a dash, or a rounded value with an optional interval. */
+  private void assertShows(String cell, ResultId id) throws Exception {
+    if (cell.equals("-")) {
+      return;
+    }
+    CitedFigure figure =
+        shelf.find("rvi:" + id.bundle()).figures().stream()
+            .filter(candidate -> candidate.id().equals(id.figure()))
+            .findFirst()
+            .orElseThrow();
+    List<BigDecimal> shown =
+        Pattern.compile("\\d+(\\.\\d+)?")
+            .matcher(cell)
+            .results()
+            .map(number -> new BigDecimal(number.group()))
+            .toList();
+    assertThat(shown.size()).as("numbers in %s", cell).isIn(1, 3);
+    for (int i = 0; i < shown.size(); i++) {
+      double exact =
+          Objects.requireNonNull(i == 0 ? figure.value() : i == 1 ? figure.low() : figure.high());
+      assertThat(shown.get(i))
+          .as("%s", id)
+          .isEqualByComparingTo(
+              BigDecimal.valueOf(exact).setScale(shown.get(i).scale(), RoundingMode.HALF_UP));
+    }
+  }
+
+  /** The body rows of all tables, keyed by column name. */
+  private static List<Map<String, String>> rows(String markdown) {
+    List<Map<String, String>> rows = new ArrayList<>();
+    for (String block : markdown.split("\n\n", -1)) {
+      List<String[]> table =
+          block
+              .lines()
+              .filter(line -> line.startsWith("|"))
+              .map(line -> line.split("(?<!\\\\)\\|", -1))
+              .toList();
+      for (String[] cells : table.stream().skip(2).toList()) {
+        Map<String, String> row = new TreeMap<>();
+        for (int i = 1; i < cells.length - 1; i++) {
+          row.put(table.get(0)[i].strip(), cells[i].strip());
+        }
+        rows.add(row);
+      }
+    }
+    return rows;
   }
 
   @Test

@@ -1,0 +1,113 @@
+package io.rvi.bench.docs;
+
+import java.io.IOException;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.commonmark.node.Code;
+import org.commonmark.node.FencedCodeBlock;
+import org.commonmark.node.Heading;
+import org.commonmark.node.Image;
+import org.commonmark.node.Link;
+import org.commonmark.node.Node;
+import org.commonmark.node.Text;
+import org.commonmark.parser.Parser;
+
+/** A Markdown file of the repository. */
+public record Page(Path file, String text) {
+  public static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
+
+  /** All pages outside result bundles, build output and hidden directories. */
+  public static List<Page> all() throws IOException {
+    List<Page> pages = new ArrayList<>();
+    Files.walkFileTree(
+        ROOT,
+        new SimpleFileVisitor<Path>() {
+          @Override
+          public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes unused) {
+            boolean skip =
+                ROOT.relativize(directory).toString().matches("\\..+|results/.+|(.+/)?target")
+                    || Files.exists(directory.resolve("manifest.json"));
+            return skip ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
+          }
+
+          @Override
+          public FileVisitResult visitFile(Path path, BasicFileAttributes unused)
+              throws IOException {
+            if (path.toString().endsWith(".md")) {
+              pages.add(read(path));
+            }
+            return FileVisitResult.CONTINUE;
+          }
+        });
+    return pages;
+  }
+
+  static Page read(Path file) throws IOException {
+    return new Page(file, Files.readString(file));
+  }
+
+  List<String> links() {
+    return Stream.concat(
+            nodes(Link.class).map(Link::getDestination),
+            nodes(Image.class).map(Image::getDestination))
+        .toList();
+  }
+
+  /** The anchors that GitHub gives the headings. */
+  Set<String> anchors() {
+    Set<String> anchors = new HashSet<>();
+    for (Heading heading : nodes(Heading.class).toList()) {
+      String slug =
+          String.join("", descendants(heading).map(Page::literal).toList())
+              .toLowerCase(Locale.ROOT)
+              .replaceAll("[^\\p{L}\\p{N}_ -]", "")
+              .replace(' ', '-');
+      String anchor = slug;
+      for (int repeat = 1; !anchors.add(anchor); repeat++) {
+        anchor = slug + "-" + repeat;
+      }
+    }
+    return anchors;
+  }
+
+  /** Code spans and the lines of code blocks, with shell continuation lines joined. */
+  Stream<String> code() {
+    return Stream.concat(
+        nodes(Code.class).map(Code::getLiteral),
+        nodes(FencedCodeBlock.class)
+            .flatMap(block -> block.getLiteral().replace("\\\n", " ").lines()));
+  }
+
+  private <T extends Node> Stream<T> nodes(Class<T> type) {
+    return descendants(Parser.builder().build().parse(text))
+        .filter(type::isInstance)
+        .map(type::cast);
+  }
+
+  private static Stream<Node> descendants(Node node) {
+    return Stream.iterate(node.getFirstChild(), Objects::nonNull, Node::getNext)
+        .flatMap(child -> Stream.concat(Stream.of(child), descendants(child)));
+  }
+
+  private static String literal(Node node) {
+    if (node instanceof Code code) {
+      return code.getLiteral();
+    }
+    return node instanceof Text words ? words.getLiteral() : "";
+  }
+
+  @Override
+  public String toString() {
+    return ROOT.relativize(file).toString();
+  }
+}

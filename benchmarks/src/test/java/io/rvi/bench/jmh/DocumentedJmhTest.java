@@ -1,0 +1,31 @@
+package io.rvi.bench.jmh;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rvi.bench.docs.DocumentedCommand;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The JMH commands in the manual parse, and name benchmarks and parameters that exist. */
+final class DocumentedJmhTest {
+  static Stream<DocumentedCommand> commands() throws IOException {
+    return DocumentedCommand.all().stream().filter(command -> command.name().equals("jmh"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("commands")
+  void shouldAcceptADocumentedCommandWithoutWarnings(DocumentedCommand command) throws Exception {
+    List<String> arguments = command.options();
+    Path file = JmhOptions.removeFile(arguments);
+
+    JmhOptions options = new JmhOptions(arguments);
+
+    assertThat(MisspelledOption.in(arguments)).as("%s", command).isEmpty();
+    assertThat(MisspelledOption.unused(options)).as("%s", command).isEmpty();
+    assertThat(options.configure(file, command.environment())).as("%s", command).isEmpty();
+  }
+}
