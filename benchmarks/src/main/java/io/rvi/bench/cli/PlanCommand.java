@@ -52,9 +52,7 @@ final class PlanCommand implements Callable<Integer> {
             + ", about "
             + PlannedTime.of(plan).plusSeconds(59).toMinutes()
             + " min on an idle two-core machine"
-            + (faultSteps.isEmpty() && jmhCells.isEmpty()
-                ? ""
-                : ", excluding JMH and fault steps"));
+            + (faultSteps.isEmpty() && jmhCells.isEmpty() ? "" : ", plus JMH and fault steps"));
     terminal.print("  of which " + shares(PlannedTime.byKind(plan)));
     int number = 0;
     for (Step step : plan.steps()) {
