@@ -1,12 +1,11 @@
 # Links as between sites: which quantile of one follower each protocol waits for (claim C16).
 #   ./rvi run -c benchmarks/src/main/resources/examples/between-sites.yaml
-# About 50 min; another lognormal delay or replicas: 3, 4 (claim C18) are worth a run of their own.
+# Another lognormal delay or replicas: 3, 4 (claim C18) are worth a run of their own.
 experiment: latency
 replicas: 3
 flush: none
 linkDelay: lognormal(10ms, 0.6)   # each way
 ratePerSecond: 8                  # below 0.2 appends a mean round trip
-warmup: 30s
 duration: 380s                    # 3,040 appends: a p99 takes 2,990
 saturation: 0ms
 crashes: false

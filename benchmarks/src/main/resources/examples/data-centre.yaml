@@ -2,14 +2,13 @@
 #   ./rvi run -c benchmarks/src/main/resources/examples/data-centre.yaml
 #   ./rvi run -c benchmarks/src/main/resources/examples/data-centre.yaml -P linger=0ms
 #   ./rvi run -c benchmarks/src/main/resources/examples/data-centre.yaml -P linger=0ms -P 'linkDelay=lognormal(250us, 0.6)'
-# About 4 min. The claim's row compares three replicas with one; the report also has bytes on disk and between nodes.
+# The claim's row compares three replicas with one; the report also has bytes on disk and between nodes.
 experiment: latency
 replicas: 1, 3
 flush: none
 linkDelay: 125us                  # each way
 linger: 5ms                       # producers wait for company; 0ms: each append goes alone
 ratePerSecond: 200
-warmup: 3s
 duration: 5s
 saturation: 0ms
 crashes: false

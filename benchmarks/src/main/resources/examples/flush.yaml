@@ -1,12 +1,9 @@
 # Latency and throughput against the flush class: what an fsync before each acknowledgement costs.
 #   ./rvi run -c benchmarks/src/main/resources/examples/flush.yaml
-# About 15 min.
 experiment: latency
 replicas: 3
 flush: none, group, each
 ratePerSecond: 100
-warmup: 5s
-warmupMax: 20s
 duration: 30s
 saturation: 4s
 crashes: false

@@ -1,13 +1,11 @@
 # Latency and throughput against the number of replicas, at equal n and at equal tolerance.
 #   ./rvi run -c benchmarks/src/main/resources/examples/replicas.yaml
-# About 20 min. Equal n: rows of one n. Equal tolerance (crashes after which writes resume): isr at
+# Equal n: rows of one n. Equal tolerance (crashes after which writes resume): isr at
 # 2 beside raft at 3, isr at 3 beside raft at 5.
 experiment: latency
 replicas: 2, 3, 4, 5
 flush: none
 ratePerSecond: 200
-warmup: 5s
-warmupMax: 20s
 duration: 15s
 saturation: 4s
 crashes: false

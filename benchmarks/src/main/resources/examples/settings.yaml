@@ -2,13 +2,10 @@
 #   ./rvi sensitivity -c benchmarks/src/main/resources/examples/settings.yaml \
 #     --vary recordBytes=100B --vary recordBytes=16KiB --vary linger=1ms --vary flush=group --vary replicas=5 \
 #     --vary ratePerSecond=50 --vary ratePerSecond=1000 --vary nodeHeap=1GiB --vary linkDelay=125us
-# About 3 min a setting, and as many for the run as configured.
 experiment: latency
 replicas: 3
 flush: none
 ratePerSecond: 200
-warmup: 3s
-warmupMax: 15s
 duration: 15s
 saturation: 0ms
 crashes: false

@@ -46,6 +46,9 @@ import org.jspecify.annotations.Nullable;
 final class RunPlanner {
   private static final int JMH_REPLICAS = 3;
 
+  /** One for each third of a measurement, whose medians are compared to detect drift. */
+  private static final int ROUNDS = 3;
+
   /**
    * Trials of a class on one cluster before a fresh one is taken: a replica of the majority log
    * that is started again reads its whole log.
@@ -74,8 +77,9 @@ final class RunPlanner {
             load.resumeMax(),
             experiments.lossRecords(),
             hasLoad ? load.linkDelay().orElse(null) : null,
-            hasLoad && !load.warmupMax().isZero() ? load.warmupMax() : null,
-            hasLoad ? workload(load) : null);
+            load.warmupMax().isZero() ? null : load.warmupMax(),
+            hasLoad ? workload(load) : null,
+            ROUNDS);
     List<Cell> cells = cells();
     return Plan.ofAll(
         config.preset().label(),

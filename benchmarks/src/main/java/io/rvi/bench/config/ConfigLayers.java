@@ -36,6 +36,10 @@ final class ConfigLayers {
         .forEach(
             (key, text) ->
                 given.put(key, new Sourced(text, new Origin(Kind.PRESET, preset.label()))));
+    if (users.containsKey(RunKeys.WARMUP.key())) {
+      // The user's warm-up length wins over the preset's automatic warm-up.
+      given.remove(RunKeys.WARMUP_MAX.key());
+    }
     given.putAll(users);
   }
 

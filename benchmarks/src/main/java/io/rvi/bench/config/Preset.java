@@ -12,14 +12,14 @@ public enum Preset {
   QUICK,
   /**
    * Failures tolerated and outages at one to five replicas, over many trials; latency, something
-   * slow, power losses and offered rates at three; 75 minutes.
+   * slow, power losses and offered rates at three.
    */
   STANDARD,
-  /** All experiments at one to seven replicas, with repetitions that carry intervals; a night. */
+  /** All experiments at one to seven replicas, with repetitions that carry intervals. */
   FULL,
   /**
    * Latency at three replicas, the backends equal in all that they can be equal in, with
-   * repetitions that carry intervals; half an hour.
+   * repetitions that carry intervals.
    */
   PARITY,
   /**
@@ -32,16 +32,26 @@ public enum Preset {
 
   private static final Map<String, String> LATENCY_AT_THREE =
       Map.of(
-          "experiment", "latency",
-          "replicas", "3",
-          "flush", "none, group",
-          "repetitions", "10",
-          "ratePerSecond", "250",
-          "optimizingCompiler", "false",
-          "warmup", "5s",
-          "duration", "10s",
-          "saturation", "4s",
-          "crashes", "false");
+          "experiment",
+          "latency",
+          "replicas",
+          "3",
+          "flush",
+          "none, group",
+          "repetitions",
+          "10",
+          "ratePerSecond",
+          "250",
+          "warmup",
+          "1s",
+          "warmupMax",
+          "5min",
+          "duration",
+          "12s",
+          "saturation",
+          "4s",
+          "crashes",
+          "false");
 
   private static final Map<String, String> ONE_TO_FIVE_REPLICAS =
       Map.ofEntries(
@@ -54,7 +64,7 @@ public enum Preset {
           // Intervals of percentiles need ten fresh clusters; crashes are counted.
           Map.entry("latencyReplicas", "3"),
           Map.entry("latencyRepetitions", "10"),
-          Map.entry("optimizingCompiler", "false"),
+          Map.entry("warmupMax", "5min"),
           // Three nodes of the majority log and the load generator leave half of two cores idle.
           Map.entry("ratePerSecond", "250"),
           Map.entry("warmup", "2500ms"),
@@ -80,7 +90,7 @@ public enum Preset {
           Map.entry("minInSync", "1, 2, majority"),
           Map.entry("repetitions", "5"),
           Map.entry("latencyRepetitions", "10"),
-          Map.entry("optimizingCompiler", "false"),
+          Map.entry("warmupMax", "5min"),
           Map.entry("ratePerSecond", "200"),
           Map.entry("warmup", "5s"),
           Map.entry("duration", "20s"),
@@ -149,27 +159,17 @@ public enum Preset {
               "resumeMax", "3s",
               "lossRecords", "0");
       case QUICK ->
-          Map.of(
-              "replicas",
-              "1, 2, 3, 5",
-              "flush",
-              "none, group",
-              "flushReplicas",
-              "3",
-              "ratePerSecond",
-              "250",
-              "optimizingCompiler",
-              "false",
-              "warmup",
-              "3s",
-              "duration",
-              "6s",
-              "saturation",
-              "2s",
-              "resumeMax",
-              "5s",
-              "jmh",
-              "true");
+          Map.ofEntries(
+              Map.entry("replicas", "1, 2, 3, 5"),
+              Map.entry("flush", "none"),
+              // At 250/s, five Raft nodes and the client can fill two cores.
+              Map.entry("ratePerSecond", "150"),
+              Map.entry("warmup", "600ms"),
+              Map.entry("warmupMax", "5min"),
+              // The 3,000 appends that a p99 needs.
+              Map.entry("duration", "20s"),
+              Map.entry("saturation", "2250ms"),
+              Map.entry("resumeMax", "3s"));
       case STANDARD -> ONE_TO_FIVE_REPLICAS;
       case FULL -> ALL_EXPERIMENTS;
       case PARITY -> LATENCY_AT_THREE;

@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param sentBytes between nodes; null without links that count
  */
 record ByteCount(long records, long storedBytes, @Nullable Long sentBytes) {
+  static final ByteCount ZERO = new ByteCount(0, 0, 0L);
+
   private static final Duration PATIENCE = Duration.ofSeconds(10);
 
   /**
@@ -51,25 +53,24 @@ record ByteCount(long records, long storedBytes, @Nullable Long sentBytes) {
         records, stored, cluster.links().map(links -> sent(cluster, links)).orElse(null));
   }
 
-  /**
-   * What happened since an earlier count.
-   *
-   * @param before the earlier one; null when there is none
-   * @param recordBytes payload of each record
-   * @return null without an earlier count, and when no record was appended since or lies in a file
-   */
-  @Nullable LoadBytes since(@Nullable ByteCount before, int recordBytes) {
-    if (before == null) {
-      return null;
+  /** Adds the growth between two counts; nothing if one of them is missing. */
+  ByteCount plusGrowth(@Nullable ByteCount before, @Nullable ByteCount after) {
+    if (before == null || after == null) {
+      return this;
     }
-    long payload = (records - before.records) * recordBytes;
-    long stored = storedBytes - before.storedBytes;
-    return payload <= 0 || stored <= 0
+    return new ByteCount(
+        records + after.records - before.records,
+        storedBytes + after.storedBytes - before.storedBytes,
+        sentBytes == null || before.sentBytes == null || after.sentBytes == null
+            ? null
+            : sentBytes + after.sentBytes - before.sentBytes);
+  }
+
+  /** This growth as a finding; null if no record was appended or none reached a file. */
+  @Nullable LoadBytes asLoadBytes(int recordBytes) {
+    return records <= 0 || storedBytes <= 0
         ? null
-        : new LoadBytes(
-            payload,
-            stored,
-            sentBytes == null || before.sentBytes == null ? null : sentBytes - before.sentBytes);
+        : new LoadBytes(records * recordBytes, storedBytes, sentBytes);
   }
 
   private static long sent(Cluster cluster, Links links) {

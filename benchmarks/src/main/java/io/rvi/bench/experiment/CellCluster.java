@@ -31,7 +31,7 @@ public final class CellCluster {
   }
 
   /** Within which an operation of a cell's client ends. */
-  static Duration deadline(Cell cell) {
+  public static Duration deadline(Cell cell) {
     return settings(cell).get(CommonSettings.REQUEST_DEADLINE);
   }
 

@@ -5,11 +5,15 @@ import io.rvi.api.ReplicatedLog;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.load.floor.Floor;
+import io.rvi.bench.load.warmup.WarmUpCurve;
+import io.rvi.bench.load.warmup.WarmUpLimits;
+import io.rvi.bench.load.warmup.WarmUpLoad;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -58,9 +62,19 @@ public final class FloorTrial {
    */
   public Result run(Duration warmUp, Duration measured)
       throws StartException, TrialException, IOException, InterruptedException {
-    Histogram before = floor(warmUp, measured);
-    Histogram own = appends(warmUp, measured);
-    return new Result(before, own, floor(warmUp, measured));
+    return run(WarmUpLimits.fixed(warmUp), measured, curve -> {});
+  }
+
+  /**
+   * Runs it with a warm-up that may wait for a steady state.
+   *
+   * @param warmed receives the curve of the cell's warm-up
+   */
+  public Result run(WarmUpLimits limits, Duration measured, Consumer<WarmUpCurve> warmed)
+      throws StartException, TrialException, IOException, InterruptedException {
+    Histogram before = floor(limits.max(), measured);
+    Histogram own = appends(limits, measured, warmed);
+    return new Result(before, own, floor(limits.max(), measured));
   }
 
   private Histogram floor(Duration warmUp, Duration measured)
@@ -70,15 +84,20 @@ public final class FloorTrial {
     return Floor.measure(Floors.under(cell), base, timing).closed();
   }
 
-  private Histogram appends(Duration warmUp, Duration measured)
+  private Histogram appends(WarmUpLimits limits, Duration measured, Consumer<WarmUpCurve> warmed)
       throws StartException, TrialException, InterruptedException {
     Duration deadline = CellCluster.deadline(cell).plusSeconds(1);
     try (Cluster cluster = lab.start(CellCluster.spec(cell));
         LogClient client = cluster.connect("floor", Map.of())) {
       TopicCreation.await(client, TOPIC, cell.replicas());
       ReplicatedLog log = client.open(TOPIC, 0);
-      oneAfterTheOther(log, warmUp, deadline);
-      return oneAfterTheOther(log, measured, deadline);
+      byte[] payload = new byte[cell.recordBytes()];
+      warmed.accept(
+          ClusterWarmUp.of(cluster, limits)
+              .apply(WarmUpLoad.closedLoop(index -> log.append(payload), deadline)));
+      Histogram latencies = oneAfterTheOther(log, measured, deadline);
+      ClusterWarmUp.requireAllNodes(cluster);
+      return latencies;
     }
   }
 

@@ -2,7 +2,7 @@ package io.rvi.bench.experiment;
 
 import io.rvi.api.ReplicatedLog;
 import io.rvi.bench.lab.Cluster;
-import io.rvi.bench.lab.Heaps;
+import io.rvi.bench.load.Arrivals;
 import io.rvi.bench.load.ClosedLoop;
 import io.rvi.bench.load.ClosedLoopPlan;
 import io.rvi.bench.load.LoadClock;
@@ -10,13 +10,17 @@ import io.rvi.bench.load.LoadResult;
 import io.rvi.bench.load.OpenLoop;
 import io.rvi.bench.load.OpenLoopPlan;
 import io.rvi.bench.load.Operation;
+import io.rvi.bench.load.OperationLog;
 import io.rvi.bench.load.Outcome;
 import io.rvi.bench.load.OutcomeCounts;
-import io.rvi.bench.load.Percentile;
+import io.rvi.bench.load.Rounds;
 import io.rvi.bench.load.RunningLoad;
+import io.rvi.bench.load.warmup.WarmUpLoad;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -24,23 +28,18 @@ import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
 
 /**
- * Loads a healthy log: as an open loop at the plan's rate, then pipelined at full speed, by when
- * client and nodes are as warm as they get here.
+ * The loads of one shape on one partition: an open loop for latency and a full pipeline for
+ * throughput. The caller warms the cluster and then runs the rounds, between those of other
+ * partitions.
  */
-final class LoadTrial {
+final class LoadTrial implements AutoCloseable {
   static final String TOPIC = "load";
 
-  /** Records under way at full speed: several full requests, far below the client's bound. */
+  /** Records in flight at full speed: several full requests, far below the client's bound. */
   static final int PIPELINE_DEPTH = 256;
 
-  /**
-   * Records under way while JVMs are warmed: few, so that most go in requests of their own, as in
-   * the open loop. A full pipeline compiles the way of large batches and makes few requests.
-   */
-  static final int WARMING_DEPTH = 4;
-
-  /** The share of the full-speed part that warms up. */
-  private static final int SATURATION_WARM_UP_PART = 3;
+  /** This fraction of a round at full speed is not counted. */
+  private static final int SATURATION_LEAD_IN_PART = 3;
 
   private static final int OWN_QUANTILES = 200;
   private static final double PERCENT = 100;
@@ -48,152 +47,146 @@ final class LoadTrial {
   /** An open loop overflows when it is this many seconds of its rate behind. */
   private static final int BEHIND_MAX_S = 5;
 
-  /** Shorter parts of a load that settles have medians that chance moves. */
-  private static final Duration PART_MIN = Duration.ofSeconds(1);
+  /** Reading every thread's CPU time takes milliseconds, which must not show in the p99. */
+  private static final long WATCH_AHEAD_NS = 50_000_000;
 
-  /** Half of what makes a measured part {@code NOT STEADY}, as three of its parts are compared. */
-  private static final double SETTLED_WITHIN = 1.1;
-
-  private final ReplicatedLog log;
-  private final byte[] payload;
+  private final Cluster cluster;
   private final Shape shape;
   private final Duration deadline;
   private final long seed;
+  private final Operation append;
+  private final Asked asked;
+  private final LoadWatch watch;
+  private final List<LoadResult> rounds = new ArrayList<>();
+  private final List<ClosedLoop.Result> saturations = new ArrayList<>();
+  private long startEpochMs;
 
-  LoadTrial(ReplicatedLog log, Cell cell, Shape shape, Duration deadline, long seed) {
-    this.log = log;
-    this.payload = new byte[cell.recordBytes()];
+  LoadTrial(Cluster cluster, ReplicatedLog log, Cell cell, Shape shape, long seed)
+      throws StartException, TrialException, InterruptedException {
+    byte[] payload = new byte[cell.recordBytes()];
     new SplittableRandom(seed).nextBytes(payload);
+    this.cluster = cluster;
     this.shape = shape;
-    this.deadline = deadline;
+    this.deadline = CellCluster.deadline(cell);
     this.seed = seed;
+    this.append = index -> log.append(payload);
+    this.watch = new LoadWatch(cluster, log.topic());
+    this.asked = Asked.of(shape.workloadOrAppends().kind(), cluster, log, payload);
+  }
+
+  WarmUpLoad closedLoop() {
+    return WarmUpLoad.closedLoop(asked, deadline);
+  }
+
+  WarmUpLoad openLoop() {
+    return WarmUpLoad.openLoop(asked, arrivals(), deadline);
+  }
+
+  WarmUpLoad saturation() {
+    return WarmUpLoad.saturation(append, PIPELINE_DEPTH, deadline);
   }
 
   /**
-   * Warms client and nodes before an open loop that makes too few requests for that by itself: a
-   * JVM that has not compiled an append's way adds milliseconds to it. Outcomes do not count here;
-   * a log that is down shows in the parts that follow.
+   * Append latency before links are delayed: the implementation's own time, which a prediction from
+   * the links alone lacks.
    *
-   * @param depth appends under way
-   * @param length for how long; zero for not at all
+   * @return evenly spaced quantiles, in nanoseconds
    */
-  void warm(int depth, Duration length) throws InterruptedException {
-    if (!length.isZero()) {
-      ClosedLoopPlan plan = new ClosedLoopPlan(depth, Duration.ZERO, length, deadline);
-      var unused = new ClosedLoop(plan, index -> log.append(payload)).run();
-    }
-  }
-
-  /**
-   * What appends at the plan's rate take now: before links are delayed, the implementation's own
-   * time, which a prediction of the links alone lacks.
-   *
-   * @param cluster under load, which is rid of its garbage first, as before the load that counts
-   * @param length for how long, after as long a beginning as that load has
-   * @return quantiles at even distances, in nanoseconds
-   */
-  List<Long> ownTimes(Cluster cluster, Duration length) throws InterruptedException {
-    Heaps.collect(cluster);
-    OpenLoopPlan plan = plan(shape.warmUp(), length);
-    Operation append = index -> log.append(payload);
+  List<Long> ownTimes() throws InterruptedException {
     Histogram response =
-        new OpenLoop(plan, append, LoadClock.system()).run().response(Outcome.COMMITTED);
+        new OpenLoop(plan(shape.warmUp(), shape.ownTime()), append, LoadClock.system())
+            .run()
+            .response(Outcome.COMMITTED);
     return IntStream.range(0, OWN_QUANTILES)
         .mapToObj(i -> response.getValueAtPercentile(PERCENT * (i + 0.5) / OWN_QUANTILES))
         .toList();
   }
 
-  /**
-   * Runs both parts.
-   *
-   * @param cluster under load
-   * @param place where raw files of what was watched go
-   * @throws StartException when a consumer that the workload wants cannot be connected
-   */
-  Result run(Cluster cluster, LoadWatch.Place place)
-      throws StartException, TrialException, IOException, InterruptedException {
-    Heaps.collect(cluster);
-    try (Asked asked = Asked.of(shape.workloadOrAppends().kind(), cluster, log, payload)) {
-      settle(asked);
-      LoadWatch watch = LoadWatch.before(cluster, TOPIC, place);
-      long startEpochMs = System.currentTimeMillis();
-      LoadResult load = openLoop(watch, asked);
-      LoadConditions conditions = watch.after(load.sender());
-      Throughput throughput = saturate();
-      return new Result(
-          LoadFinding.of(load, throughput.perSecond(), throughput.counts(), conditions),
-          load,
-          startEpochMs);
+  /** Runs one round of the open loop and returns its operations. */
+  OperationLog latencyRound() throws IOException, InterruptedException {
+    if (rounds.isEmpty()) {
+      watch.beforeFirstRound();
+      startEpochMs = System.currentTimeMillis();
+    }
+    OpenLoopPlan plan = plan(perRound(shape.warmUp()), perRound(shape.measured()));
+    try (RunningLoad running = RunningLoad.start(plan, asked)) {
+      LoadClock clock = LoadClock.system();
+      long leadInLeftNs = plan.warmUp().toNanos() - running.loop().elapsedNs();
+      clock.parkUntil(clock.nowNs() + leadInLeftNs - WATCH_AHEAD_NS);
+      watch.start();
+      LoadResult round = running.await();
+      watch.stop();
+      ClusterWarmUp.requireAllNodes(cluster);
+      rounds.add(round);
+      return round.operations();
     }
   }
 
-  /**
-   * Goes on with the load, uncounted, until the medians of two parts after each other are equal, or
-   * the plan's time for that is over: whoever measures sees by the thirds of the measured part
-   * whether it was enough.
-   */
-  private void settle(Operation operation) throws InterruptedException {
-    Duration part = shape.warmUp().compareTo(PART_MIN) < 0 ? PART_MIN : shape.warmUp();
-    long parts = shape.settling().dividedBy(part);
-    long beforeNs = 0;
-    for (long i = 0; i < parts; i++) {
-      LoadResult load =
-          new OpenLoop(plan(Duration.ZERO, part), operation, LoadClock.system()).run();
-      Percentile median = load.percentile(0.5);
-      // The median of appends that fail is the deadline each time, and has not settled.
-      long medianNs = median.atLeast() ? 0 : median.valueNs();
-      if (medianNs > 0
-          && Math.max(medianNs, beforeNs) <= SETTLED_WITHIN * Math.min(medianNs, beforeNs)) {
-        return;
-      }
-      beforeNs = medianNs;
-    }
-  }
-
-  private Throughput saturate() throws InterruptedException {
-    if (shape.saturation().isZero()) {
-      return new Throughput(0, new OutcomeCounts(Map.of()));
-    }
-    Duration warmUp = shape.saturation().dividedBy(SATURATION_WARM_UP_PART);
+  /** Runs one round at full speed. */
+  void throughputRound() throws InterruptedException {
+    Duration length = perRound(shape.saturation());
+    Duration leadIn = length.dividedBy(SATURATION_LEAD_IN_PART);
     ClosedLoopPlan plan =
-        new ClosedLoopPlan(PIPELINE_DEPTH, warmUp, shape.saturation().minus(warmUp), deadline);
-    ClosedLoop.Result result = new ClosedLoop(plan, index -> log.append(payload)).saturate();
-    return new Throughput(result.committedPerSecond(), result.counts());
+        new ClosedLoopPlan(PIPELINE_DEPTH, leadIn, length.minus(leadIn), deadline);
+    saturations.add(new ClosedLoop(plan, append).saturate());
+    ClusterWarmUp.requireAllNodes(cluster);
+  }
+
+  /**
+   * Joins the rounds and writes their raw files.
+   *
+   * @param name of the files of operations, without their extensions
+   * @param pauseLogs where the JVMs' pause logs go
+   * @throws TrialException when a load committed nothing
+   */
+  LoadFinding finish(RawFiles raw, Step step, String name, LoadWatch.Place pauseLogs)
+      throws TrialException, IOException {
+    Rounds all = new Rounds(rounds);
+    LoadResult load = all.joined(plan(shape.warmUp(), shape.measured()));
+    new LoadFiles(load, startEpochMs, List.of()).write(raw, step, name);
+    Map<Outcome, Long> counts = new EnumMap<>(Outcome.class);
+    for (ClosedLoop.Result round : saturations) {
+      round.counts().byOutcome().forEach((how, count) -> counts.merge(how, count, Long::sum));
+    }
+    double throughput =
+        saturations.stream().mapToDouble(ClosedLoop.Result::committedPerSecond).average().orElse(0);
+    if (all.achievedPerSecond() == 0 && load.counts().of(Outcome.COMMITTED) == 0) {
+      throw nothingCommitted("the open loop", load.counts());
+    }
+    if (!saturations.isEmpty() && throughput == 0) {
+      throw nothingCommitted("the load at full speed", new OutcomeCounts(counts));
+    }
+    LoadConditions conditions = watch.conditions(load.sender(), pauseLogs);
+    return LoadFinding.of(load, throughput, new OutcomeCounts(counts), conditions)
+        .withRate(all.achievedPerSecond(), all.saturated());
+  }
+
+  private static TrialException nothingCommitted(String load, OutcomeCounts counts) {
+    return new TrialException(
+        load
+            + " committed nothing ("
+            + counts.failures()
+            + " operations failed); check the free space of the work directory, or measure for"
+            + " longer",
+        null);
+  }
+
+  private Duration perRound(Duration whole) {
+    return whole.dividedBy(shape.roundsOrOne());
+  }
+
+  /** Random arrivals differ from round to round. */
+  private Arrivals arrivals() {
+    return shape.workloadOrAppends().arrivals(shape.ratePerSecond(), seed + rounds.size());
   }
 
   private OpenLoopPlan plan(Duration uncounted, Duration counted) {
-    return new OpenLoopPlan(
-        shape.workloadOrAppends().arrivals(shape.ratePerSecond(), seed),
-        uncounted,
-        counted,
-        (int) Math.ceil(BEHIND_MAX_S * shape.ratePerSecond()),
-        deadline);
+    int inFlightMax = (int) Math.ceil(BEHIND_MAX_S * shape.ratePerSecond());
+    return new OpenLoopPlan(arrivals(), uncounted, counted, inFlightMax, deadline);
   }
 
-  private LoadResult openLoop(LoadWatch watch, Operation operation)
-      throws IOException, InterruptedException {
-    OpenLoopPlan plan = plan(shape.warmUp(), shape.measured());
-    try (RunningLoad running = RunningLoad.start(plan, operation)) {
-      LoadClock clock = LoadClock.system();
-      clock.parkUntil(clock.nowNs() + shape.warmUp().toNanos() - running.loop().elapsedNs());
-      watch.measures();
-      return running.await();
-    }
+  @Override
+  public void close() {
+    asked.close();
   }
-
-  /**
-   * What the load showed and what it was computed from.
-   *
-   * @param finding what it showed
-   * @param load the open loop
-   * @param startEpochMs when the open loop began, wall clock
-   */
-  record Result(LoadFinding finding, LoadResult load, long startEpochMs) {
-    /** The same with what {@link #ownTimes} gave before. */
-    Result withOwn(List<Long> ownNs) {
-      return new Result(finding.withOwn(ownNs), load, startEpochMs);
-    }
-  }
-
-  private record Throughput(double perSecond, OutcomeCounts counts) {}
 }

@@ -7,7 +7,6 @@ import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.LabException;
 import io.rvi.bench.lab.PauseLog;
 import io.rvi.bench.lab.ThreadTimes;
-import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.SenderCost;
 import java.io.IOException;
 import java.lang.management.GarbageCollectorMXBean;
@@ -21,14 +20,14 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notes what {@link LoadConditions} says of one load: looks before it, when its measured part
- * begins, and after it, and never in between. What the nodes' JVMs logged of their pauses meanwhile
- * is kept as a raw file of each.
+ * Records the {@link LoadConditions} of one partition's load, summed over its rounds. It samples
+ * the client and the replicas at the start and end of each round, never in between.
  */
 final class LoadWatch {
   /** Far above what a JVM says of its safepoints in the longest load. */
@@ -38,120 +37,121 @@ final class LoadWatch {
 
   private final Cluster cluster;
   private final String topic;
-  private final Place place;
-  private final @Nullable Long epochBefore;
-  private final Map<NodeId, Long> logged = new TreeMap<>();
+  private final Map<NodeId, Long> logOffsets = new TreeMap<>();
+  private final Map<NodeId, String> pauseLogs = new TreeMap<>();
+  private final Map<String, Long> pids = new LinkedHashMap<>();
   private final Map<String, ThreadTimes> threads = new LinkedHashMap<>();
-  private long fromNs;
-  private long processorNs;
-  private long collectorMs;
+  private final Map<String, ProcessorUse> uses = new LinkedHashMap<>();
+  private @Nullable Long epochBefore;
+  private @Nullable Long epochAfter;
 
-  private LoadWatch(Cluster cluster, String topic, Place place) {
+  // A sum that lacks a process or a round would be too small, so none is reported then.
+  private boolean isCpuTimeComplete = true;
+  private long startNs;
+  private long startCpuNs;
+  private long startCollectorMs;
+  private long measuredNs;
+  private long cpuNs;
+  private long collectorNs;
+
+  LoadWatch(Cluster cluster, String topic) {
     this.cluster = cluster;
     this.topic = topic;
-    this.place = place;
-    this.epochBefore = epoch();
   }
 
-  /**
-   * Looks before a load.
-   *
-   * @param cluster under load
-   * @param topic its one partition
-   * @param place where raw files go
-   */
-  static LoadWatch before(Cluster cluster, String topic, Place place) {
-    return new LoadWatch(cluster, topic, place);
-  }
-
-  /** To be called when the measured part begins. */
-  void measures() throws IOException {
-    if (cluster.spec().topology() != Topology.EMBEDDED) {
-      for (NodeId node : cluster.nodes()) {
-        logged.put(node, Files.size(PauseLog.of(cluster, node)));
-      }
+  /** Notes the partition's epoch and replicas. */
+  void beforeFirstRound() {
+    Optional<TopicDescription.Partition> partition = partition();
+    epochBefore = partition.map(TopicDescription.Partition::epoch).orElse(null);
+    pids.put(JvmPauses.HARNESS, ProcessHandle.current().pid());
+    for (NodeId node :
+        partition.map(TopicDescription.Partition::replicas).orElse(cluster.nodes())) {
+      cluster
+          .pid(node)
+          .ifPresent(
+              pid -> {
+                pids.put(node.toString(), pid);
+                pauseLogs.put(node, "");
+              });
     }
-    pids().forEach((name, pid) -> ThreadTimes.of(pid).ifPresent(now -> threads.put(name, now)));
-    collectorMs = collectorMs();
-    processorNs = processorNs();
-    fromNs = System.nanoTime();
   }
 
-  /**
-   * To be called when the load has ended.
-   *
-   * @param sender what it cost
-   */
-  LoadConditions after(SenderCost sender) throws IOException {
-    long measuredNs = System.nanoTime() - fromNs;
-    long processorSpentNs = processorNs() - processorNs;
-    long collectorNs = (collectorMs() - collectorMs) * NS_PER_MS;
-    List<ProcessorUse> processors = processors(processorSpentNs);
+  /** Called when the counted part of a round begins. */
+  void start() throws IOException {
+    for (NodeId node : pauseLogs.keySet()) {
+      logOffsets.put(node, Files.size(PauseLog.of(cluster, node)));
+    }
+    threads.clear();
+    pids.forEach((name, pid) -> ThreadTimes.of(pid).ifPresent(now -> threads.put(name, now)));
+    startCollectorMs = collectorMs();
+    startCpuNs = processorNs();
+    startNs = System.nanoTime();
+  }
+
+  /** Called when a round has ended. */
+  void stop() throws IOException {
+    measuredNs += System.nanoTime() - startNs;
+    long roundCpuNs = processorNs() - startCpuNs;
+    cpuNs += roundCpuNs;
+    collectorNs += (collectorMs() - startCollectorMs) * NS_PER_MS;
+    // The sender's thread has ended by now, so only the process's total includes its time.
+    pids.forEach(
+        (name, pid) -> addCpuTime(name, pid, name.equals(JvmPauses.HARNESS) ? roundCpuNs : 0));
+    for (Map.Entry<NodeId, Long> offset : logOffsets.entrySet()) {
+      NodeId node = offset.getKey();
+      pauseLogs.merge(node, part(PauseLog.of(cluster, node), offset.getValue()), String::concat);
+    }
+    epochAfter = partition().map(TopicDescription.Partition::epoch).orElse(null);
+  }
+
+  /** Sums up the rounds, and keeps each replica's pause log as a raw file. */
+  LoadConditions conditions(SenderCost sender, Place place) throws IOException {
     List<JvmPauses> jvms = new ArrayList<>();
     jvms.add(new JvmPauses(JvmPauses.HARNESS, collectorNs, collectorNs, 0));
-    for (Map.Entry<NodeId, Long> entry : logged.entrySet()) {
-      jvms.add(pauses(entry.getKey(), entry.getValue()));
+    for (Map.Entry<NodeId, String> log : pauseLogs.entrySet()) {
+      Files.writeString(
+          place.file(log.getKey() + ".gc.log"), log.getValue(), StandardCharsets.ISO_8859_1);
+      jvms.add(JvmPauses.of(log.getKey().toString(), log.getValue()));
     }
     OptionalDouble cores = sender.cores();
-    Long epochAfter = epoch();
     return new LoadConditions(
         measuredNs,
         sender.realTime(),
         cores.isPresent() ? cores.getAsDouble() : null,
-        processorNs < 0 ? null : (double) processorSpentNs / measuredNs,
+        startCpuNs < 0 ? null : (double) cpuNs / measuredNs,
         epochBefore == null || epochAfter == null ? null : epochAfter - epochBefore,
         jvms,
-        processors);
+        isCpuTimeComplete ? List.copyOf(uses.values()) : null,
+        Runtime.getRuntime().availableProcessors());
   }
 
-  /** The harness, and each node that is a process. */
-  private Map<String, Long> pids() {
-    Map<String, Long> pids = new LinkedHashMap<>();
-    pids.put(JvmPauses.HARNESS, ProcessHandle.current().pid());
-    for (NodeId node : logged.keySet()) {
-      cluster.pid(node).ifPresent(pid -> pids.put(node.toString(), pid));
+  private void addCpuTime(String process, long pid, long atLeastNs) {
+    ThreadTimes before = threads.get(process);
+    ThreadTimes now = ThreadTimes.of(pid).orElse(null);
+    if (before == null || now == null) {
+      isCpuTimeComplete = false;
+      return;
     }
-    return pids;
+    ThreadTimes.Spent spent = now.since(before);
+    ProcessorUse sum = uses.getOrDefault(process, new ProcessorUse(process, 0, 0));
+    uses.put(
+        process,
+        new ProcessorUse(
+            process,
+            sum.ranNs() + Math.max(atLeastNs, spent.ranNs()),
+            sum.waitedNs() + spent.waitedNs()));
   }
 
-  /** Null unless all were seen twice, as a sum without one of them would be too small. */
-  private @Nullable List<ProcessorUse> processors(long harnessNs) {
-    List<ProcessorUse> uses = new ArrayList<>();
-    for (Map.Entry<String, Long> process : pids().entrySet()) {
-      ThreadTimes before = threads.get(process.getKey());
-      ThreadTimes now = ThreadTimes.of(process.getValue()).orElse(null);
-      if (before == null || now == null) {
-        return null;
-      }
-      ThreadTimes.Spent spent = now.since(before);
-      boolean isHarness = process.getKey().equals(JvmPauses.HARNESS);
-      // The sender's thread has ended by now, and its time is the client's too.
-      long ranNs = isHarness ? Math.max(harnessNs, spent.ranNs()) : spent.ranNs();
-      uses.add(new ProcessorUse(process.getKey(), ranNs, spent.waitedNs()));
-    }
-    return uses.size() == 1 + logged.size() ? uses : null;
-  }
-
-  private @Nullable Long epoch() {
+  /** Empty if the cluster names no leader, which marks the load. */
+  private Optional<TopicDescription.Partition> partition() {
     try {
       return cluster
           .describe(topic)
-          .map(TopicDescription::partitions)
-          .filter(partitions -> !partitions.isEmpty())
-          .map(partitions -> partitions.get(0))
-          .filter(partition -> partition.leader().isPresent())
-          .map(TopicDescription.Partition::epoch)
-          .orElse(null);
+          .flatMap(description -> description.partitions().stream().findFirst())
+          .filter(partition -> partition.leader().isPresent());
     } catch (LabException e) {
-      // Whatever keeps it from answering: that it did not is what the cell is marked with.
-      return null;
+      return Optional.empty();
     }
-  }
-
-  private JvmPauses pauses(NodeId node, long from) throws IOException {
-    String part = part(PauseLog.of(cluster, node), from);
-    Files.writeString(place.file(node + ".gc.log"), part, StandardCharsets.ISO_8859_1);
-    return JvmPauses.of(node.toString(), part);
   }
 
   private static String part(Path log, long from) throws IOException {

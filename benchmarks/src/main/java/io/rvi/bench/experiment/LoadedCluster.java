@@ -59,7 +59,8 @@ final class LoadedCluster implements AutoCloseable {
    */
   record Load(double ratePerSecond, Duration max) {}
 
-  private LoadedCluster(Cluster cluster, Cell cell, String topic, Load planned, Path historyFile)
+  /** Starts the load on a running cluster, which {@link #close} then ends. */
+  LoadedCluster(Cluster cluster, Cell cell, String topic, Load planned, Path historyFile)
       throws StartException, TrialException, IOException, InterruptedException {
     this.cluster = cluster;
     this.topic = topic;

@@ -1,7 +1,9 @@
 package io.rvi.bench.experiment;
 
+import io.rvi.bench.load.warmup.WarmUpLimits;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
@@ -19,13 +21,16 @@ public final class PlannedTime {
   /** ZooKeeper servers beside the nodes: one for a cell, three for outages. */
   private static final int OUTAGE_ZOOKEEPERS = 3;
 
-  private static final double FLOOR_S = 2.5;
-
   /** A kill after which writes resume, with the load around it. */
   private static final double KILL_S = 1.2;
 
-  /** A node is asked to collect its garbage before a load is measured. */
-  private static final double COLLECTION_S = 0.3;
+  /** Warming until steady, for each JVM: the nodes and the client. */
+  private static final double WARM_JVM_S = 5;
+
+  private static final double MAJORITY_WARM_JVM_S = 22;
+
+  /** Warming one more load shape until steady. */
+  private static final double FURTHER_SHAPE_S = 15;
 
   /** Reading everything back, and closing the cluster. */
   private static final double READ_BACK_S = 1;
@@ -93,6 +98,9 @@ public final class PlannedTime {
       Repetitions repeated = Repetitions.of(plan);
       return cell(repeated.shape(cellStep), repeated.step(cellStep).cell(), cellStep.fork());
     }
+    if (step instanceof Step.LoadStep loadStep) {
+      return load(plan.shape(), loadStep);
+    }
     if (step instanceof Step.OutageStep outageStep) {
       return start(outageStep.cell(), OUTAGE_ZOOKEEPERS)
           + READ_BACK_S
@@ -103,18 +111,22 @@ public final class PlannedTime {
     if (step instanceof Step.SlowStep slowStep) {
       return start(slowStep.cell(), 1)
           + READ_BACK_S
-          + 2 * seconds(plan.shape().warmUp())
+          + warmUp(plan.shape(), slowStep.cell())
+          + seconds(plan.shape().warmUp())
+          + Baselines.seconds(slowStep, Objects.requireNonNull(plan.slow()))
           + slowStep.levels().stream()
               .mapToDouble(level -> level(Objects.requireNonNull(plan.slow()), level))
               .sum();
     }
     if (step instanceof Step.RateStep rateStep) {
-      return start(rateStep.cell(), 1) + climb(Objects.requireNonNull(plan.rate()));
+      return start(rateStep.cell(), 1)
+          + warmUp(plan.shape(), rateStep.cell())
+          + climb(plan.shape(), Objects.requireNonNull(plan.rate()));
     }
     if (step instanceof Step.DurabilityStep durabilityStep) {
       return durability(plan.shape(), durabilityStep.cell(), durabilityStep.event());
     }
-    return FLOOR_S;
+    return Baselines.seconds((Step.FloorStep) step, plan.shape());
   }
 
   private static double level(SlowPlan plan, SlowLevel level) {
@@ -122,9 +134,9 @@ public final class PlannedTime {
   }
 
   /** To the top of the ladder; where it ends before, the last load takes longer to drain. */
-  private static double climb(RatePlan plan) {
+  private static double climb(Shape shape, RatePlan plan) {
     int loads = plan.ladder().size() + plan.steps();
-    return seconds(plan.warmUp()) + loads * (seconds(plan.length()) + HEAL_S);
+    return (loads - 1) * furtherWarmUp(shape) + loads * (seconds(plan.length()) + HEAL_S);
   }
 
   private static double durability(Shape shape, Cell cell, DurabilityEvent event) {
@@ -146,15 +158,34 @@ public final class PlannedTime {
     return CLUSTER_S + SERVER_S * servers;
   }
 
-  private static double cell(Shape shape, Cell cell, int fork) {
-    double seconds = start(cell, 1) + READ_BACK_S;
-    if (shape.hasLoad()) {
-      seconds += 2 * seconds(shape.warmUp()) + COLLECTION_S * cell.replicas();
-      seconds += seconds(shape.measured().plus(shape.saturation()));
-      seconds += seconds(shape.settling()) / 2;
+  private static double warmUp(Shape shape, Cell cell) {
+    double jvm = Replication.of(cell) == Replication.MAJORITY ? MAJORITY_WARM_JVM_S : WARM_JVM_S;
+    return within(shape.warmUpLimits(), jvm * (cell.replicas() + 1));
+  }
+
+  private static double furtherWarmUp(Shape shape) {
+    return within(shape.warmUpLimits().forFurtherShape(), FURTHER_SHAPE_S);
+  }
+
+  private static double within(WarmUpLimits limits, double likely) {
+    return Math.max(seconds(limits.min()), Math.min(likely, seconds(limits.max())));
+  }
+
+  private static double load(Shape shape, Step.LoadStep step) {
+    double seconds = start(step.cell(), 1) + warmUp(shape, step.cell());
+    seconds += shape.saturation().isZero() ? 0 : furtherWarmUp(shape);
+    for (Cell cell : step.cells()) {
+      seconds +=
+          READ_BACK_S + seconds(shape.warmUp().plus(shape.measured()).plus(shape.saturation()));
       seconds += shape.delay(cell).isPresent() ? seconds(shape.warmUp().plus(shape.ownTime())) : 0;
     }
+    return seconds;
+  }
+
+  private static double cell(Shape shape, Cell cell, int fork) {
+    double seconds = shape.hasLoad() ? load(shape, Step.LoadStep.of(List.of(cell), fork)) : 0;
     if (cell.crashes()) {
+      seconds += start(cell, 1) + READ_BACK_S;
       seconds += crash(shape, cell) + READ_BACK_S;
       seconds += shape.lossRecordsOrZero() > 0 ? loss(shape, cell, fork) : 0;
     }

@@ -11,7 +11,7 @@ import java.util.List;
  * @param cells where
  * @param ladder appends a second, ascending; the climb ends with the first one that is missed
  * @param length of the load at each rate; its first third does not count
- * @param warmUp of a cluster, at full speed, before the first rate
+ * @param warmUp the least length of the warm-up before each rate
  * @param latencyMax the p99 that a rate may have, at the most, to count as sustained
  * @param steps further rates offered after the climb, to narrow down where it ended; 0 for none
  * @param clusters fresh clusters of each cell, 1 or more, each with a climb of its own

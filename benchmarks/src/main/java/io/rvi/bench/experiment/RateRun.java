@@ -4,10 +4,13 @@ import io.rvi.api.LogClient;
 import io.rvi.api.ReplicatedLog;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.ClusterSpec;
+import io.rvi.bench.lab.Heaps;
 import io.rvi.bench.lab.Lab;
-import io.rvi.bench.lab.LabException;
 import io.rvi.bench.load.OperationLog;
 import io.rvi.bench.load.Outcome;
+import io.rvi.bench.load.warmup.WarmUp;
+import io.rvi.bench.load.warmup.WarmUpCurve;
+import io.rvi.bench.load.warmup.WarmUpLimits;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.time.Duration;
@@ -18,9 +21,9 @@ import java.util.OptionalInt;
 import java.util.function.UnaryOperator;
 
 /**
- * One climb: a fresh cluster, warmed at full speed, an open loop at each rate in turn, and the raw
- * files. After each rate the queue is waited for: the next load begins, or the climb ends, when
- * every append has ended and all replicas are in sync.
+ * One climb: a fresh cluster, a warm-up and an open loop at each rate in turn, and the raw files.
+ * After each rate the queue is waited for: the next load begins, or the climb ends, when every
+ * append has ended and all replicas are in sync.
  */
 final class RateRun {
   /** For what a client still has under way past its deadline, which it promises not to have. */
@@ -31,6 +34,7 @@ final class RateRun {
   private final RawFiles raw;
   private final Step.RateStep step;
   private final RatePlan plan;
+  private final WarmUpLimits limits;
   private final long seed;
   private final List<RateFinding.Rung> rungs = new ArrayList<>();
 
@@ -40,12 +44,14 @@ final class RateRun {
       RawFiles raw,
       Step.RateStep step,
       RatePlan plan,
+      WarmUpLimits limits,
       long seed) {
     this.lab = lab;
     this.tuning = tuning;
     this.raw = raw;
     this.step = step;
     this.plan = plan;
+    this.limits = limits;
     this.seed = seed;
   }
 
@@ -62,41 +68,43 @@ final class RateRun {
       TopicCreation.await(client, LoadTrial.TOPIC, step.cell().replicas());
       ReplicatedLog log = client.open(LoadTrial.TOPIC, 0);
       RateClimb climb = new RateClimb(plan.ladder(), plan.steps());
-      trial(log, plan.ladder().get(0)).warm(LoadTrial.PIPELINE_DEPTH, plan.warmUp());
-      LoadedCluster.awaitLevel(cluster, LoadTrial.TOPIC, "before the first rate");
       for (OptionalInt next = climb.next(); next.isPresent(); next = climb.next()) {
         int rate = next.getAsInt();
         climb.took(rate, offer(cluster, log, rate, climb.isStep(rate)));
         // After the last one too: a rate at which a replica was lost for good was not sustained.
         LoadedCluster.awaitLevel(cluster, LoadTrial.TOPIC, "after " + rate + "/s");
       }
-    } catch (LabException e) {
-      throw new TrialException(String.valueOf(e.getMessage()), e);
     }
-  }
-
-  private LoadTrial trial(ReplicatedLog log, int rate) {
-    return new LoadTrial(
-        log, step.cell(), plan.shape(rate), CellCluster.deadline(step.cell()), seed);
   }
 
   private RungVerdict offer(Cluster cluster, ReplicatedLog log, int rate, boolean isStep)
       throws StartException, TrialException, IOException, InterruptedException {
     String prefix = RateFinding.Rung.raw(rate);
-    LoadTrial.Result result =
-        trial(log, rate).run(cluster, name -> raw.file(step, prefix + "." + name));
-    OperationLog operations = result.load().operations();
-    boolean ended = Waiting.until(() -> haveEnded(operations), END_MAX);
-    // What ended late is counted as it ended, in findings and raw files alike.
-    LoadFinding load =
-        LoadFinding.of(
-            result.load(), 0, result.finding().throughputCounts(), result.finding().conditions());
-    new LoadFiles(result.load(), result.startEpochMs(), List.of()).write(raw, step, prefix);
-    rungs.add(new RateFinding.Rung(rate, isStep, load));
-    if (!ended) {
-      throw new TrialException("appends at " + rate + "/s never ended", null);
+    try (LoadTrial trial = new LoadTrial(cluster, log, step.cell(), plan.shape(rate), seed)) {
+      WarmUpCurve curve = warm(cluster, trial);
+      LoadedCluster.awaitLevel(cluster, LoadTrial.TOPIC, "before " + rate + "/s");
+      OperationLog operations = trial.latencyRound();
+      // What ends late is counted as it ended, in findings and raw files alike.
+      boolean ended = Waiting.until(() -> haveEnded(operations), END_MAX);
+      LoadFinding load =
+          trial
+              .finish(raw, step, prefix, name -> raw.file(step, prefix + "." + name))
+              .withWarmUp(curve, null);
+      rungs.add(new RateFinding.Rung(rate, isStep, load));
+      if (!ended) {
+        throw new TrialException("appends at " + rate + "/s never ended", null);
+      }
+      return RungVerdict.of(load, plan);
     }
-    return RungVerdict.of(load, plan);
+  }
+
+  private WarmUpCurve warm(Cluster cluster, LoadTrial trial) throws InterruptedException {
+    WarmUp warmUp = ClusterWarmUp.of(cluster, rungs.isEmpty() ? limits : limits.forFurtherShape());
+    if (rungs.isEmpty()) {
+      var unused = warmUp.apply(trial.openLoop().primedBy(trial.closedLoop()));
+    }
+    Heaps.collect(cluster);
+    return warmUp.apply(trial.openLoop());
   }
 
   private static boolean haveEnded(OperationLog operations) {

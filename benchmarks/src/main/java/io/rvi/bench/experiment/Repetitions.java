@@ -4,7 +4,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What each repetition of a cell consists of: load, crashes, or both on one cluster.
+ * What each repetition of a cell consists of: load, crashes, or both.
  *
  * @param usual fresh clusters per cell, 1 or more
  * @param shape how each is measured
@@ -39,8 +39,13 @@ record Repetitions(int usual, Shape shape, @Nullable LoadScope scope) {
     return loads(cell) && fork < underLoad();
   }
 
-  private boolean crashes(Cell cell, int fork) {
+  boolean crashes(Cell cell, int fork) {
     return cell.crashes() && fork < usual;
+  }
+
+  /** Whether loads are steps of their own, in which replica counts share a cluster. */
+  boolean sharesClusters() {
+    return shape.rounds() != null;
   }
 
   /** A step with only the crashes that this repetition has. */
@@ -49,8 +54,12 @@ record Repetitions(int usual, Shape shape, @Nullable LoadScope scope) {
     return new Step.CellStep(cell.withCrashes(crashes(cell, step.fork())), step.fork());
   }
 
-  /** How a step is measured: without load where this repetition has none. */
+  /**
+   * How a step is measured: without load where this repetition has none, or has it in another step.
+   */
   Shape shape(Step.CellStep step) {
-    return loads(step.cell(), step.fork()) ? shape : shape.withMeasured(Duration.ZERO);
+    return loads(step.cell(), step.fork()) && !sharesClusters()
+        ? shape
+        : shape.withMeasured(Duration.ZERO);
   }
 }

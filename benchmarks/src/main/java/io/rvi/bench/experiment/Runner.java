@@ -2,30 +2,22 @@ package io.rvi.bench.experiment;
 
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.Lab;
-import io.rvi.bench.load.Outcome;
-import io.rvi.bench.load.floor.Floor;
-import io.rvi.bench.load.floor.FloorSpec;
-import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Carries out a plan, one step after the other. A step that fails leaves a finding that says so,
  * and the others go on.
  */
 public final class Runner {
-  /** Parts of a floor's measurement: enough for a median, cheap enough to stand around cells. */
-  private static final Duration FLOOR_WARM_UP = Duration.ofMillis(700);
-
-  private static final Duration FLOOR_CLOSED = Duration.ofMillis(500);
-  private static final Duration FLOOR_PACED = Duration.ofSeconds(1);
-
   private final Lab lab;
-  private final Path floorBase;
+  private final Baselines baselines;
   private final UnaryOperator<ClusterSpec> tuning;
   private final RawFiles raw;
   private final Progress progress;
@@ -50,7 +42,7 @@ public final class Runner {
   public Runner(
       Lab lab, Path floorBase, UnaryOperator<ClusterSpec> tuning, RawFiles raw, Progress progress) {
     this.lab = lab;
-    this.floorBase = floorBase;
+    this.baselines = new Baselines(floorBase);
     this.tuning = tuning;
     this.raw = raw;
     this.progress = progress;
@@ -89,19 +81,52 @@ public final class Runner {
       CellFinding finding =
           new CellTrial(lab, tuning, raw, repeated.shape(cellStep), repeated.step(cellStep), seed)
               .run();
-      synchronized (this) {
-        cells.add(finding);
-      }
+      add(finding);
       return Summaries.of(finding);
     }
+    if (step instanceof Step.LoadStep loadStep) {
+      List<CellFinding> found = new LatencyRun(raw, plan.shape(), loadStep, seed).run(lab, tuning);
+      found.forEach(this::add);
+      return summary(loadStep, found);
+    }
     if (step instanceof Step.FloorStep floorStep) {
-      FloorFinding finding = floor(floorStep, plan.shape());
+      FloorFinding finding = baselines.measure(floorStep, plan.shape(), seed);
       synchronized (this) {
         floors.add(finding);
       }
       return Summaries.of(finding);
     }
     return carryOutTrials(plan, step, seed);
+  }
+
+  private static String summary(Step.LoadStep step, List<CellFinding> found) {
+    return found.get(0).failure() != null
+        ? Summaries.of(found.get(0))
+        : IntStream.range(0, found.size())
+            .mapToObj(i -> "n=" + step.cells().get(i).replicas() + " " + Summaries.of(found.get(i)))
+            .collect(Collectors.joining("; "));
+  }
+
+  /** A repetition has one finding, although its load and then its crashes may be separate steps. */
+  private synchronized void add(CellFinding later) {
+    for (int i = 0; i < cells.size(); i++) {
+      CellFinding earlier = cells.get(i);
+      if (earlier.cell().equals(later.cell()) && earlier.fork() == later.fork()) {
+        String failure =
+            Stream.of(earlier, later)
+                .map(CellFinding::failure)
+                .filter(Objects::nonNull)
+                .distinct()
+                .reduce((first, second) -> first + "; " + second)
+                .orElse(null);
+        cells.set(
+            i,
+            new CellFinding(
+                later.cell(), later.fork(), earlier.load(), later.crash(), later.loss(), failure));
+        return;
+      }
+    }
+    cells.add(later);
   }
 
   private String carryOutTrials(Plan plan, Step step, long seed) throws InterruptedException {
@@ -140,50 +165,23 @@ public final class Runner {
     if (step instanceof Step.SlowStep slowStep) {
       SlowPlan levels = Objects.requireNonNull(plan.slow());
       SlowFinding finding =
-          new SlowRun(
-                  lab, tuning, raw, slowStep, levels, plan.shape().warmUp().multipliedBy(2), seed)
-              .run();
+          new SlowRun(lab, tuning, raw, slowStep, levels, plan.shape().warmUpLimits(), seed).run();
+      List<FloorFinding> beside = baselines.measure(slowStep, levels, seed);
       synchronized (this) {
         slow.add(finding);
+        floors.addAll(beside);
       }
       return Summaries.of(finding);
     }
     Step.RateStep rateStep = (Step.RateStep) step;
     RatePlan rates = Objects.requireNonNull(plan.rate());
-    RateFinding finding = new RateRun(lab, tuning, raw, rateStep, rates, seed).run();
+    RateFinding finding =
+        new RateRun(
+                lab, tuning, raw, rateStep, rates, plan.shape().warmUpLimits(rates.warmUp()), seed)
+            .run();
     synchronized (this) {
       rate.add(finding);
     }
     return Summaries.of(finding, rates);
-  }
-
-  private FloorFinding floor(Step.FloorStep step, Shape shape) throws InterruptedException {
-    FloorSpec spec = step.spec();
-    try {
-      Floor.Result result = Floor.measure(spec, floorBase, timing(shape));
-      return new FloorFinding(
-          spec.name(),
-          step.fork(),
-          result.closed().getValueAtPercentile(50),
-          result.closed().getValueAtPercentile(99),
-          result.paced().response(Outcome.COMMITTED).getValueAtPercentile(50),
-          result.closed().getTotalCount(),
-          null);
-    } catch (IOException e) {
-      return new FloorFinding(spec.name(), step.fork(), 0, 0, 0, 0, "floor: " + e.getMessage());
-    }
-  }
-
-  /** No part of a floor takes longer than what it stands beside. */
-  private static Floor.Timing timing(Shape shape) {
-    return new Floor.Timing(
-        shorter(FLOOR_WARM_UP, shape.measured()),
-        shorter(FLOOR_CLOSED, shape.measured()),
-        shorter(FLOOR_PACED, shape.measured()),
-        shape.ratePerSecond());
-  }
-
-  private static Duration shorter(Duration one, Duration other) {
-    return one.compareTo(other) < 0 ? one : other;
   }
 }

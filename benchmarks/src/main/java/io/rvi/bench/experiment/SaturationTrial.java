@@ -10,6 +10,9 @@ import io.rvi.bench.load.ClosedLoopPlan;
 import io.rvi.bench.load.Operation;
 import io.rvi.bench.load.floor.FloorSpec;
 import io.rvi.bench.load.floor.SaturatedFloor;
+import io.rvi.bench.load.warmup.WarmUpCurve;
+import io.rvi.bench.load.warmup.WarmUpLimits;
+import io.rvi.bench.load.warmup.WarmUpLoad;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Settings;
 import io.rvi.spi.StartException;
@@ -17,6 +20,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /**
  * Sets the most appends a second that one client reaches beside the saturated floor: floor, cell,
@@ -31,9 +35,6 @@ public final class SaturationTrial {
 
   /** A floor is a few loops, which are compiled at once. */
   private static final Duration FLOOR_WARM_UP = Duration.ofSeconds(3);
-
-  private static final Duration BURST = Duration.ofMillis(200);
-  private static final Duration BETWEEN_BURSTS = Duration.ofMillis(600);
 
   /** After the last pause: heaps and pools take seconds to grow to what full speed needs. */
   private static final Duration WARM_AGAIN = Duration.ofSeconds(6);
@@ -64,8 +65,7 @@ public final class SaturationTrial {
   /**
    * Runs it.
    *
-   * @param warmUp of the cell, in bursts; six seconds at full speed follow. The floors have one of
-   *     their own
+   * @param warmUp of the cell; six seconds at full speed follow. The floors have one of their own
    * @param measured of the cell and of each floor
    * @throws StartException when the cluster does not start
    * @throws TrialException when an append failed
@@ -73,6 +73,16 @@ public final class SaturationTrial {
    * @throws InterruptedException when the thread is interrupted
    */
   public Result run(Duration warmUp, Duration measured)
+      throws StartException, TrialException, IOException, InterruptedException {
+    return run(WarmUpLimits.fixed(warmUp), measured, curve -> {});
+  }
+
+  /**
+   * Runs it with a warm-up that may wait for a steady state.
+   *
+   * @param warmed receives the curve of the cell's warm-up
+   */
+  public Result run(WarmUpLimits limits, Duration measured, Consumer<WarmUpCurve> warmed)
       throws StartException, TrialException, IOException, InterruptedException {
     Settings settings = CellCluster.settings(cell);
     int requests = Math.min(underWay, settings.get(CommonSettings.IN_FLIGHT));
@@ -82,12 +92,13 @@ public final class SaturationTrial {
         new FloorSpec(
             cell.replicas(), cell.replicas() - 1, Flush.NONE, batchRecords * cell.recordBytes());
     double before = SaturatedFloor.perSecond(spec, requests, base, FLOOR_WARM_UP, measured);
-    double own = appendsPerSecond(warmUp, measured);
+    double own = appendsPerSecond(limits, measured, warmed);
     double after = SaturatedFloor.perSecond(spec, requests, base, FLOOR_WARM_UP, measured);
     return new Result(batchRecords, before * batchRecords, own, after * batchRecords);
   }
 
-  private double appendsPerSecond(Duration warmUp, Duration measured)
+  private double appendsPerSecond(
+      WarmUpLimits limits, Duration measured, Consumer<WarmUpCurve> warmed)
       throws StartException, TrialException, InterruptedException {
     Duration deadline = CellCluster.deadline(cell);
     try (Cluster cluster = lab.start(CellCluster.spec(cell));
@@ -96,28 +107,18 @@ public final class SaturationTrial {
       ReplicatedLog log = client.open(TOPIC, 0);
       byte[] payload = new byte[cell.recordBytes()];
       Operation append = index -> log.append(payload);
-      warm(append, warmUp, deadline);
+      warmed.accept(
+          ClusterWarmUp.of(cluster, limits)
+              .primeAndApply(
+                  WarmUpLoad.saturation(append, underWay, deadline),
+                  WarmUpLoad.closedLoop(append, deadline)));
       ClosedLoopPlan plan = new ClosedLoopPlan(underWay, WARM_AGAIN, measured, deadline);
       ClosedLoop.Result result = new ClosedLoop(plan, append).saturate();
-      if (result.counts().failures() > 0) {
-        throw new TrialException("appends failed: " + result.counts(), null);
+      ClusterWarmUp.requireAllNodes(cluster);
+      if (result.counts().failures() > 0 || result.committedPerSecond() == 0) {
+        throw new TrialException("appends failed, or none was committed: " + result.counts(), null);
       }
       return result.committedPerSecond();
-    }
-  }
-
-  /**
-   * Warms the cell by bursts. Between them the JVMs' compilers have the processors, and the disk
-   * takes what was written: a minute at full speed would write more than the page cache takes
-   * without waiting for it, which the short floors never do.
-   */
-  private void warm(Operation append, Duration length, Duration deadline)
-      throws InterruptedException {
-    long endNs = System.nanoTime() + length.toNanos();
-    while (System.nanoTime() < endNs) {
-      ClosedLoopPlan burst = new ClosedLoopPlan(underWay, Duration.ZERO, BURST, deadline);
-      var unused = new ClosedLoop(burst, append).saturate();
-      Thread.sleep(BETWEEN_BURSTS.toMillis());
     }
   }
 

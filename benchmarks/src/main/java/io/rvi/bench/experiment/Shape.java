@@ -1,6 +1,7 @@
 package io.rvi.bench.experiment;
 
 import io.rvi.bench.lab.link.Delay;
+import io.rvi.bench.load.warmup.WarmUpLimits;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -9,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * How each cell is measured.
  *
  * @param ratePerSecond intended appends a second of the open loop, above 0
- * @param warmUp open loop that is not counted
+ * @param warmUp the least length of the warm-up, and the uncounted lead-in of the open loop
  * @param measured open loop that is counted
  * @param saturation pipelined load at full speed; its first third is warm-up; zero for none
  * @param resumeMax how long after a kill writes may take to resume before they count as stopped
@@ -17,9 +18,11 @@ import org.jspecify.annotations.Nullable;
  *     tried
  * @param linkDelay of every link between nodes, each way, as {@link Delay#parse} reads it; null for
  *     links as they are
- * @param warmUpMax how long the load may go on, uncounted, until its median stays where it is; null
- *     for the warm-up alone
+ * @param warmUpMax the limit of a warm-up that waits for a steady state; null fixes its length at
+ *     {@code warmUp}
  * @param workload what the open loop asks for, and in which rhythm; null for evenly spaced appends
+ * @param rounds interleaved rounds in which replica counts are measured on one cluster; null gives
+ *     each cell its own cluster
  */
 public record Shape(
     double ratePerSecond,
@@ -30,7 +33,8 @@ public record Shape(
     @Nullable Integer lossRecords,
     @Nullable String linkDelay,
     @Nullable Duration warmUpMax,
-    @Nullable Workload workload) {
+    @Nullable Workload workload,
+    @Nullable Integer rounds) {
   /** From so many appends a round trip on, one waits for another often enough to show. */
   static final double APART_BELOW = 0.2;
 
@@ -40,6 +44,30 @@ public record Shape(
   /** How long the implementation's own time is taken before links are delayed. */
   Duration ownTime() {
     return measured.dividedBy(OWN_PART);
+  }
+
+  /** With a cluster for each cell. */
+  public Shape(
+      double ratePerSecond,
+      Duration warmUp,
+      Duration measured,
+      Duration saturation,
+      Duration resumeMax,
+      @Nullable Integer lossRecords,
+      @Nullable String linkDelay,
+      @Nullable Duration warmUpMax,
+      @Nullable Workload workload) {
+    this(
+        ratePerSecond,
+        warmUp,
+        measured,
+        saturation,
+        resumeMax,
+        lossRecords,
+        linkDelay,
+        warmUpMax,
+        workload,
+        null);
   }
 
   /**
@@ -73,7 +101,8 @@ public record Shape(
         lossRecords,
         linkDelay,
         warmUpMax,
-        workload);
+        workload,
+        rounds);
   }
 
   /**
@@ -114,7 +143,8 @@ public record Shape(
         lossRecords,
         linkDelay,
         warmUpMax,
-        other);
+        other,
+        rounds);
   }
 
   /**
@@ -132,7 +162,8 @@ public record Shape(
         lossRecords,
         linkDelay,
         max,
-        workload);
+        workload,
+        rounds);
   }
 
   /** What the open loop asks for. */
@@ -140,11 +171,17 @@ public record Shape(
     return workload == null ? Workload.APPENDS : workload;
   }
 
-  /** How long the load may go on before the warm-up until it is steady; zero for not at all. */
-  Duration settling() {
-    return warmUpMax == null || warmUpMax.compareTo(warmUp) <= 0
-        ? Duration.ZERO
-        : warmUpMax.minus(warmUp);
+  WarmUpLimits warmUpLimits() {
+    return warmUpLimits(warmUp);
+  }
+
+  WarmUpLimits warmUpLimits(Duration min) {
+    return new WarmUpLimits(
+        min, warmUpMax == null || warmUpMax.compareTo(min) < 0 ? min : warmUpMax);
+  }
+
+  int roundsOrOne() {
+    return rounds == null ? 1 : rounds;
   }
 
   /** Records of each topic of a loss trial; 0 when permanent loss is not tried. */

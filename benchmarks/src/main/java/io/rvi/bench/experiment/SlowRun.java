@@ -1,6 +1,9 @@
 package io.rvi.bench.experiment;
 
+import io.rvi.api.LogClient;
 import io.rvi.api.NodeId;
+import io.rvi.api.ReplicatedLog;
+import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.LabException;
@@ -9,14 +12,20 @@ import io.rvi.bench.lab.fault.Harm;
 import io.rvi.bench.lab.fault.Injected;
 import io.rvi.bench.lab.fault.Proof;
 import io.rvi.bench.lab.fault.Scene;
+import io.rvi.bench.load.Arrivals;
 import io.rvi.bench.load.OpenLoop;
+import io.rvi.bench.load.Operation;
 import io.rvi.bench.load.OperationLog;
 import io.rvi.bench.load.OutcomeCounts;
+import io.rvi.bench.load.warmup.WarmUpCurve;
+import io.rvi.bench.load.warmup.WarmUpLimits;
+import io.rvi.bench.load.warmup.WarmUpLoad;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -32,34 +41,29 @@ final class SlowRun {
   private final RawFiles raw;
   private final Step.SlowStep step;
   private final SlowPlan plan;
-  private final Duration warmUp;
+  private final WarmUpLimits limits;
   private final long seed;
   private final Duration detection;
   private final List<Made> made = new ArrayList<>();
   private List<SlowFinding.Level> levels = List.of();
   private @Nullable AckAudit audit;
   private @Nullable OutcomeCounts counts;
+  private @Nullable WarmUpCurve curve;
 
-  /**
-   * A step to run.
-   *
-   * @param warmUp for how long the load goes on before the first level: a JVM that has just started
-   *     is slow too
-   */
   SlowRun(
       Lab lab,
       UnaryOperator<ClusterSpec> tuning,
       RawFiles raw,
       Step.SlowStep step,
       SlowPlan plan,
-      Duration warmUp,
+      WarmUpLimits limits,
       long seed) {
     this.lab = lab;
     this.tuning = tuning;
     this.raw = raw;
     this.step = step;
     this.plan = plan;
-    this.warmUp = warmUp;
+    this.limits = limits;
     this.seed = seed;
     this.detection = CellCluster.failureDetection(step.cell());
   }
@@ -99,32 +103,50 @@ final class SlowRun {
         levels,
         audit,
         counts,
-        failure);
+        failure,
+        curve);
   }
 
   private void measure() throws StartException, TrialException, IOException, InterruptedException {
     ClusterSpec spec = tuning.apply(CellCluster.spec(step.cell())).withWiring(Wiring.PROXIED);
-    try (LoadedCluster loaded =
-        LoadedCluster.start(
-            lab,
-            spec,
-            step.cell(),
-            TOPIC,
-            new LoadedCluster.Load(
-                plan.ratePerSecond(), warmUp.plus(plan.lengthMax(step.levels()))),
-            raw.file(step, "slow.history"))) {
+    try (Cluster cluster = lab.start(spec);
+        LoadedCluster loaded = warmAndLoad(cluster)) {
       Scene scene = loaded.scene(seed);
       try {
-        Thread.sleep(warmUp.toMillis());
+        Thread.sleep(limits.min().toMillis());
         for (SlowLevel level : step.levels()) {
           made.add(make(level, loaded, scene));
         }
       } finally {
         conclude(loaded.end());
       }
-    } catch (LabException e) {
-      throw new TrialException(String.valueOf(e.getMessage()), e);
     }
+  }
+
+  /** Warms on another topic, because the history must hold every record of the measured one. */
+  private LoadedCluster warmAndLoad(Cluster cluster)
+      throws StartException, TrialException, IOException, InterruptedException {
+    Cell cell = step.cell();
+    // Stays open until the cluster closes: a disconnect would deoptimize the nodes' network code.
+    LogClient client = cluster.connect("warm-up", Map.of());
+    TopicCreation.await(client, TOPIC, cell.replicas());
+    TopicCreation.awaitBeside(cluster, client, LoadTrial.TOPIC, cell.replicas(), TOPIC);
+    ReplicatedLog log = client.open(LoadTrial.TOPIC, 0);
+    byte[] payload = new byte[cell.recordBytes()];
+    Operation append = index -> log.append(payload);
+    Duration deadline = CellCluster.deadline(cell);
+    WarmUpLoad paced =
+        WarmUpLoad.openLoop(append, new Arrivals.Constant(plan.ratePerSecond()), deadline);
+    curve =
+        ClusterWarmUp.of(cluster, limits)
+            .primeAndApply(paced, WarmUpLoad.closedLoop(append, deadline));
+    Duration length = limits.min().plus(plan.lengthMax(step.levels()));
+    return new LoadedCluster(
+        cluster,
+        cell,
+        TOPIC,
+        new LoadedCluster.Load(plan.ratePerSecond(), length),
+        raw.file(step, "slow.history"));
   }
 
   private Made make(SlowLevel level, LoadedCluster loaded, Scene scene)

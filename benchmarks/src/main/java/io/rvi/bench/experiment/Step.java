@@ -1,6 +1,7 @@
 package io.rvi.bench.experiment;
 
 import io.rvi.bench.load.floor.FloorSpec;
+import java.util.Comparator;
 import java.util.List;
 
 /** One thing to do in a plan. */
@@ -29,6 +30,36 @@ public sealed interface Step {
     @Override
     public String name() {
       return cell.name();
+    }
+  }
+
+  /**
+   * Measure latency and throughput of several cells on one fresh cluster.
+   *
+   * @param cell the one with the most replicas, which determines the cluster
+   * @param fork repetition, from 0
+   * @param cells all of them, {@code cell} first; they differ only in their replica count
+   */
+  record LoadStep(Cell cell, int fork, List<Cell> cells) implements Step {
+    /** Copies the list. */
+    public LoadStep {
+      cells = List.copyOf(cells);
+    }
+
+    static LoadStep of(List<Cell> cells, int fork) {
+      List<Cell> sorted =
+          cells.stream().sorted(Comparator.comparingInt(Cell::replicas).reversed()).toList();
+      return new LoadStep(sorted.get(0), fork, sorted);
+    }
+
+    @Override
+    public String kind() {
+      return "latency";
+    }
+
+    @Override
+    public String name() {
+      return "latency-" + cell.name();
     }
   }
 

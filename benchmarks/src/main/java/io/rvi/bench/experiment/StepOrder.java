@@ -31,6 +31,51 @@ final class StepOrder {
   }
 
   List<Step> steps(List<Cell> cells) {
+    return repetitions.sharesClusters() ? onSharedClusters(cells) : onOwnClusters(cells);
+  }
+
+  /** Each repetition: baselines, loads, the baselines again, then crashes. */
+  private List<Step> onSharedClusters(List<Cell> cells) {
+    List<Step> steps = new ArrayList<>();
+    for (int fork = 0; fork < repetitions.most(); fork++) {
+      Map<Cell, List<Cell>> clusters = new LinkedHashMap<>();
+      List<FloorSpec> floors = new ArrayList<>();
+      List<Step> crashes = new ArrayList<>();
+      for (Cell cell : shuffled(cells)) {
+        if (repetitions.loads(cell, fork)) {
+          clusters
+              .computeIfAbsent(withoutReplicaCount(cell), absent -> new ArrayList<>())
+              .add(cell);
+          Arrays.stream(Replication.values()).map(Group.of(cell)::floor).forEach(floors::add);
+        }
+        if (repetitions.crashes(cell, fork)) {
+          crashes.add(new Step.CellStep(cell, fork));
+        }
+      }
+      addFloors(floors, fork, steps);
+      for (List<Cell> together : clusters.values()) {
+        steps.add(Step.LoadStep.of(together, fork));
+      }
+      addFloors(floors, fork, steps);
+      steps.addAll(crashes);
+    }
+    return steps;
+  }
+
+  /** Equal for cells that can share a cluster. */
+  private static Cell withoutReplicaCount(Cell cell) {
+    return new Cell(
+        cell.backend(),
+        1,
+        cell.flush(),
+        cell.recordBytes(),
+        cell.topology(),
+        cell.settings(),
+        false);
+  }
+
+  /** The order of plans without rounds. Stored plans are replanned, so it must not change. */
+  private List<Step> onOwnClusters(List<Cell> cells) {
     Map<Group, List<Cell>> groups = new LinkedHashMap<>();
     for (Cell cell : cells) {
       groups.computeIfAbsent(Group.of(cell), absent -> new ArrayList<>()).add(cell);

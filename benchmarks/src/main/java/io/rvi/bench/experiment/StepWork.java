@@ -1,5 +1,6 @@
 package io.rvi.bench.experiment;
 
+import io.rvi.bench.lab.LabException;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +21,7 @@ interface StepWork {
     try {
       work.run();
       return null;
-    } catch (StartException | TrialException | IOException e) {
+    } catch (StartException | TrialException | IOException | LabException e) {
       // Some have none, such as that of a closed channel; null would say that nothing failed.
       return e.getMessage() == null ? e.toString() : e.getMessage();
     } catch (RuntimeException e) {

@@ -1,7 +1,13 @@
 package io.rvi.bench.experiment;
 
 import io.rvi.api.LogClient;
+import io.rvi.api.NodeId;
+import io.rvi.bench.lab.Cluster;
+import io.rvi.spi.Capability;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /**
  * Creates a topic of one partition on a cluster that has just started. Its nodes may still be
@@ -25,11 +31,38 @@ public final class TopicCreation {
    */
   public static void await(LogClient client, String topic, int replicas)
       throws TrialException, InterruptedException {
+    retry(() -> client.createTopic(topic, 1, replicas), "creating topic " + topic);
+  }
+
+  /**
+   * Creates a topic on the first replicas of another and gives both the same leader, so that
+   * warming one warms the other. A backend without reassignment keeps its own placement.
+   */
+  static void awaitBeside(
+      Cluster cluster, LogClient client, String topic, int replicas, String other)
+      throws TrialException, InterruptedException {
+    await(client, topic, replicas);
+    if (cluster.backend().capabilities().contains(Capability.REASSIGNMENT)) {
+      List<NodeId> nodes =
+          retry(() -> client.describe(other), "describing topic " + other)
+              .partitions()
+              .get(0)
+              .replicas();
+      retry(() -> client.reassign(topic, 0, nodes.subList(0, replicas)), "placing topic " + topic);
+      for (String name : List.of(other, topic)) {
+        retry(
+            () -> client.transferLeadership(name, 0, nodes.get(0)),
+            "moving the leader of topic " + name);
+      }
+    }
+  }
+
+  private static <T> T retry(Supplier<CompletableFuture<T>> request, String what)
+      throws TrialException, InterruptedException {
     long endNs = System.nanoTime() + PATIENCE.toNanos();
     while (true) {
       try {
-        Waiting.result(client.createTopic(topic, 1, replicas), PATIENCE, "creating topic " + topic);
-        return;
+        return Waiting.result(request.get(), PATIENCE, what);
       } catch (TrialException e) {
         if (System.nanoTime() >= endNs) {
           throw e;

@@ -53,7 +53,10 @@ public class AgainstFloor {
     try (Lab lab = Lab.open(params.base())) {
       FloorTrial.Result result =
           new FloorTrial(lab, params.base(), params.cell(false))
-              .run(Duration.ofSeconds(length.warmUpSeconds), Duration.ofSeconds(length.seconds));
+              .run(
+                  JmhWarmUp.limits(length.warmUpSeconds),
+                  Duration.ofSeconds(length.seconds),
+                  JmhWarmUp::report);
       TrialFigures.report("p50", result.cellNs(P50) / NS_PER_US, "us");
       TrialFigures.report("p99", result.cellNs(P99) / NS_PER_US, "us");
       TrialFigures.report("floor.p50", result.floorNs(P50) / NS_PER_US, "us");
@@ -67,8 +70,8 @@ public class AgainstFloor {
   /** How long cell and floors take. */
   @State(Scope.Benchmark)
   public static class Length {
-    /** Seconds of the cell that do not count: so long do its JVMs compile on two cores. */
-    @Param("60")
+    /** Seconds of warm-up; -1 warms until a steady state, for at most five minutes. */
+    @Param("" + JmhWarmUp.AUTOMATIC)
     public int warmUpSeconds;
 
     /** Seconds of each that count. */

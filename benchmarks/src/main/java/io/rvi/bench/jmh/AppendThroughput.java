@@ -39,7 +39,14 @@ import org.openjdk.jmh.annotations.Warmup;
 @Measurement(iterations = 3, time = 3)
 @Fork(3)
 @Threads(1)
+@State(Scope.Benchmark)
 public class AppendThroughput {
+  /** Warms the cluster until it is steady under this load. */
+  @Setup(Level.Trial)
+  public void warm(LogUnderTest under, Window window) throws InterruptedException {
+    under.warm(index -> under.log().append(under.payload()), window.depth);
+  }
+
   /**
    * One append, once there is room under way.
    *

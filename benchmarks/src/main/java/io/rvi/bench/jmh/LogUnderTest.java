@@ -4,12 +4,26 @@ import io.rvi.api.LogClient;
 import io.rvi.api.ReplicatedLog;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellCluster;
+import io.rvi.bench.experiment.ClusterWarmUp;
 import io.rvi.bench.experiment.TopicCreation;
+import io.rvi.bench.lab.Cluster;
+import io.rvi.bench.lab.CompilationWatch;
 import io.rvi.bench.lab.Lab;
+import io.rvi.bench.load.Operation;
+import io.rvi.bench.load.warmup.SteadyState;
+import io.rvi.bench.load.warmup.WarmUp;
+import io.rvi.bench.load.warmup.WarmUpCurve;
+import io.rvi.bench.load.warmup.WarmUpLimits;
+import io.rvi.bench.load.warmup.WarmUpLoad;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.annotations.Level;
+import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
@@ -20,6 +34,19 @@ import org.openjdk.jmh.annotations.TearDown;
 public class LogUnderTest {
   private static final String TOPIC = "jmh";
 
+  /**
+   * Limit of the warm-up that precedes JMH's own warm-up iterations. 0 leaves those alone, as
+   * {@code -wi} and {@code -w} do.
+   */
+  @Param("" + JmhWarmUp.MAX_SECONDS)
+  public int warmUpMaxSeconds;
+
+  private final List<WarmUpCurve.Window> iterations = new ArrayList<>();
+  private WarmUpCurve curve = new WarmUpCurve(List.of(), false);
+  private long iterationStartNs;
+  private Duration deadline = Duration.ZERO;
+  private @Nullable CompilationWatch compilation;
+  private @Nullable Cluster cluster;
   private @Nullable Lab lab;
   private @Nullable ReplicatedLog log;
   private byte[] payload = {};
@@ -32,10 +59,16 @@ public class LogUnderTest {
    */
   @Setup(Level.Trial)
   public void start(ClusterParams params) throws Exception {
+    if (warmUpMaxSeconds < 0) {
+      throw new IllegalArgumentException(
+          "warmUpMaxSeconds must be 0 or more, not " + warmUpMaxSeconds);
+    }
     Cell cell = params.cell(false);
     lab = Lab.open(params.base());
     try {
-      LogClient client = lab.start(CellCluster.spec(cell)).connect("jmh", Map.of());
+      cluster = lab.start(CellCluster.spec(cell));
+      deadline = CellCluster.deadline(cell);
+      LogClient client = cluster.connect("jmh", Map.of());
       TopicCreation.await(client, TOPIC, cell.replicas());
       log = client.open(TOPIC, 0);
       payload = new byte[cell.recordBytes()];
@@ -45,6 +78,48 @@ public class LogUnderTest {
       stop();
       throw e;
     }
+  }
+
+  /**
+   * Warms the cluster with the benchmark's operation.
+   *
+   * @param depth operations that the benchmark keeps in flight
+   */
+  void warm(Operation operation, int depth) throws InterruptedException {
+    if (warmUpMaxSeconds == 0) {
+      return;
+    }
+    WarmUpLimits limits = new WarmUpLimits(Duration.ZERO, Duration.ofSeconds(warmUpMaxSeconds));
+    WarmUp warmUp = ClusterWarmUp.of(Objects.requireNonNull(cluster), limits);
+    WarmUpLoad single = WarmUpLoad.closedLoop(operation, deadline);
+    curve =
+        depth == 1
+            ? warmUp.apply(single)
+            : warmUp.primeAndApply(WarmUpLoad.saturation(operation, depth, deadline), single);
+    JmhWarmUp.print(curve);
+  }
+
+  /** Starts watching JIT compilation. */
+  @Setup(Level.Iteration)
+  public void beginIteration() {
+    compilation = new CompilationWatch(Objects.requireNonNull(cluster));
+    iterationStartNs = System.nanoTime();
+  }
+
+  /**
+   * Fails if a node was lost, and reports whether the cluster was steady. When JMH's iterations are
+   * the only warm-up, their latencies are not visible here, so compilation alone decides.
+   */
+  @TearDown(Level.Iteration)
+  public void endIteration() {
+    ClusterWarmUp.requireAllNodes(Objects.requireNonNull(cluster));
+    long lengthMs = (System.nanoTime() - iterationStartNs) / 1_000_000;
+    iterations.add(
+        new WarmUpCurve.Window(
+            "jmh", lengthMs, 0, 0, Objects.requireNonNull(compilation).nextMs()));
+    JmhWarmUp.report(
+        curve.seconds(),
+        warmUpMaxSeconds == 0 ? SteadyState.isCompilationQuiet(iterations) : curve.steady());
   }
 
   /** Ends the cluster and its processes. */

@@ -10,11 +10,14 @@ import io.rvi.bench.lab.Lab;
 import io.rvi.bench.load.LoadResult;
 import io.rvi.bench.load.Outcome;
 import io.rvi.bench.load.Percentile;
+import io.rvi.bench.load.warmup.WarmUpLimits;
+import io.rvi.bench.result.Mark;
 import io.rvi.spi.SettingType;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -59,7 +62,7 @@ import org.slf4j.LoggerFactory;
  * of independent users, or {@code bursts} of ten.
  *
  * <p>How to run: {@code java -jar benchmarks/target/benchmarks.jar OpenLoopLatency -p
- * backend=isr,raft -p replicas=3 -f 3}, some eight minutes; five with {@code -p floorSeconds=0}.
+ * backend=isr,raft -p replicas=3 -f 3}.
  */
 @BenchmarkMode(Mode.SingleShotTime)
 @OutputTimeUnit(TimeUnit.SECONDS)
@@ -101,9 +104,10 @@ public class OpenLoopLatency {
   }
 
   private static void report(LoadFinding load) {
-    report("p50", load.p50());
-    report("p99", load.p99());
-    report("p99.9", load.p999());
+    JmhWarmUp.report(Objects.requireNonNull(load.warmUp()));
+    report("p50", load, load.p50());
+    report("p99", load, load.p99());
+    report("p99.9", load, load.p999());
     TrialFigures.report("achieved", load.achievedPerSecond(), "records/s");
     TrialFigures.report("lateness.p99", load.latenessP99Ns() / NS_PER_MS, "ms");
     addConditions(load.conditions());
@@ -164,9 +168,13 @@ public class OpenLoopLatency {
     }
   }
 
-  private static void report(String name, Percentile percentile) {
+  private static void report(String name, LoadFinding load, Percentile percentile) {
     if (percentile.carried()) {
       TrialFigures.report(name, percentile.valueNs() / NS_PER_MS, "ms");
+      for (Mark mark : load.marks(percentile)) {
+        String label = mark.label().toLowerCase(Locale.ROOT).replace(' ', '-');
+        TrialFigures.count("mark." + name + "." + label, 1, "marked");
+      }
     }
   }
 
@@ -185,8 +193,8 @@ public class OpenLoopLatency {
     @Param("constant")
     public String arrivals = "";
 
-    /** Seconds of load before anything counts. */
-    @Param("10")
+    /** Seconds of warm-up; -1 warms until a steady state, for at most five minutes. */
+    @Param("" + JmhWarmUp.AUTOMATIC)
     public int warmUpSeconds;
 
     /** Seconds that count; with the rate above just enough operations for a p99.9. */
@@ -216,13 +224,15 @@ public class OpenLoopLatency {
     }
 
     Shape shape() {
+      WarmUpLimits limits = JmhWarmUp.limits(warmUpSeconds);
       return new Shape(
               ratePerSecond,
-              Duration.ofSeconds(warmUpSeconds),
+              limits.min(),
               Duration.ofSeconds(seconds),
               Duration.ZERO,
               Duration.ofSeconds(1),
               null)
+          .warmingUpTo(limits.max())
           .with(
               new Workload(
                   SettingType.oneOf(Workload.Kind.class).parse(operation),

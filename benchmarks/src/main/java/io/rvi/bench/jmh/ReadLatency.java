@@ -31,11 +31,18 @@ import org.openjdk.jmh.annotations.Warmup;
  */
 @BenchmarkMode(Mode.SampleTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
-@Warmup(iterations = 3, time = 10)
+@Warmup(iterations = 3, time = 2)
 @Measurement(iterations = 3, time = 2)
 @Fork(3)
 @Threads(1)
+@State(Scope.Benchmark)
 public class ReadLatency {
+  /** Warms the cluster until it is steady under this load. */
+  @Setup(Level.Trial)
+  public void warm(LogUnderTest under, Wanted wanted) throws InterruptedException {
+    under.warm(index -> under.log().read(0, 1, wanted.consistency), 1);
+  }
+
   /**
    * One read of the log's only record.
    *

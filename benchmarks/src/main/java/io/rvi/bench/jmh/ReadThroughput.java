@@ -40,7 +40,15 @@ import org.openjdk.jmh.annotations.Warmup;
 @Measurement(iterations = 3, time = 2)
 @Fork(3)
 @Threads(1)
+@State(Scope.Thread)
 public class ReadThroughput {
+  /** Warms the cluster until it is steady under this load. */
+  @Setup(Level.Trial)
+  public void warm(LogUnderTest under, Position position) throws InterruptedException {
+    Counters uncounted = new Counters();
+    under.warm(index -> CompletableFuture.completedFuture(read(under, position, uncounted)), 1);
+  }
+
   /**
    * One read of the next records.
    *

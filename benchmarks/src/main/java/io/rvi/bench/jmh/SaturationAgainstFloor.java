@@ -54,7 +54,10 @@ public class SaturationAgainstFloor {
     try (Lab lab = Lab.open(params.base())) {
       SaturationTrial.Result result =
           new SaturationTrial(lab, params.base(), params.cell(false), load.depth)
-              .run(Duration.ofSeconds(load.warmUpSeconds), Duration.ofSeconds(load.seconds));
+              .run(
+                  JmhWarmUp.limits(load.warmUpSeconds),
+                  Duration.ofSeconds(load.seconds),
+                  JmhWarmUp::report);
       TrialFigures.report("rate", result.cell(), "records/s");
       TrialFigures.report("floor.rate", result.floor(), "records/s");
       TrialFigures.report("rate.ratio", result.ratio(), "x");
@@ -70,8 +73,8 @@ public class SaturationAgainstFloor {
     @Param("512")
     public int depth;
 
-    /** Seconds of bursts that do not count: so long do the cell's JVMs compile on two cores. */
-    @Param("45")
+    /** Seconds of warm-up; -1 warms until a steady state, for at most five minutes. */
+    @Param("" + JmhWarmUp.AUTOMATIC)
     public int warmUpSeconds;
 
     /** Seconds of each that count: few, as where files are on a disk none is to wait for it. */

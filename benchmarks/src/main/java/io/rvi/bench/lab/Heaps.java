@@ -1,8 +1,6 @@
 package io.rvi.bench.lab;
 
 import io.rvi.api.NodeId;
-import java.nio.file.Path;
-import java.util.OptionalLong;
 
 /** The heaps of nodes that have a process each. */
 public final class Heaps {
@@ -16,16 +14,10 @@ public final class Heaps {
    * @throws LabException when a node does not do it
    */
   public static void collect(Cluster cluster) {
-    String jcmd =
-        ProcessHandle.current()
-            .info()
-            .command()
-            .map(java -> Path.of(java).resolveSibling("jcmd").toString())
-            .orElse("jcmd");
     for (NodeId node : cluster.nodes()) {
-      OptionalLong pid = cluster.pid(node);
-      if (pid.isPresent()) {
-        String unused = Commands.run(jcmd, Long.toString(pid.getAsLong()), "GC.run");
+      if (cluster.pid(node).isPresent()
+          && cluster.slot(node).running() instanceof ProcessServer process) {
+        String unused = process.request(ServerLine.COLLECT);
       }
     }
   }

@@ -136,20 +136,48 @@ final class ProcessServer implements Server {
     if (paused) {
       return new NodeStatus(NodeStatus.State.RUNNING, "paused by the lab");
     }
-    lines.clear();
+    ServerLine line;
     try {
-      OutputStream input = process.getOutputStream();
-      input.write((ServerLine.ASK_STATUS + "\n").getBytes(StandardCharsets.UTF_8));
-      input.flush();
+      line = ask(ServerLine.ASK_STATUS, Timings.STATUS_WAIT);
     } catch (IOException e) {
       return new NodeStatus(NodeStatus.State.FAILED, "its process is ending: " + e.getMessage());
     }
-    ServerLine line = nextLine(Timings.STATUS_WAIT);
+
     return line == null
         ? new NodeStatus(
             NodeStatus.State.FAILED,
             "its process did not answer within " + Timings.STATUS_WAIT.toMillis() + " ms")
         : line.toStatus();
+  }
+
+  /**
+   * Sends a request to the server's JVM and returns the text of its response.
+   *
+   * @throws LabException when there is none
+   */
+  synchronized String request(String request) {
+    try {
+      ServerLine line = ask(request, Timings.READY_WAIT);
+      if (line == null) {
+        throw new LabException("process of " + name + " does not respond" + lastWords());
+      }
+      return line.text();
+    } catch (IOException e) {
+      throw new LabException("process of " + name + " has ended" + lastWords(), e);
+    }
+  }
+
+  private @Nullable ServerLine ask(String request, Duration wait) throws IOException {
+    lines.clear();
+    OutputStream input = process.getOutputStream();
+    input.write((request + "\n").getBytes(StandardCharsets.UTF_8));
+    input.flush();
+    ServerLine line = nextLine(wait);
+    // Skips late responses to requests that timed out.
+    while (line != null && !line.event().equals(request)) {
+      line = nextLine(wait);
+    }
+    return line;
   }
 
   @Override

@@ -6,15 +6,22 @@ import tools.jackson.core.JacksonException;
 
 /**
  * One line that a server process prints on its standard output, as JSON. It prints {@code ready} or
- * {@code error} once, then one {@code status} for each line {@value #ASK_STATUS} that it reads.
+ * {@code error} once, then one response for each request that it reads.
  *
- * @param event {@code ready}, {@code error} or {@code status}
+ * @param event {@code ready}, {@code error}, or the request that this responds to
  * @param kind for an error its {@link StartException.Kind}, for a status its {@link
  *     NodeStatus.State}; else empty
- * @param text the error's message or the status's detail; else empty
+ * @param text the error's message, the status's detail or the requested value; else empty
  */
 record ServerLine(String event, String kind, String text) {
   static final String ASK_STATUS = "status";
+
+  /** Requests the JVM's total JIT compilation time in milliseconds; also the response's event. */
+  static final String COMPILATION = "compilation";
+
+  /** Requests a garbage collection; also the response's event. */
+  static final String COLLECT = "collect";
+
   static final String READY = "ready";
   static final String ERROR = "error";
   static final String STATUS = "status";

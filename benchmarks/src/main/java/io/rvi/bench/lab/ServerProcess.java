@@ -21,9 +21,9 @@ import tools.jackson.core.JacksonException;
  *
  * <p>It reads its spec from a JSON file and prints one JSON line when it serves, or one that says
  * why it does not ({@code {"event":"ready",...}} or {@code {"event":"error","kind":...,
- * "text":...}}). It then answers each line {@code status} of its standard input with one line, and
- * stops in order when that input ends: so it never outlives the process that started it, however
- * that one died.
+ * "text":...}}). It then answers each request, such as {@code status}, on its standard input with
+ * one line, and stops in order when that input ends: so it never outlives the process that started
+ * it, however that one died.
  */
 public final class ServerProcess {
   /** Exit code after an orderly end. */
@@ -155,6 +155,11 @@ public final class ServerProcess {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
         if (line.equals(ServerLine.ASK_STATUS)) {
           print(ServerLine.status(status.get()));
+        } else if (line.equals(ServerLine.COMPILATION)) {
+          print(new ServerLine(line, "", Long.toString(CompilationWatch.ownTotalMs())));
+        } else if (line.equals(ServerLine.COLLECT)) {
+          System.gc();
+          print(new ServerLine(line, "", ""));
         }
       }
     } catch (IOException e) {

@@ -91,7 +91,7 @@ final class Slot {
     }
   }
 
-  private Server running() {
+  Server running() {
     Server current = server;
     if (current == null) {
       throw new IllegalStateException(name + " is down");

@@ -34,6 +34,22 @@ final class RunConfigReaderTest {
   @TempDir Path temp;
 
   @Test
+  void shouldWarmUntilSteadyWithC2InEveryPresetButSmoke() {
+    for (Preset preset : List.of(Preset.QUICK, Preset.STANDARD, Preset.FULL, Preset.PARITY)) {
+      RunConfig config = read("preset=" + preset.label());
+      assertThat(config.optimizingCompiler()).isTrue();
+      assertThat(config.load().warmupMax()).isGreaterThan(config.load().warmup());
+    }
+    assertThat(read("preset=smoke").load().warmupMax()).isZero();
+  }
+
+  @Test
+  void shouldLetTheUsersWarmUpWinOverThePresets() {
+    assertThat(read("warmup=7s").load().warmupMax()).isZero();
+    assertThat(read("warmup=7s", "warmupMax=9s").load().warmupMax()).hasSeconds(9);
+  }
+
+  @Test
   void shouldMakeEveryExperimentUpToSevenReplicasInPresetFull() {
     RunConfig config = read("preset=full");
 
@@ -60,8 +76,9 @@ final class RunConfigReaderTest {
 
     assertThat(config.preset()).isEqualTo(Preset.QUICK);
     assertThat(config.grid().replicas()).containsExactly(1, 2, 3, 5);
-    assertThat(config.grid().points())
-        .hasSize(10)
+    assertThat(config.grid().points()).hasSize(8).allMatch(point -> point.flush() == Flush.NONE);
+    assertThat(read("preset=standard").grid().points())
+        .hasSize(12)
         .contains(new Point("isr", 3, Flush.GROUP), new Point("raft", 5, Flush.NONE))
         .doesNotContain(new Point("isr", 5, Flush.GROUP));
   }

@@ -8,6 +8,7 @@ import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.LoopVolume;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.lab.Waits;
+import io.rvi.bench.load.warmup.WarmUpLimits;
 import io.rvi.bench.model.Tolerance;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -165,7 +166,16 @@ class RealTrialsTest {
     SlowFinding finding;
     try (Lab lab = Lab.open(directory.resolve("lab"))) {
       Step.SlowStep step = new Step.SlowStep(cell, 0, levels);
-      finding = new SlowRun(lab, UnaryOperator.identity(), raw, step, plan, Duration.ZERO, 5).run();
+      finding =
+          new SlowRun(
+                  lab,
+                  UnaryOperator.identity(),
+                  raw,
+                  step,
+                  plan,
+                  WarmUpLimits.fixed(Duration.ZERO),
+                  5)
+              .run();
     }
 
     assertThat(finding.failure()).isNull();

@@ -1,0 +1,56 @@
+package io.rvi.bench.jmh;
+
+import io.rvi.bench.load.warmup.WarmUpCurve;
+import io.rvi.bench.load.warmup.WarmUpLimits;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+
+/** The warm-up as JMH parameters and results. */
+final class JmhWarmUp {
+  /** The value of {@code warmUpSeconds} that warms until a steady state. */
+  static final int AUTOMATIC = -1;
+
+  static final int MAX_SECONDS = 300;
+
+  private static final int PRINTED_WINDOWS = 12;
+
+  private JmhWarmUp() {}
+
+  static WarmUpLimits limits(int warmUpSeconds) {
+    if (warmUpSeconds < AUTOMATIC) {
+      throw new IllegalArgumentException(
+          "warmUpSeconds must be 0 or more, or -1 to warm until steady, not " + warmUpSeconds);
+    }
+    return warmUpSeconds == AUTOMATIC
+        ? new WarmUpLimits(Duration.ofSeconds(1), Duration.ofSeconds(MAX_SECONDS))
+        : WarmUpLimits.fixed(Duration.ofSeconds(warmUpSeconds));
+  }
+
+  /** Prints the curve and reports its length and outcome. */
+  static void report(WarmUpCurve curve) {
+    print(curve);
+    report(curve.seconds(), curve.steady());
+  }
+
+  static void report(double seconds, boolean steady) {
+    TrialFigures.report("warmup", seconds, "s");
+    TrialFigures.count("mark.not-steady", steady ? 0 : 1, "marked");
+  }
+
+  /** Writes evenly spaced windows of the curve into JMH's log. */
+  static void print(WarmUpCurve curve) {
+    List<WarmUpCurve.Window> windows = curve.windows();
+    StringBuilder line =
+        new StringBuilder(
+            String.format(
+                Locale.ROOT,
+                "%n# Warm-up: %s after %.0f s; p50 in ms:",
+                curve.steady() ? "steady" : "NOT STEADY",
+                curve.seconds()));
+    for (int i = 0; i < windows.size(); i += 1 + windows.size() / PRINTED_WINDOWS) {
+      line.append(String.format(Locale.ROOT, " %.2f", windows.get(i).p50Ns() / 1e6));
+    }
+    System.out.println(line);
+  }
+}

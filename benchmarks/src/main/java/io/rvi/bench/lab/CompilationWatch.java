@@ -1,0 +1,46 @@
+package io.rvi.bench.lab;
+
+import io.rvi.api.NodeId;
+import java.lang.management.CompilationMXBean;
+import java.lang.management.ManagementFactory;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Follows JIT compilation in a cluster's nodes and in this JVM, which runs its clients. */
+public final class CompilationWatch {
+  private final Cluster cluster;
+  private final Map<String, Long> totalsMs = new HashMap<>();
+
+  /** Starts watching a cluster whose nodes all run. */
+  public CompilationWatch(Cluster cluster) {
+    this.cluster = cluster;
+    var unused = nextMs();
+  }
+
+  /**
+   * Compilation time since the previous call, of the JVM that compiled most.
+   *
+   * @throws LabException when a node does not respond
+   */
+  public long nextMs() {
+    long most = advance("client", ownTotalMs());
+    for (NodeId node : cluster.nodes()) {
+      if (cluster.slot(node).running() instanceof ProcessServer process) {
+        long totalMs = Long.parseLong(process.request(ServerLine.COMPILATION));
+        most = Math.max(most, advance(node.toString(), totalMs));
+      }
+    }
+    return most;
+  }
+
+  private long advance(String jvm, long totalMs) {
+    Long before = totalsMs.put(jvm, totalMs);
+    return before == null ? 0 : totalMs - before;
+  }
+
+  /** Elapsed time of all compilations in this JVM; 0 if it only interprets. */
+  static long ownTotalMs() {
+    CompilationMXBean compiler = ManagementFactory.getCompilationMXBean();
+    return compiler == null ? 0 : compiler.getTotalCompilationTime();
+  }
+}

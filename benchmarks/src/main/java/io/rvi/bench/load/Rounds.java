@@ -1,0 +1,87 @@
+package io.rvi.bench.load;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * One open-loop measurement that was taken in several rounds of equal length.
+ *
+ * @param results in order; at least one
+ */
+public record Rounds(List<LoadResult> results) {
+  /** Copies the list. */
+  public Rounds {
+    results = List.copyOf(results);
+  }
+
+  /**
+   * All operations on one time axis: the uncounted parts first, then the counted ones. Each keeps
+   * its lateness, response time and outcome. A single round is returned as it is.
+   *
+   * @param whole the plan that the rounds divide between them
+   */
+  public LoadResult joined(OpenLoopPlan whole) {
+    if (results.size() == 1) {
+      return results.get(0);
+    }
+    List<Shifted> lines = new ArrayList<>();
+    List<Shifted> counted = new ArrayList<>();
+    for (int round = 0; round < results.size(); round++) {
+      OperationLog log = results.get(round).operations();
+      OpenLoopPlan plan = results.get(round).plan();
+      long leadInNs = plan.warmUp().toNanos();
+      Duration countedFrom = whole.warmUp().plus(plan.measured().multipliedBy(round));
+      for (int i = 0; i < log.size(); i++) {
+        if (log.intendedNs(i) < leadInNs) {
+          lines.add(new Shifted(log, i, round * leadInNs));
+        } else {
+          counted.add(new Shifted(log, i, countedFrom.toNanos() - leadInNs));
+        }
+      }
+    }
+    lines.addAll(counted);
+    OperationLog joined = new OperationLog(lines.stream().mapToLong(Shifted::intendedNs).toArray());
+    lines.forEach(line -> line.appendTo(joined));
+    return new LoadResult(
+        whole,
+        joined,
+        new SenderCost(
+            results.stream().mapToLong(round -> round.sender().processorNs()).sum(),
+            results.stream().mapToLong(round -> round.sender().lengthNs()).sum(),
+            results.stream().allMatch(round -> round.sender().realTime())));
+  }
+
+  /**
+   * The mean rate of the rounds. The joined log would overstate it, because there the backlog of
+   * one round ends within the next.
+   */
+  public double achievedPerSecond() {
+    return results.stream().mapToDouble(LoadResult::achievedPerSecond).average().orElseThrow();
+  }
+
+  /** Whether the rounds together missed the rate, by the rule of {@link LoadResult#saturated}. */
+  public boolean saturated() {
+    OpenLoopPlan plan = results.get(0).plan();
+    double intended = results.stream().mapToLong(LoadResult::intended).average().orElseThrow();
+    double due =
+        Math.min(intended * 1e9 / plan.measured().toNanos(), plan.arrivals().ratePerSecond());
+    return achievedPerSecond() < LoadResult.SATURATED_BELOW * due
+        || results.stream().anyMatch(round -> round.counts().of(Outcome.OVERFLOWED) > 0);
+  }
+
+  private record Shifted(OperationLog log, int index, long byNs) {
+    long intendedNs() {
+      return log.intendedNs(index) + byNs;
+    }
+
+    void appendTo(OperationLog joined) {
+      int next = joined.size();
+      joined.sent(next, log.sentNs(index) + byNs);
+      Outcome outcome = log.outcome(index);
+      if (outcome != Outcome.TIMED_OUT) {
+        joined.ended(next, log.endedNs(index) + byNs, outcome);
+      }
+    }
+  }
+}

@@ -1,0 +1,58 @@
+package io.rvi.bench.load.warmup;
+
+import io.rvi.bench.load.warmup.WarmUpCurve.Window;
+import java.util.List;
+import java.util.function.ToDoubleFunction;
+
+/**
+ * Decides whether a warm-up curve has reached a steady state. Flat latency alone does not prove it:
+ * latency stays on a plateau while C2 works through its queue, and then falls again.
+ */
+public final class SteadyState {
+  /**
+   * Of the median window. Compilation never stops entirely: rarely used methods keep reaching their
+   * thresholds, in isolated bursts.
+   */
+  private static final double COMPILATION_SHARE_MAX = 0.10;
+
+  /** Latency still falls if the latest span's median is below this share of the previous one's. */
+  private static final double FALLING_BELOW = 0.9;
+
+  /** The fewest windows in a span, so that one disturbed window does not move its median. */
+  private static final int SPAN_MIN = 4;
+
+  /** A span is this fraction of the curve so far: slower warm-ups have longer plateaus. */
+  private static final int SPANS = 12;
+
+  private SteadyState() {}
+
+  /** Whether windows of one load shape, in order, end in a steady state. */
+  static boolean isReached(List<Window> windows) {
+    int end = windows.size();
+    int span = span(windows);
+    if (end < 2 * span
+        || windows.subList(end - 2 * span, end).stream().anyMatch(w -> w.operations() == 0)) {
+      return false;
+    }
+    double previous = median(windows.subList(end - 2 * span, end - span), Window::p50Ns);
+    double latest = median(windows.subList(end - span, end), Window::p50Ns);
+    return latest >= FALLING_BELOW * previous && isCompilationQuiet(windows);
+  }
+
+  /** Whether JIT compilation has died down in every JVM over the latest span of the windows. */
+  public static boolean isCompilationQuiet(List<Window> windows) {
+    List<Window> latest =
+        windows.subList(Math.max(0, windows.size() - span(windows)), windows.size());
+    return !latest.isEmpty()
+        && median(latest, w -> (double) w.compilationMs() / w.lengthMs()) < COMPILATION_SHARE_MAX;
+  }
+
+  private static int span(List<Window> windows) {
+    return Math.max(SPAN_MIN, windows.size() / SPANS);
+  }
+
+  private static double median(List<Window> windows, ToDoubleFunction<Window> value) {
+    double[] sorted = windows.stream().mapToDouble(value).sorted().toArray();
+    return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2.0;
+  }
+}

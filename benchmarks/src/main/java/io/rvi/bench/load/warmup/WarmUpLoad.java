@@ -1,0 +1,126 @@
+package io.rvi.bench.load.warmup;
+
+import io.rvi.bench.load.Arrivals;
+import io.rvi.bench.load.ClosedLoop;
+import io.rvi.bench.load.ClosedLoopPlan;
+import io.rvi.bench.load.LoadClock;
+import io.rvi.bench.load.OpenLoop;
+import io.rvi.bench.load.OpenLoopPlan;
+import io.rvi.bench.load.Operation;
+import io.rvi.bench.load.Outcome;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.HdrHistogram.Histogram;
+
+/**
+ * A load shape that a warm-up applies one window at a time.
+ *
+ * @param name labels its windows in the curve
+ */
+public record WarmUpLoad(String name, Driver driver) {
+  /** An open loop at a low rate stretches its window to hold this many operations. */
+  private static final int OPERATIONS_MIN = 3;
+
+  /** The measured shape runs for this fraction of a priming window. */
+  private static final int MEASURED_SHAPE_PART = 10;
+
+  /** A burst at full speed fills this fraction of its window. */
+  private static final int BURST_PART = 2;
+
+  /** Runs one window of a load. */
+  @FunctionalInterface
+  public interface Driver {
+    /** Applies the load for about this long and waits for its last operations. */
+    Sample run(Duration length) throws InterruptedException;
+  }
+
+  /** The number and median latency of the operations that succeeded in a window. */
+  public record Sample(long operations, long p50Ns) {
+    private static Sample of(Histogram latencies) {
+      return new Sample(latencies.getTotalCount(), latencies.getValueAtPercentile(50));
+    }
+  }
+
+  /** One operation at a time, back to back. */
+  public static WarmUpLoad closedLoop(Operation operation, Duration deadline) {
+    return new WarmUpLoad(
+        "closed loop",
+        length -> {
+          ClosedLoopPlan plan = new ClosedLoopPlan(1, Duration.ZERO, length, deadline);
+          return Sample.of(new ClosedLoop(plan, operation).run().service());
+        });
+  }
+
+  /** Operations on a schedule. */
+  public static WarmUpLoad openLoop(Operation operation, Arrivals arrivals, Duration deadline) {
+    long shortestNs =
+        1
+            + LongStream.generate(arrivals.schedule()::nextNs)
+                .limit(OPERATIONS_MIN)
+                .max()
+                .orElseThrow();
+    return new WarmUpLoad(
+        "open loop",
+        length -> {
+          Duration window = Duration.ofNanos(Math.max(length.toNanos(), shortestNs));
+          // The window's length already bounds the operations in flight.
+          OpenLoopPlan plan =
+              new OpenLoopPlan(arrivals, Duration.ZERO, window, Integer.MAX_VALUE, deadline);
+          return Sample.of(
+              new OpenLoop(plan, operation, LoadClock.system()).run().response(Outcome.COMMITTED));
+        });
+  }
+
+  /**
+   * Bursts at full speed. The pauses leave the CPUs to the compilers and let the disk keep up;
+   * without them the measurement would start with a page cache full of dirty pages.
+   *
+   * @param depth operations in flight
+   */
+  public static WarmUpLoad saturation(Operation operation, int depth, Duration deadline) {
+    return new WarmUpLoad(
+        "saturation",
+        length -> {
+          LoadClock clock = LoadClock.system();
+          long endNs = clock.nowNs() + length.toNanos();
+          ClosedLoopPlan plan =
+              new ClosedLoopPlan(depth, Duration.ZERO, length.dividedBy(BURST_PART), deadline);
+          Sample sample = Sample.of(new ClosedLoop(plan, operation).saturate().service());
+          clock.parkUntil(endNs);
+          return sample;
+        });
+  }
+
+  /** Loads of one shape that share each window; its latency is the mean of their medians. */
+  public static WarmUpLoad inTurn(List<WarmUpLoad> loads) {
+    return new WarmUpLoad(
+        loads.get(0).name(),
+        length -> {
+          long operations = 0;
+          long sumNs = 0;
+          for (WarmUpLoad load : loads) {
+            Sample sample = load.driver().run(length.dividedBy(loads.size()));
+            operations += sample.operations();
+            sumNs += sample.p50Ns();
+          }
+          return new Sample(operations, sumNs / loads.size());
+        });
+  }
+
+  /**
+   * The load to apply before this one on cold JVMs. A paced or batched load makes too few requests
+   * to reach C2's thresholds, so its JVMs look quiet while they are still cold. A closed loop makes
+   * the requests, and a slice of this shape in each window keeps its branches in the profile, so
+   * that switching to it does not deoptimize the code.
+   */
+  public WarmUpLoad primedBy(WarmUpLoad closedLoop) {
+    return new WarmUpLoad(
+        "priming",
+        length -> {
+          Duration slice = length.dividedBy(MEASURED_SHAPE_PART);
+          var unused = driver.run(slice);
+          return closedLoop.driver().run(length.minus(slice));
+        });
+  }
+}

@@ -1,0 +1,63 @@
+package io.rvi.bench.load;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongUnaryOperator;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Rounds of 100 lead-in and 100 counted operations, on a virtual clock. */
+final class RoundsTest {
+  private static final long MS = 1_000_000;
+
+  @Test
+  void shouldCountEveryRoundAndNoLeadIn() throws InterruptedException {
+    Rounds rounds =
+        new Rounds(
+            List.of(
+                round(i -> i < 100 ? 9 : 1),
+                round(i -> i < 100 ? 9 : 3),
+                round(i -> i == 199 ? 60_000 : 2)));
+
+    LoadResult joined = rounds.joined(plan(3));
+
+    assertThat(joined.intended()).isEqualTo(300);
+    assertThat(joined.percentile(0.3).valueNs()).isEqualTo(MS);
+    assertThat(joined.percentile(0.5).valueNs()).isEqualTo(2 * MS);
+    assertThat(joined.percentile(0.99).valueNs()).isEqualTo(3 * MS);
+    assertThat(joined.counts().of(Outcome.TIMED_OUT)).isEqualTo(1);
+    assertThat(joined.latenessNs(0.99)).isZero();
+    assertThat(IntStream.range(0, 600).mapToLong(joined.operations()::intendedNs)).isSorted();
+    assertThat(rounds.saturated()).isFalse();
+  }
+
+  @Test
+  void shouldSeeABacklogThatDrainsBetweenRounds() throws InterruptedException {
+    // One operation is due every 10 ms and takes 11 ms.
+    LoadResult behind = round(i -> 11 + i);
+    Rounds rounds = new Rounds(List.of(behind, behind, behind));
+
+    assertThat(rounds.achievedPerSecond()).isEqualTo(91);
+    assertThat(rounds.saturated()).isTrue();
+  }
+
+  private static OpenLoopPlan plan(int seconds) {
+    Duration length = Duration.ofSeconds(seconds);
+    return new OpenLoopPlan(new Arrivals.Constant(100), length, length, 500, length);
+  }
+
+  private static LoadResult round(LongUnaryOperator responseMs) throws InterruptedException {
+    VirtualClock clock = new VirtualClock();
+    Operation operation =
+        index -> {
+          CompletableFuture<Long> done = new CompletableFuture<>();
+          clock.schedule(
+              clock.nowNs() + MS * responseMs.applyAsLong(index), () -> done.complete(index));
+          return done;
+        };
+    return new OpenLoop(plan(1), operation, clock).run();
+  }
+}

@@ -1,0 +1,113 @@
+package io.rvi.bench.load;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rvi.bench.load.warmup.WarmUp;
+import io.rvi.bench.load.warmup.WarmUpCurve;
+import io.rvi.bench.load.warmup.WarmUpLimits;
+import io.rvi.bench.load.warmup.WarmUpLoad;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.function.IntToDoubleFunction;
+import java.util.function.IntToLongFunction;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Replays latency and compilation curves through the warm-up, on a virtual clock. */
+final class WarmUpTest {
+  private static final WarmUpLimits AUTOMATIC =
+      new WarmUpLimits(Duration.ZERO, Duration.ofSeconds(300));
+
+  private final VirtualClock clock = new VirtualClock();
+  private int window = -1;
+
+  /** Closed-loop medians of real clusters, in ms per 10 s. The last value continues. */
+  @ParameterizedTest
+  @CsvSource({
+    "isr on 3 nodes, 2, 0.35 0.20 0.16 0.17",
+    "Kafka on 3 nodes, 3, 6.2 2.1 1.3 0.62 0.60 0.59 0.53 0.54 0.55",
+    "raft on 3 nodes, 7, 10.0 5.5 3.7 3.1 1.7 1.2 1.3 0.95 1.1 1.0 0.95 1.0",
+    "raft on 5 nodes, 10, 13.3 9.4 5.2 4.2 3.8 2.5 1.8 2.3 1.6 1.7 1.3 1.5",
+  })
+  void shouldNotStopOnAFalsePlateauEvenIfCompilationLooksQuiet(
+      String cluster, int firstWarmWindow, String medians) throws InterruptedException {
+    double[] ms = Arrays.stream(medians.split(" ")).mapToDouble(Double::parseDouble).toArray();
+
+    WarmUpCurve curve =
+        warmUp(AUTOMATIC, i -> 0).apply(load(10, i -> ms[Math.min(i, ms.length - 1)]));
+
+    assertThat(curve.steady()).as(cluster).isTrue();
+    assertThat(curve.windows()).as(cluster).hasSizeGreaterThan(firstWarmWindow);
+  }
+
+  @Test
+  void shouldOutlastAPlateauOfAnyLengthWhileAJvmCompiles() throws InterruptedException {
+    WarmUpCurve curve =
+        warmUp(AUTOMATIC, i -> i < 60 ? 400 : 10).apply(load(1, i -> i < 60 ? 4 : 1.5));
+
+    assertThat(curve.steady()).isTrue();
+    assertThat(curve.seconds()).isBetween(64.0, 75.0);
+  }
+
+  @Test
+  void shouldEndUnsteadyAtTheLimitAndLeaveNoTimeForAnotherLoad() throws InterruptedException {
+    WarmUp warmUp = warmUp(AUTOMATIC, i -> i < 300 ? 400 : 0);
+
+    WarmUpCurve curve = warmUp.apply(load(1, i -> 1));
+
+    assertThat(curve.steady()).isFalse();
+    assertThat(curve.seconds()).isEqualTo(300);
+    assertThat(warmUp.apply(load(1, i -> 1))).isEqualTo(curve);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, false", "3, false", "40, true"})
+  void shouldKeepAFixedLengthAndStillJudgeIt(int seconds, boolean steady)
+      throws InterruptedException {
+    WarmUpCurve curve =
+        warmUp(WarmUpLimits.fixed(Duration.ofSeconds(seconds)), i -> 0).apply(load(1, i -> 1));
+
+    assertThat(curve.seconds()).isEqualTo(seconds);
+    assertThat(curve.steady()).isEqualTo(steady);
+  }
+
+  @Test
+  void shouldJudgeEachLoadShapeByItsOwnWindows() throws InterruptedException {
+    WarmUp warmUp = warmUp(AUTOMATIC, i -> 0);
+    int first = warmUp.apply(load(1, i -> 1)).windows().size();
+
+    assertThat(warmUp.apply(load(1, i -> 5)).windows()).hasSize(2 * first);
+  }
+
+  @Test
+  void shouldNotCallALoadSteadyThatNeverRan() throws InterruptedException {
+    WarmUp warmUp = warmUp(new WarmUpLimits(Duration.ZERO, Duration.ofSeconds(8)), i -> 0);
+
+    assertThat(warmUp.apply(load(1, i -> 1)).steady()).isTrue();
+    assertThat(warmUp.apply(load(1, i -> 1)).steady()).isFalse();
+  }
+
+  @Test
+  void shouldGiveUpOnALogThatCommitsNothing() throws InterruptedException {
+    WarmUpCurve curve = warmUp(AUTOMATIC, i -> 0).apply(load(1, i -> 0));
+
+    assertThat(curve.steady()).isFalse();
+    assertThat(curve.windows()).hasSize(5);
+  }
+
+  private WarmUp warmUp(WarmUpLimits limits, IntToLongFunction compilationMs) {
+    return new WarmUp(limits, () -> compilationMs.applyAsLong(window), clock);
+  }
+
+  /** A median of 0 stands for a window without a success. */
+  private WarmUpLoad load(int windowSeconds, IntToDoubleFunction medianMs) {
+    return new WarmUpLoad(
+        "replay",
+        length -> {
+          clock.busyFor(Duration.ofSeconds(windowSeconds).toNanos());
+          long medianNs = Math.round(1e6 * medianMs.applyAsDouble(++window));
+          return new WarmUpLoad.Sample(medianNs == 0 ? 0 : 1_000, medianNs);
+        });
+  }
+}
