@@ -1,0 +1,55 @@
+package io.rvi.bench.docs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Relative links lead to existing files and headings. External links are not fetched. */
+final class LinksTest {
+  @ParameterizedTest
+  @MethodSource("io.rvi.bench.docs.Page#all")
+  void shouldResolveEveryLink(Page page) throws IOException {
+    assertThat(brokenLinks(page)).as("broken links in %s", page).isEmpty();
+  }
+
+  @Test
+  void shouldReportMissingFilesAndAnchors(@TempDir Path directory) throws IOException {
+    Path file =
+        Files.writeString(
+            directory.resolve("a.md"),
+            """
+            # The `run` command, again
+            # The `run` command, again
+            [ok](#the-run-command-again) [ok](a.md#the-run-command-again-1) `[code](c.md)`
+            [anchor](a.md#other) [file](b.md) ![image](b.svg)
+            """);
+
+    assertThat(brokenLinks(Page.read(file))).containsExactly("a.md#other", "b.md", "b.svg");
+  }
+
+  private static List<String> brokenLinks(Page page) throws IOException {
+    List<String> broken = new ArrayList<>();
+    for (String link : page.links()) {
+      URI uri = URI.create(link);
+      if (!uri.isAbsolute() && !resolves(page.file(), uri)) {
+        broken.add(link);
+      }
+    }
+    return broken;
+  }
+
+  private static boolean resolves(Path from, URI link) throws IOException {
+    Path target = link.getPath().isEmpty() ? from : from.resolveSibling(link.getPath());
+    return Files.exists(target)
+        && (link.getFragment() == null || Page.read(target).anchors().contains(link.getFragment()));
+  }
+}
