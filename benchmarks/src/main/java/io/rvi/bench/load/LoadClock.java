@@ -12,8 +12,8 @@ public interface LoadClock {
    *
    * @param timeNs the time to wait for, on this clock
    * @throws InterruptedException when the thread is interrupted
-   * @implSpec Must not return before the time, and must sleep rather than spin: a spinning sender
-   *     takes a core from the system that it measures.
+   * @implSpec Must not return before the time, and must sleep for nearly all of it: a spinning
+   *     sender takes a core from the system that it measures.
    */
   void parkUntil(long timeNs) throws InterruptedException;
 

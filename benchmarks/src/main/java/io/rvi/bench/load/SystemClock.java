@@ -16,6 +16,14 @@ final class SystemClock implements LoadClock {
    */
   private static final long GRAIN_NS = 100;
 
+  /**
+   * A thread on an idle virtual CPU wakes about 0.1 ms late, which would count as response time. So
+   * a wait ends with a spin, of at most this length and a small fraction of the wait.
+   */
+  private static final long SPIN_MAX_NS = 200_000;
+
+  private static final int SPIN_PART = 25;
+
   @Override
   public long nowNs() {
     long nowNs = System.nanoTime();
@@ -29,8 +37,11 @@ final class SystemClock implements LoadClock {
 
   @Override
   public void parkUntil(long timeNs) throws InterruptedException {
+    long spinNs = Math.min(SPIN_MAX_NS, (timeNs - nowNs()) / SPIN_PART);
     for (long left = timeNs - nowNs(); left > 0; left = timeNs - nowNs()) {
-      LockSupport.parkNanos(this, left);
+      if (left > spinNs) {
+        LockSupport.parkNanos(this, left - spinNs);
+      }
       if (Thread.interrupted()) {
         throw new InterruptedException();
       }
