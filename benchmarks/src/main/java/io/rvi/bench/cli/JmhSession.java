@@ -5,6 +5,7 @@ import io.rvi.bench.jmh.JmhCell;
 import io.rvi.bench.result.BundleWriter;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import org.openjdk.jmh.runner.RunnerException;
@@ -21,9 +22,9 @@ final class JmhSession {
    * @param work where clusters keep their data
    * @param forks as for {@link JmhCell}
    */
-  JmhSession(BundleWriter writer, Path work, int forks) {
+  JmhSession(BundleWriter writer, Path work, int forks, Duration warmUpMax) {
     this.writer = writer;
-    this.jmh = new JmhCell(work, forks);
+    this.jmh = new JmhCell(work, forks, warmUpMax);
     // JMH's lock keeps two of its runs apart on a host; ours share neither ports nor directories.
     System.setProperty("jmh.ignoreLock", "true");
   }

@@ -142,7 +142,7 @@ final class RunSession {
               runner,
               plan,
               () -> {
-                new JmhSession(writer, config.work(), JMH_FORKS)
+                new JmhSession(writer, config.work(), JMH_FORKS, plan.shape().warmUpLimits().max())
                     .run(planner.jmhCells(plan), progress);
                 return new FaultSession(writer).run(faultSteps, lab, progress);
               },

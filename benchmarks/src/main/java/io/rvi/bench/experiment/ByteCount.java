@@ -4,6 +4,7 @@ import io.rvi.api.Consistency;
 import io.rvi.api.NodeId;
 import io.rvi.api.ReplicatedLog;
 import io.rvi.bench.lab.Cluster;
+import io.rvi.bench.lab.LabException;
 import io.rvi.bench.lab.Links;
 import io.rvi.bench.lab.Party;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,7 +52,7 @@ record ByteCount(long records, long storedBytes, @Nullable Long sentBytes) {
       stored += bytesUnder(cluster.dataDir(node));
     }
     return new ByteCount(
-        records, stored, cluster.links().map(links -> sent(cluster, links)).orElse(null));
+        records, stored, cluster.links().map(links -> sent(cluster, log, links)).orElse(null));
   }
 
   /** Adds the growth between two counts; nothing if one of them is missing. */
@@ -73,10 +75,16 @@ record ByteCount(long records, long storedBytes, @Nullable Long sentBytes) {
         : new LoadBytes(records * recordBytes, storedBytes, sentBytes);
   }
 
-  private static long sent(Cluster cluster, Links links) {
+  /** Between the partition's replicas only, as other topics share the cluster. */
+  private static long sent(Cluster cluster, ReplicatedLog log, Links links) {
+    List<NodeId> replicas =
+        cluster
+            .describe(log.topic())
+            .map(topic -> topic.partitions().get(0).replicas())
+            .orElseThrow(() -> new LabException("cannot describe topic " + log.topic()));
     long bytes = 0;
-    for (NodeId from : cluster.nodes()) {
-      for (NodeId to : cluster.nodes()) {
+    for (NodeId from : replicas) {
+      for (NodeId to : replicas) {
         bytes +=
             from.equals(to) ? 0 : links.traffic(Party.node(from), Party.node(to)).passedBytes();
       }

@@ -73,7 +73,7 @@ final class LatencyRun {
       try {
         createTopics(cluster, client);
         WarmUp warmUp = ClusterWarmUp.of(cluster, shape.warmUpLimits());
-        var unused = warmUp.apply(onAllTopics(LoadTrial::openLoop).primedBy(closedLoop(cluster)));
+        warmUp.prime(onAllTopics(LoadTrial::openLoop), closedLoop(cluster));
         Heaps.collect(cluster);
         if (delay.isPresent()) {
           measureOverDelayedLinks(cluster, warmUp, delay.get());
@@ -130,9 +130,7 @@ final class LatencyRun {
     inRounds(cluster, trial -> trial::latencyRound);
     WarmUpCurve throughputCurve = null;
     if (!shape.saturation().isZero()) {
-      throughputCurve =
-          ClusterWarmUp.of(cluster, shape.warmUpLimits().forFurtherShape())
-              .apply(onAllTopics(LoadTrial::saturation));
+      throughputCurve = warmUp.forFurtherShape().apply(onAllTopics(LoadTrial::saturation));
       inRounds(cluster, trial -> trial::throughputRound);
     }
     for (Topic topic : topics) {

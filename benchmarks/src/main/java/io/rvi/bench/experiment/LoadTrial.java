@@ -20,6 +20,7 @@ import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +42,11 @@ final class LoadTrial implements AutoCloseable {
   /** This fraction of a round at full speed is not counted. */
   private static final int SATURATION_LEAD_IN_PART = 3;
 
+  /** Over delayed links a full pipeline completes in waves, and a rate needs many of them. */
+  private static final int SATURATION_ROUND_TRIPS = 30;
+
+  private static final int BURST_ROUND_TRIPS = 8;
+
   private static final int OWN_QUANTILES = 200;
   private static final double PERCENT = 100;
 
@@ -53,6 +59,7 @@ final class LoadTrial implements AutoCloseable {
   private final Cluster cluster;
   private final Shape shape;
   private final Duration deadline;
+  private final Duration roundTrip;
   private final long seed;
   private final Operation append;
   private final Asked asked;
@@ -68,6 +75,8 @@ final class LoadTrial implements AutoCloseable {
     this.cluster = cluster;
     this.shape = shape;
     this.deadline = CellCluster.deadline(cell);
+    this.roundTrip =
+        Duration.ofNanos(shape.delay(cell).map(delay -> Math.round(2 * delay.meanNs())).orElse(0L));
     this.seed = seed;
     this.append = index -> log.append(payload);
     this.watch = new LoadWatch(cluster, log.topic());
@@ -83,7 +92,8 @@ final class LoadTrial implements AutoCloseable {
   }
 
   WarmUpLoad saturation() {
-    return WarmUpLoad.saturation(append, PIPELINE_DEPTH, deadline);
+    return WarmUpLoad.saturation(append, PIPELINE_DEPTH, deadline)
+        .lasting(roundTrip.multipliedBy(BURST_ROUND_TRIPS));
   }
 
   /**
@@ -124,7 +134,9 @@ final class LoadTrial implements AutoCloseable {
 
   /** Runs one round at full speed. */
   void throughputRound() throws InterruptedException {
-    Duration length = perRound(shape.saturation());
+    Duration length =
+        Collections.max(
+            List.of(perRound(shape.saturation()), roundTrip.multipliedBy(SATURATION_ROUND_TRIPS)));
     Duration leadIn = length.dividedBy(SATURATION_LEAD_IN_PART);
     ClosedLoopPlan plan =
         new ClosedLoopPlan(PIPELINE_DEPTH, leadIn, length.minus(leadIn), deadline);

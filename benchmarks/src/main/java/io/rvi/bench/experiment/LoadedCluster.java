@@ -148,7 +148,7 @@ final class LoadedCluster implements AutoCloseable {
   static void awaitLevel(Cluster cluster, String topic, String when) throws TrialException {
     String complaint = new Health(cluster, topic).await(LEVEL_MAX).orElse("");
     if (!complaint.isEmpty()) {
-      throw new TrialException("the cluster was not level " + when + ": " + complaint, null);
+      throw new TrialException("replicas did not catch up  " + when + ": " + complaint, null);
     }
   }
 

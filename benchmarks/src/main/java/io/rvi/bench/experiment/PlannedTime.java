@@ -25,12 +25,12 @@ public final class PlannedTime {
   private static final double KILL_S = 1.2;
 
   /** Warming until steady, for each JVM: the nodes and the client. */
-  private static final double WARM_JVM_S = 5;
+  private static final double WARM_JVM_S = 7;
 
-  private static final double MAJORITY_WARM_JVM_S = 22;
+  private static final double MAJORITY_WARM_JVM_S = 35;
 
   /** Warming one more load shape until steady. */
-  private static final double FURTHER_SHAPE_S = 15;
+  private static final double FURTHER_SHAPE_S = 30;
 
   /** Reading everything back, and closing the cluster. */
   private static final double READ_BACK_S = 1;

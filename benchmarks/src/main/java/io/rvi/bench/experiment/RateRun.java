@@ -67,21 +67,28 @@ final class RateRun {
         LogClient client = cluster.connect("load", Map.of())) {
       TopicCreation.await(client, LoadTrial.TOPIC, step.cell().replicas());
       ReplicatedLog log = client.open(LoadTrial.TOPIC, 0);
+      WarmUp warmUp = ClusterWarmUp.of(cluster, limits);
       RateClimb climb = new RateClimb(plan.ladder(), plan.steps());
       for (OptionalInt next = climb.next(); next.isPresent(); next = climb.next()) {
         int rate = next.getAsInt();
-        climb.took(rate, offer(cluster, log, rate, climb.isStep(rate)));
+        climb.took(rate, offer(cluster, log, warmUp, rate, climb.isStep(rate)));
         // After the last one too: a rate at which a replica was lost for good was not sustained.
         LoadedCluster.awaitLevel(cluster, LoadTrial.TOPIC, "after " + rate + "/s");
       }
     }
   }
 
-  private RungVerdict offer(Cluster cluster, ReplicatedLog log, int rate, boolean isStep)
+  private RungVerdict offer(
+      Cluster cluster, ReplicatedLog log, WarmUp warmUp, int rate, boolean isStep)
       throws StartException, TrialException, IOException, InterruptedException {
     String prefix = RateFinding.Rung.raw(rate);
     try (LoadTrial trial = new LoadTrial(cluster, log, step.cell(), plan.shape(rate), seed)) {
-      WarmUpCurve curve = warm(cluster, trial);
+      if (rungs.isEmpty()) {
+        warmUp.prime(trial.openLoop(), trial.closedLoop());
+      }
+      Heaps.collect(cluster);
+      WarmUpCurve curve =
+          (rungs.isEmpty() ? warmUp : warmUp.forFurtherShape()).apply(trial.openLoop());
       LoadedCluster.awaitLevel(cluster, LoadTrial.TOPIC, "before " + rate + "/s");
       OperationLog operations = trial.latencyRound();
       // What ends late is counted as it ended, in findings and raw files alike.
@@ -96,15 +103,6 @@ final class RateRun {
       }
       return RungVerdict.of(load, plan);
     }
-  }
-
-  private WarmUpCurve warm(Cluster cluster, LoadTrial trial) throws InterruptedException {
-    WarmUp warmUp = ClusterWarmUp.of(cluster, rungs.isEmpty() ? limits : limits.forFurtherShape());
-    if (rungs.isEmpty()) {
-      var unused = warmUp.apply(trial.openLoop().primedBy(trial.closedLoop()));
-    }
-    Heaps.collect(cluster);
-    return warmUp.apply(trial.openLoop());
   }
 
   private static boolean haveEnded(OperationLog operations) {

@@ -171,7 +171,8 @@ public record Shape(
     return workload == null ? Workload.APPENDS : workload;
   }
 
-  WarmUpLimits warmUpLimits() {
+  /** How long the warm-up may last. */
+  public WarmUpLimits warmUpLimits() {
     return warmUpLimits(warmUp);
   }
 

@@ -40,7 +40,7 @@ import org.openjdk.jmh.annotations.Warmup;
 public class AppendLatency {
   /** Warms the cluster until it is steady under this load. */
   @Setup(Level.Trial)
-  public void warm(LogUnderTest under) throws InterruptedException {
+  public void warm(LogUnderTest under) {
     under.warm(index -> under.log().append(under.payload()), 1);
   }
 

@@ -43,7 +43,7 @@ import org.openjdk.jmh.annotations.Warmup;
 public class AppendThroughput {
   /** Warms the cluster until it is steady under this load. */
   @Setup(Level.Trial)
-  public void warm(LogUnderTest under, Window window) throws InterruptedException {
+  public void warm(LogUnderTest under, Window window) {
     under.warm(index -> under.log().append(under.payload()), window.depth);
   }
 

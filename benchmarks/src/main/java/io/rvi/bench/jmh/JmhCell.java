@@ -1,13 +1,17 @@
 package io.rvi.bench.jmh;
 
 import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.result.Mark;
 import io.rvi.spi.CommonSettings;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.openjdk.jmh.results.Result;
 import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.results.format.ResultFormatType;
 import org.openjdk.jmh.runner.Runner;
@@ -29,6 +33,7 @@ public final class JmhCell {
 
   private final Path work;
   private final int forks;
+  private final Duration warmUpMax;
 
   /**
    * A place for them.
@@ -38,6 +43,12 @@ public final class JmhCell {
    *     here before
    */
   public JmhCell(Path work, int forks) {
+    this(work, forks, Duration.ofSeconds(JmhWarmUp.MAX_SECONDS));
+  }
+
+  /** The same with another limit for the warm-up. */
+  public JmhCell(Path work, int forks, Duration warmUpMax) {
+    this.warmUpMax = warmUpMax;
     this.work = work;
     this.forks = forks;
   }
@@ -61,6 +72,8 @@ public final class JmhCell {
             .param("flush", CommonSettings.FLUSH.type().writer().apply(cell.flush()))
             .param("topology", cell.topology().name().toLowerCase(Locale.ROOT))
             .param("dataDir", work.toString())
+            .param("warmUpMaxSeconds", Long.toString(warmUpMax.toSeconds()))
+            .addProfiler(TrialFigures.class)
             .forks(forks)
             .warmupIterations(1)
             .warmupTime(ITERATION)
@@ -74,17 +87,19 @@ public final class JmhCell {
       options.param("settings", settings(cell));
     }
     Collection<RunResult> results = new Runner(options.build()).run();
-    return results.stream()
-        .map(RunResult::getPrimaryResult)
-        .map(
-            result ->
-                String.format(
-                    Locale.ROOT,
-                    "%.1f %s over %d appends",
-                    result.getScore(),
-                    result.getScoreUnit(),
-                    result.getSampleCount()))
-        .collect(Collectors.joining("; "));
+    return results.stream().map(JmhCell::summary).collect(Collectors.joining("; "));
+  }
+
+  private static String summary(RunResult run) {
+    Result<?> score = run.getPrimaryResult();
+    Result<?> unsteady = run.getSecondaryResults().get(JmhWarmUp.NOT_STEADY);
+    return String.format(
+        Locale.ROOT,
+        "%.1f %s%s over %d appends",
+        score.getScore(),
+        score.getScoreUnit(),
+        unsteady != null && unsteady.getScore() == 0 ? "" : Mark.suffix(List.of(Mark.NOT_STEADY)),
+        score.getSampleCount());
   }
 
   private static String settings(Cell cell) {

@@ -13,6 +13,8 @@ final class JmhWarmUp {
 
   static final int MAX_SECONDS = 300;
 
+  static final String NOT_STEADY = "mark.not-steady";
+
   private static final int PRINTED_WINDOWS = 12;
 
   private JmhWarmUp() {}
@@ -35,7 +37,7 @@ final class JmhWarmUp {
 
   static void report(double seconds, boolean steady) {
     TrialFigures.report("warmup", seconds, "s");
-    TrialFigures.count("mark.not-steady", steady ? 0 : 1, "marked");
+    TrialFigures.count(NOT_STEADY, steady ? 0 : 1, "marked");
   }
 
   /** Writes evenly spaced windows of the curve into JMH's log. */

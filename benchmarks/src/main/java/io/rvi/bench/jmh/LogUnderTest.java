@@ -81,21 +81,26 @@ public class LogUnderTest {
   }
 
   /**
-   * Warms the cluster with the benchmark's operation.
+   * Warms the cluster with the benchmark's operation, once for all threads.
    *
    * @param depth operations that the benchmark keeps in flight
    */
-  void warm(Operation operation, int depth) throws InterruptedException {
-    if (warmUpMaxSeconds == 0) {
+  synchronized void warm(Operation operation, int depth) {
+    if (warmUpMaxSeconds == 0 || !curve.windows().isEmpty()) {
       return;
     }
     WarmUpLimits limits = new WarmUpLimits(Duration.ZERO, Duration.ofSeconds(warmUpMaxSeconds));
     WarmUp warmUp = ClusterWarmUp.of(Objects.requireNonNull(cluster), limits);
     WarmUpLoad single = WarmUpLoad.closedLoop(operation, deadline);
-    curve =
-        depth == 1
-            ? warmUp.apply(single)
-            : warmUp.primeAndApply(WarmUpLoad.saturation(operation, depth, deadline), single);
+    try {
+      curve =
+          depth == 1
+              ? warmUp.apply(single)
+              : warmUp.primeAndApply(WarmUpLoad.saturation(operation, depth, deadline), single);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException("the warm-up was interrupted", e);
+    }
     JmhWarmUp.print(curve);
   }
 

@@ -193,7 +193,10 @@ public class OpenLoopLatency {
     @Param("constant")
     public String arrivals = "";
 
-    /** Seconds of warm-up; -1 warms until a steady state, for at most five minutes. */
+    /**
+     * Seconds of warm-up; -1 warms until a steady state, for at most five minutes. A fixed length
+     * is followed by an uncounted lead-in that is just as long.
+     */
     @Param("" + JmhWarmUp.AUTOMATIC)
     public int warmUpSeconds;
 

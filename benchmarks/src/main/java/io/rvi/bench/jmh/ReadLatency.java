@@ -39,7 +39,7 @@ import org.openjdk.jmh.annotations.Warmup;
 public class ReadLatency {
   /** Warms the cluster until it is steady under this load. */
   @Setup(Level.Trial)
-  public void warm(LogUnderTest under, Wanted wanted) throws InterruptedException {
+  public void warm(LogUnderTest under, Wanted wanted) {
     under.warm(index -> under.log().read(0, 1, wanted.consistency), 1);
   }
 

@@ -40,15 +40,7 @@ import org.openjdk.jmh.annotations.Warmup;
 @Measurement(iterations = 3, time = 2)
 @Fork(3)
 @Threads(1)
-@State(Scope.Thread)
 public class ReadThroughput {
-  /** Warms the cluster until it is steady under this load. */
-  @Setup(Level.Trial)
-  public void warm(LogUnderTest under, Position position) throws InterruptedException {
-    Counters uncounted = new Counters();
-    under.warm(index -> CompletableFuture.completedFuture(read(under, position, uncounted)), 1);
-  }
-
   /**
    * One read of the next records.
    *
@@ -92,7 +84,7 @@ public class ReadThroughput {
     private long next;
 
     /**
-     * Fills the log.
+     * Fills the log and warms the cluster with reads.
      *
      * @param under the log
      */
@@ -107,6 +99,7 @@ public class ReadThroughput {
         underWay.add(log.append(under.payload()));
       }
       underWay.forEach(CompletableFuture::join);
+      under.warm(index -> log.read(index % filled, readBytes, Consistency.COMMITTED), 1);
     }
   }
 }

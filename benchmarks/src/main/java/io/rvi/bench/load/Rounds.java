@@ -66,8 +66,24 @@ public record Rounds(List<LoadResult> results) {
     double intended = results.stream().mapToLong(LoadResult::intended).average().orElseThrow();
     double due =
         Math.min(intended * 1e9 / plan.measured().toNanos(), plan.arrivals().ratePerSecond());
+    if (results.size() > 1) {
+      due *= 1 - results.stream().mapToDouble(Rounds::fillingShare).min().orElseThrow();
+    }
     return achievedPerSecond() < LoadResult.SATURATED_BELOW * due
         || results.stream().anyMatch(round -> round.counts().of(Outcome.OVERFLOWED) > 0);
+  }
+
+  /**
+   * A round starts with nothing in flight. If its lead-in is shorter than one response, this share
+   * of its counted part sees no completion although no queue grows.
+   */
+  private static double fillingShare(LoadResult round) {
+    OperationLog log = round.operations();
+    if (log.size() == 0 || log.outcome(0) != Outcome.COMMITTED) {
+      return 0;
+    }
+    double fillingNs = (double) Math.max(0, log.responseNs(0) - round.plan().warmUp().toNanos());
+    return fillingNs / round.plan().measured().toNanos();
   }
 
   private record Shifted(OperationLog log, int index, long byNs) {

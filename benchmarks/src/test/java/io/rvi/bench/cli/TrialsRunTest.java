@@ -77,7 +77,7 @@ final class TrialsRunTest {
             "RVI_OUTAGE_TRIALS", "1",
             "RVI_FAILURE_DETECTION", "100ms",
             "RVI_RESUME_MAX", "5s",
-            "RVI_FLUSH", "none",
+            "RVI_WARMUP", "1s",
             "RVI_OUTPUT", temp.resolve("results").toString(),
             "RVI_WORK", temp.resolve("work").toString());
     return new Cli(new Context(terminal, environment, backends))

@@ -44,6 +44,13 @@ final class RoundsTest {
     assertThat(rounds.saturated()).isTrue();
   }
 
+  @Test
+  void shouldNotMistakeALongConstantLatencyForABacklog() throws InterruptedException {
+    LoadResult distant = round(i -> 1_200);
+
+    assertThat(new Rounds(List.of(distant, distant, distant)).saturated()).isFalse();
+  }
+
   private static OpenLoopPlan plan(int seconds) {
     Duration length = Duration.ofSeconds(seconds);
     return new OpenLoopPlan(new Arrivals.Constant(100), length, length, 500, length);

@@ -21,6 +21,7 @@ final class WarmUpTest {
 
   private final VirtualClock clock = new VirtualClock();
   private int window = -1;
+  private long operationsPerWindow = 30_000;
 
   /** Closed-loop medians of real clusters, in ms per 10 s. The last value continues. */
   @ParameterizedTest
@@ -88,6 +89,30 @@ final class WarmUpTest {
     assertThat(warmUp.apply(load(1, i -> 1)).steady()).isFalse();
   }
 
+  @ParameterizedTest
+  @CsvSource({"0, true", "900, false"})
+  void shouldTrustLaterLoadsOnlyAfterSteadyPriming(long primingCompilationMs, boolean steady)
+      throws InterruptedException {
+    WarmUpLimits limits = WarmUpLimits.fixed(Duration.ofSeconds(40));
+    WarmUp warmUp = warmUp(limits, i -> i < 60 ? primingCompilationMs : 0);
+
+    WarmUpCurve curve = warmUp.primeAndApply(load(0, i -> 1), load(0, i -> 1));
+
+    assertThat(curve.windows()).hasSize(40).filteredOn(w -> w.load().equals("replay")).hasSize(10);
+    assertThat(curve.steady()).isEqualTo(steady);
+    assertThat(warmUp.forFurtherShape().apply(load(1, i -> 1)).steady()).isEqualTo(steady);
+  }
+
+  @Test
+  void shouldNotStopInALullBeforeC2sThresholdsAreReached() throws InterruptedException {
+    operationsPerWindow = 300;
+
+    WarmUpCurve curve = warmUp(AUTOMATIC, i -> 0).apply(load(1, i -> 3));
+
+    assertThat(curve.steady()).isTrue();
+    assertThat(curve.seconds()).isEqualTo(100);
+  }
+
   @Test
   void shouldGiveUpOnALogThatCommitsNothing() throws InterruptedException {
     WarmUpCurve curve = warmUp(AUTOMATIC, i -> 0).apply(load(1, i -> 0));
@@ -107,7 +132,7 @@ final class WarmUpTest {
         length -> {
           clock.busyFor(Duration.ofSeconds(windowSeconds).toNanos());
           long medianNs = Math.round(1e6 * medianMs.applyAsDouble(++window));
-          return new WarmUpLoad.Sample(medianNs == 0 ? 0 : 1_000, medianNs);
+          return new WarmUpLoad.Sample(medianNs == 0 ? 0 : operationsPerWindow, medianNs);
         });
   }
 }

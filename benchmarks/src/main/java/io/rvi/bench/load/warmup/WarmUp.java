@@ -14,13 +14,25 @@ public final class WarmUp {
   /** After so many windows in a row without a success, the log is down and will not warm up. */
   private static final int EMPTY_WINDOWS_MAX = 5;
 
+  /**
+   * C2 compiles in waves, as methods reach its thresholds of 5,000 to 15,000 calls, and is quiet in
+   * between. The first load on cold JVMs therefore needs twice the larger number of operations.
+   */
+  private static final long FIRST_LOAD_OPERATIONS = 30_000;
+
+  /** The share of a fixed warm-up that goes to priming. */
+  private static final double PRIMING_SHARE = 0.75;
+
   private final WarmUpLimits limits;
   private final LongSupplier compilationMs;
   private final LoadClock clock;
   private final List<Window> windows = new ArrayList<>();
+  private long operationsNeeded = FIRST_LOAD_OPERATIONS;
   private long elapsedMs;
   private int emptyWindows;
-  private boolean steady;
+
+  // Set when priming ended unsteady. Later loads may then look steady on JVMs that are still cold.
+  private boolean cold;
 
   /**
    * Prepares a warm-up.
@@ -39,37 +51,57 @@ public final class WarmUp {
    * @return the curve so far, including earlier loads
    */
   public WarmUpCurve apply(WarmUpLoad load) throws InterruptedException {
-    int first = windows.size();
-    // A load that gets no time was not warmed. A fixed warm-up is all spent on its first load, so
-    // that one's outcome stands.
-    steady &= limits.min().equals(limits.max());
-    while (elapsedMs < limits.max().toMillis() && emptyWindows < EMPTY_WINDOWS_MAX) {
-      Window window = run(load, Math.min(WINDOW_MS, limits.max().toMillis() - elapsedMs));
-      windows.add(window);
-      elapsedMs += window.lengthMs();
-      emptyWindows = window.operations() == 0 ? emptyWindows + 1 : 0;
-      steady = SteadyState.isReached(windows.subList(first, windows.size()));
-      if (steady && elapsedMs >= limits.min().toMillis()) {
-        break;
-      }
-    }
-    return new WarmUpCurve(windows, steady);
+    boolean steady = run(load, limits.max().toMillis());
+    return new WarmUpCurve(windows, steady && !cold);
   }
 
-  /** Applies a load to cold JVMs: first {@linkplain WarmUpLoad#primedBy primed}, then alone. */
+  /** Primes cold JVMs with a closed loop, for a load that is applied next. */
+  public void prime(WarmUpLoad load, WarmUpLoad closedLoop) throws InterruptedException {
+    double share = limits.min().equals(limits.max()) ? PRIMING_SHARE : 1;
+    cold = !run(load.primedBy(closedLoop), Math.round(share * limits.max().toMillis()));
+  }
+
+  /** {@link #prime}, then {@link #apply}. */
   public WarmUpCurve primeAndApply(WarmUpLoad load, WarmUpLoad closedLoop)
       throws InterruptedException {
-    var unused = apply(load.primedBy(closedLoop));
+    prime(load, closedLoop);
     return apply(load);
   }
 
-  private Window run(WarmUpLoad load, long wantedMs) throws InterruptedException {
+  /** A short warm-up with a curve of its own, for another load on the same JVMs. */
+  public WarmUp forFurtherShape() {
+    WarmUp further = new WarmUp(limits.forFurtherShape(), compilationMs, clock);
+    further.cold = cold;
+    further.operationsNeeded = operationsNeeded;
+    var unused = compilationMs.getAsLong();
+    return further;
+  }
+
+  private boolean run(WarmUpLoad load, long untilMs) throws InterruptedException {
+    int first = windows.size();
+    boolean steady = false;
+    while (elapsedMs < untilMs
+        && emptyWindows < EMPTY_WINDOWS_MAX
+        && !(steady && elapsedMs >= limits.min().toMillis())) {
+      Window window = nextWindow(load);
+      windows.add(window);
+      elapsedMs += window.lengthMs();
+      emptyWindows = window.operations() == 0 ? emptyWindows + 1 : 0;
+      operationsNeeded -= window.operations();
+      steady =
+          operationsNeeded <= 0 && SteadyState.isReached(windows.subList(first, windows.size()));
+    }
+    return steady;
+  }
+
+  private Window nextWindow(WarmUpLoad load) throws InterruptedException {
     long startNs = clock.nowNs();
-    // Only a warm-up shorter than one window has a short one: a sliver would see no operation.
-    Duration length = Duration.ofMillis(windows.isEmpty() ? wantedMs : WINDOW_MS);
+    Duration length = Duration.ofMillis(Math.min(WINDOW_MS, limits.max().toMillis()));
     WarmUpLoad.Sample sample = load.driver().run(length);
+    // An open loop returns with its last operation, which may be early in the window.
+    clock.parkUntil(startNs + length.toNanos());
     long compiledMs = compilationMs.getAsLong();
-    long lengthMs = Math.max(length.toMillis(), (clock.nowNs() - startNs) / 1_000_000);
+    long lengthMs = (clock.nowNs() - startNs) / 1_000_000;
     return new Window(load.name(), lengthMs, sample.operations(), sample.p50Ns(), compiledMs);
   }
 }

@@ -13,7 +13,7 @@ public record WarmUpLimits(Duration min, Duration max) {
    * A new load shape on warm JVMs needs little compilation, and a fast one fills the disk. It gets
    * at most this long.
    */
-  private static final Duration FURTHER_SHAPE_MAX = Duration.ofSeconds(45);
+  private static final Duration FURTHER_SHAPE_MAX = Duration.ofSeconds(75);
 
   /** Checks the range. */
   public WarmUpLimits {

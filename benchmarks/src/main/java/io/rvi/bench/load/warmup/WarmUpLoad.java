@@ -10,7 +10,6 @@ import io.rvi.bench.load.Operation;
 import io.rvi.bench.load.Outcome;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.LongStream;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -19,9 +18,6 @@ import org.HdrHistogram.Histogram;
  * @param name labels its windows in the curve
  */
 public record WarmUpLoad(String name, Driver driver) {
-  /** An open loop at a low rate stretches its window to hold this many operations. */
-  private static final int OPERATIONS_MIN = 3;
-
   /** The measured shape runs for this fraction of a priming window. */
   private static final int MEASURED_SHAPE_PART = 10;
 
@@ -54,12 +50,8 @@ public record WarmUpLoad(String name, Driver driver) {
 
   /** Operations on a schedule. */
   public static WarmUpLoad openLoop(Operation operation, Arrivals arrivals, Duration deadline) {
-    long shortestNs =
-        1
-            + LongStream.generate(arrivals.schedule()::nextNs)
-                .limit(OPERATIONS_MIN)
-                .max()
-                .orElseThrow();
+    // At a low rate the window stretches to hold at least one operation.
+    long shortestNs = 1 + arrivals.schedule().nextNs();
     return new WarmUpLoad(
         "open loop",
         length -> {
@@ -92,6 +84,11 @@ public record WarmUpLoad(String name, Driver driver) {
         });
   }
 
+  /** This load with windows of at least the given length. */
+  public WarmUpLoad lasting(Duration min) {
+    return new WarmUpLoad(name, length -> driver.run(length.compareTo(min) < 0 ? min : length));
+  }
+
   /** Loads of one shape that share each window; its latency is the mean of their medians. */
   public static WarmUpLoad inTurn(List<WarmUpLoad> loads) {
     return new WarmUpLoad(
@@ -114,7 +111,7 @@ public record WarmUpLoad(String name, Driver driver) {
    * the requests, and a slice of this shape in each window keeps its branches in the profile, so
    * that switching to it does not deoptimize the code.
    */
-  public WarmUpLoad primedBy(WarmUpLoad closedLoop) {
+  WarmUpLoad primedBy(WarmUpLoad closedLoop) {
     return new WarmUpLoad(
         "priming",
         length -> {
