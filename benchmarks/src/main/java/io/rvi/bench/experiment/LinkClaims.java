@@ -128,7 +128,7 @@ final class LinkClaims {
 
   private List<Measured> measured(
       List<Cell> cells, String metric, Function<LoadFinding, Percentile> which) {
-    return cells.stream().map(cell -> Measured.of(findings, cell, metric, which)).toList();
+    return cells.stream().map(cell -> Measured.of(plan, findings, cell, metric, which)).toList();
   }
 
   /** Whether two figures are within the band of each other, whichever repetitions are compared. */
@@ -163,7 +163,7 @@ final class LinkClaims {
       if (theory.isEmpty()) {
         return Claim.notRun(id, claim, "nothing is predicted of " + cell.name());
       }
-      Measured found = Measured.of(findings, cell, "p99", LoadFinding::p99);
+      Measured found = Measured.of(plan, findings, cell, "p99", LoadFinding::p99);
       disturbed.addAll(found.disturbed());
       if (!found.isSeen()) {
         return Claim.notRun(
@@ -247,8 +247,8 @@ final class LinkClaims {
     if (small.isEmpty() || large.isEmpty()) {
       return Claim.notRun(id, claim, "no cells of three and of four replicas, flush none");
     }
-    Measured three = Measured.of(findings, small.get(), "p50", LoadFinding::p50);
-    Measured four = Measured.of(findings, large.get(), "p50", LoadFinding::p50);
+    Measured three = Measured.of(plan, findings, small.get(), "p50", LoadFinding::p50);
+    Measured four = Measured.of(plan, findings, large.get(), "p50", LoadFinding::p50);
     List<String> disturbed = new ArrayList<>(three.disturbed());
     disturbed.addAll(four.disturbed());
     if (!three.isSeen() || !four.isSeen()) {

@@ -30,13 +30,18 @@ record Measured(Cell cell, String metric, List<Double> ms, List<String> disturbe
   /**
    * Of a run.
    *
+   * @param plan whose rules decide what disturbs a percentile
    * @param findings what it showed
    * @param cell which cell
    * @param metric the percentile's name
    * @param which the percentile
    */
   static Measured of(
-      Findings findings, Cell cell, String metric, Function<LoadFinding, Percentile> which) {
+      Plan plan,
+      Findings findings,
+      Cell cell,
+      String metric,
+      Function<LoadFinding, Percentile> which) {
     List<Double> ms = new ArrayList<>();
     List<String> disturbed = new ArrayList<>();
     for (CellFinding finding : findings.cells()) {
@@ -44,7 +49,7 @@ record Measured(Cell cell, String metric, List<Double> ms, List<String> disturbe
       // Some repetitions have no part under load, and nothing is wrong with them.
       boolean isLoaded = load != null || finding.failure() != null;
       if (finding.cell().equals(cell.name()) && isLoaded) {
-        String why = load == null ? "failed" : disturbance(load, which.apply(load));
+        String why = load == null ? "failed" : disturbance(plan, load, which.apply(load));
         if (why.isEmpty()) {
           ms.add(which.apply(Objects.requireNonNull(load)).valueNs() / NS_PER_MS);
         } else {
@@ -56,7 +61,7 @@ record Measured(Cell cell, String metric, List<Double> ms, List<String> disturbe
   }
 
   /** Why a repetition does not show what appends take; empty when it does. */
-  private static String disturbance(LoadFinding load, Percentile percentile) {
+  private static String disturbance(Plan plan, LoadFinding load, Percentile percentile) {
     if (!percentile.carried()) {
       return percentile.samples() + " appends do not carry the percentile";
     }
@@ -66,7 +71,8 @@ record Measured(Cell cell, String metric, List<Double> ms, List<String> disturbe
     if (percentile.atLeast()) {
       return "the percentile lies among failed appends";
     }
-    for (Mark mark : load.marks(percentile)) {
+    List<Mark> marks = load.marks(percentile);
+    for (Mark mark : marks) {
       if (mark == Mark.NOT_STEADY || mark == Mark.SENDER_LATE) {
         return mark.label();
       }
@@ -76,6 +82,7 @@ record Measured(Cell cell, String metric, List<Double> ms, List<String> disturbe
         ? ""
         : conditions.warnings().stream()
             .filter(warning -> warning.mark() != Mark.SENDER_BUSY)
+            .filter(warning -> !plan.marksFigures() || marks.contains(warning.mark()))
             .map(Warning::text)
             .collect(Collectors.joining("; "));
   }

@@ -86,12 +86,12 @@ final class ShareClaim {
                 one -> {
                   added.add(
                       new Added(
-                          Measured.of(findings, one, "p50", LoadFinding::p50),
-                          Measured.of(findings, three, "p50", LoadFinding::p50)));
+                          Measured.of(plan, findings, one, "p50", LoadFinding::p50),
+                          Measured.of(plan, findings, three, "p50", LoadFinding::p50)));
                   added.add(
                       new Added(
-                          Measured.of(findings, one, "p99", LoadFinding::p99),
-                          Measured.of(findings, three, "p99", LoadFinding::p99)));
+                          Measured.of(plan, findings, one, "p99", LoadFinding::p99),
+                          Measured.of(plan, findings, three, "p99", LoadFinding::p99)));
                 });
       }
     }

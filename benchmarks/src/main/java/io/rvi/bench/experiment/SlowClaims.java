@@ -135,6 +135,9 @@ final class SlowClaims {
   }
 
   private Status judge(SlowTable.Row row, Bounds bounds) {
+    if (!row.p50Before().marks().isEmpty() || !row.p50Settled().marks().isEmpty()) {
+      return Status.INCONCLUSIVE;
+    }
     double[] added = added(row);
     Figure median = median(added);
     Double low = median.low();

@@ -2,7 +2,9 @@ package io.rvi.bench.report;
 
 import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.Mark;
 import java.util.Collection;
+import java.util.List;
 
 /**
  * How sentences and titles say measured figures, so that none says more than the run carries: with
@@ -10,6 +12,16 @@ import java.util.Collection;
  * the unit of their figure.
  */
 final class FigureWords {
+  /** Marks that qualify every figure of a cell but are stored only on the cell. */
+  private static final List<Mark> CELL_MARKS =
+      List.of(
+          Mark.LINKS_DELAYED,
+          Mark.DEGRADED_PAIR,
+          Mark.ONE_JVM,
+          Mark.FAILED,
+          Mark.PROMISE_BROKEN,
+          Mark.PROMISE_BROKEN_BY_LOSSES);
+
   private FigureWords() {}
 
   /** Such as {@code 0.412 ms (0.401 to 0.423)}; the value alone where there is no interval. */
@@ -22,11 +34,17 @@ final class FigureWords {
   }
 
   /**
-   * Whether a title may state a figure of a cell under load: with an interval, and nothing wrong
-   * with the cell. Unlike a sentence, a title has no room for what is.
+   * Whether a title may state a figure of a cell under load: with an interval, and no mark that
+   * applies to it. Unlike a sentence, a title has no room for marks.
    */
-  static boolean isCarried(CitedFigure figure, Row cell) {
-    return hasInterval(figure) && cell.marks().isEmpty();
+  static boolean isCarried(CitedFigure figure, Row cell, boolean marksFigures) {
+    return hasInterval(figure)
+        && figure.marks().isEmpty()
+        && cell.marks().stream().noneMatch(warning -> !marksFigures || isCellMark(warning));
+  }
+
+  private static boolean isCellMark(String warning) {
+    return CELL_MARKS.stream().anyMatch(mark -> warning.startsWith(mark.label()));
   }
 
   /** The value; 0 where there is none. */

@@ -2,6 +2,7 @@ package io.rvi.bench.report;
 
 import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.Mark;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -64,7 +65,7 @@ final class PercentileDrawing {
       List<String> words = new ArrayList<>();
       for (Row row : group.rows()) {
         point(row, 0.5)
-            .filter(median -> FigureWords.isCarried(median, row))
+            .filter(median -> FigureWords.isCarried(median, row, data.marksFigures()))
             .ifPresent(median -> words.add(row.backend() + " " + FigureWords.of(median)));
       }
       if (group.replicas() == 3 && words.size() > 1 && words.size() == group.rows().size()) {
@@ -123,6 +124,8 @@ final class PercentileDrawing {
         draw(row, panel, svg);
       }
     }
+    Mark.legend(used.stream().flatMap(figure -> figure.marks().stream()))
+        .ifPresent(legend -> svg.text("soft", LEFT, 34, "start", legend));
     return svg;
   }
 
@@ -159,6 +162,10 @@ final class PercentileDrawing {
                   svg.line("ci edge", x, panel.y(figure.low()), x, panel.y(figure.high()));
                 }
                 svg.point(series, figure.atLeast(), x, panel.y(at(figure)));
+                if (!figure.marks().isEmpty()) {
+                  String letters = Mark.letters(figure.marks()).strip();
+                  svg.text("soft", x, panel.y(at(figure)) - 9, "middle", letters);
+                }
                 svg.endMark();
               });
     }

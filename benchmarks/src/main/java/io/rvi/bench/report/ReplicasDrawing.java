@@ -2,6 +2,7 @@ package io.rvi.bench.report;
 
 import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.Mark;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -74,6 +75,8 @@ final class ReplicasDrawing {
         draw(flushes.get(i), metric, panel, svg);
       }
     }
+    Mark.legend(used.stream().flatMap(figure -> figure.marks().stream()))
+        .ifPresent(legend -> svg.text("soft", LEFT, 34, "start", legend));
     return new Drawing(subject.name(), title(), subject.caption(), svg, used);
   }
 
@@ -106,7 +109,7 @@ final class ReplicasDrawing {
 
   private boolean isCarried(Row row) {
     return figure(row, subject.metrics().get(0))
-        .filter(figure -> FigureWords.isCarried(figure, row))
+        .filter(figure -> FigureWords.isCarried(figure, row, data.marksFigures()))
         .isPresent();
   }
 
@@ -186,6 +189,10 @@ final class ReplicasDrawing {
           svg.line("ci edge", x, panel.y(figure.low()), x, panel.y(figure.high()));
         }
         svg.point(series, isHollow, x, panel.y(at(figure)));
+        if (!figure.marks().isEmpty()) {
+          String letters = Mark.letters(figure.marks()).strip();
+          svg.text("soft", x, panel.y(at(figure)) - 9, "middle", letters);
+        }
         svg.endMark();
       }
     }

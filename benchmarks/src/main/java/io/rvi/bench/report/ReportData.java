@@ -21,6 +21,7 @@ import java.util.stream.Stream;
  * @param predictions what theory expected, as written before the run
  * @param claims what the run says of each claim; empty for a bundle that is older than they
  * @param sideTables what else the run showed: faults under load
+ * @param marksFigures whether figures have their own marks, as they do from rules version 2
  */
 record ReportData(
     DecisionTable table,
@@ -29,7 +30,8 @@ record ReportData(
     List<ParityRow> parity,
     List<Prediction> predictions,
     List<Claim> claims,
-    List<SideTable> sideTables) {
+    List<SideTable> sideTables,
+    boolean marksFigures) {
   /** How a cell's name shows {@code min.insync.replicas}. */
   private static final Pattern MIN_IN_SYNC = Pattern.compile("(-n\\d+)-m(\\d+)-");
 
@@ -38,6 +40,18 @@ record ReportData(
     predictions = List.copyOf(predictions);
     claims = List.copyOf(claims);
     sideTables = List.copyOf(sideTables);
+  }
+
+  /** Data under rules version 1, which marks only cells. */
+  ReportData(
+      DecisionTable table,
+      FigureBook book,
+      Conditions conditions,
+      List<ParityRow> parity,
+      List<Prediction> predictions,
+      List<Claim> claims,
+      List<SideTable> sideTables) {
+    this(table, book, conditions, parity, predictions, claims, sideTables, false);
   }
 
   /** One item, with its values in words, and whether they are equal or need not be. */

@@ -61,7 +61,8 @@ public final class ReportFiles {
             parity(parity),
             predictions(plan),
             RunJson.claims(derived.tables().getOrDefault(DerivedTables.CLAIMS, "")).claims(),
-            sideTables));
+            sideTables,
+            marksFigures(plan)));
   }
 
   /**
@@ -90,7 +91,12 @@ public final class ReportFiles {
             parity(bundle.read(Conditions.PARITY_PATH)),
             predictions(bundle.read(RunJson.PLAN_PATH)),
             RunJson.claims(bundle.has(CLAIMS_PATH) ? bundle.read(CLAIMS_PATH) : "").claims(),
-            sideTables(bundle)));
+            sideTables(bundle),
+            marksFigures(bundle.read(RunJson.PLAN_PATH))));
+  }
+
+  private static boolean marksFigures(String plan) {
+    return Json.parse(plan).path("rules").asInt(1) > 1;
   }
 
   /** Under which conditions a bundle's run was made. */

@@ -27,7 +27,7 @@ final class StoredValues {
   private static final Set<String> PROSE =
       Set.of("note", "notes", "remark", "remarks", "claim", "expected", "text");
 
-  /** Sentences that quote evidence: their marks and numbers count, in any order. */
+  /** Sentences that quote evidence: their marks and numbers count. */
   private static final Set<String> EVIDENCE = Set.of("marks", "seen", "stamp");
 
   private static final Pattern MARK_OR_NUMBER =
@@ -58,12 +58,10 @@ final class StoredValues {
       return node.valueStream().map(element -> values(field, element)).toList();
     }
     if (node.isString() && EVIDENCE.contains(field)) {
-      return MARK_OR_NUMBER
-          .matcher(node.asString())
-          .results()
-          .map(MatchResult::group)
-          .sorted()
-          .toList();
+      Stream<String> found =
+          MARK_OR_NUMBER.matcher(node.asString()).results().map(MatchResult::group);
+      // In a claim's evidence, only its position ties a number to a backend.
+      return field.equals("seen") ? found.toList() : found.sorted().toList();
     }
     if (!node.isObject()) {
       return node;
@@ -74,8 +72,12 @@ final class StoredValues {
         values.put(entry.getKey(), values(entry.getKey(), entry.getValue()));
       }
     }
-    values.values().removeAll(List.of(List.of(), NullNode.getInstance()));
+    values.values().removeIf(StoredValues::isEmpty);
     return values;
+  }
+
+  private static boolean isEmpty(Object value) {
+    return value instanceof NullNode || (value instanceof List<?> list && list.isEmpty());
   }
 
   /** The note of a latency comparison is its verdict, such as {@code slower}. */

@@ -130,6 +130,21 @@ final class LoadMarksTest {
     assertThat(table.sustained().get(0).rate().marks()).isEqualTo(only(Mark.NOT_STEADY, !steady));
   }
 
+  @ParameterizedTest
+  @CsvSource({"2, 11, true", "2, 101, false", "1, 11, false"})
+  void shouldKeepAnUnmarkedMedianForClaims(int rules, long pausedNs, boolean isKept) {
+    Plan plan = SlowFindings.plan(List.of(SlowFindings.delay(20, 1))).withRules(rules);
+    Cell cell = SlowFindings.cell("isr", 3);
+    List<JvmPauses> pauses = List.of(new JvmPauses("n1", 0, pausedNs, 0));
+    LoadConditions conditions = new LoadConditions(1_000, true, null, null, 0L, pauses, null);
+    LoadFinding load = SampleLoads.load(0, 0, false, conditions);
+    CellFinding finding = new CellFinding(cell.name(), 0, load, null, null, null);
+    Findings found = new Findings(List.of(finding), List.of(), List.of(), true);
+
+    assertThat(Measured.of(plan, found, cell, "p50", LoadFinding::p50).isSeen()).isEqualTo(isKept);
+    assertThat(Measured.of(plan, found, cell, "p99", LoadFinding::p99).isSeen()).isFalse();
+  }
+
   private static String median(LoadFinding... loads) {
     return new LoadFigures(1, true).percentile(List.of(loads), LoadFinding::p50).text();
   }

@@ -59,6 +59,35 @@ final class SlowClaimsTest {
     assertThat(status("C19", set, setMore)).isEqualTo(Status.NOT_RUN);
   }
 
+  @Test
+  void shouldNeitherConfirmNorRefuteFromClustersThatWereNotSteady() {
+    List<SlowFinding> setMore = three(SET, delay(100, 1), 230);
+    List<SlowFinding> majority = three(MAJORITY, delay(20, 1), 0);
+    List<SlowFinding> majorityMore = three(MAJORITY, delay(100, 1), 2);
+
+    for (int addedMs : new int[] {48, 8}) {
+      List<SlowFinding> set =
+          three(SET, delay(20, 1), addedMs).stream().map(SlowClaimsTest::cold).toList();
+      Claim claim = claim("C19", set, setMore, majority, majorityMore);
+
+      assertThat(claim.status()).isEqualTo(Status.INCONCLUSIVE);
+      assertThat(claim.seen()).contains("NOT STEADY");
+    }
+  }
+
+  private static SlowFinding cold(SlowFinding found) {
+    return new SlowFinding(
+        found.cell(),
+        found.fork(),
+        found.seed(),
+        found.detectionMs(),
+        found.levels(),
+        found.audit(),
+        found.counts(),
+        found.failure(),
+        SampleLoads.warmed(false, true).warmUp());
+  }
+
   /** By least squares, 100 ms outweigh 20 ms by 25 to 1: the slope would be 1.1 all the same. */
   @Test
   void shouldNotLetALongDelayOutweighAShortOne() {

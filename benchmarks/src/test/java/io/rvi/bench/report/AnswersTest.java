@@ -7,9 +7,11 @@ import io.rvi.bench.report.Conditions.Standing;
 import io.rvi.bench.report.ReportData.ParityRow;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
+import io.rvi.bench.result.Mark;
 import io.rvi.bench.result.Validity;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -199,6 +201,52 @@ final class AnswersTest {
             new Standing("id", "0123456789abcdef", Validity.DEGRADED, List.of("flush differs"))
                 .summary())
         .isEqualTo("DEGRADED: flush differs");
+  }
+
+  @Test
+  void shouldKeepAMedianInTitlesWhenOnlyTheTailIsMarked() {
+    ReportData tail = withMarkedTail("JVM PAUSES: n1", List.of());
+    ReportData both = withMarkedTail("JVM PAUSES: n1", List.of(Mark.JVM_PAUSES));
+    ReportData embedded = withMarkedTail("ONE JVM: NOT CITABLE", List.of());
+
+    assertThat(percentiles(tail)).contains("isr 0.400 ms");
+    assertThat(growth(tail)).contains("isr x2");
+    for (ReportData data : List.of(both, embedded)) {
+      assertThat(percentiles(data)).isEqualTo("Append latency by percentile");
+      assertThat(growth(data)).isEqualTo("Median append latency by replicas");
+    }
+  }
+
+  @Test
+  void shouldLabelMarkedPointsAndExplainTheLabels() {
+    ReportData data = withMarkedTail("JVM PAUSES: n1", List.of());
+    Drawing replicas = new ReplicasDrawing(data, ReplicasDrawing.LATENCY).drawing();
+
+    for (Drawing drawing : List.of(replicas, new PercentileDrawing(data).drawing())) {
+      assertThat(Objects.requireNonNull(drawing.svg()).inPage())
+          .containsOnlyOnce(">[p]</text>")
+          .containsOnlyOnce(">[p] JVM PAUSES</text>");
+    }
+  }
+
+  /** Data under rules version 2 in which pauses mark ISR's p99 at three replicas. */
+  private static ReportData withMarkedTail(String cellWarning, List<Mark> medianMarks) {
+    DecisionTable table =
+        Samples.table(
+            Samples.row("isr", 3, 2, 2, cellWarning),
+            Samples.row("isr", 5, 4, 4),
+            Samples.row("raft", 3, 1, 1));
+    CitedFigure tail = figure("latency/" + ISR + "append.response.p99", 2);
+    List<CitedFigure> figures =
+        List.of(
+            median("isr", 3, 0.4).withMarks(medianMarks),
+            median("isr", 5, 0.8),
+            median("raft", 3, 0.8),
+            figure("latency/" + ISR + "append.response.p90", 1),
+            tail.withMarks(List.of(Mark.JVM_PAUSES)));
+    ReportData data = data(List.of(), table, figures);
+    return new ReportData(
+        table, data.book(), data.conditions(), List.of(), List.of(), List.of(), List.of(), true);
   }
 
   private static String growth(ReportData data) {

@@ -72,6 +72,20 @@ final class StoredValuesTest {
     assertThat(StoredValues.match("a.json", json, json.replace("slower", "faster"))).isFalse();
   }
 
+  @Test
+  void shouldRejectSwappedEvidence() {
+    String json = "{\"seen\": \"isr 1 ms, raft 2 ms\"}";
+
+    assertThat(StoredValues.match("a.json", json, "{\"seen\": \"isr 2 ms, raft 1 ms\"}")).isFalse();
+    assertThat(StoredValues.match("a.json", json, json.replace(",", " and"))).isTrue();
+  }
+
+  @Test
+  void shouldTreatEmptyFieldsAsAbsent() {
+    assertThat(StoredValues.match("a.json", "{}", "{\"low\": null, \"marks\": []}")).isTrue();
+    assertThat(StoredValues.match("a.json", "{}", "{\"low\": 0}")).isFalse();
+  }
+
   private Bundle copy(Path source) throws IOException {
     Path target = temp.resolve(source.getFileName());
     try (Stream<Path> files = Files.walk(source)) {
