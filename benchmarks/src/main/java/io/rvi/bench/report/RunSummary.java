@@ -91,8 +91,8 @@ public final class RunSummary {
       notes.add(LoadNotes.warmUp(plan, findings));
     }
     notes.add(
-        "Tolerated: crashes after which writes resume; disk losses that acked records survive."
-            + " In parentheses: theory only.");
+        "Crashes and disk losses: the number tolerated (in parentheses: theory only)."
+            + " Failover: a leader kill on cold JVMs.");
     Column.legend(rows).ifPresent(notes::add);
     for (Row row : rows) {
       addContradiction(row, "crashes", row.faults().writesResume(), notes);

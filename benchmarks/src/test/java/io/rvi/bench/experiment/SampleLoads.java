@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Load findings with one defect at a time. */
 public final class SampleLoads {
-  private static final long MS = 1_000_000;
+  private static final long MEDIAN_NS = 1_000_000;
 
   private SampleLoads() {}
 
@@ -26,9 +26,10 @@ public final class SampleLoads {
 
   static LoadFinding load(
       long p50LateNs, long p99LateNs, boolean drifted, @Nullable LoadConditions conditions) {
-    Percentile p50 = new Percentile(0.5, MS, false, true, 3_000, MS - p50LateNs);
-    Percentile p99 = new Percentile(0.99, 10 * MS, false, true, 3_000, 10 * MS - p99LateNs);
-    Percentile p999 = new Percentile(0.999, 20 * MS, false, false, 3_000, 10 * MS);
+    Percentile p50 = new Percentile(0.5, MEDIAN_NS, false, true, 3_000, MEDIAN_NS - p50LateNs);
+    Percentile p99 =
+        new Percentile(0.99, 10 * MEDIAN_NS, false, true, 3_000, 10 * MEDIAN_NS - p99LateNs);
+    Percentile p999 = new Percentile(0.999, 20 * MEDIAN_NS, false, false, 3_000, 10 * MEDIAN_NS);
     OutcomeCounts counts = new OutcomeCounts(Map.of(Outcome.COMMITTED, 3_000L));
     return new LoadFinding(
             500,
@@ -36,7 +37,7 @@ public final class SampleLoads {
             p50,
             p99,
             p999,
-            MS,
+            MEDIAN_NS,
             p99LateNs,
             counts,
             false,
@@ -50,6 +51,6 @@ public final class SampleLoads {
 
   private static WarmUpCurve curve(boolean steady) {
     return new WarmUpCurve(
-        List.of(new WarmUpCurve.Window("open loop", 40_000, 20_000, MS, 0)), steady);
+        List.of(new WarmUpCurve.Window("open loop", 40_000, 20_000, MEDIAN_NS, 0)), steady);
   }
 }

@@ -26,6 +26,7 @@ final class SlowClaimsTest {
           delay(1, 1), delay(20, 1), delay(100, 1), delay(100, 2), delay(100, 3), delay(150, 1));
 
   @SafeVarargs
+  @SuppressWarnings("varargs") // Passed on to a method that only reads it.
   private static Claim claim(String id, List<SlowFinding>... found) {
     return Claims.of(plan(LEVELS), findings(found)).claims().stream()
         .filter(claim -> claim.id().equals(id))

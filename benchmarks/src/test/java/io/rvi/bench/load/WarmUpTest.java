@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Replays latency and compilation curves through the warm-up, on a virtual clock. */
 final class WarmUpTest {
   private static final WarmUpLimits AUTOMATIC =
-      new WarmUpLimits(Duration.ZERO, Duration.ofSeconds(300));
+      new WarmUpLimits(Duration.ZERO, Duration.ofMinutes(5));
 
   private final VirtualClock clock = new VirtualClock();
   private int window = -1;
