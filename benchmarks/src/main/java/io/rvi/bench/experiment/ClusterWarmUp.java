@@ -1,6 +1,8 @@
 package io.rvi.bench.experiment;
 
+import io.rvi.api.Consistency;
 import io.rvi.api.NodeId;
+import io.rvi.api.ReplicatedLog;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.CompilationWatch;
 import io.rvi.bench.lab.LabException;
@@ -8,6 +10,9 @@ import io.rvi.bench.load.LoadClock;
 import io.rvi.bench.load.warmup.WarmUp;
 import io.rvi.bench.load.warmup.WarmUpLimits;
 import io.rvi.spi.NodeStatus;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
 
 /** Connects a warm-up to the JVMs of a cluster. */
 public final class ClusterWarmUp {
@@ -15,11 +20,27 @@ public final class ClusterWarmUp {
 
   /** A warm-up that watches the cluster's JVMs, and fails as soon as a node does. */
   public static WarmUp of(Cluster cluster, WarmUpLimits limits) {
+    return of(cluster, limits, List.of());
+  }
+
+  /**
+   * The same for an experiment that inspects logs while it measures. The first connection or
+   * request of a new kind deoptimizes the nodes' network code for seconds, so each window includes
+   * them.
+   */
+  static WarmUp of(Cluster cluster, WarmUpLimits limits, List<ReplicatedLog> inspected) {
+    Deque<ReplicatedLog> inTurn = new ArrayDeque<>(inspected);
     CompilationWatch compilation = new CompilationWatch(cluster);
     return new WarmUp(
         limits,
         () -> {
           requireAllNodes(cluster);
+          ReplicatedLog log = inTurn.poll();
+          if (log != null) {
+            var unusedEnd = log.highWatermark(Consistency.COMMITTED);
+            var unusedDescription = cluster.describe(log.topic());
+            inTurn.add(log);
+          }
           return compilation.nextMs();
         },
         LoadClock.system());

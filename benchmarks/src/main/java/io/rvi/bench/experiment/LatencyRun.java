@@ -4,6 +4,7 @@ import io.rvi.api.LogClient;
 import io.rvi.api.ReplicatedLog;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.ClusterSpec;
+import io.rvi.bench.lab.DirtyPages;
 import io.rvi.bench.lab.Heaps;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Wiring;
@@ -72,7 +73,9 @@ final class LatencyRun {
         LogClient client = cluster.connect("load", Map.of())) {
       try {
         createTopics(cluster, client);
-        WarmUp warmUp = ClusterWarmUp.of(cluster, shape.warmUpLimits());
+        WarmUp warmUp =
+            ClusterWarmUp.of(
+                cluster, shape.warmUpLimits(), topics.stream().map(topic -> topic.log).toList());
         warmUp.prime(onAllTopics(LoadTrial::openLoop), closedLoop(cluster));
         Heaps.collect(cluster);
         if (delay.isPresent()) {
@@ -153,6 +156,7 @@ final class LatencyRun {
     for (int i = 0; i < shape.roundsOrOne(); i++) {
       Collections.shuffle(shuffled, order);
       for (Topic topic : shuffled) {
+        DirtyPages.writeBack(cluster);
         ByteCount before = ByteCount.of(cluster, topic.log);
         round.apply(topic.trial).run();
         // A follower that is still catching up would work during the next topic's round.

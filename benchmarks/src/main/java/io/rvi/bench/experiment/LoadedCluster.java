@@ -60,12 +60,13 @@ final class LoadedCluster implements AutoCloseable {
   record Load(double ratePerSecond, Duration max) {}
 
   /** Starts the load on a running cluster, which {@link #close} then ends. */
-  LoadedCluster(Cluster cluster, Cell cell, String topic, Load planned, Path historyFile)
-      throws StartException, TrialException, IOException, InterruptedException {
+  LoadedCluster(
+      Cluster cluster, LogClient client, Cell cell, String topic, Load planned, Path historyFile)
+      throws TrialException, IOException, InterruptedException {
     this.cluster = cluster;
     this.topic = topic;
     this.historyFile = historyFile;
-    LogClient client = cluster.connect("load", Map.of());
+
     TopicCreation.await(client, topic, cell.replicas());
     List<String> replicas = cluster.nodes().stream().map(NodeId::toString).toList();
     this.history =
@@ -103,7 +104,8 @@ final class LoadedCluster implements AutoCloseable {
       throws StartException, TrialException, IOException, InterruptedException {
     Cluster cluster = lab.start(spec);
     try {
-      return new LoadedCluster(cluster, cell, topic, planned, historyFile);
+      return new LoadedCluster(
+          cluster, cluster.connect("load", Map.of()), cell, topic, planned, historyFile);
     } catch (StartException | TrialException | IOException | RuntimeException e) {
       cluster.close();
       throw e;

@@ -4,6 +4,7 @@ import io.rvi.api.LogClient;
 import io.rvi.api.ReplicatedLog;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.ClusterSpec;
+import io.rvi.bench.lab.DirtyPages;
 import io.rvi.bench.lab.Heaps;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.load.OperationLog;
@@ -67,7 +68,7 @@ final class RateRun {
         LogClient client = cluster.connect("load", Map.of())) {
       TopicCreation.await(client, LoadTrial.TOPIC, step.cell().replicas());
       ReplicatedLog log = client.open(LoadTrial.TOPIC, 0);
-      WarmUp warmUp = ClusterWarmUp.of(cluster, limits);
+      WarmUp warmUp = ClusterWarmUp.of(cluster, limits, List.of(log));
       RateClimb climb = new RateClimb(plan.ladder(), plan.steps());
       for (OptionalInt next = climb.next(); next.isPresent(); next = climb.next()) {
         int rate = next.getAsInt();
@@ -90,6 +91,7 @@ final class RateRun {
       WarmUpCurve curve =
           (rungs.isEmpty() ? warmUp : warmUp.forFurtherShape()).apply(trial.openLoop());
       LoadedCluster.awaitLevel(cluster, LoadTrial.TOPIC, "before " + rate + "/s");
+      DirtyPages.writeBack(cluster);
       OperationLog operations = trial.latencyRound();
       // What ends late is counted as it ended, in findings and raw files alike.
       boolean ended = Waiting.until(() -> haveEnded(operations), END_MAX);

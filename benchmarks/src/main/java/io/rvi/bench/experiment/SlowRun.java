@@ -127,8 +127,8 @@ final class SlowRun {
   private LoadedCluster warmAndLoad(Cluster cluster)
       throws StartException, TrialException, IOException, InterruptedException {
     Cell cell = step.cell();
-    // Stays open until the cluster closes: a disconnect would deoptimize the nodes' network code.
-    LogClient client = cluster.connect("warm-up", Map.of());
+    // One client for both loads: a new connection would deoptimize the nodes' network code.
+    LogClient client = cluster.connect("load", Map.of());
     TopicCreation.await(client, TOPIC, cell.replicas());
     TopicCreation.awaitBeside(cluster, client, LoadTrial.TOPIC, cell.replicas(), TOPIC);
     ReplicatedLog log = client.open(LoadTrial.TOPIC, 0);
@@ -138,11 +138,12 @@ final class SlowRun {
     WarmUpLoad paced =
         WarmUpLoad.openLoop(append, new Arrivals.Constant(plan.ratePerSecond()), deadline);
     curve =
-        ClusterWarmUp.of(cluster, limits)
+        ClusterWarmUp.of(cluster, limits, List.of(log))
             .primeAndApply(paced, WarmUpLoad.closedLoop(append, deadline));
     Duration length = limits.min().plus(plan.lengthMax(step.levels()));
     return new LoadedCluster(
         cluster,
+        client,
         cell,
         TOPIC,
         new LoadedCluster.Load(plan.ratePerSecond(), length),

@@ -24,11 +24,13 @@ public record LoadResult(OpenLoopPlan plan, OperationLog operations, SenderCost 
   /** A percentile is marked if the sender's lateness accounts for more than this share of it. */
   public static final double LATE_ABOVE = 0.10;
 
+  /** The medians of a load's thirds may rise or fall steadily by at most this factor. */
+  public static final double STEADY_WITHIN = 1.25;
+
   /**
-   * The medians of the first and last third of a load may differ by this factor. Warm medians
-   * scatter by about 30 % on a shared machine.
+   * Without a trend they may differ by this factor, as warm medians scatter on a shared machine.
    */
-  public static final double STEADY_WITHIN = 1.4;
+  private static final double SCATTER_WITHIN = 2;
 
   /** The middle third may overshoot by this factor, so that a fall to a plateau is a trend too. */
   private static final double TREND_SLACK = 1.1;
@@ -136,8 +138,8 @@ public record LoadResult(OpenLoopPlan plan, OperationLog operations, SenderCost 
 
   /**
    * Whether response times are free of drift: a monotonic trend in the medians of their thirds that
-   * exceeds {@link #STEADY_WITHIN}. Scatter is not drift. A third whose median operation failed is
-   * not steady.
+   * exceeds {@link #STEADY_WITHIN}. Scatter within a factor of two is not drift. A third whose
+   * median operation failed is not steady.
    *
    * @param responsesNs in order of intended start, {@link Long#MAX_VALUE} for a failed operation
    */
@@ -151,7 +153,10 @@ public record LoadResult(OpenLoopPlan plan, OperationLog operations, SenderCost 
     long low = Math.min(first, last);
     long high = Math.max(first, last);
     boolean isTrend = middle * TREND_SLACK >= low && middle <= high * TREND_SLACK;
-    return Math.max(high, middle) != FAILED && !(isTrend && high > STEADY_WITHIN * low);
+    long most = Math.max(high, middle);
+    return most != FAILED
+        && most <= SCATTER_WITHIN * Math.min(low, middle)
+        && !(isTrend && high > STEADY_WITHIN * low);
   }
 
   private static long medianOfThird(long[] all, int third) {

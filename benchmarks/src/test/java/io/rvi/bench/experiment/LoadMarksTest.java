@@ -39,7 +39,9 @@ final class LoadMarksTest {
 
   @ParameterizedTest
   @CsvSource({
-    "100, 115, 130, false",
+    "100, 115, 125, false",
+    "100, 115, 130, true",
+    "400, 38, 45, true",
     "100, 200, 100, false",
     "100, 200, 150, false",
     "100, 120, 141, true",

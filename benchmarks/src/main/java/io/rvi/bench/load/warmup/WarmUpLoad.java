@@ -4,10 +4,10 @@ import io.rvi.bench.load.Arrivals;
 import io.rvi.bench.load.ClosedLoop;
 import io.rvi.bench.load.ClosedLoopPlan;
 import io.rvi.bench.load.LoadClock;
-import io.rvi.bench.load.OpenLoop;
 import io.rvi.bench.load.OpenLoopPlan;
 import io.rvi.bench.load.Operation;
 import io.rvi.bench.load.Outcome;
+import io.rvi.bench.load.RunningLoad;
 import java.time.Duration;
 import java.util.List;
 import org.HdrHistogram.Histogram;
@@ -59,8 +59,9 @@ public record WarmUpLoad(String name, Driver driver) {
           // The window's length already bounds the operations in flight.
           OpenLoopPlan plan =
               new OpenLoopPlan(arrivals, Duration.ZERO, window, Integer.MAX_VALUE, deadline);
-          return Sample.of(
-              new OpenLoop(plan, operation, LoadClock.system()).run().response(Outcome.COMMITTED));
+          try (RunningLoad running = RunningLoad.start(plan, operation)) {
+            return Sample.of(running.await().response(Outcome.COMMITTED));
+          }
         });
   }
 
