@@ -181,8 +181,8 @@ public class OpenLoopLatency {
   /** The load. */
   @State(Scope.Benchmark)
   public static class Load {
-    /** Intended appends a second. */
-    @Param("1000")
+    /** Intended appends per second. At 1,000, three Raft nodes fill two cores. */
+    @Param("250")
     public int ratePerSecond;
 
     /** What is timed: append, visible or read. */
@@ -201,7 +201,7 @@ public class OpenLoopLatency {
     public int warmUpSeconds;
 
     /** Seconds that count; with the rate above just enough operations for a p99.9. */
-    @Param("30")
+    @Param("120")
     public int seconds;
 
     /** Seconds of the floor before the cell, and of that after it; 0: no floor. */
