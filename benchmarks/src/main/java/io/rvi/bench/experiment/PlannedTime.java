@@ -27,7 +27,7 @@ public final class PlannedTime {
   /** Warming until steady, for each JVM: the nodes and the client. */
   private static final double WARM_JVM_S = 7;
 
-  private static final double MAJORITY_WARM_JVM_S = 35;
+  private static final double MAJORITY_WARM_JVM_S = 45;
 
   /** Warming one more load shape until steady. */
   private static final double FURTHER_SHAPE_S = 30;

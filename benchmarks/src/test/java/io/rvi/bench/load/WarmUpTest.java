@@ -114,6 +114,15 @@ final class WarmUpTest {
   }
 
   @Test
+  void shouldWatchTheMeasuredLoadForLongerAfterASlowWarmUp() throws InterruptedException {
+    operationsPerWindow = 150;
+    WarmUp warmUp = warmUp(AUTOMATIC, i -> 0);
+
+    assertThat(warmUp.apply(load(1, i -> 1)).seconds()).isEqualTo(200);
+    assertThat(warmUp.apply(load(1, i -> 1)).seconds()).isEqualTo(238);
+  }
+
+  @Test
   void shouldGiveUpOnALogThatCommitsNothing() throws InterruptedException {
     WarmUpCurve curve = warmUp(AUTOMATIC, i -> 0).apply(load(1, i -> 0));
 

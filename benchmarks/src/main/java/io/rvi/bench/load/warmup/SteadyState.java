@@ -26,11 +26,15 @@ public final class SteadyState {
 
   private SteadyState() {}
 
-  /** Whether windows of one load shape, in order, end in a steady state. */
-  static boolean isReached(List<Window> windows) {
+  /**
+   * Whether a curve ends in a steady state.
+   *
+   * @param first the first window of the current load shape
+   */
+  static boolean isReached(List<Window> windows, int first) {
     int end = windows.size();
     int span = span(windows);
-    if (end < 2 * span
+    if (end - first < 2 * span
         || windows.subList(end - 2 * span, end).stream().anyMatch(w -> w.operations() == 0)) {
       return false;
     }

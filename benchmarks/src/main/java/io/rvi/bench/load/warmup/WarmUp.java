@@ -88,8 +88,7 @@ public final class WarmUp {
       elapsedMs += window.lengthMs();
       emptyWindows = window.operations() == 0 ? emptyWindows + 1 : 0;
       operationsNeeded -= window.operations();
-      steady =
-          operationsNeeded <= 0 && SteadyState.isReached(windows.subList(first, windows.size()));
+      steady = operationsNeeded <= 0 && SteadyState.isReached(windows, first);
     }
     return steady;
   }
