@@ -2,7 +2,7 @@ package io.rvi.bench.cli;
 
 import io.rvi.bench.experiment.Progress;
 import io.rvi.bench.experiment.Step;
-import io.rvi.bench.result.Mark;
+import io.rvi.bench.stats.Mark;
 import java.util.Locale;
 import me.tongfei.progressbar.ConsoleProgressBarConsumer;
 import me.tongfei.progressbar.ProgressBar;

@@ -3,7 +3,7 @@ package io.rvi.bench.experiment;
 import io.rvi.bench.load.LoadResult;
 import io.rvi.bench.load.Percentile;
 import io.rvi.bench.load.warmup.WarmUpCurve;
-import io.rvi.bench.result.Mark;
+import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

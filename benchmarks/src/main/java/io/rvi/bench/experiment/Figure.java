@@ -1,8 +1,8 @@
 package io.rvi.bench.experiment;
 
-import io.rvi.bench.result.Mark;
 import io.rvi.bench.stats.Bootstrap;
 import io.rvi.bench.stats.Interval;
+import io.rvi.bench.stats.Mark;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;

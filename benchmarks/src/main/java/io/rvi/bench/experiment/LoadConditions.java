@@ -1,7 +1,7 @@
 package io.rvi.bench.experiment;
 
 import io.rvi.bench.load.SenderCost;
-import io.rvi.bench.result.Mark;
+import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,9 +1,9 @@
 package io.rvi.bench.experiment;
 
 import io.rvi.bench.load.Percentile;
-import io.rvi.bench.result.Mark;
 import io.rvi.bench.stats.Bootstrap;
 import io.rvi.bench.stats.Interval;
+import io.rvi.bench.stats.Mark;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;

@@ -5,7 +5,7 @@ import io.rvi.bench.load.Outcome;
 import io.rvi.bench.load.OutcomeCounts;
 import io.rvi.bench.load.Percentile;
 import io.rvi.bench.load.warmup.WarmUpCurve;
-import io.rvi.bench.result.Mark;
+import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

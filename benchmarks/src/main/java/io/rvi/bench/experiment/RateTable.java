@@ -3,7 +3,7 @@ package io.rvi.bench.experiment;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.Outcome;
 import io.rvi.bench.load.Percentile;
-import io.rvi.bench.result.Mark;
+import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;

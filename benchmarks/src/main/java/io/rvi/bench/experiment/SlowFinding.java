@@ -2,7 +2,7 @@ package io.rvi.bench.experiment;
 
 import io.rvi.bench.load.OutcomeCounts;
 import io.rvi.bench.load.warmup.WarmUpCurve;
-import io.rvi.bench.result.Mark;
+import io.rvi.bench.stats.Mark;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;

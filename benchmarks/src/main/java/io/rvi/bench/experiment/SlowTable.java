@@ -3,7 +3,7 @@ package io.rvi.bench.experiment;
 import io.rvi.bench.experiment.SlowFinding.Level;
 import io.rvi.bench.experiment.SlowFinding.Roles;
 import io.rvi.bench.experiment.SlowFinding.Window;
-import io.rvi.bench.result.Mark;
+import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -1,6 +1,6 @@
 package io.rvi.bench.experiment;
 
-import io.rvi.bench.result.Mark;
+import io.rvi.bench.stats.Mark;
 import java.util.List;
 
 /**

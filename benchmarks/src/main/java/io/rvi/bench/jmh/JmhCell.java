@@ -1,7 +1,7 @@
 package io.rvi.bench.jmh;
 
 import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.result.Mark;
+import io.rvi.bench.stats.Mark;
 import io.rvi.spi.CommonSettings;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -11,7 +11,7 @@ import io.rvi.bench.load.LoadResult;
 import io.rvi.bench.load.Outcome;
 import io.rvi.bench.load.Percentile;
 import io.rvi.bench.load.warmup.WarmUpLimits;
-import io.rvi.bench.result.Mark;
+import io.rvi.bench.stats.Mark;
 import io.rvi.spi.SettingType;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -6,7 +6,7 @@ import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.experiment.Tables;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
-import io.rvi.bench.result.Mark;
+import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.rvi.bench.report;
 
 import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.result.CitedFigure;
-import io.rvi.bench.result.Mark;
+import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -10,7 +10,7 @@ import io.rvi.bench.experiment.RungVerdict;
 import io.rvi.bench.load.Outcome;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
-import io.rvi.bench.result.Mark;
+import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;

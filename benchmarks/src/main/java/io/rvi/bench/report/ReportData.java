@@ -5,7 +5,7 @@ import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.experiment.Prediction;
 import io.rvi.bench.result.CitedFigure;
-import io.rvi.bench.result.Mark;
+import io.rvi.bench.stats.Mark;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

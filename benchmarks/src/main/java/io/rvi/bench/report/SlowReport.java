@@ -8,7 +8,7 @@ import io.rvi.bench.experiment.SlowLevel;
 import io.rvi.bench.experiment.SlowTable;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
-import io.rvi.bench.result.Mark;
+import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

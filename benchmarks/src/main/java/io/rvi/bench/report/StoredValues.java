@@ -1,7 +1,7 @@
 package io.rvi.bench.report;
 
 import io.rvi.bench.result.Json;
-import io.rvi.bench.result.Mark;
+import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

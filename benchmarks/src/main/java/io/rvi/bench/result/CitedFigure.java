@@ -1,5 +1,6 @@
 package io.rvi.bench.result;
 
+import io.rvi.bench.stats.Mark;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;

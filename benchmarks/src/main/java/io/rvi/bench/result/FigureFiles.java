@@ -1,5 +1,6 @@
 package io.rvi.bench.result;
 
+import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

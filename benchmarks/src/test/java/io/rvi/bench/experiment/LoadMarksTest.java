@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rvi.api.Flush;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.LoadResult;
-import io.rvi.bench.result.Mark;
+import io.rvi.bench.stats.Mark;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

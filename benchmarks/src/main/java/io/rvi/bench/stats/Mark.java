@@ -1,4 +1,4 @@
-package io.rvi.bench.result;
+package io.rvi.bench.stats;
 
 import java.util.Collection;
 import java.util.List;
