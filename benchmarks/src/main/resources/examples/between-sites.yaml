@@ -1,6 +1,7 @@
 # Links as between sites: which quantile of one follower each protocol waits for (claim C16).
 #   ./rvi run -c benchmarks/src/main/resources/examples/between-sites.yaml
 # Another lognormal delay or replicas: 3, 4 (claim C18) are worth a run of their own.
+# About 70 min.
 experiment: latency
 replicas: 3
 flush: none

@@ -3,6 +3,7 @@
 #   ./rvi run -c benchmarks/src/main/resources/examples/data-centre.yaml -P linger=0ms
 #   ./rvi run -c benchmarks/src/main/resources/examples/data-centre.yaml -P linger=0ms -P 'linkDelay=lognormal(250us, 0.6)'
 # The claim's row compares three replicas with one; the report also has bytes on disk and between nodes.
+# About 15 min.
 experiment: latency
 replicas: 1, 3
 flush: none

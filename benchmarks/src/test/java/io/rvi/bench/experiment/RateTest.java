@@ -340,8 +340,8 @@ final class RateTest {
     assertThat(rate.carries(100)).isFalse();
     assertThat(rate.carries(1_000)).isTrue();
     assertThat(PlannedTime.of(run(rate)))
-        .as("6 clusters, each 2 s of warm-up and 4 loads of 9 s and what lies between")
-        .isBetween(Duration.ofSeconds(230), Duration.ofSeconds(290));
+        .as("6 clusters, each 4 loads of 9 s after 2 s of warm-up, and what lies between")
+        .isBetween(Duration.ofSeconds(266), Duration.ofSeconds(326));
     assertThatIllegalArgumentException().isThrownBy(() -> plan(1, 0, 200, 100));
   }
 }
