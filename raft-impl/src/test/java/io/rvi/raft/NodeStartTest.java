@@ -159,7 +159,7 @@ final class NodeStartTest {
                 Settings.defaults()));
   }
 
-  private static Endpoint freeEndpoint() throws IOException {
+  static Endpoint freeEndpoint() throws IOException {
     try (ServerSocket socket = new ServerSocket()) {
       socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
       return new Endpoint("127.0.0.1", socket.getLocalPort());

@@ -16,11 +16,9 @@ import org.apache.ratis.util.ProtoUtils;
 /**
  * Keeps a follower from acknowledging entries to a leader after it has voted in a later term.
  *
- * <p>Ratis 3.3.0 looks at the term when entries arrive, appends them without the lock that a vote
- * takes, and says "success" without another look. So it may vote, by a log that still lacks the
- * entries, for a candidate that lacks them too, and then acknowledge them to the old leader, which
- * commits what the new one does not have. The reply is made once the entries are in the log: a vote
- * that did not see them is seen here, by the term that it raised.
+ * <p>{@link AppendFence} keeps messages from raising the term during an append. This check covers
+ * what it does not order: replies to heartbeats, and a candidate that raises its own term just as
+ * entries arrive, which Ratis 3.3.0 does without the replica's lock.
  *
  * <p>The term of a reply is no help, as a follower that hears of a term with the entries still
  * names the one before. What counts is the leader's, and a stream of entries is of one leader in

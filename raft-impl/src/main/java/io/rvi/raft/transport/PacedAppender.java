@@ -39,6 +39,12 @@ final class PacedAppender extends GrpcLogAppender {
 
   @Override
   public void start() {
+    if (!getLeaderState().isFollowerBootstrapping(getFollower()) && !followerIsVoter()) {
+      // A leader elected during a removal completes it but keeps the removed node's appender, and
+      // then can never add that node again. For a non-voter, restart only removes the appender.
+      getLeaderState().restart(this);
+      return;
+    }
     super.start();
     checks.rounds(this).started(this);
     if (!isRunning()) {
@@ -48,9 +54,19 @@ final class PacedAppender extends GrpcLogAppender {
 
   @Override
   public CompletableFuture<LifeCycle.State> stopAsync() {
+    boolean stillNeeded = isRunning() && followerIsVoter();
     CompletableFuture<LifeCycle.State> end = super.stopAsync();
     checks.rounds(this).ended(this);
+    if (stillNeeded) {
+      // When Ratis gives up on a new voter, it also drops every appender that it has ever
+      // restarted. Those voters would receive nothing until the next election.
+      getLeaderState().restart(this);
+    }
     return end;
+  }
+
+  private boolean followerIsVoter() {
+    return getServer().getRaftConf().getCurrentPeers().contains(getFollower().getPeer());
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.rvi.raft.transport;
 
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcFactory;
+import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
@@ -9,8 +10,8 @@ import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 
 /**
- * Ratis's gRPC transport with {@link PacedAppender} in a leader. Ratis makes an instance by the
- * name of this class.
+ * Ratis's gRPC transport with {@link PacedAppender} in a leader and {@link FencedServer} in a
+ * follower. Ratis makes an instance by the name of this class.
  */
 public final class PacedGrpc implements RpcType {
   /** Tries to make an appender while another of the same group is being ended. */
@@ -35,6 +36,11 @@ public final class PacedGrpc implements RpcType {
     Factory(Parameters parameters) {
       super(parameters);
       this.checks = LeadershipChecks.of(parameters);
+    }
+
+    @Override
+    public GrpcServices newRaftServerRpc(RaftServer server) {
+      return super.newRaftServerRpc(FencedServer.around(server));
     }
 
     /**

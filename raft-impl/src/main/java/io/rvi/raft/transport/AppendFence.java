@@ -1,0 +1,172 @@
+package io.rvi.raft.transport;
+
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.ReentrantLock;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.util.LifeCycle;
+import org.apache.ratis.util.function.CheckedSupplier;
+
+/**
+ * Orders the appends and votes that reach one replica, and holds each acknowledgement until the
+ * entries are flushed.
+ *
+ * <p>Ratis 3.3.0 checks the leader's term under its lock but appends outside it, so a delayed
+ * append can truncate what a later leader committed. Here <b>no message raises the term while an
+ * append is in flight</b>. Ratis itself suspends the election timer for that time.
+ *
+ * <p>Ratis also reports success before the flush, both for writes that follow a truncation and for
+ * entries that it already has in memory. Here <b>success waits for the flush index</b>. That index
+ * is too high while a truncation is queued. A batch of new entries completes only after the
+ * truncation; a batch that overlaps the log is made to wait for the appends before it.
+ *
+ * <p>In steady state nothing waits. A wait that exceeds the request timeout fails the request, and
+ * its sender retries. Thread-safe.
+ */
+final class AppendFence {
+  private static final Executor NEXT_POLL =
+      CompletableFuture.delayedExecutor(2, TimeUnit.MILLISECONDS);
+
+  private final ReentrantLock delivery = new ReentrantLock();
+  private final long timeoutNanos;
+
+  /** Done once every delivered append has succeeded or failed. Written under the lock. */
+  private volatile CompletableFuture<?> inFlight = CompletableFuture.completedFuture(null);
+
+  AppendFence(long timeoutNanos) {
+    this.timeoutNanos = timeoutNanos;
+  }
+
+  CompletableFuture<AppendEntriesReplyProto> append(
+      RaftServer.Division replica, AppendEntriesRequestProto request) throws IOException {
+    RaftServer server = replica.getRaftServer();
+    RaftLog log = replica.getRaftLog();
+    if (request.getEntriesCount() == 0) {
+      return heartbeat(replica, request);
+    }
+    lock();
+    try {
+      if (canAdvanceTerm(replica, request)
+          || request.getEntries(0).getIndex() < log.getNextIndex()) {
+        drain();
+      }
+      CompletableFuture<AppendEntriesReplyProto> flushed =
+          server
+              .appendEntriesAsync(withVerifiedCommit(log, request))
+              .thenCompose(reply -> whenFlushed(log, reply));
+      inFlight = inFlight.isDone() ? flushed : CompletableFuture.allOf(inFlight, flushed);
+      return flushed;
+    } finally {
+      delivery.unlock();
+    }
+  }
+
+  /** Runs a call that may raise the term, with no append in flight. */
+  <T> T exclusively(CheckedSupplier<T, IOException> call) throws IOException {
+    lock();
+    try {
+      drain();
+      return call.get();
+    } finally {
+      delivery.unlock();
+    }
+  }
+
+  private CompletableFuture<AppendEntriesReplyProto> heartbeat(
+      RaftServer.Division replica, AppendEntriesRequestProto request) throws IOException {
+    RaftLog log = replica.getRaftLog();
+    CheckedSupplier<CompletableFuture<AppendEntriesReplyProto>, IOException> deliver =
+        () -> replica.getRaftServer().appendEntriesAsync(withVerifiedCommit(log, request));
+    return (canAdvanceTerm(replica, request) ? exclusively(deliver) : deliver.get())
+        .thenApply(reply -> withMatchIndex(log, request, reply));
+  }
+
+  /** Directly, or by starting a joining replica's election timer, which ignores earlier appends. */
+  private static boolean canAdvanceTerm(
+      RaftServer.Division replica, AppendEntriesRequestProto request) {
+    DivisionInfo info = replica.getInfo();
+    return request.getLeaderTerm() > info.getCurrentTerm()
+        || (!request.getInitializing() && info.getLifeCycleState() == LifeCycle.State.STARTING);
+  }
+
+  /**
+   * Without a previous entry, Ratis commits one entry more than the request has verified. If that
+   * entry is from a deposed leader, the replica could never replace it.
+   */
+  private static AppendEntriesRequestProto withVerifiedCommit(
+      RaftLog log, AppendEntriesRequestProto request) {
+    long verified = Math.max(request.getEntriesCount() - 1L, log.getLastCommittedIndex());
+    return request.hasPreviousLog() || request.getLeaderCommit() <= verified
+        ? request
+        : request.toBuilder().setLeaderCommit(verified).build();
+  }
+
+  /**
+   * Ratis acknowledges entries only in the reply to their batch. If that reply is lost in an idle
+   * group, a voter change waits forever. So heartbeats repeat the acknowledgement.
+   */
+  private AppendEntriesReplyProto withMatchIndex(
+      RaftLog log, AppendEntriesRequestProto heartbeat, AppendEntriesReplyProto reply) {
+    long previous = heartbeat.getPreviousLog().getIndex();
+    // In this order: an append joins inFlight before it releases the lock.
+    boolean flushed = !delivery.isLocked() && inFlight.isDone() && log.getFlushIndex() >= previous;
+    return flushed && heartbeat.hasPreviousLog() && reply.getResult() == AppendResult.SUCCESS
+        ? reply.toBuilder().setMatchIndex(previous).build()
+        : reply;
+  }
+
+  private CompletableFuture<AppendEntriesReplyProto> whenFlushed(
+      RaftLog log, AppendEntriesReplyProto reply) {
+    CompletableFuture<AppendEntriesReplyProto> result = new CompletableFuture<>();
+    poll(log, reply, result, System.nanoTime() + timeoutNanos);
+    return result;
+  }
+
+  /** Ratis has no notification for a completed flush. */
+  private static void poll(
+      RaftLog log,
+      AppendEntriesReplyProto reply,
+      CompletableFuture<AppendEntriesReplyProto> result,
+      long deadline) {
+    if (reply.getResult() != AppendResult.SUCCESS || log.getFlushIndex() >= reply.getMatchIndex()) {
+      result.complete(reply);
+    } else if (System.nanoTime() - deadline > 0) {
+      result.completeExceptionally(
+          new IOException("entry " + reply.getMatchIndex() + " is not flushed yet"));
+    } else {
+      NEXT_POLL.execute(() -> poll(log, reply, result, deadline));
+    }
+  }
+
+  private void lock() throws IOException {
+    try {
+      if (!delivery.tryLock(timeoutNanos, TimeUnit.NANOSECONDS)) {
+        throw new IOException("an earlier append or vote is still being delivered");
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("interrupted while waiting for an earlier append or vote", e);
+    }
+  }
+
+  private void drain() throws IOException {
+    try {
+      // A failed append was reported to its own sender; here only its end matters.
+      inFlight.handle((reply, failure) -> true).get(timeoutNanos, TimeUnit.NANOSECONDS);
+    } catch (ExecutionException | TimeoutException e) {
+      throw new IOException("earlier appends are still in flight", e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("interrupted while waiting for earlier appends", e);
+    }
+  }
+}

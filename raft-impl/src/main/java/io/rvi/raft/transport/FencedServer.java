@@ -1,0 +1,129 @@
+package io.rvi.raft.transport;
+
+import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.Map;
+import java.util.WeakHashMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.util.LifeCycle;
+import org.apache.ratis.util.ProtoUtils;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The server as its gRPC services see it: appends, votes and election requests pass through the
+ * replica's {@link AppendFence}, and all other calls are forwarded unchanged.
+ */
+final class FencedServer implements InvocationHandler {
+  private final RaftServer server;
+  private final long timeoutNanos;
+
+  /** By instance, because the appends of a closed replica may never complete. */
+  private final Map<RaftServer.Division, AppendFence> fences = new WeakHashMap<>();
+
+  private FencedServer(RaftServer server) {
+    this.server = server;
+    this.timeoutNanos =
+        RaftServerConfigKeys.Rpc.requestTimeout(server.getProperties())
+            .toLong(TimeUnit.NANOSECONDS);
+  }
+
+  static RaftServer around(RaftServer server) {
+    return (RaftServer)
+        Proxy.newProxyInstance(
+            RaftServer.class.getClassLoader(),
+            new Class<?>[] {RaftServer.class},
+            new FencedServer(server));
+  }
+
+  @Override
+  public @Nullable Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
+    try {
+      return switch (method.getName()) {
+        case "appendEntriesAsync" -> append((AppendEntriesRequestProto) arguments[0]);
+        case "requestVote" -> vote((RequestVoteRequestProto) arguments[0]);
+        case "startLeaderElection" -> campaign((StartLeaderElectionRequestProto) arguments[0]);
+        default -> method.invoke(server, arguments);
+      };
+    } catch (InvocationTargetException e) {
+      throw e.getTargetException();
+    }
+  }
+
+  private CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request) {
+    try {
+      RaftServer.Division replica = replica(request.getServerRequest());
+      return fence(replica).append(replica, request);
+    } catch (IOException | IllegalStateException e) { // The latter: its log is not open.
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  private RequestVoteReplyProto vote(RequestVoteRequestProto request) throws IOException {
+    RaftServer.Division replica = replica(request.getServerRequest());
+    if (replica.getInfo().getLifeCycleState() == LifeCycle.State.STARTING) {
+      enableVoting(replica, request);
+    }
+    RequestVoteReplyProto reply =
+        request.getPreVote()
+            ? server.requestVote(request)
+            : fence(replica).exclusively(() -> server.requestVote(request));
+    // Ratis shuts down a candidate that is not a voter, even one that is waiting to be added.
+    // Only the catalog decides when a replica is no longer needed.
+    return reply.toBuilder().setShouldShutdown(false).build();
+  }
+
+  /**
+   * A replica that is joining or leaving refuses to vote until a leader contacts it, although the
+   * election of that leader may need its vote. A heartbeat in its current term, which carries and
+   * commits nothing, ends that state. An empty replica may be a wiped one, and keeps refusing.
+   */
+  private void enableVoting(RaftServer.Division replica, RequestVoteRequestProto request)
+      throws IOException {
+    TermIndex last = replica.getRaftLog().getLastEntryTermIndex();
+    if (last == null || last.compareTo(TermIndex.valueOf(request.getCandidateLastEntry())) > 0) {
+      return;
+    }
+    RaftRpcRequestProto.Builder sender = request.getServerRequest().toBuilder();
+    RaftPeerId leader = replica.getInfo().getLeaderId();
+    if (leader != null) {
+      sender.setRequestorId(leader.toByteString()); // Ratis accepts one leader per term.
+    }
+    var unused =
+        append(
+            AppendEntriesRequestProto.newBuilder()
+                .setServerRequest(sender)
+                .setLeaderTerm(replica.getInfo().getCurrentTerm())
+                .setLeaderCommit(RaftLog.INVALID_LOG_INDEX)
+                .build());
+  }
+
+  private StartLeaderElectionReplyProto campaign(StartLeaderElectionRequestProto request)
+      throws IOException {
+    return fence(replica(request.getServerRequest()))
+        .exclusively(() -> server.startLeaderElection(request));
+  }
+
+  private RaftServer.Division replica(RaftRpcRequestProto request) throws IOException {
+    return server.getDivision(ProtoUtils.toRaftGroupId(request.getRaftGroupId()));
+  }
+
+  private synchronized AppendFence fence(RaftServer.Division replica) {
+    return fences.computeIfAbsent(replica, opened -> new AppendFence(timeoutNanos));
+  }
+}

@@ -1,0 +1,118 @@
+package io.rvi.raft;
+
+import static io.rvi.raft.ScriptedGroup.configuration;
+import static io.rvi.raft.ScriptedGroup.entries;
+import static io.rvi.raft.ScriptedGroup.peer;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import io.rvi.raft.machine.FollowerProgress;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
+import org.apache.ratis.util.CodeInjectionForTesting;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Real Ratis servers in the states that a failure during a voter change leaves behind. */
+@Tag("slow")
+final class InterruptedVoterChangeTest {
+  private static final String ON_SEND = "GrpcServicesImpl.sendRequest";
+
+  private ScriptedGroup group;
+
+  @BeforeEach
+  void createGroup(@TempDir Path root) throws IOException {
+    group = new ScriptedGroup(root);
+  }
+
+  @AfterEach
+  void closeGroup() throws IOException {
+    CodeInjectionForTesting.remove(ON_SEND);
+    group.close();
+  }
+
+  @Test
+  void shouldAddANodeAgainWhoseRemovalSpannedAnElection() throws Exception {
+    RaftServer.Division leader = electDuringRemovalOfNode3();
+    group.start(3, 1, 2);
+
+    assertThat(group.configure(1, 1, 2, 3)).isTrue();
+    assertThat(leader.getRaftConf().getCurrentPeers()).hasSize(3);
+  }
+
+  @Test
+  void shouldNotShutDownAReplicaThatMissedItsRemoval() throws Exception {
+    electDuringRemovalOfNode3();
+
+    RequestVoteReplyProto reply = group.requestVote(3, 1);
+
+    assertThat(reply.getServerReply().getSuccess()).isFalse();
+    assertThat(reply.getShouldShutdown()).isFalse();
+  }
+
+  @Test
+  void shouldElectALeaderThatNeedsTheVoteOfAJoiningReplica() throws Exception {
+    RaftServer.Division candidate = group.start(1, 1, 3);
+    group.start(2, 1, 3);
+    group.start(3, 1, 3).close();
+    // Node 3 fails after adding node 2, but before it has addressed node 2 as a voter.
+    group.send(1, configuration(List.of(), group.peers(1, 2, 3))).get();
+    group.send(2, configuration(List.of(), group.peers(1, 2, 3)).setInitializing(true)).get();
+
+    group.elect(1);
+
+    assertThat(candidate.getRaftLog().getLastCommittedIndex()).isPositive();
+  }
+
+  @Test
+  void shouldRefuseTheVoteOfAnEmptyJoiningReplica() throws Exception {
+    group.start(2, 1, 3);
+
+    assertThatExceptionOfType(StatusRuntimeException.class)
+        .isThrownBy(() -> group.requestVote(1, 2))
+        .withMessageContaining("STARTING");
+  }
+
+  @Test
+  void shouldKeepReplicatingToAVoterAfterGivingUpOnANewOne() throws Exception {
+    RaftServer.Division leader = group.start(1, 1, 2);
+    group.start(2, 1, 2);
+    group.start(3, 1, 2).close();
+    group.send(1, entries(1, 0, 0, 1)).get();
+    AtomicBoolean failed = new AtomicBoolean();
+    CodeInjectionForTesting.put(
+        ON_SEND,
+        (local, remote, arguments) -> {
+          if (arguments[0] instanceof AppendEntriesRequestProto && !failed.getAndSet(true)) {
+            throw new IllegalStateException("makes Ratis restart the appender");
+          }
+          return true;
+        });
+    group.elect(1);
+
+    assertThat(group.configure(1, 1, 2, 3)).isFalse();
+
+    assertThat(FollowerProgress.of(leader.getInfo()))
+        .extracting(FollowerProgress::id)
+        .containsExactly(peer(2));
+  }
+
+  private RaftServer.Division electDuringRemovalOfNode3() throws Exception {
+    RaftServer.Division leader = group.start(1, 1, 2, 3);
+    group.start(2, 1, 2, 3);
+    for (int node = 1; node <= 2; node++) {
+      group.send(node, configuration(group.peers(1, 2, 3), group.peers(1, 2))).get();
+    }
+    group.elect(1);
+    return leader;
+  }
+}

@@ -1,0 +1,238 @@
+package io.rvi.raft;
+
+import static io.rvi.raft.Waits.await;
+
+import io.rvi.api.NodeId;
+import io.rvi.raft.config.RaftSettings;
+import io.rvi.raft.config.RatisProperties;
+import io.rvi.raft.transport.NodeServices;
+import io.rvi.raft.transport.OpenedGate;
+import io.rvi.raft.wire.Names;
+import io.rvi.spi.Endpoint;
+import io.rvi.spi.Settings;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.conf.Parameters;
+import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.grpc.GrpcConfigKeys;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.RaftGroup;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.protocol.SetConfigurationRequest;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.statemachine.StateMachine;
+import org.apache.ratis.statemachine.impl.BaseStateMachine;
+import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
+import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
+import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
+import org.apache.ratis.util.ProtoUtils;
+
+/**
+ * Real Ratis servers with a node's transport, on loopback. They start no election by themselves,
+ * and the test sends them the messages of their peers over gRPC.
+ */
+final class ScriptedGroup implements AutoCloseable {
+  private static final RaftGroupId GROUP = Names.catalog("scripted");
+  private static final int NODES = 3;
+
+  private final Path root;
+  private final List<Endpoint> endpoints = new ArrayList<>();
+  private final List<ManagedChannel> channels = new ArrayList<>();
+  private final Map<Integer, RaftServer> servers = new ConcurrentHashMap<>();
+  private final Map<String, String> settings =
+      new HashMap<>(
+          Map.of(
+              "failureDetection", "2s",
+              "flush", "group",
+              "raft.server.rpc.request.timeout", "1s",
+              "raft.server.rpc.first-election.timeout.min", "600s",
+              "raft.server.rpc.first-election.timeout.max", "601s"));
+
+  ScriptedGroup(Path root) throws IOException {
+    this.root = root;
+    while (endpoints.size() < NODES) {
+      Endpoint endpoint = NodeStartTest.freeEndpoint();
+      if (!endpoints.contains(endpoint)) {
+        endpoints.add(endpoint);
+        channels.add(
+            NettyChannelBuilder.forAddress(endpoint.host(), endpoint.port())
+                .proxyDetector(address -> null)
+                .usePlaintext()
+                .build());
+      }
+    }
+  }
+
+  void set(String key, Object value) {
+    settings.put(key, value.toString());
+  }
+
+  RaftServer.Division start(int node, int... voters) throws IOException {
+    return start(node, new BaseStateMachine(), voters);
+  }
+
+  RaftServer.Division start(int node, StateMachine machine, int... voters) throws IOException {
+    RaftProperties properties =
+        RatisProperties.server(
+            Settings.resolve(RaftSettings.all(), settings), NODES, endpoints.get(node - 1));
+    RatisProperties.storage(properties, root.resolve("n" + node));
+    Parameters parameters = new Parameters();
+    GrpcConfigKeys.Server.setServicesCustomizer(
+        parameters,
+        new NodeServices(new OpenedGate(), group -> replica(node).getInfo().getCurrentTerm()));
+    RaftServer server =
+        RaftServer.newBuilder()
+            .setServerId(peer(node))
+            .setGroup(RaftGroup.valueOf(GROUP, peers(voters)))
+            .setProperties(properties)
+            .setParameters(parameters)
+            .setStateMachine(machine)
+            .build();
+    servers.put(node, server);
+    server.start();
+    return replica(node);
+  }
+
+  private RaftServer.Division replica(int node) {
+    try {
+      return Objects.requireNonNull(servers.get(node)).getDivision(GROUP);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  static RaftPeerId peer(int node) {
+    return Names.peer(new NodeId(node));
+  }
+
+  List<RaftPeer> peers(int... nodes) {
+    return Arrays.stream(nodes)
+        .mapToObj(
+            node ->
+                RaftPeer.newBuilder()
+                    .setId(peer(node))
+                    .setAddress(endpoints.get(node - 1).toString())
+                    .build())
+        .toList();
+  }
+
+  /** A request with the entries from {@code first} up to, but excluding, {@code end}. */
+  static AppendEntriesRequestProto.Builder entries(
+      long term, long previousTerm, long first, long end) {
+    var request = AppendEntriesRequestProto.newBuilder().setLeaderTerm(term).setLeaderCommit(-1);
+    if (first > 0) {
+      request.setPreviousLog(TermIndex.valueOf(previousTerm, first - 1).toProto());
+    }
+    for (long index = first; index < end; index++) {
+      request.addEntriesBuilder().setTerm(term).setIndex(index).getMetadataEntryBuilder();
+    }
+    return request;
+  }
+
+  /** A request whose only entry, the first of term 1, is a joint configuration. */
+  static AppendEntriesRequestProto.Builder configuration(List<RaftPeer> from, List<RaftPeer> to) {
+    var request = entries(1, 0, 0, 1);
+    request
+        .getEntriesBuilder(0)
+        .getConfigurationEntryBuilder()
+        .addAllOldPeers(ProtoUtils.toRaftPeerProtos(from))
+        .addAllPeers(ProtoUtils.toRaftPeerProtos(to));
+    return request;
+  }
+
+  /** Sends a request as node 3, on a new stream. Yields the acknowledged index, or -1. */
+  CompletableFuture<Long> send(int node, AppendEntriesRequestProto.Builder request) {
+    CompletableFuture<Long> acknowledged = new CompletableFuture<>();
+    StreamObserver<AppendEntriesReplyProto> replies =
+        new StreamObserver<>() {
+          @Override
+          public void onNext(AppendEntriesReplyProto reply) {
+            acknowledged.complete(reply.getServerReply().getSuccess() ? reply.getMatchIndex() : -1);
+          }
+
+          @Override
+          public void onError(Throwable failure) {
+            onCompleted();
+          }
+
+          @Override
+          public void onCompleted() {
+            acknowledged.complete(-1L);
+          }
+        };
+    RaftServerProtocolServiceGrpc.newStub(channels.get(node - 1))
+        .appendEntries(replies)
+        .onNext(request.setServerRequest(header(3, node)).build());
+    return acknowledged.orTimeout(30, TimeUnit.SECONDS);
+  }
+
+  /** Requests a vote for term 2, for a candidate whose log holds only the first entry of term 1. */
+  RequestVoteReplyProto requestVote(int candidate, int voter) {
+    return RaftServerProtocolServiceGrpc.newBlockingStub(channels.get(voter - 1))
+        .withDeadlineAfter(30, TimeUnit.SECONDS)
+        .requestVote(
+            RequestVoteRequestProto.newBuilder()
+                .setServerRequest(header(candidate, voter))
+                .setCandidateTerm(2)
+                .setCandidateLastEntry(TermIndex.valueOf(1, 0).toProto())
+                .build());
+  }
+
+  /** Transfers leadership from node 3 to a node that has the first entry of term 1. */
+  void elect(int node) throws IOException {
+    replica(node)
+        .getRaftServer()
+        .startLeaderElection(
+            StartLeaderElectionRequestProto.newBuilder()
+                .setServerRequest(header(3, node))
+                .setLeaderLastEntry(TermIndex.valueOf(1, 0).toProto())
+                .build());
+    await("node " + node + " to lead", () -> replica(node).getInfo().isLeaderReady());
+  }
+
+  boolean configure(int leader, int... voters) throws Exception {
+    var request =
+        new SetConfigurationRequest(ClientId.randomId(), peer(leader), GROUP, 0, peers(voters));
+    return replica(leader)
+        .getRaftServer()
+        .setConfigurationAsync(request)
+        .get(30, TimeUnit.SECONDS)
+        .isSuccess();
+  }
+
+  private static RaftRpcRequestProto.Builder header(int from, int to) {
+    return RaftRpcRequestProto.newBuilder()
+        .setRequestorId(peer(from).toByteString())
+        .setReplyId(peer(to).toByteString())
+        .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(GROUP));
+  }
+
+  @Override
+  public void close() throws IOException {
+    channels.forEach(ManagedChannel::shutdownNow);
+    servers.keySet().forEach(node -> replica(node).close());
+    for (RaftServer server : servers.values()) {
+      server.close();
+    }
+  }
+}
