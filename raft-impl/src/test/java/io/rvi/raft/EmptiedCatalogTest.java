@@ -2,6 +2,7 @@ package io.rvi.raft;
 
 import static io.rvi.raft.DataDirs.deleteTree;
 import static io.rvi.raft.Waits.await;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.rvi.api.ErrorCode;
@@ -13,6 +14,7 @@ import io.rvi.contract.EmbeddedClusters;
 import io.rvi.raft.storage.SegmentFile;
 import io.rvi.raft.storage.SegmentScanner;
 import io.rvi.raft.wire.Names;
+import io.rvi.spi.NodeStatus;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,13 +27,16 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.util.CodeInjectionForTesting;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the catalog, which has nothing above it, makes of a node whose directory was emptied. */
 final class EmptiedCatalogTest {
   private static final int PARTITIONS = 3;
+  private static final String ON_APPEND = "RaftServerImpl.appendEntries";
 
   private ContractCluster cluster;
   private LogClient client;
@@ -45,6 +50,7 @@ final class EmptiedCatalogTest {
 
   @AfterEach
   void stopCluster() {
+    CodeInjectionForTesting.remove(ON_APPEND);
     cluster.close();
   }
 
@@ -87,6 +93,44 @@ final class EmptiedCatalogTest {
     client.createTopic("decided", 1, 1).get();
   }
 
+  @Test
+  @Tag("slow")
+  void shouldRegainItsVoteAfterACrashHalfwayThroughTheRejoin() throws Exception {
+    // given a wiped node that was removed, and has copied only the log from before its removal
+    NodeId other = cluster.nodes().get(0);
+    NodeId wiped = cluster.nodes().get(2);
+    Path home = cluster.dataDir(wiped);
+    await("the first configuration", () -> voters(wiped).size() == 3);
+    cluster.kill(wiped);
+    Path prefix = Files.move(home, home.resolveSibling("prefix"));
+    CodeInjectionForTesting.put(
+        ON_APPEND,
+        (local, remote, arguments) -> {
+          if (local.equals(Names.peer(wiped))) {
+            throw new IllegalStateException("the link is cut");
+          }
+          return true;
+        });
+    cluster.start(wiped);
+    await("the removal", () -> Files.exists(home.resolve("groups.list")));
+    for (NodeId node : cluster.nodes()) {
+      cluster.kill(node);
+    }
+    CodeInjectionForTesting.remove(ON_APPEND);
+    deleteTree(home);
+    Files.move(prefix, home);
+    assertThat(voters(other)).hasSize(2);
+
+    // when
+    for (NodeId node : cluster.nodes()) {
+      cluster.start(node);
+    }
+
+    // then
+    await("its vote", () -> voters(other).size() == 3);
+    assertThat(cluster.status(wiped).state()).isEqualTo(NodeStatus.State.RUNNING);
+  }
+
   /**
    * Whether a topic is known: then a partition that it lacks is the complaint. Asked by a client of
    * its own each time, as one remembers topics.
@@ -111,7 +155,8 @@ final class EmptiedCatalogTest {
     Path data = cluster.dataDir(node);
     Set<String> voters = new TreeSet<>();
     try {
-      String name = Files.readString(data.resolve("identity")).split(" ", -1)[1];
+      List<String> identity = Files.readAllLines(data.resolve("identity"));
+      String name = identity.get(identity.size() - 1).split(" ", -1)[1];
       String group = Names.catalog(name).getUuid().toString();
       for (SegmentFile file : SegmentFile.of(data.resolve("groups").resolve(group))) {
         SegmentScanner scanner = SegmentScanner.open(file);

@@ -109,16 +109,53 @@ final class StorageFaultsTest {
     // given
     NodeId follower = follower();
     cluster.kill(follower);
-    SegmentFile newest = newestSegment(follower);
-    List<Integer> entries = entries(newest);
-    int left = entries.get(entries.size() - 3);
-    Files.write(newest.path(), Arrays.copyOf(Files.readAllBytes(newest.path()), left));
+    loseLastEntries(follower, 3);
 
     // when
     cluster.start(follower);
 
     // then
     await("the follower to be level", () -> isLevel(follower));
+  }
+
+  /** The former leader loses the most and starts first. With 1, every replica loses a record. */
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  @Tag("slow")
+  void shouldRecoverTheLogOfTheMajorityAfterAllNodesCrash(int lostByFollowers) throws Exception {
+    // given
+    NodeId leader = leader();
+    List<NodeId> followers = cluster.nodes().stream().filter(n -> !n.equals(leader)).toList();
+    for (NodeId follower : followers) {
+      cluster.kill(follower);
+      loseLastEntries(follower, lostByFollowers);
+    }
+    cluster.kill(leader);
+    loseLastEntries(leader, 10);
+
+    // when
+    cluster.start(leader);
+    for (NodeId follower : followers) {
+      cluster.start(follower);
+    }
+
+    // then
+    long offset =
+        cluster
+            .connect("after", Map.of("request.deadline", "30s"))
+            .open(TOPIC, 0)
+            .append(new byte[1])
+            .get()
+            .offset();
+    assertThat(offset).isBetween((long) RECORDS - lostByFollowers, (long) RECORDS);
+    await("the former leader to catch up", () -> highWatermarkOn(leader) == offset + 1);
+  }
+
+  private void loseLastEntries(NodeId node, int count) throws IOException {
+    SegmentFile newest = newestSegment(node);
+    List<Integer> entries = entries(newest);
+    int left = count == 0 ? endOfEntries(newest) : entries.get(entries.size() - count);
+    Files.write(newest.path(), Arrays.copyOf(Files.readAllBytes(newest.path()), left));
   }
 
   @Test
@@ -472,6 +509,11 @@ final class StorageFaultsTest {
     // then
     assertThat(appended.offset()).isEqualTo(RECORDS);
     assertThat(leader()).isNotEqualTo(hung);
+
+    // and once its disk recovers, it counts towards a majority again without a restart
+    healed.countDown();
+    cluster.kill(leader());
+    assertThat(log.append(new byte[1]).get().offset()).isEqualTo(RECORDS + 1);
   }
 
   /** As long as the test lasts, and at most a minute. */
@@ -532,7 +574,7 @@ final class StorageFaultsTest {
       String group = newest.path().resolve("../..").normalize().getFileName().toString();
       Path mark = cluster.dataDir(node).resolve("marks").resolve(group);
       return Files.exists(mark)
-          && Long.parseLong(Files.readString(mark).strip()) == newest.firstIndex();
+          && Long.parseLong(Files.readAllLines(mark).get(1)) == newest.firstIndex();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

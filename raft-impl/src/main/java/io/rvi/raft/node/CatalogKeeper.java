@@ -1,7 +1,6 @@
 package io.rvi.raft.node;
 
 import io.rvi.api.NodeId;
-import io.rvi.raft.wire.Names;
 import io.rvi.raft.wire.ReplicaStatus;
 import io.rvi.spi.NodeSpec;
 import io.rvi.spi.StartException;
@@ -14,7 +13,9 @@ import java.util.TreeSet;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.util.LifeCycle;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,13 +40,19 @@ import org.slf4j.LoggerFactory;
 final class CatalogKeeper {
   private static final Logger LOG = LoggerFactory.getLogger(CatalogKeeper.class);
   private static final long PERIOD_MS = 50;
+  private static final String REPAIR = "joining the catalog";
+
+  /** Longer than a usual election, so that a failover causes no extra requests. */
+  private static final int LEADERLESS_LOOKS_MAX = 40;
 
   private final NodeSpec spec;
   private final GroupRegistry registry;
   private final GroupCarrier carrier;
   private final CatalogPeers peers;
+  private final Repairs repairs;
   private final Consumer<String> failed;
   private final ScheduledThreadPoolExecutor thread;
+  private int leaderlessLooks;
 
   /**
    * A keeper that does nothing before {@link #start}.
@@ -53,11 +60,16 @@ final class CatalogKeeper {
    * @param failed told when the catalog can't be opened
    */
   CatalogKeeper(
-      NodeSpec spec, GroupRegistry registry, GroupCarrier carrier, Consumer<String> failed) {
+      NodeSpec spec,
+      GroupRegistry registry,
+      GroupCarrier carrier,
+      Repairs repairs,
+      Consumer<String> failed) {
     this.spec = spec;
     this.registry = registry;
     this.carrier = carrier;
     this.peers = new CatalogPeers(spec, carrier);
+    this.repairs = repairs;
     this.failed = failed;
     this.thread = RaftNode.timer(spec.id(), "catalog");
   }
@@ -81,13 +93,20 @@ final class CatalogKeeper {
       GroupEntry entry = registry.find(GroupEntry.CATALOG);
       if (entry == null) {
         begin();
-      } else if (isOpenWithoutVote(entry)) {
+        blocked("it needs a leader among the other nodes, or all nodes if the cluster is new");
+      } else if (carrier.endedAsNonVoter(entry)) {
+        carrier.open(entry);
+      } else if (mayLackVote(entry)) {
         askForVote();
+        blocked(
+            "no leader has confirmed this node as a voter; check the other nodes and the links");
+      } else {
+        repairs.clear(REPAIR);
       }
     } catch (StartException e) {
       failed.accept(String.valueOf(e.getMessage()));
     } catch (IOException | RuntimeException e) {
-      LOG.info("{}: its replica of the catalog: {}", spec.id(), e.toString());
+      blocked(RootCause.of(e).toString());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -144,21 +163,29 @@ final class CatalogKeeper {
         && !after.get().voters().contains(spec.id());
   }
 
-  private boolean isOpenWithoutVote(GroupEntry entry) {
-    return carrier
-        .division(entry)
-        .filter(division -> division.getInfo().isAlive())
-        .filter(division -> !voters(division).contains(spec.id()))
-        .isPresent();
+  /**
+   * After an interrupted rejoin, the local log can list this node as a voter although the leader's
+   * does not. So only contact with a leader that treats it as a voter is proof.
+   */
+  private boolean mayLackVote(GroupEntry entry) {
+    Optional<DivisionInfo> open =
+        carrier.division(entry).map(RaftServer.Division::getInfo).filter(DivisionInfo::isAlive);
+    if (open.isEmpty()) {
+      return false;
+    }
+    leaderlessLooks = open.get().getLeaderId() == null ? leaderlessLooks + 1 : 0;
+    return !carrier.isVoter(entry)
+        || open.get().getLifeCycleState() == LifeCycle.State.STARTING
+        || leaderlessLooks > LEADERLESS_LOOKS_MAX;
   }
 
-  private static Set<NodeId> voters(RaftServer.Division division) {
-    return Names.nodes(division.getRaftConf().getCurrentPeers());
+  private void blocked(String obstacle) {
+    repairs.blocked(REPAIR, obstacle, System.nanoTime());
   }
 
   private void askForVote() throws IOException, InterruptedException {
     Optional<ReplicaStatus> leader = CatalogPeers.leader(peers.ask());
-    if (leader.isPresent()) {
+    if (leader.isPresent() && !leader.get().voters().contains(spec.id())) {
       Set<NodeId> more = new TreeSet<>(leader.get().voters());
       more.add(spec.id());
       boolean unused = peers.configure(leader.get().node(), leader.get().voters(), more);

@@ -1,5 +1,7 @@
 package io.rvi.raft.node;
 
+import static io.rvi.raft.node.GroupRecovery.unopened;
+
 import io.rvi.api.NodeId;
 import io.rvi.raft.config.RatisProperties;
 import io.rvi.raft.storage.LogDamage;
@@ -28,7 +30,6 @@ import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftServer;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -77,6 +78,7 @@ final class GroupCarrier {
    * only planned waits for {@link ReplicaKeeper}.
    */
   void openAll() throws StartException {
+    registry.requireOnly(spec.peers().keySet());
     for (GroupEntry entry : registry.entries()) {
       if (entry.state() == GroupEntry.State.LEAVING) {
         delete(entry);
@@ -84,6 +86,7 @@ final class GroupCarrier {
         open(entry);
       }
     }
+    directory.upgrade();
   }
 
   /**
@@ -175,12 +178,13 @@ final class GroupCarrier {
               + entry.name()
               + ": its directory "
               + home
-              + " is missing; restore it, or empty the node's data directory to replicate it"
-              + " again",
+              + " is missing, although "
+              + directory.registry()
+              + " lists it; restore it, or empty the node's data directory to replicate it again",
           null);
     }
     requireNewestSegment(entry, home);
-    mendLog(entry, home);
+    GroupRecovery.mendLog(entry, home);
     int partitions = Math.max(1, registry.entries().size() - 1); // One is the catalog.
     RatisProperties.segments(
         server.getProperties(), spec.settings(), Runtime.getRuntime().maxMemory(), partitions);
@@ -251,7 +255,7 @@ final class GroupCarrier {
                 + "; restore it, or empty the node's data directory to replicate it again",
             null);
       }
-    } catch (IOException | NumberFormatException e) {
+    } catch (IOException e) {
       throw unopened(entry, home, e);
     }
   }
@@ -264,75 +268,6 @@ final class GroupCarrier {
     } catch (IOException e) {
       LOG.warn("{}: recording the newest segment of {}: {}", spec.id(), id, e.toString());
     }
-  }
-
-  /**
-   * Before Ratis sees a log: cuts an unfinished write off it, and refuses what Ratis would take for
-   * a shorter log, since the replica would then vote without entries that it has acknowledged.
-   */
-  private static void mendLog(GroupEntry entry, Path home) throws StartException {
-    Optional<LogDamage> damage;
-    Path vote = voteFile(home);
-    try {
-      // Half a number is a number too: an earlier term, in which this replica could vote again.
-      if (Files.exists(vote) && !Files.readString(vote).endsWith("\n")) {
-        throw unopened(entry, home, "vote file " + vote + " is incomplete", null);
-      }
-      damage = LogDamage.findUnnoticed(home);
-      if (damage.isEmpty()) {
-        LogDamage.Cut cut = LogDamage.cutTornTail(home);
-        damage = cut.damage();
-        if (cut.bytes() > 0) {
-          LOG.warn(
-              "group {}: truncated {} bytes of an incomplete write from its log",
-              entry.name(),
-              cut.bytes());
-        }
-      }
-    } catch (IOException e) {
-      throw unopened(entry, home, e);
-    }
-    if (damage.isPresent()) {
-      throw unopened(entry, home, damage.get().toString(), null);
-    }
-  }
-
-  private static StartException unopened(GroupEntry entry, Path home, Exception cause) {
-    return unopened(entry, home, reason(home, cause), cause);
-  }
-
-  private static StartException unopened(
-      GroupEntry entry, Path home, String reason, @Nullable Exception cause) {
-    return new StartException(
-        StartException.Kind.STORAGE,
-        "group "
-            + entry.name()
-            + " in "
-            + home
-            + " can't be opened: "
-            + reason
-            + "; restore it, or empty the node's data directory to replicate it again",
-        cause);
-  }
-
-  /** Ratis says that a checksum is wrong; where, is for the operator to know. */
-  private static String reason(Path home, Exception cause) {
-    try {
-      Optional<LogDamage> damage = LogDamage.find(home);
-      if (damage.isPresent()) {
-        return damage.get().toString();
-      }
-    } catch (IOException e) {
-      return e.toString();
-    }
-    Throwable root = RootCause.of(cause);
-    return root.getMessage() != null && root.getMessage().startsWith("'term' not found")
-        ? "vote file " + voteFile(home) + " is empty or damaged"
-        : root.toString();
-  }
-
-  private static Path voteFile(Path home) {
-    return home.resolve("current").resolve("raft-meta");
   }
 
   /** The groups that this node leads. */
@@ -353,6 +288,21 @@ final class GroupCarrier {
   /** Whether a group was opened and has ended. */
   boolean hasEnded(GroupEntry entry) {
     return division(entry).filter(division -> !division.getInfo().isAlive()).isPresent();
+  }
+
+  /**
+   * Whether Ratis closed a healthy replica because it is not a voter. It must be reopened: it may
+   * be added again, and an unfinished removal may need its vote.
+   */
+  boolean endedAsNonVoter(GroupEntry entry) {
+    return hasEnded(entry) && !isGivenUp(entry) && !isVoter(entry);
+  }
+
+  /** Whether this node is a voter according to its own log, which may be out of date. */
+  boolean isVoter(GroupEntry entry) {
+    return division(entry)
+        .filter(replica -> Names.nodes(replica.getRaftConf().getCurrentPeers()).contains(spec.id()))
+        .isPresent();
   }
 
   /** The log of a group can't be written; it is not to be opened again. */

@@ -1,5 +1,6 @@
 package io.rvi.raft.node;
 
+import io.rvi.api.NodeId;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -7,6 +8,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -42,12 +44,14 @@ final class GroupRegistry {
     Map<String, GroupEntry> read = new LinkedHashMap<>();
     try {
       if (Files.exists(file)) {
-        for (String line : Files.readAllLines(file)) {
+        for (String line : MetadataFile.GROUPS.read(file).lines().toList()) {
           GroupEntry entry = GroupEntry.parse(line);
           read.put(entry.name(), entry);
         }
       }
       return new GroupRegistry(file, read);
+    } catch (MetadataFile.DamagedException e) {
+      throw e.refusal();
     } catch (IOException | RuntimeException e) {
       throw new StartException(
           StartException.Kind.STORAGE,
@@ -57,6 +61,18 @@ final class GroupRegistry {
               + e.getMessage()
               + "; restore it, or empty the node's data directory to replicate it again",
           e);
+    }
+  }
+
+  /** A version 1 file has no checksum, so damage to it can still look like a node id. */
+  void requireOnly(Set<NodeId> nodes) throws StartException {
+    for (GroupEntry entry : entries()) {
+      List<NodeId> replicas = entry.replicas();
+      if (replicas.stream().filter(nodes::contains).distinct().count() != replicas.size()) {
+        throw new MetadataFile.DamagedException(
+                file, "is damaged: " + entry.name() + " has unknown or repeated nodes " + replicas)
+            .refusal();
+      }
     }
   }
 
@@ -91,7 +107,7 @@ final class GroupRegistry {
   }
 
   private void replace(Map<String, GroupEntry> next) throws IOException {
-    NodeDirectory.replace(
+    MetadataFile.replace(
         file, next.values().stream().map(kept -> kept.line() + "\n").collect(Collectors.joining()));
     entries = next;
   }

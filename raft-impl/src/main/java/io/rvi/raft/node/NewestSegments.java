@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -18,9 +17,8 @@ import org.apache.ratis.server.RaftServer;
  * whose newest file is gone for a shorter one, and votes with it; here the note says that a file is
  * missing.
  *
- * <p>A file that is not a second old may not be noted yet. A log that was cut, by a conflict with
- * its leader, to before its newest file, and whose node died within that second, is refused
- * although nothing is missing.
+ * <p>A file that is not a second old may not be noted yet. Nor is one without committed entries,
+ * which a new leader may legitimately truncate away.
  */
 final class NewestSegments {
   private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -44,7 +42,7 @@ final class NewestSegments {
   }
 
   /**
-   * Looks at a group that is open, unless nothing was written to it since or the last look was just
+   * Looks at a group that is open, unless nothing was committed since or the last look was just
    * now. Writes to the disk, and takes as long as that does.
    *
    * @param division the group
@@ -54,16 +52,16 @@ final class NewestSegments {
   synchronized void look(RaftServer.Division division, Path home, long nowNanos)
       throws IOException {
     RaftGroupId id = division.getMemberId().getGroupId();
-    long index = division.getRaftLog().getNextIndex();
+    long index = division.getRaftLog().getLastCommittedIndex();
     Looked before = looked.get(id);
     if (before != null
         && (before.logIndex() == index || nowNanos - before.nanos() < PERIOD_NANOS)) {
       return;
     }
-    long newest = newest(home);
+    long newest = newest(home, index);
     long noted = before == null ? NONE : before.noted();
     if (newest != NONE && newest != noted) {
-      NodeDirectory.replace(file(id), newest + "\n");
+      MetadataFile.replace(file(id), newest + "\n");
       noted = newest;
     }
     looked.put(id, new Looked(index, nowNanos, noted));
@@ -81,8 +79,8 @@ final class NewestSegments {
     if (!Files.exists(file)) {
       return Optional.empty();
     }
-    long noted = Long.parseLong(Files.readString(file).strip());
-    return newest(home) >= noted
+    long noted = Long.parseLong(MetadataFile.MARK.read(file).strip());
+    return newest(home, Long.MAX_VALUE) >= noted
         ? Optional.empty()
         : Optional.of(
             new LogDamage(
@@ -101,8 +99,11 @@ final class NewestSegments {
     return marks.resolve(id.getUuid().toString());
   }
 
-  private static long newest(Path home) throws IOException {
-    List<SegmentFile> files = SegmentFile.of(home);
-    return files.isEmpty() ? NONE : files.get(files.size() - 1).firstIndex();
+  private static long newest(Path home, long upToIndex) throws IOException {
+    return SegmentFile.of(home).stream()
+        .mapToLong(SegmentFile::firstIndex)
+        .filter(first -> first <= upToIndex)
+        .max()
+        .orElse(NONE);
   }
 }

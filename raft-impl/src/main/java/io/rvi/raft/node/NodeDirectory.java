@@ -3,13 +3,8 @@ package io.rvi.raft.node;
 import io.rvi.api.NodeId;
 import io.rvi.spi.StartException;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -54,6 +49,7 @@ final class NodeDirectory implements AutoCloseable {
     NodeDirectory directory = lock(root);
     try {
       directory.identify("raft " + cluster + " " + node + "\n");
+      directory.requireMetadata();
       directory.requireSameNodes(
           nodes.stream().sorted().map(NodeId::toString).collect(Collectors.joining(" ")));
       Files.createDirectories(directory.groups());
@@ -86,7 +82,7 @@ final class NodeDirectory implements AutoCloseable {
 
   /** The cluster of a node that need not run. */
   static String clusterOf(Path root) throws IOException {
-    String[] words = Files.readString(root.resolve(IDENTITY)).strip().split(" ", -1);
+    String[] words = MetadataFile.IDENTITY.read(root.resolve(IDENTITY)).strip().split(" ", -1);
     if (words.length != 3) {
       throw new IOException("identity file " + root.resolve(IDENTITY) + " is damaged");
     }
@@ -130,29 +126,14 @@ final class NodeDirectory implements AutoCloseable {
     lock.close();
   }
 
-  /**
-   * Writes a small file so that a crash leaves the old or the new content.
-   *
-   * @param file which
-   * @param content its new content
-   */
-  static void replace(Path file, String content) throws IOException {
-    Path fresh = file.resolveSibling(file.getFileName() + ".new");
-    try (FileChannel out =
-        FileChannel.open(
-            fresh,
-            StandardOpenOption.CREATE,
-            StandardOpenOption.TRUNCATE_EXISTING,
-            StandardOpenOption.WRITE)) {
-      ByteBuffer bytes = StandardCharsets.UTF_8.encode(content);
-      while (bytes.hasRemaining()) {
-        out.write(bytes);
-      }
-      out.force(true);
-    }
-    Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-    try (FileChannel parent = FileChannel.open(file.toAbsolutePath().getParent())) {
-      parent.force(true);
+  /** Adds checksums to version 1 files. Call it only once their content has proved usable. */
+  void upgrade() throws StartException {
+    try {
+      MetadataFile.IDENTITY.upgrade(root.resolve(IDENTITY));
+      MetadataFile.NODES.upgrade(root.resolve(NODES));
+      MetadataFile.GROUPS.upgrade(registry());
+    } catch (IOException e) {
+      throw unusable(root, e);
     }
   }
 
@@ -178,10 +159,11 @@ final class NodeDirectory implements AutoCloseable {
   private void identify(String mine) throws IOException, StartException {
     Path file = root.resolve(IDENTITY);
     if (Files.exists(file)) {
-      String found = Files.readString(file);
+      // A foreign directory must not be called damaged: the remedy for damage is to empty it.
+      boolean ours = Files.exists(root.resolve(NODES)) || MetadataFile.text(file).contains("raft ");
+      String found = ours ? MetadataFile.IDENTITY.read(file) : "";
       if (!found.equals(mine)) {
-        // What another backend writes may be of many lines.
-        String owner = found.startsWith("raft ") ? '"' + found.strip() + '"' : "another backend";
+        String owner = ours ? '"' + found.strip() + '"' : "another backend";
         throw new StartException(
             StartException.Kind.STORAGE,
             "data directory "
@@ -190,12 +172,14 @@ final class NodeDirectory implements AutoCloseable {
                 + owner
                 + ", not to \""
                 + mine.strip()
-                + "\"; give this node its own directory",
+                + "\", according to "
+                + file
+                + "; give this node its own directory",
             null);
       }
       return;
     }
-    List<String> strangers = strangers();
+    List<String> strangers = contents(root);
     if (!strangers.isEmpty()) {
       throw new StartException(
           StartException.Kind.STORAGE,
@@ -206,7 +190,7 @@ final class NodeDirectory implements AutoCloseable {
               + "; give this node an empty directory",
           null);
     }
-    replace(file, mine);
+    MetadataFile.replace(file, mine);
   }
 
   /**
@@ -216,10 +200,10 @@ final class NodeDirectory implements AutoCloseable {
   private void requireSameNodes(String nodes) throws IOException, StartException {
     Path file = root.resolve(NODES);
     if (!Files.exists(file)) {
-      replace(file, nodes + "\n");
+      MetadataFile.replace(file, nodes + "\n");
       return;
     }
-    String known = Files.readString(file).strip();
+    String known = MetadataFile.NODES.read(file).strip();
     if (!known.equals(nodes)) {
       throw new StartException(
           StartException.Kind.CONFIGURATION,
@@ -229,13 +213,24 @@ final class NodeDirectory implements AutoCloseable {
               + known
               + ", not "
               + nodes
+              + ", according to "
+              + file
               + "; cluster membership is fixed: use the original nodes, or create a new cluster",
           null);
     }
   }
 
-  private List<String> strangers() throws IOException {
-    try (Stream<Path> entries = Files.list(root)) {
+  /** Both files are written before the first group is created. */
+  private void requireMetadata() throws IOException {
+    for (Path file : List.of(root.resolve(NODES), registry())) {
+      if (!Files.exists(file) && Files.isDirectory(groups()) && !contents(groups()).isEmpty()) {
+        throw new MetadataFile.DamagedException(file, "is missing");
+      }
+    }
+  }
+
+  private static List<String> contents(Path directory) throws IOException {
+    try (Stream<Path> entries = Files.list(directory)) {
       return entries
           .map(entry -> entry.getFileName().toString())
           .filter(name -> !IGNORED.contains(name))
@@ -245,6 +240,9 @@ final class NodeDirectory implements AutoCloseable {
   }
 
   private static StartException unusable(Path root, IOException cause) {
+    if (cause instanceof MetadataFile.DamagedException damaged) {
+      return damaged.refusal();
+    }
     return new StartException(
         StartException.Kind.MACHINE,
         "data directory " + root + " can't be used: " + cause + "; check its path and permissions",

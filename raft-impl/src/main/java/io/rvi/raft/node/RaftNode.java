@@ -79,6 +79,7 @@ public final class RaftNode implements LogNode {
   private final LeaderReturn leaderReturn;
   private final Ending ending = new Ending();
   private final FailedGroups failedGroups;
+  private final Repairs repairs;
   private volatile NodeStatus status = RUNNING;
 
   private RaftNode(NodeSpec spec, NodeDirectory directory, GroupRegistry registry)
@@ -106,11 +107,13 @@ public final class RaftNode implements LogNode {
     this.failedGroups = new FailedGroups(carrier::division, handOver::all, closer()::closeAll);
     this.watch = new GroupWatch(spec, carrier::open, handOver::all, carrier::noteNewestSegment);
     this.catalog = new CatalogCalls(spec, server);
+    this.repairs = new Repairs(spec);
     this.catalogKeeper =
-        new CatalogKeeper(spec, registry, carrier, reason -> failUnlessStopping(reason));
+        new CatalogKeeper(spec, registry, carrier, repairs, this::failUnlessStopping);
     this.replicaKeeper =
-        new ReplicaKeeper(spec, registry, carrier, catalog, reason -> failUnlessStopping(reason));
-    this.voterKeeper = new VoterKeeper(spec, server, carrier, replicaKeeper, catalog, handOver);
+        new ReplicaKeeper(spec, registry, carrier, catalog, repairs, this::failUnlessStopping);
+    this.voterKeeper =
+        new VoterKeeper(spec, leadership, carrier, replicaKeeper, catalog, handOver, repairs);
     this.leaderReturn = new LeaderReturn(spec, carrier, replicaKeeper, handOver);
   }
 
@@ -219,7 +222,8 @@ public final class RaftNode implements LogNode {
         fail("groups " + ended + " stopped unexpectedly; see the log, and restart the node");
       }
     }
-    return status;
+    NodeStatus now = status;
+    return now.equals(RUNNING) ? new NodeStatus(now.state(), repairs.overdue()) : now;
   }
 
   @Override

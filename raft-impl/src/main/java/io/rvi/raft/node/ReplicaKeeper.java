@@ -45,6 +45,7 @@ final class ReplicaKeeper {
   private final GroupRegistry registry;
   private final GroupCarrier carrier;
   private final CatalogCalls catalog;
+  private final Repairs repairs;
   private final Consumer<String> failed;
   private final Map<String, Topic> latest = new ConcurrentHashMap<>();
   private final Set<String> open = ConcurrentHashMap.newKeySet();
@@ -75,11 +76,13 @@ final class ReplicaKeeper {
       GroupRegistry registry,
       GroupCarrier carrier,
       CatalogCalls catalog,
+      Repairs repairs,
       Consumer<String> failed) {
     this.spec = spec;
     this.registry = registry;
     this.carrier = carrier;
     this.catalog = catalog;
+    this.repairs = repairs;
     this.failed = failed;
     this.thread = RaftNode.timer(spec.id(), "groups");
   }
@@ -120,7 +123,10 @@ final class ReplicaKeeper {
    */
   boolean isFaultToEnd(GroupEntry entry) {
     Row row = entry.isCatalog() ? null : row(entry);
-    return row == null || (row.target().contains(spec.id()) && carrier.isGivenUp(entry));
+    if (entry.isCatalog()) {
+      return !carrier.endedAsNonVoter(entry) && carrier.hasEnded(entry);
+    }
+    return carrier.isGivenUp(entry) && (row == null || row.target().contains(spec.id()));
   }
 
   /**
@@ -129,6 +135,9 @@ final class ReplicaKeeper {
   private boolean mayReopen(GroupEntry entry) {
     if (carrier.isGivenUp(entry)) {
       return false;
+    }
+    if (carrier.endedAsNonVoter(entry)) {
+      return true;
     }
     long nowNanos = System.nanoTime();
     Reopened last = reopened.get(entry.name());
@@ -163,7 +172,21 @@ final class ReplicaKeeper {
         }
       } catch (StartException e) {
         failed.accept(String.valueOf(e.getMessage()));
+      } catch (RuntimeException e) { // Uncaught, it would silently cancel this periodic task.
+        failed.accept("can't maintain the replicas of " + name + ": " + e + "; restart the node");
       }
+    }
+    latest.values().forEach(this::reportLost);
+  }
+
+  /** A group without a leader has nobody else to report that its repair is stuck. */
+  private void reportLost(Topic topic) {
+    String repair = "replacing lost replicas of " + topic.name();
+    if (topic.rows().stream().anyMatch(row -> row.lost().contains(spec.id()))) {
+      repairs.blocked(
+          repair, "a majority of the other replicas must be reachable", System.nanoTime());
+    } else {
+      repairs.clear(repair);
     }
   }
 
@@ -175,7 +198,7 @@ final class ReplicaKeeper {
       boolean due =
           row.target().contains(spec.id())
               ? !runs || !row.ready().contains(spec.id())
-              : entry != null && hasLeft(row);
+              : entry != null && (hasLeft(row) || carrier.endedAsNonVoter(entry));
       if (due) {
         return true;
       }
@@ -202,6 +225,8 @@ final class ReplicaKeeper {
     if (!row.target().contains(self)) {
       if (entry != null && hasLeft(row)) {
         carrier.delete(entry);
+      } else if (entry != null && carrier.endedAsNonVoter(entry)) {
+        carrier.open(entry);
       }
       return true;
     }

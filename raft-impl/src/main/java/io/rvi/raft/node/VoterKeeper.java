@@ -2,6 +2,7 @@ package io.rvi.raft.node;
 
 import io.rvi.api.NodeId;
 import io.rvi.raft.machine.FollowerProgress;
+import io.rvi.raft.transport.LeadershipChecks;
 import io.rvi.raft.wire.ChangeRow;
 import io.rvi.raft.wire.Names;
 import io.rvi.raft.wire.Row;
@@ -11,6 +12,7 @@ import java.io.IOException;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
@@ -23,8 +25,6 @@ import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Brings the voters of the groups that this node leads to what the catalog wants, on a thread of
@@ -41,7 +41,6 @@ import org.slf4j.LoggerFactory;
  * Each step follows from the voters as they are, so any leader carries on where another ended.
  */
 final class VoterKeeper {
-  private static final Logger LOG = LoggerFactory.getLogger(VoterKeeper.class);
   private static final long PERIOD_MS = 100;
   private static final long BETWEEN_LOOKS_MS = 5;
 
@@ -49,29 +48,32 @@ final class VoterKeeper {
   private static final long CHANGE_MAX_MS = 10_000;
 
   private final NodeSpec spec;
-  private final RaftServer server;
+  private final LeadershipChecks leadership;
   private final GroupCarrier carrier;
   private final ReplicaKeeper replicas;
   private final CatalogCalls catalog;
   private final HandOver handOver;
-  private final long silenceMaxMs;
+  private final Repairs repairs;
   private final ScheduledThreadPoolExecutor thread;
+
+  /** The repairs that the last pass left blocked. Used only on the keeper's thread. */
+  private Set<String> blocked = Set.of();
 
   VoterKeeper(
       NodeSpec spec,
-      RaftServer server,
+      LeadershipChecks leadership,
       GroupCarrier carrier,
       ReplicaKeeper replicas,
       CatalogCalls catalog,
-      HandOver handOver) {
+      HandOver handOver,
+      Repairs repairs) {
     this.spec = spec;
-    this.server = server;
+    this.leadership = leadership;
     this.carrier = carrier;
     this.replicas = replicas;
     this.catalog = catalog;
     this.handOver = handOver;
-    this.silenceMaxMs =
-        RaftServerConfigKeys.Rpc.timeoutMax(server.getProperties()).toLong(TimeUnit.MILLISECONDS);
+    this.repairs = repairs;
     this.thread = RaftNode.timer(spec.id(), "voters");
   }
 
@@ -85,22 +87,25 @@ final class VoterKeeper {
   }
 
   private void look() {
+    Set<String> stillBlocked = new HashSet<>();
     for (GroupEntry entry : carrier.created()) {
       try {
         Optional<RaftServer.Division> division = carrier.division(entry);
         if (division.isPresent() && isDue(entry, division.get())) {
-          Optional<Topic> topic = catalog.find(entry.topic());
-          if (topic.isPresent()) {
-            step(entry, division.get(), topic.get().rows().get(entry.partition()));
-          }
+          step(entry, division.get());
         }
       } catch (IOException | ExecutionException | TimeoutException | RuntimeException e) {
-        LOG.info("{}: voters of {}: {}", spec.id(), entry.name(), e.toString());
+        String repair = "changing the voters of " + entry.name();
+        String obstacle = Objects.requireNonNullElse(e.getMessage(), e.toString());
+        repairs.blocked(repair, obstacle, System.nanoTime());
+        stillBlocked.add(repair);
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         return;
       }
     }
+    blocked.stream().filter(repair -> !stillBlocked.contains(repair)).forEach(repairs::clear);
+    blocked = stillBlocked;
   }
 
   private boolean isDue(GroupEntry entry, RaftServer.Division division) {
@@ -117,39 +122,39 @@ final class VoterKeeper {
     return Names.nodes(division.getRaftConf().getCurrentPeers());
   }
 
-  private void step(GroupEntry entry, RaftServer.Division division, Row row)
+  /** Takes the next step, or throws an exception that says what prevents it. */
+  private void step(GroupEntry entry, RaftServer.Division division)
       throws IOException, ExecutionException, TimeoutException, InterruptedException {
+    long term = division.getInfo().getCurrentTerm();
+    Topic topic = catalog.find(entry.topic()).orElseThrow(VoterKeeper::noCatalog);
+    Row row = topic.rows().get(entry.partition());
     Set<NodeId> voters = voters(division);
+    List<NodeId> missing = row.target().stream().filter(node -> !voters.contains(node)).toList();
+    List<NodeId> leaving = voters.stream().filter(node -> !row.target().contains(node)).toList();
     if (!row.lost().isEmpty()) {
-      dropOneOf(row.lost(), division, voters)
-          .ifPresent(lost -> tell(ChangeRow.Kind.DROPPED, entry, row, List.of(lost)));
-      return;
-    }
-    for (NodeId node : row.target()) {
-      if (!voters.contains(node) && row.ready().contains(node)) {
-        Set<NodeId> more = new HashSet<>(voters);
-        more.add(node);
-        boolean unused = vote(division, more);
-        return;
-      }
-    }
-    if (!voters.containsAll(row.target())) {
-      return; // Some have not said yet that they are ready.
-    }
-    if (!row.target().contains(spec.id())) {
+      NodeId lost = removable(row.lost(), division, voters);
+      configure(division, term, without(voters, lost));
+      tell(ChangeRow.Kind.DROPPED, entry, row, List.of(lost));
+    } else if (!missing.isEmpty()) {
+      Set<NodeId> more = new HashSet<>(voters);
+      more.add(
+          missing.stream()
+              .filter(row.ready()::contains)
+              .findFirst()
+              .orElseThrow(() -> new IOException("no replica is ready on " + missing)));
+      configure(division, term, more);
+    } else if (leaving.contains(spec.id())) {
       handOver(division, row.target());
-      return;
-    }
-    if (!row.target().containsAll(voters)) {
-      Set<NodeId> leaving = new HashSet<>(voters);
-      row.target().forEach(leaving::remove);
-      var unused = dropOneOf(leaving, division, voters);
-      return;
-    }
-    boolean reached = vote(division, voters); // Nothing changes; but only what is committed counts.
-    if (reached && !isReached(row)) {
+    } else if (!leaving.isEmpty()) {
+      configure(division, term, without(voters, removable(leaving, division, voters)));
+    } else if (!isReached(row)) {
+      configure(division, term, voters); // Changes nothing, but proves that they are committed.
       tell(ChangeRow.Kind.REACHED, entry, row, List.of());
     }
+  }
+
+  private static IOException noCatalog() {
+    return new IOException("the catalog has no reachable leader");
   }
 
   /** Whether the catalog knows that the partition lies where it shall, and nowhere else. */
@@ -158,29 +163,20 @@ final class VoterKeeper {
   }
 
   /**
-   * Drops the first of some voters without which a majority of the others is level. Else the change
-   * itself would never be committed, nobody could be elected, and a wish to undo it would find no
-   * leader.
-   *
-   * @return who was dropped; empty when nobody was, or it is not known
+   * The first leaving node without which a majority is still caught up. Removing any other could
+   * leave the change uncommitted and the group unable to elect a leader.
    */
-  private Optional<NodeId> dropOneOf(
+  private NodeId removable(
       Collection<NodeId> leaving, RaftServer.Division division, Set<NodeId> voters)
-      throws IOException, ExecutionException, TimeoutException, InterruptedException {
+      throws IOException, InterruptedException {
     Set<NodeId> level = level(division);
     for (NodeId node : leaving) {
       Set<NodeId> rest = without(voters, node);
       if (2 * rest.stream().filter(level::contains).count() > rest.size()) {
-        return vote(division, rest) ? Optional.of(node) : Optional.empty();
+        return node;
       }
     }
-    LOG.info(
-        "{}: {}: {} remain voters because only {} are caught up",
-        spec.id(),
-        division.getMemberId(),
-        leaving,
-        level);
-    return Optional.empty();
+    throw new IOException(leaving + " remain voters because only " + level + " are caught up");
   }
 
   private static Set<NodeId> without(Set<NodeId> nodes, NodeId node) {
@@ -191,6 +187,9 @@ final class VoterKeeper {
 
   /** Which voters have nearly all that is committed, and were heard of after this call began. */
   private Set<NodeId> level(RaftServer.Division division) throws InterruptedException {
+    long silenceMaxMs =
+        RaftServerConfigKeys.Rpc.timeoutMax(division.getRaftServer().getProperties())
+            .toLong(TimeUnit.MILLISECONDS);
     long startNanos = System.nanoTime();
     while (true) {
       long elapsedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
@@ -209,15 +208,29 @@ final class VoterKeeper {
     }
   }
 
-  private void tell(ChangeRow.Kind kind, GroupEntry entry, Row row, List<NodeId> nodes) {
-    var unused =
-        catalog.change(
-            new ChangeRow(kind, entry.topic(), entry.partition(), row.generation(), nodes));
+  private void tell(ChangeRow.Kind kind, GroupEntry entry, Row row, List<NodeId> nodes)
+      throws IOException {
+    ChangeRow change =
+        new ChangeRow(kind, entry.topic(), entry.partition(), row.generation(), nodes);
+    if (catalog.change(change).isEmpty()) {
+      throw noCatalog();
+    }
   }
 
-  /** Makes the voters of a group these; true once that is committed. */
-  private boolean vote(RaftServer.Division division, Set<NodeId> voters)
+  /**
+   * Returns once these voters are committed.
+   *
+   * @param term the term in which the catalog was read
+   */
+  private void configure(RaftServer.Division division, long term, Set<NodeId> voters)
       throws IOException, ExecutionException, TimeoutException, InterruptedException {
+    // Ratis confirms unchanged voters without a quorum. A deposed leader would then report its
+    // outdated voters to the catalog, and nodes would delete or recreate replicas that still vote.
+    if (!leadership.ask(division).get(CHANGE_MAX_MS, TimeUnit.MILLISECONDS)
+        || division.getInfo().getCurrentTerm() != term) {
+      throw new IOException("no majority confirms this node as the leader");
+    }
+    RaftServer server = division.getRaftServer();
     SetConfigurationRequest.Arguments arguments =
         SetConfigurationRequest.Arguments.newBuilder()
             .setServersInNewConf(voters.stream().sorted().map(carrier::peer).toList())
@@ -233,18 +246,19 @@ final class VoterKeeper {
                     arguments))
             .get(CHANGE_MAX_MS, TimeUnit.MILLISECONDS);
     if (!reply.isSuccess()) {
-      LOG.info(
-          "{}: {}: {}", spec.id(), division.getMemberId(), String.valueOf(reply.getException()));
+      throw new IOException(reply.getException());
     }
-    return reply.isSuccess();
   }
 
   /** To the first of the target that is level. */
-  private void handOver(RaftServer.Division division, List<NodeId> target) {
+  private void handOver(RaftServer.Division division, List<NodeId> target) throws IOException {
     for (NodeId node : target) {
       if (!node.equals(spec.id()) && division.getInfo().isLeader()) {
         handOver.ifLevel(division, Names.peer(node));
       }
+    }
+    if (division.getInfo().isLeader()) {
+      throw new IOException("none of " + target + " has taken over as the leader");
     }
   }
 }

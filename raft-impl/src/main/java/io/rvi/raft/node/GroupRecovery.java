@@ -1,0 +1,107 @@
+package io.rvi.raft.node;
+
+import io.rvi.raft.storage.LogDamage;
+import io.rvi.raft.storage.SegmentFile;
+import io.rvi.spi.StartException;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Prepares a group's files for Ratis, and explains why a group cannot be opened. */
+final class GroupRecovery {
+  private static final Logger LOG = LoggerFactory.getLogger(GroupRecovery.class);
+
+  private GroupRecovery() {}
+
+  /**
+   * Before Ratis sees a log: cuts an unfinished write off it, and refuses what Ratis would take for
+   * a shorter log, since the replica would then vote without entries that it has acknowledged.
+   */
+  static void mendLog(GroupEntry entry, Path home) throws StartException {
+    Optional<LogDamage> damage;
+    Path vote = voteFile(home);
+    try {
+      // Half a number is a number too: an earlier term, in which this replica could vote again.
+      if (Files.exists(vote) && !MetadataFile.text(vote).endsWith("\n")) {
+        throw unopened(entry, home, "vote file " + vote + " is incomplete", null);
+      }
+      damage = LogDamage.findUnnoticed(home);
+      if (damage.isEmpty()) {
+        LogDamage.Cut cut = LogDamage.cutTornTail(home);
+        damage = cut.damage();
+        forceNewestSegment(home);
+        if (cut.bytes() > 0) {
+          LOG.warn(
+              "group {}: truncated {} bytes of an incomplete write from its log",
+              entry.name(),
+              cut.bytes());
+        }
+      }
+    } catch (IOException e) {
+      throw unopened(entry, home, e);
+    }
+    if (damage.isPresent()) {
+      throw unopened(entry, home, damage.get().toString(), null);
+    }
+  }
+
+  static StartException unopened(GroupEntry entry, Path home, Exception cause) {
+    if (cause instanceof MetadataFile.DamagedException damaged) {
+      return damaged.refusal();
+    }
+    return unopened(entry, home, reason(home, cause), cause);
+  }
+
+  private static StartException unopened(
+      GroupEntry entry, Path home, String reason, @Nullable Exception cause) {
+    return new StartException(
+        StartException.Kind.STORAGE,
+        "group "
+            + entry.name()
+            + " in "
+            + home
+            + " can't be opened: "
+            + reason
+            + "; restore it, or empty the node's data directory to replicate it again",
+        cause);
+  }
+
+  /** Ratis says that a checksum is wrong; where, is for the operator to know. */
+  private static String reason(Path home, Exception cause) {
+    try {
+      Optional<LogDamage> damage = LogDamage.find(home);
+      if (damage.isPresent()) {
+        return damage.get().toString();
+      }
+    } catch (IOException e) {
+      return e.toString();
+    }
+    Throwable root = RootCause.of(cause);
+    return root.getMessage() != null && root.getMessage().startsWith("'term' not found")
+        ? "vote file " + voteFile(home) + " is empty or damaged"
+        : root.toString();
+  }
+
+  private static Path voteFile(Path home) {
+    return home.resolve("current").resolve("raft-meta");
+  }
+
+  /**
+   * Ratis counts every entry that it loads as flushed, but a killed process may have left the last
+   * ones in the page cache.
+   */
+  private static void forceNewestSegment(Path home) throws IOException {
+    List<SegmentFile> files = SegmentFile.of(home);
+    if (!files.isEmpty()) {
+      try (FileChannel segment = FileChannel.open(files.get(files.size() - 1).path())) {
+        segment.force(true);
+      }
+    }
+  }
+}

@@ -1,0 +1,106 @@
+package io.rvi.raft.node;
+
+import io.rvi.spi.StartException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.regex.Pattern;
+import java.util.zip.CRC32C;
+
+/**
+ * The small text files that a node keeps beside Ratis's own.
+ *
+ * <p>Version 2 starts with a line that holds the version and the CRC-32C of the rest. Version 1 has
+ * no such line. A damaged header is not a valid line of content, so it cannot pass as version 1.
+ */
+enum MetadataFile {
+  IDENTITY("raft .+ n\\d+"),
+  NODES("n\\d+( n\\d+)*"),
+  GROUPS("(planned|created|leaving) (catalog|\\S+/\\d{1,9}) [n\\d,]*"),
+  MARK("\\d{1,18}");
+
+  private final Pattern line;
+
+  /** A file that cannot be trusted. The message names it and the remedy. */
+  static final class DamagedException extends IOException {
+    private static final long serialVersionUID = 1;
+
+    DamagedException(Path file, String problem) {
+      super(
+          "metadata file "
+              + file
+              + " "
+              + problem
+              + "; restore it, or empty the node's data directory to replicate it again");
+    }
+
+    StartException refusal() {
+      return new StartException(StartException.Kind.STORAGE, String.valueOf(getMessage()), this);
+    }
+  }
+
+  MetadataFile(String line) {
+    this.line = Pattern.compile(line);
+  }
+
+  /** The verified content of a file of either version, without the header. */
+  String read(Path file) throws IOException {
+    String text = text(file);
+    String content = text.substring(text.indexOf('\n') + 1);
+    if (text.startsWith(header(content))) {
+      return content;
+    }
+    if (text.endsWith("\n") && text.lines().allMatch(line.asMatchPredicate())) {
+      return text;
+    }
+    throw new DamagedException(
+        file, "is damaged, or was written by a later release (no valid checksum)");
+  }
+
+  /** Rewrites a file as version 2, if it exists and has version 1. */
+  void upgrade(Path file) throws IOException {
+    if (Files.exists(file)) {
+      String content = read(file);
+      if (content.equals(text(file))) {
+        replace(file, content);
+      }
+    }
+  }
+
+  /** Writes a file durably. A crash leaves either the old or the new content. */
+  static void replace(Path file, String content) throws IOException {
+    Path fresh = file.resolveSibling(file.getFileName() + ".new");
+    try (FileChannel out =
+        FileChannel.open(
+            fresh,
+            StandardOpenOption.CREATE,
+            StandardOpenOption.TRUNCATE_EXISTING,
+            StandardOpenOption.WRITE)) {
+      ByteBuffer bytes = StandardCharsets.UTF_8.encode(header(content) + content);
+      while (bytes.hasRemaining()) {
+        out.write(bytes);
+      }
+      out.force(true);
+    }
+    Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    try (FileChannel parent = FileChannel.open(file.toAbsolutePath().getParent())) {
+      parent.force(true);
+    }
+  }
+
+  /** Unverified. Malformed UTF-8 is replaced, so that it is reported like any other damage. */
+  static String text(Path file) throws IOException {
+    return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+  }
+
+  private static String header(String content) {
+    CRC32C checksum = new CRC32C();
+    checksum.update(content.getBytes(StandardCharsets.UTF_8));
+    return "rvi-raft 2 crc32c=" + Long.toHexString(checksum.getValue()) + "\n";
+  }
+}

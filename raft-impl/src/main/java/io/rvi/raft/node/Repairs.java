@@ -1,0 +1,66 @@
+package io.rvi.raft.node;
+
+import io.rvi.api.NodeId;
+import io.rvi.spi.CommonSettings;
+import io.rvi.spi.NodeSpec;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The unfinished voter changes of a node. Overdue ones appear in its status. Thread-safe. */
+final class Repairs {
+  private static final Logger LOG = LoggerFactory.getLogger(Repairs.class);
+
+  /** In failure detection times: long enough for an election and a few retries. */
+  private static final int OVERDUE_AFTER = 10;
+
+  private static final int SHOWN_MAX = 5;
+
+  private final NodeId node;
+  private final long overdueNanos;
+  private final Map<String, Pending> pending = new TreeMap<>();
+
+  private record Pending(long sinceNanos, String obstacle, boolean overdue) {}
+
+  Repairs(NodeSpec spec) {
+    this.node = spec.id();
+    this.overdueNanos =
+        OVERDUE_AFTER * spec.settings().get(CommonSettings.FAILURE_DETECTION).toNanos();
+  }
+
+  /** Records an attempt that did not finish the repair, and warns once when it becomes overdue. */
+  void blocked(String repair, String obstacle, long nowNanos) {
+    boolean warn;
+    synchronized (this) {
+      Pending before = pending.getOrDefault(repair, new Pending(nowNanos, obstacle, false));
+      boolean overdue = nowNanos - before.sinceNanos() >= overdueNanos;
+      pending.put(repair, new Pending(before.sinceNanos(), obstacle, overdue));
+      warn = overdue && !before.overdue();
+    }
+    if (warn) {
+      LOG.warn("{}: {} is overdue: {}", node, repair, obstacle);
+    } else {
+      LOG.debug("{}: {}: {}", node, repair, obstacle);
+    }
+  }
+
+  /** The repair made progress, or is no longer this node's job. */
+  synchronized void clear(String repair) {
+    pending.remove(repair);
+  }
+
+  /** One line that names the overdue repairs; empty if there are none. */
+  synchronized String overdue() {
+    List<String> all =
+        pending.entrySet().stream()
+            .filter(repair -> repair.getValue().overdue())
+            .map(repair -> repair.getKey() + " is overdue: " + repair.getValue().obstacle())
+            .toList();
+    String shown =
+        all.stream().limit(SHOWN_MAX).collect(Collectors.joining("; ")).replace('\n', ' ');
+    return all.size() > SHOWN_MAX ? shown + "; and " + (all.size() - SHOWN_MAX) + " more" : shown;
+  }
+}

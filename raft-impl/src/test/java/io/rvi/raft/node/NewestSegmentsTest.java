@@ -1,0 +1,46 @@
+package io.rvi.raft.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rvi.raft.Fakes;
+import io.rvi.raft.storage.LogDamage;
+import io.rvi.raft.wire.Names;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftGroupMemberId;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Which missing segments count as damage. */
+final class NewestSegmentsTest {
+  private static final RaftGroupId GROUP = Names.catalog("c");
+
+  @Test
+  void shouldAcceptATruncatedSegmentButMissACommittedOne(@TempDir Path home) throws IOException {
+    Path current = Files.createDirectory(home.resolve("current"));
+    Files.createFile(current.resolve("log_0-4"));
+    Path committed = Files.createFile(current.resolve("log_5-9"));
+    Path uncommitted = Files.createFile(current.resolve("log_inprogress_10"));
+    RaftLog log =
+        Fakes.answering(RaftLog.class, Map.of("getLastCommittedIndex", 7L, "getNextIndex", 11L));
+    RaftGroupMemberId member = RaftGroupMemberId.valueOf(RaftPeerId.valueOf("n1"), GROUP);
+    NewestSegments marks = new NewestSegments(home);
+    marks.look(
+        Fakes.answering(
+            RaftServer.Division.class, Map.of("getMemberId", member, "getRaftLog", log)),
+        home,
+        0);
+
+    Files.delete(uncommitted);
+    assertThat(marks.missing(GROUP, home)).isEmpty();
+
+    Files.delete(committed);
+    assertThat(marks.missing(GROUP, home)).map(LogDamage::index).contains(5L);
+  }
+}
