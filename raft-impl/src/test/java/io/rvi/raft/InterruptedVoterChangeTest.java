@@ -2,14 +2,14 @@ package io.rvi.raft;
 
 import static io.rvi.raft.ScriptedGroup.configuration;
 import static io.rvi.raft.ScriptedGroup.entries;
-import static io.rvi.raft.ScriptedGroup.peer;
+import static io.rvi.raft.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import io.rvi.raft.machine.FollowerProgress;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
@@ -83,10 +83,11 @@ final class InterruptedVoterChangeTest {
   }
 
   @Test
-  void shouldKeepReplicatingToAVoterAfterGivingUpOnANewOne() throws Exception {
-    RaftServer.Division leader = group.start(1, 1, 2);
-    group.start(2, 1, 2);
-    group.start(3, 1, 2).close();
+  void shouldNotKeepLeadingWithoutAnAppenderForAVoter() throws Exception {
+    RaftServer.Division leader = group.start(1, 1, 2, 3);
+    group.start(2, 1, 2, 3);
+    group.start(3, 1, 2, 3);
+    group.start(4, 1, 2, 3).close();
     group.send(1, entries(1, 0, 0, 1)).get();
     AtomicBoolean failed = new AtomicBoolean();
     CodeInjectionForTesting.put(
@@ -99,11 +100,12 @@ final class InterruptedVoterChangeTest {
         });
     group.elect(1);
 
-    assertThat(group.configure(1, 1, 2, 3)).isFalse();
+    assertThatExceptionOfType(ExecutionException.class)
+        .isThrownBy(() -> group.configure(1, 1, 2, 3, 4))
+        .withMessageContaining("NOPROGRESS");
 
-    assertThat(FollowerProgress.of(leader.getInfo()))
-        .extracting(FollowerProgress::id)
-        .containsExactly(peer(2));
+    await(
+        "an election, which recreates the appenders", () -> leader.getInfo().getCurrentTerm() > 2);
   }
 
   private RaftServer.Division electDuringRemovalOfNode3() throws Exception {

@@ -33,6 +33,7 @@ import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
 import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.GroupManagementRequest;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
@@ -53,7 +54,7 @@ import org.apache.ratis.util.ProtoUtils;
  */
 final class ScriptedGroup implements AutoCloseable {
   private static final RaftGroupId GROUP = Names.catalog("scripted");
-  private static final int NODES = 3;
+  private static final int NODES = 4;
 
   private final Path root;
   private final List<Endpoint> endpoints = new ArrayList<>();
@@ -103,13 +104,15 @@ final class ScriptedGroup implements AutoCloseable {
     RaftServer server =
         RaftServer.newBuilder()
             .setServerId(peer(node))
-            .setGroup(RaftGroup.valueOf(GROUP, peers(voters)))
             .setProperties(properties)
             .setParameters(parameters)
             .setStateMachine(machine)
             .build();
     servers.put(node, server);
     server.start();
+    RaftGroup group = RaftGroup.valueOf(GROUP, peers(voters));
+    server.groupManagement(
+        GroupManagementRequest.newAdd(ClientId.randomId(), peer(node), 0, group, true));
     return replica(node);
   }
 

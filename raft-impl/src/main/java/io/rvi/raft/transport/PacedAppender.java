@@ -1,12 +1,17 @@
 package io.rvi.raft.transport;
 
+import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.RaftGroupMemberId;
+import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.TimeDuration;
+import org.slf4j.LoggerFactory;
 
 /**
  * Sends a leader's log to one follower.
@@ -58,11 +63,32 @@ final class PacedAppender extends GrpcLogAppender {
     CompletableFuture<LifeCycle.State> end = super.stopAsync();
     checks.rounds(this).ended(this);
     if (stillNeeded) {
-      // When Ratis gives up on a new voter, it also drops every appender that it has ever
-      // restarted. Those voters would receive nothing until the next election.
-      getLeaderState().restart(this);
+      stepDown();
     }
     return end;
+  }
+
+  /**
+   * When Ratis gives up on a new voter, it also drops every appender that it has restarted, and
+   * those voters receive nothing until the next election. Another restart is no cure: Ratis would
+   * then add no voter while this follower is down.
+   */
+  private void stepDown() {
+    RaftGroupMemberId leader = getServer().getMemberId();
+    TransferLeadershipRequest request =
+        new TransferLeadershipRequest(
+            ClientId.randomId(),
+            leader.getPeerId(),
+            leader.getGroupId(),
+            0,
+            null,
+            getServer().properties().maxRpcTimeoutMs());
+    try {
+      var unused = getServer().getRaftServer().transferLeadershipAsync(request);
+    } catch (IOException e) {
+      LoggerFactory.getLogger(PacedAppender.class)
+          .warn("{}: can't step down: {}", leader, e.toString());
+    }
   }
 
   private boolean followerIsVoter() {
