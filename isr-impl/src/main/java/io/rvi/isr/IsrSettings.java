@@ -136,6 +136,16 @@ public final class IsrSettings {
           "Whether an out-of-sync replica may lead as a last resort, which can lose"
               + " acknowledged records.");
 
+  /** {@code replica.recovery.wait.max}. */
+  public static final Setting<Duration> RECOVERY_WAIT_MAX =
+      new Setting<>(
+          "replica.recovery.wait.max",
+          SettingType.DURATION,
+          "5s",
+          "How long a restarted leader or an unclean election waits for absent replicas, whose"
+              + " logs may be more complete.",
+          value -> value.toMillis() < 1 ? "must be at least 1ms" : "");
+
   /** {@code storage.boot.token}. */
   public static final Setting<String> BOOT_TOKEN =
       Setting.of(
@@ -192,6 +202,7 @@ public final class IsrSettings {
             RETENTION_MS,
             TRUNCATION,
             UNCLEAN_ELECTION,
+            RECOVERY_WAIT_MAX,
             BOOT_TOKEN,
             START_TIMEOUT));
     return List.copyOf(all);
@@ -239,7 +250,8 @@ public final class IsrSettings {
             settings.get(CommonSettings.LEADER_BALANCE).toMillis(),
             settings.get(CommonSettings.REQUEST_DEADLINE).toMillis() / ABSENCE_PART,
             replica.tickMs(),
-            ReplicationRules.CURRENT);
+            ReplicationRules.CURRENT,
+            replica.times().recoveryWaitMs());
     String bootToken = settings.get(BOOT_TOKEN);
     return new NodeSettings(
         replica,
@@ -262,12 +274,7 @@ public final class IsrSettings {
     if (bytes == 0 && ageMs == 0) {
       return Retention.ALL;
     }
-    if (settings.get(UNCLEAN_ELECTION)) {
-      throw new SettingException(
-          UNCLEAN_ELECTION.key(),
-          "cannot be combined with log.retention.bytes or log.retention.ms: retention"
-              + " could delete the point where logs diverge after an unclean election");
-    }
+
     long repeatedMs = 2 * settings.get(CommonSettings.REQUEST_DEADLINE).toMillis();
     if (ageMs > 0 && ageMs < repeatedMs) {
       throw new SettingException(
@@ -317,7 +324,8 @@ public final class IsrSettings {
         usual.fetchBackoffMs(),
         usual.proposalRetryMs(),
         usual.checkpointMs(),
-        usual.tickMs());
+        usual.tickMs(),
+        settings.get(RECOVERY_WAIT_MAX).toMillis());
   }
 
   private static Duration orElse(Settings settings, Setting<Duration> setting, Duration derived) {

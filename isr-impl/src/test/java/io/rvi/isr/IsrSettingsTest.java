@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.rvi.isr.log.Retention;
+import io.rvi.isr.node.NodeSettings;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingException;
@@ -40,13 +41,13 @@ final class IsrSettingsTest {
   }
 
   @Test
-  void shouldRefuseToDeleteWhereUncleanElectionsAreAllowed() {
+  void shouldPassTheRecoveryWaitToReplicasAndController() {
+    NodeSettings settings = ResolvedSettings.of(Map.of("replica.recovery.wait.max", "2min"));
+
+    assertThat(settings.replica().times().recoveryWaitMs()).isEqualTo(120_000);
+    assertThat(settings.controller().recoveryWaitMs()).isEqualTo(120_000);
     assertThatExceptionOfType(SettingException.class)
-        .isThrownBy(
-            () ->
-                retention(
-                    Map.of(
-                        "log.retention.bytes", "1GiB", IsrSettings.UNCLEAN_ELECTION.key(), "true")))
-        .withMessageContaining("log.retention.bytes");
+        .isThrownBy(() -> ResolvedSettings.of(Map.of("replica.recovery.wait.max", "0ms")))
+        .withMessageContaining("replica.recovery.wait.max");
   }
 }

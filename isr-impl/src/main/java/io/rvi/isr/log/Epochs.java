@@ -119,7 +119,9 @@ final class Epochs {
 
   /** Forgets epochs that start at or after an offset: what a truncation to it removes. */
   boolean truncateFrom(long offset) {
-    return starts.removeIf(start -> start.startOffset() >= offset);
+    return !starts.isEmpty()
+        && starts.get(starts.size() - 1).startOffset() >= offset
+        && starts.removeIf(start -> start.startOffset() >= offset);
   }
 
   /** Forgets epochs that start after an offset: what a log that ends there can't hold. */

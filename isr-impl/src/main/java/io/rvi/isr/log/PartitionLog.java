@@ -156,6 +156,8 @@ public final class PartitionLog {
    */
   public void appendAsFollower(ByteBuffer batches) throws LogFailure {
     health.checkUsable();
+    // This replica may have led an epoch without records, and its successor may have older ones.
+    sideFiles.epochsChanged(epochs.truncateFrom(endOffset()));
     write(batches, BatchIntake.check(batches, endOffset(), epochs.newest(), place.directory()));
   }
 
@@ -171,9 +173,7 @@ public final class PartitionLog {
     }
     batches.position(position);
     for (BatchHeader header : headers) {
-      if (epochs.assign(header.epoch(), header.baseOffset())) {
-        sideFiles.epochsChanged();
-      }
+      sideFiles.epochsChanged(epochs.assign(header.epoch(), header.baseOffset()));
       chain.note(header);
     }
   }

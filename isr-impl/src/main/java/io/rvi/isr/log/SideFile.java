@@ -91,7 +91,7 @@ final class SideFile {
     }
   }
 
-  private byte[] readBytes() throws IOException, Unreadable {
+  byte[] readBytes() throws IOException, Unreadable {
     try (DiskFile file = disk.open(path)) {
       if (file.size() > BYTES_MAX) {
         throw new Unreadable(path + " exceeds the maximum size for its file type");

@@ -38,9 +38,9 @@ final class SideFiles {
     this.epochsChanged = recovery.epochsCorrected();
   }
 
-  /** Notes that the history has an entry that the file lacks; the next checkpoint writes it. */
-  void epochsChanged() {
-    epochsChanged = true;
+  /** Notes whether the history now differs from its file; the next checkpoint writes it. */
+  void epochsChanged(boolean changed) {
+    epochsChanged |= changed;
   }
 
   void writeEpochs(Epochs epochs, Runnable done) {

@@ -2,6 +2,7 @@ package io.rvi.isr.log;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -26,6 +27,8 @@ public final class WatchedDisk implements Disk {
 
   /** Why every operation fails; null until {@link #fail}, and never null again. */
   private volatile @Nullable String failure;
+
+  private volatile @Nullable String writeError;
 
   /**
    * Watches a disk.
@@ -106,6 +109,11 @@ public final class WatchedDisk implements Disk {
     return failure != null;
   }
 
+  /** The last change or fsync that the underlying disk itself failed, or null if there was none. */
+  public @Nullable String writeError() {
+    return writeError;
+  }
+
   private void refuseIfFailed() throws IOException {
     String reason = failure;
     if (reason != null) {
@@ -124,6 +132,12 @@ public final class WatchedDisk implements Disk {
     worker.begin(what, where);
     try {
       work.run();
+    } catch (IOException e) {
+      // Truncation and retention may close a segment during its fsync; the disk is not at fault.
+      if (!(e instanceof ClosedChannelException)) {
+        writeError = what + " " + where + " failed: " + e.getMessage();
+      }
+      throw e;
     } finally {
       worker.step();
     }

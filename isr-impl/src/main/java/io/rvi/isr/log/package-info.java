@@ -20,7 +20,8 @@
  * before any log is touched</td></tr>
  * <tr><td>{@code departed}</td><td>a side file for each replica that was ever reassigned away, by its
  * name: a line {@code epoch <n>}, before which it follows nobody should it come back</td></tr>
- * <tr><td>{@code cluster-id}</td><td>the cluster that the node joined first, as ZooKeeper has it</td></tr>
+ * <tr><td>{@code cluster-id}</td><td>side file, version 2: the id of the cluster that the node joined
+ * first. Version 1, the bare id, is upgraded at the next start</td></tr>
  * <tr><td>{@code logs}</td><td>a directory for each replica, by its name: its log</td></tr>
  * <tr><td>{@code logs/storage}</td><td>side file: a line {@code storage-id <uuid>}, as in {@code
  * identity}. Where {@code logs} is a mount point, it may hold another storage's logs, or none</td></tr>

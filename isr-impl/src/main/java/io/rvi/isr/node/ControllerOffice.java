@@ -212,6 +212,15 @@ final class ControllerOffice {
       }
     } else if (effect instanceof ControllerEffect.Resign) {
       parts.coordination().standAgain();
+    } else if (effect instanceof ControllerEffect.UncleanElection unclean) {
+      LOG.error(
+          "{}: unclean election after epoch {}, because none of the in-sync {} or eligible {}"
+              + " replicas is running with its data intact. The most complete running replica will"
+              + " lead; acknowledged records past its log end may be lost",
+          unclean.partition(),
+          unclean.before().leaderEpoch(),
+          unclean.before().isr(),
+          unclean.before().elr());
     } else {
       write(effect);
     }

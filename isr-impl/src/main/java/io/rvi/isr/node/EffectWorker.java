@@ -12,6 +12,7 @@ import io.rvi.isr.protocol.TopicPartition;
 import io.rvi.isr.protocol.WriteOutcome;
 import io.rvi.isr.wire.ReplicaMessage;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -163,6 +164,8 @@ final class EffectWorker {
           accepted.epoch(),
           () -> replica.submit(new ReplicaEvent.AcceptedEpochDurable(accepted.epoch())));
     } else if (effect instanceof ReplicaEffect.TruncateTo cut) {
+      LOG.info(
+          "{}: truncating the log from offset {} to {}", partition, log.endOffset(), cut.offset());
       log.truncateTo(cut.offset());
       requireEnd(cut.offset());
     } else if (effect instanceof ReplicaEffect.DeleteBefore old) {
@@ -277,12 +280,32 @@ final class EffectWorker {
       }
     } else if (effect instanceof ReplicaEffect.CommittedRecordsLost lost) {
       logLoss(lost);
+    } else if (effect instanceof ReplicaEffect.LogsCompared compared) {
+      logComparison(compared);
     } else if (effect instanceof ReplicaEffect.Removed removed) {
       replica.removed(removed.epoch());
     } else if (effect instanceof ReplicaEffect.Halted halted) {
       around.failed().accept(partition + ": " + halted.reason());
     } else {
       throw new IllegalStateException("no such effect: " + effect);
+    }
+  }
+
+  private void logComparison(ReplicaEffect.LogsCompared compared) {
+    if (!compared.missed().isEmpty()) {
+      LOG.warn(
+          "{}: {} did not appear within replica.recovery.wait.max, so {} leads with an unconfirmed"
+              + " log; any records that it lost on disk stay lost. Logs end at (offset@epoch) {}",
+          partition,
+          compared.missed(),
+          compared.leader(),
+          compared.ends());
+    } else if (Set.copyOf(compared.ends().values()).size() > 1) {
+      LOG.warn(
+          "{}: logs end at (offset@epoch) {}; {} leads with the most complete one",
+          partition,
+          compared.ends(),
+          compared.leader());
     }
   }
 
@@ -297,7 +320,7 @@ final class EffectWorker {
     if (lost.cutToOffset() > lost.toOffset()) {
       LOG.warn(
           "{}: records {} to {} are truncated with unclean election enabled; they are"
-              + " lost if this replica was the only one in sync when it stopped",
+              + " lost if they were acknowledged and the new leader lacks them",
           partition,
           lost.toOffset(),
           lost.cutToOffset() - 1);

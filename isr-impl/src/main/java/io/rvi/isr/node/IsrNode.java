@@ -1,101 +1,58 @@
 package io.rvi.isr.node;
 
-import io.netty.channel.EventLoop;
-import io.netty.util.concurrent.ScheduledFuture;
 import io.rvi.api.NodeId;
-import io.rvi.isr.coordination.CoordinationSpec;
 import io.rvi.isr.log.Disk;
-import io.rvi.isr.log.LogFailure;
 import io.rvi.isr.log.RealDisk;
-import io.rvi.isr.log.WatchedDisk;
-import io.rvi.isr.wire.Transport;
 import io.rvi.spi.LogNode;
 import io.rvi.spi.NodeSpec;
 import io.rvi.spi.NodeStatus;
 import io.rvi.spi.Service;
 import io.rvi.spi.StartException;
-import java.io.IOException;
-import java.util.UUID;
-import java.util.concurrent.Callable;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A node: opens its storage, joins the cluster, serves, and stops. {@code STARTING -> RUNNING ->
- * STOPPED}, and {@code FAILED} from the moment a replica halts or the disk hangs until the node is
- * closed.
+ * A node. It is {@code FAILED} for good once a replica halts, and temporarily while its disk hangs.
+ *
+ * <p>When a hung disk responds again, the node restarts in place, through the same recovery as
+ * after a crash. It does not if a write or fsync has failed: the page cache may then show data that
+ * the disk lacks (R16).
  */
 public final class IsrNode implements LogNode {
   private static final Logger LOG = LoggerFactory.getLogger(IsrNode.class);
-
-  /** Two for fsyncs of different logs at a time, one for side files. */
-  private static final int DISK_THREADS = 3;
-
-  /** How long closing the logs may take; a disk may never answer. */
-  private static final long STOP_MS_MAX = 10_000;
-
-  /** How long a stop waits for a disk that is known to hang, in case it has just come back. */
-  private static final long HUNG_STOP_MS_MAX = 1_000;
-
-  /**
-   * How long opening the logs may take: a killed node's newest segments are read, on a slow disk.
-   */
-  private static final long OPEN_MS_MAX = 300_000;
+  private static final long RETRY_MS = 1_000;
 
   private final NodeSpec spec;
   private final NodeSettings settings;
-  private final ClusterView view = new ClusterView();
-  private final AtomicBoolean stopped = new AtomicBoolean();
-  private final RequestDesk desk;
-  private final Transport transport;
-  private final EventLoop loop;
-  private final ThreadPoolExecutor pool;
-  private final WatchedDisk disk;
-  private final DiskWatch watch;
-  private @Nullable NodeStorage storage;
-  private @Nullable Membership membership;
-  private @Nullable ScheduledFuture<?> ticks;
-  private volatile NodeStatus status = new NodeStatus(NodeStatus.State.RUNNING, "");
+  private final Disk disk;
+  private final String zooKeeper;
 
-  private IsrNode(NodeSpec spec, NodeSettings settings, Disk beneath) {
+  /** Read once: a restart in place keeps the page cache, even on a machine without a boot id. */
+  private final String bootToken;
+
+  private final CompletableFuture<Boolean> stopped = new CompletableFuture<>();
+
+  // Guarded by this. While there is a restarter, it alone starts and stops the runtime.
+  private NodeRuntime runtime;
+  private @Nullable Thread restarter;
+  private String outage = "";
+
+  private IsrNode(NodeSpec spec, NodeSettings settings, Disk disk, String zooKeeper) {
     this.spec = spec;
     this.settings = settings;
-    this.desk = new RequestDesk(settings.recordBytesMax(), view);
-    this.transport = Transport.start("isr-" + spec.id(), 1, Transport.FRAME_BYTES_MAX);
-    this.loop = transport.eventLoop();
-    this.pool =
-        new ThreadPoolExecutor(
-            DISK_THREADS,
-            DISK_THREADS,
-            0,
-            TimeUnit.MILLISECONDS,
-            new LinkedBlockingQueue<>(),
-            work -> thread("disk", work));
-    this.disk = new WatchedDisk(beneath);
-    this.watch =
-        new DiskWatch(
-            spec.id(), disk, settings.stallMax(), settings.replica().flush(), this::diskHangs);
-  }
-
-  private Thread thread(String name, Runnable work) {
-    Thread thread = new Thread(work, "isr-" + spec.id() + "-" + name);
-    thread.setDaemon(true);
-    return thread;
+    this.disk = disk;
+    this.zooKeeper = zooKeeper;
+    bootToken = NodeStorage.bootToken(settings);
+    runtime = new NodeRuntime(spec, settings, disk, this::stalled);
   }
 
   /**
    * Starts a node; returns when it serves.
    *
-   * @param spec who it is
-   * @param settings how it behaves
    * @throws StartException naming what is at fault; nothing of the node is left then
    */
   public static IsrNode start(NodeSpec spec, NodeSettings settings) throws StartException {
@@ -111,9 +68,10 @@ public final class IsrNode implements LogNode {
           "node " + spec.id() + " needs ZooKeeper: specify its connect string",
           null);
     }
-    IsrNode node = new IsrNode(spec, settings, disk);
+    IsrNode node = new IsrNode(spec, settings, disk, zooKeeper);
     try {
-      node.begin(zooKeeper);
+      node.runtime().begin(zooKeeper, node.bootToken);
+      node.runtime().watchDisk();
       return node;
     } catch (StartException | RuntimeException e) {
       node.halt();
@@ -121,158 +79,70 @@ public final class IsrNode implements LogNode {
     }
   }
 
-  private void begin(String zooKeeper) throws StartException {
-    try {
-      // The port first: it is cheap to find taken, and peers may dial as soon as we are known.
-      transport.listen(spec.listen(), spec.cluster(), spec.id().value(), desk);
-      NodeStorage opened =
-          onLoop(OPEN_MS_MAX, () -> NodeStorage.open(disk, spec, settings, loop, pool));
-      storage = opened;
-      Membership joining =
-          onLoop(
-              STOP_MS_MAX,
-              () -> new Membership(spec, settings, coordinationSpec(zooKeeper, opened), this));
-      membership = joining;
-      UUID clusterId = joining.join();
-      onLoop(
-          STOP_MS_MAX,
-          () -> {
-            opened.bind(clusterId);
-            return clusterId;
-          });
-      ticks =
-          loop.scheduleAtFixedRate(
-              () -> tick(joining),
-              settings.replica().tickMs(),
-              settings.replica().tickMs(),
-              TimeUnit.MILLISECONDS);
-      watch.start();
-    } catch (LogFailure e) {
-      throw startFailure(e);
-    } catch (IOException e) {
-      throw new StartException(
-          StartException.Kind.MACHINE,
-          "node " + spec.id() + " " + e.getMessage() + "; free the port or choose another",
-          e);
+  private synchronized NodeRuntime runtime() {
+    return runtime;
+  }
+
+  private synchronized void stalled() {
+    if (!stopped.isDone()) {
+      outage = runtime.status().detail();
+      restarter = runtime.thread("restart", this::restart);
+      restarter.start();
     }
   }
 
-  /** A periodic task that fails once never runs again: no append would expire any more. */
-  private void tick(Membership joined) {
-    try {
-      joined.tick();
-    } catch (RuntimeException | Error e) {
-      if (status.state() == NodeStatus.State.RUNNING) {
-        LOG.error("node {} stops after an internal error", spec.id(), e);
-      }
-      failed("internal error: " + e);
-    }
-  }
-
-  private CoordinationSpec coordinationSpec(String zooKeeper, NodeStorage opened)
-      throws LogFailure {
-    return new CoordinationSpec(
-        zooKeeper,
-        spec.cluster(),
-        opened.clusterId(),
-        spec.id(),
-        opened.storageId(),
-        opened.cleanStop(),
-        settings.sessionTimeout(),
-        settings.startTimeout());
-  }
-
-  private static StartException startFailure(LogFailure failure) {
-    StartException.Kind kind =
-        failure.kind() == LogFailure.Kind.DISK
-            ? StartException.Kind.MACHINE
-            : StartException.Kind.STORAGE;
-    return new StartException(kind, String.valueOf(failure.getMessage()), failure);
-  }
-
-  /** Runs work on the loop, and waits for it: for start and stop only. */
-  private <T> T onLoop(long msMax, Callable<T> work) throws LogFailure {
-    try {
-      return loop.submit(work).get(msMax, TimeUnit.MILLISECONDS);
-    } catch (ExecutionException e) {
-      if (e.getCause() instanceof LogFailure failure) {
-        throw failure;
-      }
-      throw new CompletionException(e.getCause());
-    } catch (TimeoutException e) {
-      throw new LogFailure(
-          LogFailure.Kind.DISK, "the disk under " + spec.dataDir() + " does not respond", e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new CompletionException(e);
-    }
-  }
-
-  /** A replica halted, or the node may not take part any more: it leaves the cluster. */
-  void failed(String reason) {
-    if (noteFailed(reason)) {
-      LOG.error("node {} is out of service: {}", spec.id(), reason);
-      Membership leaving = membership;
-      if (leaving != null) {
-        // It waits, so never on the loop; and whoever is on the disk's threads may never return.
-        thread("leave", leaving::end).start();
+  private void restart() {
+    while (retire(runtime())) {
+      try {
+        renew().begin(zooKeeper, bootToken);
+        if (resume()) {
+          LOG.warn("node {} is back in service: its disk responds again", spec.id());
+          return;
+        }
+      } catch (StartException | RuntimeException e) {
+        report("cannot restart after a disk stall: " + e.getMessage());
+        runtime().halt();
+        if (!(e instanceof StartException start) || start.kind() == StartException.Kind.STORAGE) {
+          return;
+        }
+        stopped.copy().completeOnTimeout(false, RETRY_MS, TimeUnit.MILLISECONDS).join();
       }
     }
   }
 
-  private synchronized boolean noteFailed(String reason) {
-    if (status.state() != NodeStatus.State.RUNNING) {
+  /** Waits until the disk responds or the node is stopped; returns whether to start again. */
+  private boolean retire(NodeRuntime old) {
+    old.halt();
+    CompletableFuture.anyOf(old.released(), stopped).join();
+    String error = old.writeError();
+    if (error != null) {
+      report(error + "; check the disk, then restart the node");
+    }
+    return error == null && !stopped.isDone();
+  }
+
+  private synchronized NodeRuntime renew() {
+    runtime = new NodeRuntime(spec, settings, disk, this::stalled);
+    return runtime;
+  }
+
+  private synchronized boolean resume() {
+    if (stopped.isDone()) {
       return false;
     }
-    status = new NodeStatus(NodeStatus.State.FAILED, reason);
+    restarter = null;
+    runtime.watchDisk();
     return true;
   }
 
-  /**
-   * The disk does not answer: the node leaves the cluster for good. On the watch's thread, and
-   * without the loop and the disk's threads, which may be blocked for ever.
-   *
-   * <p>What returns from the disk later fails as a write does (R16). What the turn that it was in,
-   * and those planned before, still say may be said at any time, also under another leader: an
-   * append is acknowledged, and a read confirmed, by all that may lead next, before either is an
-   * effect; and a fetch is answered in its epoch (R1, R3).
-   */
-  private void diskHangs(String reason) {
-    disk.fail(reason);
-    boolean first = noteFailed(reason);
-    transport.beginClose();
-    Membership leaving = membership;
-    if (leaving != null) {
-      leaving.end();
+  private void report(String reason) {
+    synchronized (this) {
+      if (stopped.isDone() || reason.equals(outage)) {
+        return;
+      }
+      outage = reason;
     }
-    if (first) {
-      // Last, as the log of this process may lie on that disk.
-      LOG.error("node {} is out of service until it is restarted: {}", spec.id(), reason);
-    }
-  }
-
-  Transport transport() {
-    return transport;
-  }
-
-  EventLoop loop() {
-    return loop;
-  }
-
-  ClusterView view() {
-    return view;
-  }
-
-  RequestDesk desk() {
-    return desk;
-  }
-
-  NodeStorage storage() {
-    NodeStorage opened = storage;
-    if (opened == null) {
-      throw new IllegalStateException("the storage is not open");
-    }
-    return opened;
+    LOG.error("node {} stays out of service: {}", spec.id(), reason);
   }
 
   @Override
@@ -281,116 +151,38 @@ public final class IsrNode implements LogNode {
   }
 
   @Override
-  public NodeStatus status() {
-    return status;
+  public synchronized NodeStatus status() {
+    if (restarter == null) {
+      return runtime.status();
+    }
+    return stopped.isDone()
+        ? new NodeStatus(NodeStatus.State.STOPPED, "")
+        : new NodeStatus(NodeStatus.State.FAILED, outage);
   }
 
   @Override
   public void close() {
-    if (!stopped.compareAndSet(false, true)) {
-      return;
-    }
-    watch.close(STOP_MS_MAX);
-    boolean failed = status.state() == NodeStatus.State.FAILED;
-    try {
-      Membership leaving = membership;
-      if (leaving != null) {
-        if (!failed) {
-          leaving.handOver();
-        }
-        leaving.end();
-        if (!disk.isFailed()) {
-          closeLogs(leaving);
-        }
-      }
-    } finally {
-      release();
-    }
-  }
-
-  private void closeLogs(Membership leaving) {
-    try {
-      onLoop(
-          STOP_MS_MAX,
-          () -> {
-            desk.stop();
-            leaving.replicas().close();
-            storage().closeClean();
-            return true;
-          });
-    } catch (LogFailure e) {
-      LOG.error("node {} could not stop cleanly: {}", spec.id(), e.getMessage());
-    }
+    stop(NodeRuntime::close);
   }
 
   @Override
   public void halt() {
-    if (!stopped.compareAndSet(false, true)) {
+    stop(NodeRuntime::halt);
+  }
+
+  private void stop(Consumer<NodeRuntime> how) {
+    Thread restarting;
+    synchronized (this) {
+      stopped.complete(true);
+      restarting = restarter;
+    }
+    if (restarting == null) {
+      how.accept(runtime());
       return;
     }
-    watch.close(STOP_MS_MAX);
-    try {
-      transport.beginClose();
-      Membership leaving = membership;
-      if (leaving != null) {
-        leaving.abandon();
-      }
-    } finally {
-      release();
+    runtime().cancelJoin();
+    if (!NodeRuntime.hasEnded(restarting, NodeRuntime.STOP_MS_MAX)) {
+      LOG.warn("node {} holds {} until its restart attempt ends", spec.id(), spec.dataDir());
     }
-  }
-
-  /** Frees what is left: threads, sockets, files and the directory's lock. */
-  private void release() {
-    if (ticks != null) {
-      ticks.cancel(false);
-    }
-    transport.beginClose();
-    // Not interrupted: that would close the file that a thread is busy with, which waits for it.
-    pool.getQueue().clear();
-    pool.shutdown();
-    Thread last = thread("release", this::letGo);
-    last.start();
-    long msMax = disk.isFailed() ? HUNG_STOP_MS_MAX : STOP_MS_MAX;
-    if (!hasEnded(last, msMax)) {
-      LOG.warn(
-          "node {} has stopped, but {} stays locked until its disk responds",
-          spec.id(),
-          spec.dataDir());
-    }
-    synchronized (this) {
-      status = new NodeStatus(NodeStatus.State.STOPPED, "");
-    }
-  }
-
-  /**
-   * Lets go of the files when nobody works on them any more. Who opens the directory next must not
-   * meet a write of this node that hung and lands late; hence its lock is held until then.
-   */
-  private void letGo() {
-    transport.awaitEnd();
-    try {
-      while (!pool.awaitTermination(STOP_MS_MAX, TimeUnit.MILLISECONDS)) {
-        LOG.debug("node {} waits for its disk", spec.id());
-      }
-    } catch (InterruptedException e) {
-      throw new IllegalStateException("nobody knows this thread", e);
-    }
-    Membership left = membership;
-    if (left != null) {
-      left.replicas().abandon();
-    }
-    if (storage != null) {
-      storage.abandon();
-    }
-  }
-
-  private static boolean hasEnded(Thread thread, long msMax) {
-    try {
-      thread.join(msMax);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-    return !thread.isAlive();
   }
 }

@@ -34,10 +34,11 @@ final class Membership {
   private final Coordination coordination;
   private final Replicas replicas;
   private final ControllerOffice office;
+  private final ReplicaWatch watch;
 
   /** Builds all parts; called on the node's loop, after its storage was opened. */
   Membership(
-      NodeSpec spec, NodeSettings settings, CoordinationSpec coordinationSpec, IsrNode node) {
+      NodeSpec spec, NodeSettings settings, CoordinationSpec coordinationSpec, NodeRuntime node) {
     this.spec = spec;
     this.loop = node.loop();
     this.view = node.view();
@@ -56,6 +57,7 @@ final class Membership {
             settings.controller(),
             new ControllerOffice.Parts(loop, Clock.SYSTEM, coordination, view, peers, replicas),
             node::failed);
+    this.watch = new ReplicaWatch(view, replicas, settings);
     news.tell(replicas, office);
     AdminDesk admin =
         new AdminDesk(office, view, spec.peers().keySet(), settings.replica().minInsyncReplicas());
@@ -87,6 +89,11 @@ final class Membership {
     peers.dial();
     replicas.tick();
     office.tick();
+    watch.tick(Clock.SYSTEM.monotonicMs());
+  }
+
+  String problems() {
+    return watch.detail();
   }
 
   /** Lets others take over what this node leads; waits, with a bound. */

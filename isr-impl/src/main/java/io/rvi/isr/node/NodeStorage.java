@@ -1,6 +1,7 @@
 package io.rvi.isr.node;
 
 import io.rvi.api.Flush;
+import io.rvi.isr.log.ClusterIdFile;
 import io.rvi.isr.log.Damage;
 import io.rvi.isr.log.Departures;
 import io.rvi.isr.log.Disk;
@@ -10,13 +11,8 @@ import io.rvi.isr.log.LogPlace;
 import io.rvi.isr.log.StorageDirectory;
 import io.rvi.spi.NodeSpec;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -48,7 +44,7 @@ import org.slf4j.LoggerFactory;
 final class NodeStorage {
   private static final Logger LOG = LoggerFactory.getLogger(NodeStorage.class);
   private static final Path KERNEL_BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
-  private static final String CLUSTER_ID = "cluster-id";
+
   static final String LOGS = StorageDirectory.LOGS;
 
   /** With a number, ends the name of a replica's directory that is to be deleted. */
@@ -91,12 +87,20 @@ final class NodeStorage {
   static NodeStorage open(
       Disk disk, NodeSpec spec, NodeSettings settings, Executor owner, Executor pool)
       throws LogFailure {
+    return open(disk, spec, settings, bootToken(settings), owner, pool);
+  }
+
+  /** Opens the directory with a boot token that was read earlier in this process. */
+  static NodeStorage open(
+      Disk disk,
+      NodeSpec spec,
+      NodeSettings settings,
+      String bootToken,
+      Executor owner,
+      Executor pool)
+      throws LogFailure {
     StorageDirectory.Tenant tenant =
-        new StorageDirectory.Tenant(
-            spec.cluster(),
-            spec.id().value(),
-            bootToken(settings.bootToken().orElse(KERNEL_BOOT_ID)),
-            UUID::randomUUID);
+        new StorageDirectory.Tenant(spec.cluster(), spec.id().value(), bootToken, UUID::randomUUID);
     StorageDirectory directory = StorageDirectory.open(disk, spec.dataDir(), tenant);
     NodeStorage storage = new NodeStorage(disk, directory, settings, owner, pool);
     try {
@@ -109,9 +113,9 @@ final class NodeStorage {
   }
 
   /** A machine that does not say when it booted is taken to have lost its power at each start. */
-  private static String bootToken(Path file) {
+  static String bootToken(NodeSettings settings) {
     try {
-      return Files.readString(file).strip();
+      return Files.readString(settings.bootToken().orElse(KERNEL_BOOT_ID)).strip();
     } catch (IOException e) {
       return "unknown-" + UUID.randomUUID();
     }
@@ -315,36 +319,12 @@ final class NodeStorage {
 
   /** The cluster that the directory belongs to, or null when it is new. */
   @Nullable UUID clusterId() throws LogFailure {
-    Path file = root.resolve(CLUSTER_ID);
-    try {
-      return UUID.fromString(Files.readString(file).strip());
-    } catch (NoSuchFileException e) {
-      return null;
-    } catch (IOException | IllegalArgumentException e) {
-      throw new LogFailure(
-          LogFailure.Kind.DAMAGED,
-          file + " does not hold a cluster id: restore it from another node's directory",
-          e);
-    }
+    return new ClusterIdFile(disk, root).read();
   }
 
   /** Binds a new directory to its cluster, durably. */
   void bind(UUID clusterId) throws LogFailure {
-    if (clusterId() != null) {
-      return;
-    }
-    Path file = root.resolve(CLUSTER_ID);
-    Path draft = root.resolve(CLUSTER_ID + ".new");
-    try {
-      Files.writeString(draft, clusterId + "\n", StandardCharsets.UTF_8);
-      try (FileChannel channel = FileChannel.open(draft, StandardOpenOption.WRITE)) {
-        channel.force(true);
-      }
-      Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-      disk.forceDirectory(root);
-    } catch (IOException e) {
-      throw new LogFailure(LogFailure.Kind.DISK, "cannot write " + file + ": " + e, e);
-    }
+    new ClusterIdFile(disk, root).write(clusterId);
   }
 
   /**

@@ -61,6 +61,9 @@ final class Replicas {
       HostedReplica replica =
           new HostedReplica(
               me, name.partition(), name.topicId(), opened, around, epoch -> remove(name, epoch));
+      if (!awaited.containsKey(name)) {
+        replica.submit(new ReplicaEvent.Restarted());
+      }
       hosted.put(name.key(), replica);
       storage.found().remove(name);
     }

@@ -10,6 +10,7 @@ package io.rvi.isr.protocol;
  * @param absenceMs how long a node may be missing before topics are made without waiting for it
  * @param tickMs the cadence of ticks
  * @param rules as {@link ReplicaConfig#rules()}
+ * @param recoveryWaitMs how long an unclean election waits for replicas that are not registered
  */
 public record ControllerConfig(
     int minInsyncReplicas,
@@ -18,13 +19,35 @@ public record ControllerConfig(
     long preferredLeaderMs,
     long absenceMs,
     long tickMs,
-    ReplicationRules rules) {
+    ReplicationRules rules,
+    long recoveryWaitMs) {
+  /** Holds unclean elections without waiting. */
+  public ControllerConfig(
+      int minInsyncReplicas,
+      boolean uncleanElection,
+      long metadataRetryMs,
+      long preferredLeaderMs,
+      long absenceMs,
+      long tickMs,
+      ReplicationRules rules) {
+    this(
+        minInsyncReplicas,
+        uncleanElection,
+        metadataRetryMs,
+        preferredLeaderMs,
+        absenceMs,
+        tickMs,
+        rules,
+        0);
+  }
+
   /** Checks the ranges. */
   public ControllerConfig {
     if (minInsyncReplicas < 1
         || metadataRetryMs < 1
         || preferredLeaderMs < 0
         || absenceMs < 0
+        || recoveryWaitMs < 0
         || tickMs < 1) {
       throw new IllegalArgumentException(
           "out of range: minInsyncReplicas "
@@ -35,6 +58,8 @@ public record ControllerConfig(
               + preferredLeaderMs
               + ", absenceMs "
               + absenceMs
+              + ", recoveryWaitMs "
+              + recoveryWaitMs
               + ", tickMs "
               + tickMs);
     }

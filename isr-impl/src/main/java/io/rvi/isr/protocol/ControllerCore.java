@@ -26,6 +26,7 @@ public final class ControllerCore {
   private final ClusterView cluster;
   private final Election election;
   private final Reassignment reassignment;
+  private final NextState nextState;
 
   // In office: the epoch, 0 or more. Nothing below outlives the term.
   private long epoch = OUT_OF_OFFICE;
@@ -50,6 +51,7 @@ public final class ControllerCore {
     cluster = new ClusterView(config.rules());
     election = new Election(cluster, config.uncleanElection());
     reassignment = new Reassignment(cluster, election);
+    nextState = new NextState(config, cluster, election, reassignment);
   }
 
   /**
@@ -184,8 +186,11 @@ public final class ControllerCore {
     }
     VersionedState current = control.current();
     if (current != null && control.isIdle(nowMs)) {
-      PartitionState next = next(control, current.state());
+      PartitionState next = nextState.of(control, current.state(), writer, nowMs);
       if (next != null) {
+        if (!current.state().isElectable(next.leaderMember())) {
+          out.add(new ControllerEffect.UncleanElection(control.partition(), current.state()));
+        }
         long id = next.nonce().number();
         control.begin(new PartitionControl.Write(id, current.version(), next));
         stateWrites.put(id, control.partition());
@@ -193,34 +198,6 @@ public final class ControllerCore {
       }
     }
     send(control, nowMs, out);
-  }
-
-  /** What should be stored instead of the present state, or null if it is fine. */
-  private @Nullable PartitionState next(PartitionControl control, PartitionState state) {
-    Reassignment.Step step = null;
-    if (election.isDue(state)) {
-      Election.Elected elected = election.elect(state, control.replicas());
-      if (elected == null) {
-        control.doubt();
-      } else {
-        step = new Reassignment.Step(elected, state.placement());
-      }
-    } else {
-      step = reassignment.next(control, state);
-    }
-    if (step == null) {
-      return null;
-    }
-    Election.Elected elected = step.elected();
-    return new PartitionState(
-        state.topicId(),
-        elected.leader(),
-        state.leaderEpoch() + 1,
-        elected.isr(),
-        elected.elr(),
-        epoch,
-        writer.next(),
-        step.placement());
   }
 
   /** Sends the present state to each replica that does not have it; to the leader first. */
@@ -290,7 +267,7 @@ public final class ControllerCore {
         continue;
       }
       boolean moves = preferredDue && !current.state().leader().equals(control.replicas().get(0));
-      if (moves) {
+      if (moves && !control.isUnreachable(control.replicas().get(0), config.metadataRetryMs())) {
         control.wantLeader(control.replicas().get(0));
         // Members join without the controller: look before judging.
         out.add(new ControllerEffect.ReadState(control.partition()));

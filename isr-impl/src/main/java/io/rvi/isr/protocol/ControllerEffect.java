@@ -79,6 +79,10 @@ public sealed interface ControllerEffect {
   /** This controller has found that a newer one exists: give the office up and stand again. */
   record Resign() implements ControllerEffect {}
 
+  /** Report that the leader being stored was not electable: acknowledged records may be lost. */
+  record UncleanElection(TopicPartition partition, PartitionState before)
+      implements ControllerEffect {}
+
   /** How an administrative request ended. */
   enum AdminResult {
     /** Done. */

@@ -104,9 +104,12 @@ final class Election {
     return null;
   }
 
+  /** All running replicas become candidates; their log comparison finds the best one (R21). */
   private @Nullable Elected unclean(Collection<NodeId> replicas) {
     List<Member> live = cluster.live(replicas);
-    return live.isEmpty() ? null : new Elected(live.get(0).node(), List.of(live.get(0)), List.of());
+    return live.isEmpty()
+        ? null
+        : new Elected(live.get(0).node(), List.of(live.get(0)), live.subList(1, live.size()));
   }
 
   /** The same members on the same storages, in their present lives. */

@@ -1,6 +1,7 @@
 package io.rvi.isr.protocol;
 
 import io.rvi.api.NodeId;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -103,7 +104,19 @@ final class FollowerState {
     return null;
   }
 
-  void failed(long correlationId, long nowMs) {
+  /** Takes an event; returns why the replica must halt, or null. */
+  @Nullable String handle(ReplicaEvent event, UUID topicId, long nowMs, Effects out) {
+    if (event instanceof ReplicaEvent.FetchAnswered answered) {
+      FetchResponse response = answered.response();
+      return response.topicId().equals(topicId) ? answered(response, nowMs, out) : null;
+    }
+    if (event instanceof ReplicaEvent.FetchFailed failed) {
+      failed(failed.correlationId(), nowMs);
+    }
+    return null;
+  }
+
+  private void failed(long correlationId, long nowMs) {
     if (isUnderWay(correlationId)) {
       awaited = NONE;
       retryAtMs = nowMs + config.times().fetchBackoffMs();
@@ -220,6 +233,10 @@ final class FollowerState {
       retryAtMs = nowMs + config.times().fetchBackoffMs();
       return null;
     }
+    if (point < log.start()) {
+      // After an unclean election the logs can diverge in records that retention has deleted.
+      return restart(new OffsetAndEpoch(0, EpochHistory.NO_EPOCH), out);
+    }
     long end = log.logEnd();
     log.truncateTo(point, out);
     if (config.uncleanElection()) {
@@ -230,7 +247,7 @@ final class FollowerState {
 
   /** Goes on where the leader's log begins, unless that loses committed records (R20). */
   private @Nullable String restart(OffsetAndEpoch start, Effects out) {
-    if (start.offset() < log.highWatermark()) {
+    if (start.offset() < log.highWatermark() && !config.uncleanElection()) {
       return "the log of leader "
           + leader
           + " of epoch "
@@ -240,6 +257,10 @@ final class FollowerState {
           + " and diverges earlier, below the high watermark "
           + log.highWatermark()
           + ": committed records would be lost";
+    }
+    if (config.uncleanElection() && start.offset() < log.logEnd()) {
+      // The point of divergence is unknown, so any of these records may be lost.
+      out.add(new ReplicaEffect.CommittedRecordsLost(log.start(), log.start(), log.logEnd()));
     }
     log.restartAt(start, out);
     return null;
@@ -268,6 +289,11 @@ final class FollowerState {
       learned = true;
     }
     log.raiseHighWatermark(Math.min(response.highWatermark(), log.logEnd()));
+    if (log.isInDoubt() && response.highWatermark() <= log.logEnd()) {
+      // A new leader's high watermark trails, so the log must also reach the start of its epoch.
+      boolean caughtUp = response.batches().isEmpty() || log.lastEpoch() == epoch;
+      log.setInDoubt(!caughtUp);
+    }
   }
 
   /** Counts the fetches of one life of a replica, over all epochs. */

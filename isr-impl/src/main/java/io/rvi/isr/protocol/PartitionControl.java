@@ -39,6 +39,10 @@ final class PartitionControl {
   private boolean doubted;
   // The last write may have been stored or not.
   private boolean unsure;
+  // Since when each node has acknowledged none of the metadata sent to it.
+  private final Map<NodeId, Long> silentSinceMs = new HashMap<>();
+  // Since when an unclean election waits for absent replicas.
+  private @Nullable Long awaitingSinceMs;
 
   /** A write under way. */
   record Write(long writeId, int expectedVersion, PartitionState state) {}
@@ -141,6 +145,7 @@ final class PartitionControl {
     if (newer) {
       unsure = false;
       current = state;
+      awaitingSinceMs = null;
       mustRead = false;
     }
     return newer;
@@ -198,16 +203,39 @@ final class PartitionControl {
   void noteSent(Member node, long nowMs) {
     if (current != null) {
       Sent now = new Sent(node.incarnation(), current.version(), nowMs, false);
-      sent.put(node.node(), now);
+      Sent before = sent.put(node.node(), now);
+      if (before == null || before.incarnation != node.incarnation() || hasResponded(node.node())) {
+        silentSinceMs.put(node.node(), nowMs);
+      }
     }
   }
 
   void acknowledged(ControllerEvent.MetadataAcknowledged acknowledged) {
+    silentSinceMs.remove(acknowledged.node());
     Sent last = sent.get(acknowledged.node());
     if (last != null
         && last.incarnation == acknowledged.incarnation()
         && last.version == acknowledged.version()) {
       sent.put(acknowledged.node(), new Sent(last.incarnation, last.version, last.sentMs, true));
     }
+  }
+
+  boolean hasResponded(NodeId node) {
+    return sent.containsKey(node) && !silentSinceMs.containsKey(node);
+  }
+
+  /** Whether a node was still silent when metadata was resent two retry intervals later. */
+  boolean isUnreachable(NodeId node, long retryMs) {
+    Sent last = sent.get(node);
+    Long sinceMs = silentSinceMs.get(node);
+    return last != null && sinceMs != null && last.sentMs - sinceMs >= 2 * retryMs;
+  }
+
+  /** Starts or continues the wait before an unclean election; returns how long it has lasted. */
+  long awaitReplicas(long nowMs) {
+    if (awaitingSinceMs == null) {
+      awaitingSinceMs = nowMs;
+    }
+    return nowMs - awaitingSinceMs;
   }
 }

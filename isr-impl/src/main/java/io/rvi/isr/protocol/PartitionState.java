@@ -4,6 +4,7 @@ import io.rvi.api.NodeId;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -126,5 +127,14 @@ public record PartitionState(
       }
     }
     return null;
+  }
+
+  /** The in-sync and the eligible replicas. */
+  public Stream<Member> electable() {
+    return Stream.concat(isr.stream(), elr.stream());
+  }
+
+  boolean isElectable(Member member) {
+    return electable().anyMatch(member::sameStorage);
   }
 }

@@ -92,6 +92,7 @@ public record ReplicaConfig(
    * @param proposalRetryMs how long a leader waits before it repeats a proposal
    * @param checkpointMs how often the high watermark is checkpointed
    * @param tickMs the cadence of ticks
+   * @param recoveryWaitMs how long a log comparison waits for another electable replica (R21)
    */
   public record Times(
       long lagTimeMaxMs,
@@ -100,7 +101,30 @@ public record ReplicaConfig(
       long fetchBackoffMs,
       long proposalRetryMs,
       long checkpointMs,
-      long tickMs) {
+      long tickMs,
+      long recoveryWaitMs) {
+    static final long RECOVERY_WAIT_MS = 5_000;
+
+    /** With the default recovery wait. */
+    public Times(
+        long lagTimeMaxMs,
+        long fetchWaitMaxMs,
+        long fetchTimeoutMs,
+        long fetchBackoffMs,
+        long proposalRetryMs,
+        long checkpointMs,
+        long tickMs) {
+      this(
+          lagTimeMaxMs,
+          fetchWaitMaxMs,
+          fetchTimeoutMs,
+          fetchBackoffMs,
+          proposalRetryMs,
+          checkpointMs,
+          tickMs,
+          RECOVERY_WAIT_MS);
+    }
+
     /** Checks the ranges and relations. */
     public Times {
       requirePositive("lagTimeMaxMs", lagTimeMaxMs);
@@ -110,6 +134,7 @@ public record ReplicaConfig(
       requirePositive("proposalRetryMs", proposalRetryMs);
       requirePositive("checkpointMs", checkpointMs);
       requirePositive("tickMs", tickMs);
+      requirePositive("recoveryWaitMs", recoveryWaitMs);
       if (2 * fetchWaitMaxMs >= lagTimeMaxMs) {
         throw new IllegalArgumentException(
             "fetchWaitMaxMs "

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  *   Offline --metadata: another leads-----------> Follower
- *   Offline --metadata: this life leads---------> Leader (starting, then serving)
+ *   Offline --metadata: this life leads---------> Leader (comparing logs, starting, serving)
  *   Follower, Leader --metadata of a later epoch-> Follower, Leader or Offline
  *   Leader --a new life of the node-------------> Offline
  *   any --storage failed, or committed records would be cut--> Halted
@@ -26,7 +26,8 @@ public final class ReplicaCore {
   private final Departure departure;
 
   private Replica replica;
-  // At most one of leader and follower; none: offline or halted.
+  // At most one of these three roles; none: offline or halted.
+  private @Nullable LogComparison comparison;
   private @Nullable LeaderState leader;
   private @Nullable FollowerState follower;
   private @Nullable String haltReason;
@@ -38,8 +39,6 @@ public final class ReplicaCore {
   private long controllerEpoch = -1;
   private boolean connected = true;
   private boolean leaving;
-  private long checkpointed;
-  private long checkpointedMs;
 
   /**
    * A replica on its node's storage, waiting for metadata.
@@ -55,7 +54,7 @@ public final class ReplicaCore {
     this.config = Objects.requireNonNull(config, "config");
     this.log = new ReplicaLog(log, config);
     this.replica = new Replica(self, partition, topicId);
-    this.checkpointed = log.highWatermark();
+
     this.departure = new Departure(config.times().proposalRetryMs());
   }
 
@@ -66,7 +65,7 @@ public final class ReplicaCore {
    * @param out takes what must be done
    */
   public void start(long nowMs, Effects out) {
-    checkpointedMs = nowMs;
+    log.opened(nowMs);
     cutToHighWatermarkIfLegacy(out);
     log.settle(out);
   }
@@ -123,10 +122,17 @@ public final class ReplicaCore {
       departure.see(seen.state(), replica, known, log.acceptedEpoch());
     } else if (event instanceof ReplicaEvent.StateConfirmed confirmed) {
       stateConfirmed(confirmed, out);
+    } else if (event instanceof ReplicaEvent.Restarted) {
+      log.setInDoubt(true);
+    } else if (comparison != null && event instanceof ReplicaEvent.ProposalAnswered answered) {
+      comparison.answered(answered, nowMs);
     } else if (leader != null) {
       handleLeading(leader, event, nowMs, out);
     } else if (follower != null) {
-      handleFollowing(follower, event, nowMs, out);
+      String breach = follower.handle(event, replica.topicId(), nowMs, out);
+      if (breach != null) {
+        halt(breach, out);
+      }
     }
   }
 
@@ -142,20 +148,6 @@ public final class ReplicaCore {
       leader.observe(read.current());
     } else if (event instanceof ReplicaEvent.EpochStartDurable durable) {
       leader.epochStartDurable(durable.epoch(), nowMs, out);
-    }
-  }
-
-  private void handleFollowing(
-      FollowerState follower, ReplicaEvent event, long nowMs, Effects out) {
-    if (event instanceof ReplicaEvent.FetchAnswered answered) {
-      FetchResponse response = answered.response();
-      boolean ours = response.topicId().equals(replica.topicId());
-      String breach = ours ? follower.answered(response, nowMs, out) : null;
-      if (breach != null) {
-        halt(breach, out);
-      }
-    } else if (event instanceof ReplicaEvent.FetchFailed failed) {
-      follower.failed(failed.correlationId(), nowMs);
     }
   }
 
@@ -178,6 +170,10 @@ public final class ReplicaCore {
       return;
     }
     departure.settle(nowMs, out);
+    Metadata confirmed = comparison == null ? null : comparison.settle(nowMs, out);
+    if (confirmed != null) {
+      lead(confirmed, nowMs, out);
+    }
     log.settle(out);
     if (leader != null) {
       leader.settle(nowMs, connected, out);
@@ -208,6 +204,9 @@ public final class ReplicaCore {
     }
     if (removed) {
       return ReplicaStatus.Role.REMOVED;
+    }
+    if (comparison != null) {
+      return ReplicaStatus.Role.STARTING_LEADER;
     }
     if (leader != null) {
       return leader.isServing() ? ReplicaStatus.Role.LEADER : ReplicaStatus.Role.STARTING_LEADER;
@@ -245,6 +244,9 @@ public final class ReplicaCore {
     }
     long epoch = epoch();
     FetchRequest request = received.request();
+    if (comparison != null) {
+      comparison.fetched(request, nowMs);
+    }
     FetchError error = FetchError.NOT_LEADER;
     if (haltReason == null && request.leaderEpoch() != epoch) {
       error = request.leaderEpoch() < epoch ? FetchError.FENCED_EPOCH : FetchError.UNKNOWN_EPOCH;
@@ -267,14 +269,14 @@ public final class ReplicaCore {
 
   private void metadata(Metadata received, long nowMs, Effects out) {
     boolean forMe =
-        received.controllerEpoch() >= controllerEpoch
+        !received.isFromControllerBefore(controllerEpoch)
             && received.current().state().topicId().equals(replica.topicId())
             && (received.incarnation() == replica.self().incarnation()
                 || !config.rules().incarnationMatters());
     if (!forMe) {
       return;
     }
-    controllerEpoch = received.controllerEpoch();
+    controllerEpoch = Math.max(controllerEpoch, received.controllerEpoch());
     long epoch = received.current().state().leaderEpoch();
     if (metadata == null && epoch < log.acceptedEpoch()) {
       // An earlier life was in a later epoch. The leader of this one may not know yet that it is
@@ -285,20 +287,12 @@ public final class ReplicaCore {
       metadata = received;
       departure.accept(received.current().version());
       enter(received, nowMs, out);
-    } else if (epoch == epoch() && isNewer(received, metadata)) {
+    } else if (epoch == epoch() && received.isNewerThan(metadata)) {
       metadata = received;
       if (leader != null) {
         leader.update(received);
       }
     }
-  }
-
-  /** Whether metadata of the same epoch says something new: a later version, or other replicas. */
-  private static boolean isNewer(Metadata received, Metadata known) {
-    int version = known.current().version();
-    return received.current().version() > version
-        || (received.current().version() == version
-            && !received.replicas().equals(known.replicas()));
   }
 
   /** Takes the role that a new epoch has for this replica. */
@@ -317,9 +311,18 @@ public final class ReplicaCore {
       follower = new FollowerState(log, config, state.leader(), state.leaderEpoch());
       follower.begin(out);
     } else if (isThisLife(state.leaderMember())) {
-      leader = new LeaderState(replica, log, config, entered, nowMs);
-      leader.begin(out);
+      if (LogComparison.isNeeded(log, config, state)) {
+        comparison = new LogComparison(log, config, entered, nowMs);
+      } else {
+        lead(entered, nowMs, out);
+      }
     }
+  }
+
+  private void lead(Metadata entered, long nowMs, Effects out) {
+    comparison = null;
+    leader = new LeaderState(replica, log, config, entered, nowMs);
+    leader.begin(out);
   }
 
   /** Whether a member is this replica with this storage in this life, and not an earlier one. */
@@ -338,6 +341,7 @@ public final class ReplicaCore {
     if (leader != null) {
       leader.end(ProduceError.EPOCH_CHANGED, FetchError.FENCED_EPOCH, ReadError.NOT_LEADER, out);
     }
+    comparison = null;
     leader = null;
     follower = null;
   }
@@ -352,7 +356,7 @@ public final class ReplicaCore {
     if (!self.sameStorage(replica.self())) {
       throw new IllegalStateException(replica.self() + " cannot become " + self);
     }
-    if (leader != null && !self.equals(replica.self())) {
+    if (follower == null && !self.equals(replica.self())) {
       endRole(out);
     }
     replica = new Replica(self, replica.partition(), replica.topicId());
@@ -371,13 +375,7 @@ public final class ReplicaCore {
     } else if (follower != null) {
       follower.tick(nowMs);
     }
-    boolean due = nowMs - checkpointedMs >= config.times().checkpointMs();
-    long hint = log.highWatermarkHint();
-    if (due && checkpointed != hint) {
-      checkpointed = hint;
-      checkpointedMs = nowMs;
-      out.add(new ReplicaEffect.CheckpointHighWatermark(checkpointed));
-    }
+    log.checkpointIfDue(nowMs, out);
   }
 
   private void stateConfirmed(ReplicaEvent.StateConfirmed confirmed, Effects out) {
@@ -393,6 +391,7 @@ public final class ReplicaCore {
     if (leader != null) {
       leader.end(ProduceError.STORAGE, FetchError.NOT_LEADER, ReadError.STORAGE, out);
     }
+    comparison = null;
     leader = null;
     follower = null;
     out.add(new ReplicaEffect.Halted(reason));

@@ -1,6 +1,8 @@
 package io.rvi.isr.protocol;
 
 import io.rvi.api.NodeId;
+import java.util.List;
+import java.util.Map;
 
 /**
  * What a replica asks its shell to do. The three kinds are the three steps of a turn; {@link
@@ -199,4 +201,14 @@ public sealed interface ReplicaEffect {
    * @param reason one line
    */
   record Halted(String reason) implements Acknowledge {}
+
+  /**
+   * The outcome of a log comparison (R21).
+   *
+   * @param ends the log end and last epoch of each replica that took part
+   * @param leader the replica with the most complete log
+   * @param missed electable replicas that did not appear in time, if none did; else empty
+   */
+  record LogsCompared(Map<NodeId, OffsetAndEpoch> ends, NodeId leader, List<NodeId> missed)
+      implements Acknowledge {}
 }

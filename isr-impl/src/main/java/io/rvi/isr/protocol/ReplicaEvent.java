@@ -182,4 +182,9 @@ public sealed interface ReplicaEvent {
    * in-sync set, and fetches no more; a leader leads on until the controller has moved leadership.
    */
   record ShutdownStarted() implements ReplicaEvent {}
+
+  /**
+   * The log was found on disk at startup and may have lost its tail (R21). Precedes all metadata.
+   */
+  record Restarted() implements ReplicaEvent {}
 }

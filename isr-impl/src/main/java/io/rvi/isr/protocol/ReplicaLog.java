@@ -27,6 +27,10 @@ final class ReplicaLog {
   private long acceptedEpoch;
   // The log end that the last flush asked for covers; at or below durableOffset: none is under way.
   private long flushAskedTo;
+  // Whether acknowledged records may be missing: from a restart until the log is confirmed (R21).
+  private boolean inDoubt;
+  private long checkpointed;
+  private long checkpointedMs;
 
   ReplicaLog(RecoveredLog recovered, ReplicaConfig config) {
     this.config = config;
@@ -38,6 +42,14 @@ final class ReplicaLog {
     highWatermark = recovered.highWatermark();
     flushAskedTo = durableOffset;
     acceptedEpoch = Math.max(recovered.acceptedEpoch(), epochs.latestEpoch());
+  }
+
+  boolean isInDoubt() {
+    return inDoubt;
+  }
+
+  void setInDoubt(boolean value) {
+    inDoubt = value;
   }
 
   long start() {
@@ -68,6 +80,20 @@ final class ReplicaLog {
    */
   long highWatermarkHint() {
     return Math.max(start, Math.min(highWatermark, counted()));
+  }
+
+  void opened(long nowMs) {
+    checkpointed = highWatermark;
+    checkpointedMs = nowMs;
+  }
+
+  void checkpointIfDue(long nowMs, Effects out) {
+    long hint = highWatermarkHint();
+    if (nowMs - checkpointedMs >= config.times().checkpointMs() && checkpointed != hint) {
+      checkpointed = hint;
+      checkpointedMs = nowMs;
+      out.add(new ReplicaEffect.CheckpointHighWatermark(hint));
+    }
   }
 
   EpochHistory epochs() {

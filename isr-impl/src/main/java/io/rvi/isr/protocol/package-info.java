@@ -1,7 +1,7 @@
 /**
  * The protocol of in-sync-replica replication, as pure state machines: {@code (state, event, nowMs)
  * -> effects}. No IO, no clock, no thread, no randomness; the same code runs in production and in
- * the simulator. Rules R1 to R20 are listed in {@code docs/isr-protocol.md}, invariants G1 to G19
+ * the simulator. Rules R1 to R22 are listed in {@code docs/isr-protocol.md}, invariants G1 to G19
  * in {@code docs/testing.md}.
  *
  * <h2>How to drive a replica</h2>
@@ -46,6 +46,8 @@
  *       gone from the node. Metadata that come later make a new one, and so do those of the same
  *       turn that are handed in when {@code isRemoved} says so: they are not acknowledged, and are
  *       sent again.
+ *   <li>A replica whose log was found at startup is told {@code Restarted} first. A stored epoch
+ *       that the controller has not announced in time is handed in as {@code Metadata.ofStored}.
  *   <li>After {@code Halted} the node ends its registration. Later events are answered as failures.
  * </ul>
  *

@@ -40,11 +40,18 @@ public enum Fault {
    * else holds the records. What is lost is counted then.
    */
   UNCLEAN_ELECTION,
+  /** Replicas delete their oldest committed records, but for what a producer may still repeat. */
+  RETENTION,
   /**
-   * Replicas delete their oldest committed records, but for what a producer may still repeat; not
-   * where unclean elections are allowed.
+   * One node crashes, alone or with all others, and loses fsynced records past its checkpoint
+   * without a trace.
    */
-  RETENTION;
+  LOST_TAIL,
+  /**
+   * The link from the controller to another node stays cut until writes have resumed after the
+   * other faults. Leadership may be transferred across it.
+   */
+  LASTING_CUT;
 
   /** Whether it happens at some time, and not all the time. */
   boolean isEvent() {

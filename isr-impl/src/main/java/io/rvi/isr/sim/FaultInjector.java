@@ -90,6 +90,8 @@ final class FaultInjector {
       case LAG_AND_MOVE -> lagAndMove(random);
       case AWAY_AND_BACK -> awayAndBack(random);
       case LATE_AND_WIPED -> lateAndWiped(random);
+      case LOST_TAIL -> loseTail(node, random);
+      case LASTING_CUT -> sever(node, random);
       case RETENTION -> deleteOld(random);
       case MESSAGES, ZOOKEEPER, UNCLEAN_ELECTION -> {
         // They are set for the whole walk.
@@ -197,7 +199,43 @@ final class FaultInjector {
   }
 
   private boolean isIntact(Member member) {
-    return cluster.node(member.node()).storageId().equals(member.storageId());
+    SimNode node = cluster.node(member.node());
+    return node.storageId().equals(member.storageId()) && !node.isDamaged();
+  }
+
+  /** One damaged replica is tolerated, if it can reach an intact one within the recovery wait. */
+  private void loseTail(SimNode node, SimRandom random) {
+    boolean second = cluster.nodes().stream().anyMatch(other -> other != node && other.isDamaged());
+    if (second
+        || cluster.network().isSevered()
+        || cluster.config().uncleanElection()
+        || !isSpare(node)) {
+      return;
+    }
+    for (SimNode victim : random.percent(50) ? cluster.nodes() : List.of(node)) {
+      cluster.kill(victim);
+      world.after(random.between(1, victim == node ? 40 : 300), () -> restart(victim));
+    }
+    node.loseTails(random);
+  }
+
+  private void sever(SimNode node, SimRandom random) {
+    NodeId controller = cluster.zooKeeper().controller();
+    if (controller == null
+        || controller.equals(node.id())
+        || cluster.network().isSevered()
+        || cluster.nodes().stream().anyMatch(SimNode::isDamaged)) {
+      return;
+    }
+    world.note(() -> "link " + controller + " -> " + node.id() + " stays cut");
+    cluster.network().sever(controller, node.id());
+    if (random.percent(50)) {
+      cluster.network().sever(node.id(), controller);
+    }
+    long id = cluster.nextRequestId();
+    cluster
+        .office()
+        .ask(new ControllerEvent.TransferLeadership(id, SimCluster.PARTITION, node.id()));
   }
 
   private void cut(SimNode node, SimRandom random) {
@@ -322,9 +360,7 @@ final class FaultInjector {
     List<SimPartition> partitions = cluster.partitions();
     SimPartition partition = partitions.get(random.below(partitions.size()));
     SimReplica replica = partition.replicas().get(random.below(partition.replicas().size()));
-    if (!cluster.config().uncleanElection()) {
-      replica.expire(cluster.clients().neededFrom(partition, replica.disk()));
-    }
+    replica.expire(cluster.clients().neededFrom(partition, replica.disk()));
   }
 
   private void lateAndWiped(SimRandom random) {

@@ -151,8 +151,9 @@ final class Invariants {
 
   private static boolean isUnclean(PartitionState before, PartitionState after) {
     Member leader = after.leaderMember();
-    return before.isr().stream().noneMatch(leader::sameStorage)
-        && before.elr().stream().noneMatch(leader::sameStorage);
+    // A log comparison may choose a replica from outside, which G4 then checks.
+    return before.electable().noneMatch(leader::sameStorage)
+        && !after.elr().contains(before.leaderMember());
   }
 
   long uncleanElections() {
@@ -308,7 +309,8 @@ final class Invariants {
     for (Member member : members) {
       Observed node = nodes.get(member.node().value() - 1);
       SimDisk disk = node.disk();
-      if (disk.storageId().equals(member.storageId())) {
+      disk.checkRepaired(countsDurable);
+      if (disk.storageId().equals(member.storageId()) && !disk.isDamaged()) {
         long counted = countsDurable ? disk.durableEnd() : disk.end();
         boolean holds =
             counted >= committedEnd && disk.prefixHash(committedEnd) == committedHash(committedEnd);

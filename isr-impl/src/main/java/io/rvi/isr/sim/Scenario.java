@@ -28,8 +28,10 @@ record Scenario(
   private static final int UNCLEAN_PERCENT = 15;
   private static final int TWO_PARTITIONS_PERCENT = 20;
   private static final long LAG_TIME_MAX_MS = 100;
-  private static final ReplicaConfig.Times TIMES =
-      new ReplicaConfig.Times(LAG_TIME_MAX_MS, 25, 60, 4, 8, 40, 10);
+  private static final long SHORT_WAIT_MS = 80;
+  // Outlasts the faults: a damaged replica that stops waiting for the others is allowed to lose
+  // data.
+  private static final long LONG_WAIT_MS = FAULTS_MS + 600;
   // Tells the chances of the plan from those of the configuration.
   private static final long PLAN = 0x5851F42D4C957F2DL;
 
@@ -43,13 +45,17 @@ record Scenario(
     long preferredMs = random.percent(50) ? 150 : 0;
     int partitions = random.percent(TWO_PARTITIONS_PERCENT) ? 2 : 1;
     int fetchesInFlight = random.percent(50) ? 1 : 2 + random.below(3);
+    FaultPlan plan = FaultPlan.draw(new SimRandom(seed ^ PLAN), options.faults(), FAULTS_MS);
+    boolean damages =
+        !unclean && plan.faults().stream().anyMatch(fault -> fault.kind() == Fault.LOST_TAIL);
+    long waitMs = damages ? LONG_WAIT_MS : SHORT_WAIT_MS;
     ReplicaConfig config =
         new ReplicaConfig(
             minInsyncReplicas,
             flush,
             unclean,
             options.truncation(),
-            TIMES,
+            new ReplicaConfig.Times(LAG_TIME_MAX_MS, 25, 60, 4, 8, 40, 10, waitMs),
             1_000,
             fetchesInFlight,
             SimClients.IN_FLIGHT_MAX,
@@ -57,8 +63,9 @@ record Scenario(
             50,
             options.rules());
     ControllerConfig controllerConfig =
-        new ControllerConfig(minInsyncReplicas, unclean, 20, preferredMs, 0, 10, options.rules());
-    FaultPlan plan = FaultPlan.draw(new SimRandom(seed ^ PLAN), options.faults(), FAULTS_MS);
+        new ControllerConfig(
+            minInsyncReplicas, unclean, 20, preferredMs, 0, 10, options.rules(), waitMs);
+
     return new Scenario(seed, replicas, partitions, config, controllerConfig, plan);
   }
 

@@ -215,7 +215,7 @@ final class SimClients {
       return;
     }
     if (answer.error() == ProduceError.NONE) {
-      from.partition().invariants().acknowledged(attempt.batch, answer.baseOffset());
+      from.partition().acknowledged(attempt.batch, answer.baseOffset());
     } else if (cluster.config().uncleanElection() && forgets(answer.error())) {
       attempt.producer.beginAnew();
     } else if (answer.error() == ProduceError.DUPLICATE_FORGOTTEN

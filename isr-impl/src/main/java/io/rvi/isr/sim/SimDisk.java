@@ -31,6 +31,8 @@ final class SimDisk {
   private long highWatermark;
   private long acceptedEpoch = EpochHistory.NO_EPOCH;
   private int cuts;
+  // The log end before fsynced records were lost; 0 once the log is that long again.
+  private long endBeforeDamage;
   // Whether there is a replica, and not only what is remembered of one.
   private boolean hosts = true;
   private UUID storageId;
@@ -58,9 +60,7 @@ final class SimDisk {
   }
 
   /** Begins anew at an offset; the records before are taken over from a log that had them. */
-  void restartAt(long offset, SimDisk other) {
-    List<SimBatch> before =
-        other.batches.stream().filter(batch -> batch.baseOffset() < offset).toList();
+  void restartAt(long offset, List<SimBatch> before) {
     start = 0;
     truncateTo(0);
     epochStarts.clear();
@@ -192,6 +192,30 @@ final class SimDisk {
     }
     durableEnd = Math.min(durableEnd, end);
     storageId = identityAfter;
+  }
+
+  /** Loses batches whether forced or not. Recovery would notice a loss below the checkpoint. */
+  void loseTail(SimRandom random) {
+    long kept = random.between(Math.min(end, Math.max(start, highWatermark)), end);
+    while (!isBatchEnd(kept)) {
+      kept++;
+    }
+    if (kept < end) {
+      endBeforeDamage = Math.max(endBeforeDamage, end);
+      truncateTo(kept);
+    }
+  }
+
+  /** Whether records lost by {@link #loseTail} have yet to be replaced. */
+  boolean isDamaged() {
+    return endBeforeDamage > 0;
+  }
+
+  /** Ends the damage if the log is as long as before, in its flush class. */
+  void checkRepaired(boolean countsDurable) {
+    if ((countsDurable ? durableEnd : end) >= endBeforeDamage) {
+      endBeforeDamage = 0;
+    }
   }
 
   /** An orderly stop: everything is forced. */

@@ -2,7 +2,9 @@ package io.rvi.isr.sim;
 
 import io.rvi.api.NodeId;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The links between nodes, clients and ZooKeeper. A message may be late, lost, doubled or
@@ -20,6 +22,7 @@ final class SimNetwork {
   private final World world;
   private final Map<Link, Long> cutUntilMs = new HashMap<>();
   private final Map<Link, Long> heldUntilMs = new HashMap<>();
+  private final Set<Link> severed = new HashSet<>();
   private int lossPercent;
   private int doublePercent;
   private long delayMaxMs = 3;
@@ -42,7 +45,23 @@ final class SimNetwork {
     cutUntilMs.put(new Link(from, to), world.nowMs() + forMs);
   }
 
+  /** Cuts a link until {@link #reconnect}; healing does not repair it. */
+  void sever(NodeId from, NodeId to) {
+    severed.add(new Link(from, to));
+  }
+
+  boolean isSevered() {
+    return !severed.isEmpty();
+  }
+
+  void reconnect() {
+    severed.clear();
+  }
+
   boolean isCut(NodeId from, NodeId to) {
+    if (isSevered() && severed.contains(new Link(from, to))) {
+      return true;
+    }
     if (cutUntilMs.isEmpty()) {
       return false;
     }

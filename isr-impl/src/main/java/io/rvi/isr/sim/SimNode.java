@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
 final class SimNode {
   private static final long CLOCK_SKEW_MAX_MS = 1_000_000;
 
+  private static final int READ_STATE_PERCENT = 20;
+
   private final NodeId id;
   private final SimCluster cluster;
   private final World world;
@@ -95,6 +97,19 @@ final class SimNode {
     }
   }
 
+  /** Fsynced records vanish, and the storage keeps its identity. */
+  void loseTails(SimRandom random) {
+    for (SimReplica replica : replicas) {
+      replica.disk().loseTail(random);
+      replica.touch();
+      world.note(() -> replica + " is damaged and keeps " + replica.disk());
+    }
+  }
+
+  boolean isDamaged() {
+    return replicas.stream().anyMatch(replica -> replica.disk().isDamaged());
+  }
+
   /** The disk goes. */
   void wipe(SimRandom random) {
     storageId = SimDisk.uuid(random);
@@ -116,6 +131,9 @@ final class SimNode {
     for (SimReplica replica : replicas) {
       if (replica.disk().hosts()) {
         replica.start(registered, config);
+        if (born > 0) {
+          replica.receive(new ReplicaEvent.Restarted());
+        }
       }
       cluster.office().look(replica);
     }
@@ -125,6 +143,9 @@ final class SimNode {
   private void tick(int born, long tickMs) {
     if (born == life && self != null) {
       receive(new ReplicaEvent.Tick());
+      if (world.random().percent(READ_STATE_PERCENT)) {
+        replicas.forEach(SimReplica::readStoredState);
+      }
       cluster.office().receive(this, new ControllerEvent.Tick());
       world.after(tickMs + world.random().between(0, 2), () -> tick(born, tickMs));
     }

@@ -1,10 +1,13 @@
 package io.rvi.isr.sim;
 
 import io.rvi.api.NodeId;
+import io.rvi.isr.protocol.OffsetAndEpoch;
 import io.rvi.isr.protocol.TopicPartition;
 import io.rvi.isr.protocol.VersionedState;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A partition: its replicas, and what the omniscient observer knows of it. */
@@ -15,7 +18,10 @@ final class SimPartition {
   private final SimZooKeeper zooKeeper;
   // One on each node, that on node 1 first.
   private final List<SimReplica> replicas = new ArrayList<>();
+  // The records that retention has deleted somewhere, by the position that follows them.
+  private final Map<OffsetAndEpoch, List<SimBatch>> deleted = new HashMap<>();
   private boolean changed;
+  private long acknowledgements;
 
   SimPartition(
       TopicPartition id, List<NodeId> assigned, Invariants invariants, SimZooKeeper zooKeeper) {
@@ -67,16 +73,19 @@ final class SimPartition {
     return leader.node().isAlive() ? leader : null;
   }
 
-  /** A disk with all records before an offset, which have to be committed: what R20 relies on. */
-  SimDisk holderOfCommitted(long offset) {
-    return replicas.stream()
-        .map(SimReplica::disk)
-        .filter(disk -> invariants.isCommitted(disk, offset))
-        .findFirst()
-        .orElseThrow(
-            () ->
-                new InvariantViolation(
-                    "G9 HighWatermarkSafety", "a log begins at " + offset + ", not committed"));
+  void noteDeleted(SimDisk disk, long offset) {
+    List<SimBatch> before =
+        disk.batches().stream().filter(batch -> batch.baseOffset() < offset).toList();
+    deleted.put(new OffsetAndEpoch(offset, before.get(before.size() - 1).epoch()), before);
+  }
+
+  /** The records before a log start. G9 checks that they are committed once a replica adopts it. */
+  List<SimBatch> deletedBefore(OffsetAndEpoch start) {
+    List<SimBatch> before = start.offset() == 0 ? List.of() : deleted.get(start);
+    if (before == null) {
+      throw new InvariantViolation("G9 HighWatermarkSafety", "no log ever began at " + start);
+    }
+    return before;
   }
 
   /** Something that an invariant speaks of may have changed. */
@@ -93,5 +102,14 @@ final class SimPartition {
       }
       invariants.checkStored(stored(), replicas);
     }
+  }
+
+  void acknowledged(SimBatch batch, long offset) {
+    acknowledgements++;
+    invariants.acknowledged(batch, offset);
+  }
+
+  long acknowledgements() {
+    return acknowledgements;
   }
 }

@@ -174,6 +174,28 @@ final class SimReplica implements Observed {
     }
   }
 
+  /** The node reads the stored state, in case the controller cannot reach it (R22). */
+  void readStoredState() {
+    long epoch = core == null ? -1 : core.status().leaderEpoch();
+    if (epoch >= partition.stored().state().leaderEpoch()
+        || !node.isAlive()
+        || node.isPaused()
+        || cluster.network().isCut(SimNetwork.ZOOKEEPER, id())) {
+      return;
+    }
+    SimZooKeeper zooKeeper = cluster.zooKeeper();
+    Metadata metadata =
+        Metadata.ofStored(
+            partition.id(),
+            zooKeeper.read(partition),
+            partition.assigned(),
+            zooKeeper.registered(),
+            node.self());
+    if (metadata != null) {
+      receive(new ReplicaEvent.MetadataReceived(metadata));
+    }
+  }
+
   /** The node makes the replica that it is told of. */
   private void comeBack(Metadata metadata) {
     Member self = node.registeredAs();
@@ -290,11 +312,12 @@ final class SimReplica implements Observed {
       disk.truncateTo(cut.offset());
     } else if (effect instanceof ReplicaEffect.DeleteBefore old) {
       world.note(() -> this + " deletes what is before " + old.offset());
+      partition.noteDeleted(disk, old.offset());
       disk.deleteBefore(old.offset());
     } else if (effect instanceof ReplicaEffect.RestartAt restart) {
       long offset = restart.position().offset();
       world.note(() -> this + " begins anew at " + offset + ", after " + disk);
-      disk.restartAt(offset, partition.holderOfCommitted(offset));
+      disk.restartAt(offset, partition.deletedBefore(restart.position()));
     } else if (effect instanceof ReplicaEffect.CheckpointHighWatermark checkpoint) {
       world.note(() -> this + " checkpoints high watermark " + checkpoint.highWatermark());
       disk.checkpoint(checkpoint.highWatermark());

@@ -4,6 +4,7 @@ import io.rvi.isr.protocol.IsrState;
 import io.rvi.isr.protocol.Placement;
 import io.rvi.isr.protocol.ReplicaStatus;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,18 +80,37 @@ final class Walk {
     world.runUntil(Scenario.FAULTS_MS, cluster::check);
     world.note(() -> "faults end");
     faults.end();
+    if (cluster.network().isSevered()) {
+      cluster.partitions().forEach(this::awaitWrites);
+      cluster.network().reconnect();
+    }
     cluster.clients().stop();
-    String unrest = "";
-    for (long end = Scenario.FAULTS_MS; end < Scenario.FAULTS_MS + REST_MAX_MS; ) {
-      end += REST_STEP_MS;
-      world.runUntil(end, cluster::check);
-      unrest = unrest();
-      if (unrest.isEmpty()) {
-        cluster.partitions().forEach(this::checkLogs);
+    await(this::unrest);
+    cluster.partitions().forEach(this::checkLogs);
+  }
+
+  /**
+   * One cut link costs a leader at most one follower, so writes must resume if it can spare one.
+   */
+  private void awaitWrites(SimPartition partition) {
+    long before = partition.acknowledgements();
+    int required = cluster.config().minInsyncReplicas();
+    await(
+        () ->
+            partition.acknowledgements() > before
+                    || (required > 1 && partition.present().size() <= required)
+                ? ""
+                : "no writes while a link is cut: " + SimZooKeeper.describe(partition.stored()));
+  }
+
+  private void await(Supplier<String> obstacle) {
+    for (long waitedMs = 0; waitedMs < REST_MAX_MS; waitedMs += REST_STEP_MS) {
+      world.runUntil(world.nowMs() + REST_STEP_MS, cluster::check);
+      if (obstacle.get().isEmpty()) {
         return;
       }
     }
-    throw new InvariantViolation("Liveness", unrest);
+    throw new InvariantViolation("Liveness", obstacle.get());
   }
 
   /** What keeps the cluster from rest, or nothing. */

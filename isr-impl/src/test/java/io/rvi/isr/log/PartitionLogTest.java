@@ -285,6 +285,18 @@ class PartitionLogTest {
   }
 
   @Test
+  void shouldAcceptOlderRecordsAfterLeadingAnEpochWithoutAny() throws Exception {
+    TestLog log = log();
+    log.appendAs(1, 2, 10);
+    log.log().startEpoch(5, () -> {});
+
+    log.log().appendAsFollower(TestBatches.stored(2, 1, 1, 10));
+
+    assertThat(log.log().endOffset()).isEqualTo(3);
+    assertThat(log.log().epochs()).containsExactly(new EpochStart(1, 0));
+  }
+
+  @Test
   void shouldTakeABatchLargerThanASegment() throws Exception {
     // given
     TestLog log = log();

@@ -2,7 +2,6 @@ package io.rvi.isr.node;
 
 import static io.rvi.isr.node.ReportedFaultsTest.append;
 import static io.rvi.isr.node.ReportedFaultsTest.await;
-import static io.rvi.isr.node.ReportedFaultsTest.isAcknowledged;
 import static io.rvi.isr.node.ReportedFaultsTest.readAll;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -150,19 +149,10 @@ class DiskStallTest {
       assertThat(cluster.status(old).detail())
           .contains("the disk hangs", cluster.directory(old).toString(), "storage.stall.max");
 
-      // and stays so when its disk answers again
+      // and rejoins when its disk responds again
       disk(old).heal();
-      Eventually.until(() -> "nothing hangs", () -> disk(old).hanging() == 0);
-      WireClient.Answer late = cluster.client.append(old, topic, 0, "late").join();
-      assertThat(isAcknowledged(late)).isFalse();
-      assertThat(cluster.reports(old, topic)).isEmpty();
       append(log, "after");
       acknowledged.add("after");
-      assertThat(cluster.status(old).state()).isEqualTo(NodeStatus.State.FAILED);
-
-      // until it is restarted
-      cluster.stop(old);
-      Eventually.until(() -> "it starts", () -> starts(cluster, old));
       cluster.awaitInSync(topic, 0, 3);
       assertThat(readAll(log)).isEqualTo(acknowledged);
     }

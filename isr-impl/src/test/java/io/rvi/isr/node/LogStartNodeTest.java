@@ -12,6 +12,7 @@ import io.rvi.api.LogException;
 import io.rvi.api.LogRecord;
 import io.rvi.api.NodeId;
 import io.rvi.api.ReplicatedLog;
+import io.rvi.isr.ResolvedSettings;
 import io.rvi.isr.log.LogSettings;
 import io.rvi.isr.log.Retention;
 import io.rvi.isr.testkit.Eventually;
@@ -19,6 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -104,6 +106,49 @@ class LogStartNodeTest {
                 LogException.class,
                 e -> assertThat(e.code()).isEqualTo(ErrorCode.OFFSET_OUT_OF_RANGE));
       }
+    }
+  }
+
+  @Test
+  void shouldDiscardALogThatDivergesBeforeItsStartAfterAnUncleanElection() throws Exception {
+    NodeSettings settings =
+        ResolvedSettings.of(
+            Map.of(
+                "unclean.leader.election.enable",
+                "true",
+                "replica.recovery.wait.max",
+                "100ms",
+                "failureDetection",
+                "2s",
+                "request.deadline",
+                "1s",
+                "log.segment.bytes",
+                "2KiB",
+                "log.retention.bytes",
+                "4KiB"));
+    try (TestCluster cluster = new TestCluster(2, settings);
+        LogClient client = cluster.connect("client", "30s")) {
+      UUID topic = cluster.client.createTopic("t", 1, 2);
+      ReplicatedLog log = client.open("t", 0);
+      append(log, "shared");
+      NodeId ahead = cluster.awaitLeader(topic, 0);
+      NodeId behind = ReportedFaultsTest.another(cluster, ahead);
+      cluster.stop(behind);
+      for (int i = 0; i < RECORDS; i++) {
+        append(log, i + PADDING);
+      }
+      Eventually.until(() -> "deletion at the leader", () -> isDeleted(log));
+      cluster.stop(ahead);
+
+      cluster.start(behind);
+      cluster.client.append(cluster.awaitLeader(topic, 0), topic, 0, "after").join();
+      cluster.start(ahead);
+      cluster.awaitInSync(topic, 0, 2);
+      cluster.stop(behind);
+
+      assertThat(log.read(0, 1 << 20, Consistency.COMMITTED).join().records())
+          .extracting(record -> new String(record.payload(), StandardCharsets.UTF_8))
+          .containsExactly("shared", "after");
     }
   }
 

@@ -46,7 +46,7 @@ final class StallingDisk implements Disk {
     failsNextWrite.set(true);
   }
 
-  /** The next fsync of a file fails, and no later one. */
+  /** The next fsync of a file to return fails, and no later one. */
   void failNextFsync() {
     failsNextFsync.set(true);
   }
@@ -178,8 +178,8 @@ final class StallingDisk implements Disk {
     @Override
     public void force() throws IOException {
       fsyncsBegun.incrementAndGet();
-      failIf(failsNextFsync);
       use(fsyncs, file::force);
+      failIf(failsNextFsync);
     }
 
     @Override

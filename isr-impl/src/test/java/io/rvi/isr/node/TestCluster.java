@@ -48,7 +48,7 @@ final class TestCluster implements AutoCloseable {
   private final StoredCluster stored;
   private final String name = "c-" + UUID.randomUUID().toString().substring(0, 8);
   private final Path root;
-  private final NodeSettings settings;
+  private NodeSettings settings;
   private final Function<NodeId, Disk> disks;
   private final Map<NodeId, Relay> zooKeeperLinks = new TreeMap<>();
   private final Map<NodeId, Map<NodeId, Relay>> peerLinks = new TreeMap<>();
@@ -146,6 +146,14 @@ final class TestCluster implements AutoCloseable {
     zooKeeper.expire(zooKeeper.ownerOf("/rvi/" + name + "/controller"));
   }
 
+  NodeId controller() {
+    long session = zooKeeper.ownerOf("/rvi/" + name + "/controller");
+    return running.keySet().stream()
+        .filter(node -> zooKeeper.ownerOf("/rvi/" + name + "/nodes/" + node.value()) == session)
+        .findFirst()
+        .orElseThrow();
+  }
+
   /** A client of the product, with this deadline. */
   LogClient connect(String clientId, String deadline) throws StartException {
     return connect(clientId, Map.of("request.deadline", deadline));
@@ -160,6 +168,19 @@ final class TestCluster implements AutoCloseable {
 
   void start(NodeId node) throws StartException {
     running.put(node, IsrNode.start(spec(node), settings, disks.apply(node)));
+  }
+
+  /** Applies to nodes that start from now on. */
+  void configure(NodeSettings changed) {
+    settings = changed;
+  }
+
+  /** Kills all nodes before any of them can react in ZooKeeper. */
+  void killAll() {
+    zooKeeperLinks.values().forEach(Relay::cut);
+    List.copyOf(running.keySet()).forEach(this::kill);
+    zooKeeperLinks.values().forEach(Relay::heal);
+    Eventually.until(() -> "all sessions expire", () -> stored.live().isEmpty());
   }
 
   NodeStatus status(NodeId node) {

@@ -1,6 +1,10 @@
 package io.rvi.isr.sim;
 
+import io.rvi.isr.protocol.ReplicationRules;
+import io.rvi.isr.protocol.TruncationStrategy;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -19,7 +23,8 @@ public final class MutantProbe implements Function<String, String> {
   /**
    * Asks the mutant.
    *
-   * @param question {@code schedule NAME}, {@code story NAME}, or {@code walks SEED COUNT}
+   * @param question {@code schedule NAME}, {@code story NAME}, or {@code walks SEED COUNT
+   *     [OMITTED_FAULT]}
    * @return the invariant that is violated; for walks after the number of walks it took
    */
   @Override
@@ -28,7 +33,7 @@ public final class MutantProbe implements Function<String, String> {
     return switch (words[0]) {
       case "schedule" -> violation(Schedules.run(words[1], false));
       case "story" -> violation(Stories.tell(words[1]));
-      case "walks" -> walk(Long.parseLong(words[1]), Integer.parseInt(words[2]));
+      case "walks" -> walk(words);
       default -> throw new IllegalArgumentException(question);
     };
   }
@@ -37,9 +42,20 @@ public final class MutantProbe implements Function<String, String> {
     return outcome.violation() == null ? "" : outcome.violation();
   }
 
-  private static String walk(long seed, int count) {
-    Simulation.Report report =
-        new Simulation(Simulation.Options.of(seed, count, List.of(3, 5))).run();
+  private static String walk(String[] words) {
+    Set<Fault> faults = EnumSet.allOf(Fault.class);
+    if (words.length > 3) {
+      faults.remove(Fault.valueOf(words[3]));
+    }
+    Simulation.Options options =
+        new Simulation.Options(
+            Long.parseLong(words[1]),
+            Integer.parseInt(words[2]),
+            List.of(3, 5),
+            faults,
+            TruncationStrategy.LEADER_EPOCH,
+            ReplicationRules.CURRENT);
+    Simulation.Report report = new Simulation(options).run();
     Simulation.Failure failure = report.failure();
     return failure == null ? "" : report.walks() + " walks: " + failure.invariant();
   }

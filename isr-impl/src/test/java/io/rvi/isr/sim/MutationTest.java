@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -55,6 +56,20 @@ final class MutationTest {
         .allSatisfy(question -> assertThat(protocol.apply(question)).isEmpty());
     assertThat(Stories.names())
         .allSatisfy(name -> assertThat(protocol.apply("story " + name)).isEmpty());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"P6, LOST_TAIL, walks: G", "P8, LASTING_CUT, walks: Liveness"})
+  void shouldFindAMutationOnlyWithItsFault(String id, Fault fault, String violation) {
+    Mutation mutation =
+        Mutations.OF_OWN_RULES.stream()
+            .filter(own -> own.id().equals(id))
+            .findFirst()
+            .orElseThrow();
+    Function<String, String> mutant = Mutant.of(mutation);
+
+    assertThat(mutant.apply(mutation.foundBy())).contains(violation);
+    assertThat(mutant.apply(mutation.foundBy() + " " + fault)).isEmpty();
   }
 
   @Test

@@ -24,8 +24,8 @@ final class Mutations {
               "a restart cuts to the checkpointed high watermark",
               edit(
                   CORE,
-                  "    checkpointedMs = nowMs;\n    cutToHighWatermarkIfLegacy(out);",
-                  "    checkpointedMs = nowMs;\n    log.truncateTo(log.highWatermark(), out);")),
+                  "    log.opened(nowMs);\n    cutToHighWatermarkIfLegacy(out);",
+                  "    log.opened(nowMs);\n    log.truncateTo(log.highWatermark(), out);")),
           Mutation.of(
               "M2",
               "schedule S1b",
@@ -62,7 +62,7 @@ final class Mutations {
               "what followers said in an earlier epoch counts",
               edit(
                   CORE,
-                  "      leader.begin(out);",
+                  "    leader.begin(out);",
                   "leader.begin(out); if (former != null) { leader.inherit(former); }"
                       + " former = leader;"),
               edit(
@@ -252,7 +252,22 @@ final class Mutations {
               edit(
                   "protocol/ReplicaLog.java",
                   "position.epoch() != EpochHistory.NO_EPOCH",
-                  "position.epoch() == Long.MAX_VALUE")));
+                  "position.epoch() == Long.MAX_VALUE")),
+          Mutation.of(
+              "P6",
+              WALKS,
+              "a restarted replica leads without comparing logs",
+              edit(CORE, "LogComparison.isNeeded(log, config, state)", "false")),
+          Mutation.of(
+              "P7",
+              WALKS,
+              "a restarted replica does not wait for replicas that are still down",
+              edit("protocol/LogComparison.java", "if (!awaited().isEmpty()) {", "if (false) {")),
+          Mutation.of(
+              "P8",
+              WALKS,
+              "a node learns of a new epoch only from the controller",
+              edit("protocol/Metadata.java", "if (otherIncarnation ||", "if (true ||")));
 
   /** Faults beside those rules, for the checks that the rules do not exercise. */
   static final List<Mutation> OF_CHECKS =

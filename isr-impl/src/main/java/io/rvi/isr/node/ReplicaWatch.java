@@ -1,0 +1,130 @@
+package io.rvi.isr.node;
+
+import io.rvi.api.NodeId;
+import io.rvi.isr.protocol.Member;
+import io.rvi.isr.protocol.Metadata;
+import io.rvi.isr.protocol.PartitionState;
+import io.rvi.isr.protocol.ReplicaStatus;
+import io.rvi.isr.protocol.TopicAssignment;
+import io.rvi.isr.protocol.TopicPartition;
+import io.rvi.isr.protocol.VersionedState;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Periodically checks this node's replicas against the state in ZooKeeper. It supplies epochs that
+ * the controller has failed to deliver (R22) and reports replicas whose recovery is stuck.
+ */
+final class ReplicaWatch {
+  private static final Logger LOG = LoggerFactory.getLogger(ReplicaWatch.class);
+  private static final int SHOWN_MAX = 3;
+
+  private final ClusterView view;
+  private final Replicas replicas;
+  private final long periodMs;
+  private final long stuckMs;
+  private long nextCheckMs = Long.MIN_VALUE;
+  private Map<TopicPartition, VersionedState> previous = Map.of();
+
+  /** When each problem was first seen. Progress changes its text, which restarts the clock. */
+  private Map<String, Long> problems = Map.of();
+
+  private volatile Set<String> stuck = Set.of();
+
+  ReplicaWatch(ClusterView view, Replicas replicas, NodeSettings settings) {
+    this.view = view;
+    this.replicas = replicas;
+    periodMs =
+        Math.min(
+            settings.controller().metadataRetryMs(), settings.replica().times().lagTimeMaxMs() / 4);
+    stuckMs = settings.requestDeadline().toMillis();
+  }
+
+  /** The problems that have outlasted a request deadline; empty if none has. For any thread. */
+  String detail() {
+    Set<String> all = stuck;
+    String more = all.size() > SHOWN_MAX ? "; and " + (all.size() - SHOWN_MAX) + " more" : "";
+    return all.stream().limit(SHOWN_MAX).collect(Collectors.joining("; ", "", more));
+  }
+
+  void tick(long nowMs) {
+    Member self = replicas.self();
+    if (self == null || nowMs < nextCheckMs) {
+      return;
+    }
+    nextCheckMs = nowMs + periodMs;
+    Map<TopicPartition, VersionedState> states = view.states();
+    Map<String, Long> found = new HashMap<>();
+    states.forEach(
+        (partition, stored) -> {
+          HostedReplica replica = replicas.find(stored.state().topicId(), partition.partition());
+          ReplicaStatus status = replica == null ? null : replica.status();
+          if (status == null || status.leaderEpoch() < stored.state().leaderEpoch()) {
+            deliver(partition, stored, self);
+          }
+          String problem = status == null ? null : problem(partition, stored.state(), status, self);
+          if (problem != null) {
+            found.put(problem, problems.getOrDefault(problem, nowMs));
+          }
+        });
+    previous = states;
+    problems = found;
+    report(nowMs);
+  }
+
+  /** The controller gets one period's head start, since only it knows which nodes are stopping. */
+  private void deliver(TopicPartition partition, VersionedState stored, Member self) {
+    VersionedState before = previous.get(partition);
+    TopicAssignment topic = view.topic(stored.state().topicId());
+    if (topic == null
+        || before == null
+        || before.state().leaderEpoch() != stored.state().leaderEpoch()) {
+      return;
+    }
+    List<NodeId> created = topic.replicas().get(partition.partition());
+    Metadata metadata = Metadata.ofStored(partition, stored, created, view.live(), self);
+    if (metadata != null) {
+      boolean unused = replicas.metadata(metadata, () -> {});
+    }
+  }
+
+  private @Nullable String problem(
+      TopicPartition partition, PartitionState state, ReplicaStatus status, Member self) {
+    if (!view.live().contains(state.leaderMember())) {
+      return partition
+          + " has no leader: start one of "
+          + electable(state)
+          + " with its data intact, or set unclean.leader.election.enable on all nodes to"
+          + " recover from the most complete log, which may lose acknowledged records";
+    }
+    if (status.role() == ReplicaStatus.Role.STARTING_LEADER) {
+      return partition + " is waiting to compare logs: start and connect " + electable(state);
+    }
+    if (state.isr().stream().noneMatch(self::sameStorage)) {
+      return partition
+          + " is out of sync and stuck at offset "
+          + status.logEnd()
+          + ": check the link to its leader "
+          + state.leader();
+    }
+    return null;
+  }
+
+  private static List<NodeId> electable(PartitionState state) {
+    return state.electable().map(Member::node).sorted().toList();
+  }
+
+  private void report(long nowMs) {
+    Set<String> overdue = new TreeSet<>(problems.keySet());
+    overdue.removeIf(problem -> nowMs - problems.getOrDefault(problem, nowMs) < stuckMs);
+    overdue.stream().filter(problem -> !stuck.contains(problem)).forEach(LOG::warn);
+    stuck = overdue;
+  }
+}

@@ -1,0 +1,103 @@
+package io.rvi.isr.protocol;
+
+import static io.rvi.isr.protocol.Fixtures.M1;
+import static io.rvi.isr.protocol.Fixtures.M2;
+import static io.rvi.isr.protocol.Fixtures.M3;
+import static io.rvi.isr.protocol.Fixtures.N1;
+import static io.rvi.isr.protocol.Fixtures.N2;
+import static io.rvi.isr.protocol.Fixtures.N3;
+import static io.rvi.isr.protocol.Fixtures.config;
+import static io.rvi.isr.protocol.Fixtures.metadata;
+import static io.rvi.isr.protocol.Fixtures.state;
+import static io.rvi.isr.protocol.Fixtures.wiped;
+import static io.rvi.isr.protocol.Fixtures.withElr;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rvi.api.Flush;
+import io.rvi.isr.protocol.Fixtures.Driver;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Node 1 restarts with 50 records of epoch 2 and is elected in epoch 4. */
+final class LogComparisonTest {
+  private static final long WAIT_MS = ReplicaConfig.Times.RECOVERY_WAIT_MS;
+
+  private static Driver elected(int minInsync, PartitionState state, Member... live) {
+    EpochHistory epochs = EpochHistory.recover(List.of(new OffsetAndEpoch(0, 2)), List.of(), 50);
+    RecoveredLog log = new RecoveredLog(0, 50, 50, 0, epochs, new ProducerState(1, 1), 2);
+    return new Driver(M1, log, config(minInsync, Flush.GROUP))
+        .turn(
+            new ReplicaEvent.Restarted(),
+            new ReplicaEvent.MetadataReceived(metadata(M1, new VersionedState(state, 1), live)));
+  }
+
+  private static boolean leads(Driver replica) {
+    return replica.core.isrState() != null;
+  }
+
+  private static PartitionState proposed(Driver replica) {
+    return replica.only(ReplicaEffect.ProposeIsr.class).proposed();
+  }
+
+  @Test
+  void shouldLeadAtOnceAsTheOnlyElectableReplica() {
+    assertThat(leads(elected(1, state(N1, 4, M1), M1))).isTrue();
+  }
+
+  @Test
+  void shouldLeadOnceOneElectableReplicaConfirmsItsLog() {
+    Driver replica = elected(2, withElr(state(N1, 4, M1), M2, M3), M1);
+
+    assertThat(leads(replica)).isFalse();
+    assertThat(leads(replica.fetchedBy(M2, 1, 50, 2))).isTrue();
+  }
+
+  @Test
+  void shouldStartTheWaitOnlyWhenWritesWouldBePossible() {
+    Driver replica = elected(2, state(N1, 4, M1, M2), M1).pass(10 * WAIT_MS);
+
+    assertThat(leads(replica.fetchedBy(M3, 1, 10, 2).pass(WAIT_MS - 1))).isFalse();
+    assertThat(leads(replica.pass(1))).isTrue();
+    assertThat(replica.only(ReplicaEffect.LogsCompared.class).missed()).containsExactly(N2);
+  }
+
+  @Test
+  void shouldNeitherTrustNorAwaitAWipedReplica() {
+    Driver replica = elected(1, state(N1, 4, M1, M2, M3), M1);
+
+    assertThat(leads(replica.fetchedBy(wiped(2, 8), 1, 0, -1))).isFalse();
+    assertThat(leads(replica.fetchedBy(wiped(3, 9), 1, 0, -1))).isTrue();
+  }
+
+  @Test
+  void shouldHearAllRunningReplicasAndPreferTheLaterEpoch() {
+    Driver replica = elected(2, state(N1, 4, M1, M2, M3), M1, M2, M3);
+
+    PartitionState next = proposed(replica.fetchedBy(M2, 1, 70, 2).fetchedBy(M3, 1, 60, 3));
+
+    assertThat(next.leader()).isEqualTo(N3);
+    assertThat(next.leaderEpoch()).isEqualTo(5);
+    assertThat(next.isr()).containsExactly(M2, M3);
+    assertThat(next.elr()).containsExactly(M1);
+  }
+
+  @Test
+  void shouldYieldToAnOutOfSyncReplicaOnlyIfItsDurableLogExtendsThisOne() {
+    Driver replica = elected(1, state(N1, 4, M1), M1, M2, M3).fetchedBy(M2, 1, 70, 3);
+
+    assertThat(replica.fetchedBy(M3, 1, 60, 40, 2, 0).all(ReplicaEffect.ProposeIsr.class))
+        .isEmpty();
+    assertThat(proposed(replica.fetchedBy(M3, 2, 60, 2)).leader()).isEqualTo(N3);
+  }
+
+  @Test
+  void shouldRepeatAHandoverWhoseResponseIsLost() {
+    Driver replica = elected(1, state(N1, 4, M1, M2), M1).fetchedBy(M2, 1, 60, 2);
+
+    replica.turn(
+        new ReplicaEvent.ProposalAnswered(proposed(replica).nonce(), new WriteOutcome.Unknown()));
+
+    assertThat(proposed(replica.pass(WAIT_MS)).leader()).isEqualTo(N2);
+    assertThat(leads(replica)).isFalse();
+  }
+}
