@@ -49,6 +49,7 @@ class LostTailTest {
   void shouldKeepIntactCopiesWhenTheDamagedLeaderStartsFirst(String minInsync, int bytes)
       throws Exception {
     given.put("min.insync.replicas", minInsync);
+    given.put("replica.recovery.wait.max", "1min");
     try (TestCluster cluster = cluster();
         LoggedMessages logged = new LoggedMessages()) {
       fillAndCrash(cluster);
