@@ -14,6 +14,7 @@ import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Threads;
+import org.openjdk.jmh.annotations.Timeout;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
@@ -36,6 +37,7 @@ import org.openjdk.jmh.annotations.Warmup;
 @Measurement(iterations = 1)
 @Fork(3)
 @Threads(1)
+@Timeout(time = 1, timeUnit = TimeUnit.HOURS) // One iteration includes the whole warm-up.
 public class AgainstFloor {
   private static final double P50 = 50;
   private static final double P99 = 99;
@@ -70,7 +72,7 @@ public class AgainstFloor {
   /** How long cell and floors take. */
   @State(Scope.Benchmark)
   public static class Length {
-    /** Seconds of warm-up; -1 warms until a steady state, for at most five minutes. */
+    /** Seconds of warm-up; -1 warms until a steady state, for at most eight minutes. */
     @Param("" + JmhWarmUp.AUTOMATIC)
     public int warmUpSeconds;
 

@@ -11,7 +11,7 @@ final class JmhWarmUp {
   /** The value of {@code warmUpSeconds} that warms until a steady state. */
   static final int AUTOMATIC = -1;
 
-  static final int MAX_SECONDS = 300;
+  static final int MAX_SECONDS = 480;
 
   static final String NOT_STEADY = "mark.not-steady";
 

@@ -32,6 +32,7 @@ import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Threads;
+import org.openjdk.jmh.annotations.Timeout;
 import org.openjdk.jmh.annotations.Warmup;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -70,6 +71,7 @@ import org.slf4j.LoggerFactory;
 @Measurement(iterations = 1)
 @Fork(3)
 @Threads(1)
+@Timeout(time = 1, timeUnit = TimeUnit.HOURS) // One iteration includes the whole warm-up.
 public class OpenLoopLatency {
   private static final Logger LOG = LoggerFactory.getLogger(OpenLoopLatency.class);
   private static final double NS_PER_MS = 1e6;
@@ -194,7 +196,7 @@ public class OpenLoopLatency {
     public String arrivals = "";
 
     /**
-     * Seconds of warm-up; -1 warms until a steady state, for at most five minutes. A fixed length
+     * Seconds of warm-up; -1 warms until a steady state, for at most eight minutes. A fixed length
      * is followed by an uncounted lead-in that is just as long.
      */
     @Param("" + JmhWarmUp.AUTOMATIC)

@@ -14,6 +14,7 @@ import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Threads;
+import org.openjdk.jmh.annotations.Timeout;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
@@ -41,6 +42,7 @@ import org.openjdk.jmh.annotations.Warmup;
 @Measurement(iterations = 1)
 @Fork(3)
 @Threads(1)
+@Timeout(time = 1, timeUnit = TimeUnit.HOURS) // One iteration includes the whole warm-up.
 public class SaturationAgainstFloor {
   /**
    * Floor, cell, floor.
@@ -73,7 +75,7 @@ public class SaturationAgainstFloor {
     @Param("512")
     public int depth;
 
-    /** Seconds of warm-up; -1 warms until a steady state, for at most five minutes. */
+    /** Seconds of warm-up; -1 warms until a steady state, for at most eight minutes. */
     @Param("" + JmhWarmUp.AUTOMATIC)
     public int warmUpSeconds;
 

@@ -105,7 +105,7 @@ final class WarmUpTest {
 
   @Test
   void shouldNotStopInALullBeforeC2sThresholdsAreReached() throws InterruptedException {
-    operationsPerWindow = 300;
+    operationsPerWindow = 600;
 
     WarmUpCurve curve = warmUp(AUTOMATIC, i -> 0).apply(load(1, i -> 3));
 
@@ -115,7 +115,7 @@ final class WarmUpTest {
 
   @Test
   void shouldWatchTheMeasuredLoadForLongerAfterASlowWarmUp() throws InterruptedException {
-    operationsPerWindow = 150;
+    operationsPerWindow = 300;
     WarmUp warmUp = warmUp(AUTOMATIC, i -> 0);
 
     assertThat(warmUp.apply(load(1, i -> 1)).seconds()).isEqualTo(200);

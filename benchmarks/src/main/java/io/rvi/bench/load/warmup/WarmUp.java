@@ -16,9 +16,10 @@ public final class WarmUp {
 
   /**
    * C2 compiles in waves, as methods reach its thresholds of 5,000 to 15,000 calls, and is quiet in
-   * between. The first load on cold JVMs therefore needs twice the larger number of operations.
+   * between. Some methods run for only a fraction of the operations, so cold JVMs need four times
+   * the larger number.
    */
-  private static final long FIRST_LOAD_OPERATIONS = 30_000;
+  private static final long FIRST_LOAD_OPERATIONS = 60_000;
 
   /** The share of a fixed warm-up that goes to priming. */
   private static final double PRIMING_SHARE = 0.75;
