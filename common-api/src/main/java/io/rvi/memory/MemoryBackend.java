@@ -11,6 +11,7 @@ import io.rvi.spi.LogNode;
 import io.rvi.spi.NodeSpec;
 import io.rvi.spi.OfflineLog;
 import io.rvi.spi.ParityItem;
+import io.rvi.spi.ReplicationProtocol;
 import io.rvi.spi.Service;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingType;
@@ -67,6 +68,13 @@ public final class MemoryBackend implements LogBackend {
   @Override
   public String name() {
     return "memory";
+  }
+
+  @Override
+  public ReplicationProtocol protocol(Settings settings) {
+    return settings.get(REPLICATION) == Replication.MAJORITY
+        ? ReplicationProtocol.MAJORITY
+        : ReplicationProtocol.IN_SYNC_SET;
   }
 
   /**

@@ -20,6 +20,16 @@ public interface LogBackend {
   /** What it can do beyond appending and reading committed records. */
   Set<Capability> capabilities();
 
+  /** How it replicates under the given resolved settings. */
+  default ReplicationProtocol protocol(Settings settings) {
+    return ReplicationProtocol.UNDECLARED;
+  }
+
+  /** The experiments that it cannot run, by name, each with the reason. Plans skip them. */
+  default Map<String, String> unsupportedExperiments() {
+    return Map.of();
+  }
+
   /** Every key it takes, those of {@link CommonSettings} included, each once. */
   List<Setting<?>> settings();
 

@@ -11,6 +11,7 @@ import io.rvi.spi.LogNode;
 import io.rvi.spi.NodeSpec;
 import io.rvi.spi.OfflineLog;
 import io.rvi.spi.ParityItem;
+import io.rvi.spi.ReplicationProtocol;
 import io.rvi.spi.Service;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingException;
@@ -31,6 +32,11 @@ public final class IsrBackend implements LogBackend {
   @Override
   public String name() {
     return "isr";
+  }
+
+  @Override
+  public ReplicationProtocol protocol(Settings settings) {
+    return ReplicationProtocol.IN_SYNC_SET;
   }
 
   /** Linearizable reads are refused, though, where unclean election is allowed. */

@@ -13,6 +13,7 @@ import io.rvi.spi.LogNode;
 import io.rvi.spi.NodeSpec;
 import io.rvi.spi.OfflineLog;
 import io.rvi.spi.ParityItem;
+import io.rvi.spi.ReplicationProtocol;
 import io.rvi.spi.Service;
 import io.rvi.spi.Setting;
 import io.rvi.spi.Settings;
@@ -32,6 +33,11 @@ public final class RaftBackend implements LogBackend {
   @Override
   public String name() {
     return "raft";
+  }
+
+  @Override
+  public ReplicationProtocol protocol(Settings settings) {
+    return ReplicationProtocol.MAJORITY;
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.internal.engine.Verdict;
 import io.rvi.bench.result.Citation;
 import io.rvi.bench.result.ResultId;
 import java.util.List;

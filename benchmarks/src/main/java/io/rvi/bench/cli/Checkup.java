@@ -4,6 +4,8 @@ import com.sun.management.OperatingSystemMXBean;
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.rvi.api.Flush;
 import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.internal.backend.BackendPath;
+import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.lab.LoopVolume;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.result.BundleException;
@@ -163,7 +165,8 @@ final class Checkup {
   }
 
   private Result volumes() {
-    if (!RunPlanner.needsVolumes(new RunPlanner(config).plan())) {
+    String users = String.join(" and ", PlanDraft.plan(config).needVolumes());
+    if (users.isEmpty()) {
       return new Result("volumes", Grade.FINE, "this run needs no loop devices");
     }
     Path place = BundleWriter.nearestExisting(config.work());
@@ -173,9 +176,7 @@ final class Checkup {
                 new Result(
                     "volumes",
                     Grade.UNFIT,
-                    "power-loss tests need loop devices: "
-                        + why
-                        + "; remove durability from experiment"))
+                    "disk faults need loop devices: " + why + "; run without " + users))
         .orElseGet(() -> new Result("volumes", Grade.FINE, "loop devices are available"));
   }
 
@@ -190,7 +191,7 @@ final class Checkup {
 
   private Result zooKeeper() {
     boolean isNeeded =
-        backends.stream()
+        BackendPath.addTo(backends).stream()
             .filter(backend -> config.grid().backends().contains(backend.name()))
             .anyMatch(backend -> backend.services().contains(Service.ZOOKEEPER));
     if (!isNeeded) {

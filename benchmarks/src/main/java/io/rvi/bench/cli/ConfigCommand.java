@@ -2,6 +2,7 @@ package io.rvi.bench.cli;
 
 import io.rvi.bench.config.Assignment;
 import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.internal.engine.ConfigJson;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -1,5 +1,6 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.internal.engine.Verdict;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -39,6 +40,15 @@ final class ExitCode {
   private static final List<Integer> OF_RUNS = List.of(FINE, OUTSIDE_BAND, RUN_INVALID, SAFETY);
 
   private ExitCode() {}
+
+  static int of(Verdict verdict) {
+    return switch (verdict.failure().orElse(Verdict.Severity.DEGRADED)) {
+      case UNSAFE -> SAFETY;
+      case INVALID -> RUN_INVALID;
+      case CONTRADICTED -> OUTSIDE_BAND;
+      case DEGRADED -> FINE;
+    };
+  }
 
   /**
    * The gravest of several runs' codes: a broken promise is not hidden by a run that failed.

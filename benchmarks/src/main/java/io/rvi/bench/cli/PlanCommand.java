@@ -1,14 +1,13 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.campaign.FaultStep;
-import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.experiment.PlannedTime;
 import io.rvi.bench.experiment.Prediction;
-import io.rvi.bench.experiment.RatePlan;
-import io.rvi.bench.experiment.Step;
+import io.rvi.bench.internal.engine.PlanDraft;
+import io.rvi.bench.internal.engine.PlannedRun;
+import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.report.RunJson;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -34,46 +33,33 @@ final class PlanCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    RunPlanner planner = new RunPlanner(options.read(context));
-    Plan plan = planner.plan();
-    List<Cell> jmhCells = planner.jmhCells(plan);
-    List<FaultStep> faultSteps = planner.faultSteps(plan);
+    PlannedRun run = PlanDraft.plan(options.read(context));
+    Plan plan = run.plan();
     Terminal terminal = context.terminal();
+    run.notes().forEach(note -> terminal.say("note: " + note));
     if (json) {
       terminal.out().print(RunJson.write(plan));
       return ExitCode.FINE;
     }
+    List<String> lines = new ArrayList<>();
+    plan.steps().forEach(step -> lines.add(line(step.name(), step.fork(), Task.of(plan, step))));
+    run.jmhCells().forEach(cell -> lines.add(cell.name() + " by JMH"));
+    for (Map.Entry<Plan.Extra, Task> extra : run.extras().entrySet()) {
+      String name = extra.getKey().cell().name() + " under " + extra.getKey().experiment();
+      lines.add(line(name, extra.getKey().fork(), List.of(extra.getValue())));
+    }
+    Map<String, Duration> times = PlannedRun.times(plan, run.extras());
     terminal.print(
-        plan.steps().size()
-            + jmhCells.size()
-            + faultSteps.size()
+        lines.size()
             + " steps, seed "
             + plan.seed()
             + ", about "
-            + PlannedTime.of(plan).plusSeconds(59).toMinutes()
+            + PlannedRun.total(times).plusSeconds(59).toMinutes()
             + " min on an idle two-core machine"
-            + (faultSteps.isEmpty() && jmhCells.isEmpty() ? "" : ", plus JMH and fault steps"));
-    terminal.print("  of which " + shares(PlannedTime.byKind(plan)));
-    int number = 0;
-    for (Step step : plan.steps()) {
-      number++;
-      terminal.print(
-          "  "
-              + number
-              + ". "
-              + step.name()
-              + ", repetition "
-              + (step.fork() + 1)
-              + size(plan, step));
-    }
-    for (Cell cell : jmhCells) {
-      number++;
-      terminal.print("  " + number + ". " + cell.name() + " by JMH");
-    }
-    for (FaultStep step : faultSteps) {
-      number++;
-      terminal.print(
-          "  " + number + ". " + step.cell() + " under faults, repetition " + (step.fork() + 1));
+            + (run.jmhCells().isEmpty() ? "" : ", plus JMH steps"));
+    terminal.print("  of which " + shares(times));
+    for (int i = 0; i < lines.size(); i++) {
+      terminal.print("  " + (i + 1) + ". " + lines.get(i));
     }
     terminal.print("Expected:");
     for (Prediction prediction : plan.predictions()) {
@@ -105,14 +91,10 @@ final class PlanCommand implements Callable<Integer> {
         .collect(Collectors.joining(", "));
   }
 
-  private static String size(Plan plan, Step step) {
-    if (step instanceof Step.OutageStep outages) {
-      return ", " + outages.events().size() + " events";
-    }
-    RatePlan rate = plan.rate();
-    if (step instanceof Step.RateStep && rate != null) {
-      return ", at most " + (rate.ladder().size() + rate.steps()) + " rates";
-    }
-    return step instanceof Step.SlowStep slow ? ", " + slow.levels().size() + " levels" : "";
+  private static String line(String name, int fork, List<Task> tasks) {
+    return tasks.stream()
+        .filter(task -> !task.size().isEmpty())
+        .map(task -> ", " + task.size())
+        .collect(Collectors.joining("", name + ", repetition " + (fork + 1), ""));
   }
 }

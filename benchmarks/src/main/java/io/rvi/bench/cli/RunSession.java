@@ -1,15 +1,19 @@
 package io.rvi.bench.cli;
 
 import io.rvi.bench.campaign.FaultFinding;
-import io.rvi.bench.campaign.FaultStep;
 import io.rvi.bench.config.ParitySheet;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.experiment.DecisionTable;
-import io.rvi.bench.experiment.DurabilityTable;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.experiment.RateTable;
-import io.rvi.bench.experiment.Runner;
+import io.rvi.bench.internal.analysis.RunData;
+import io.rvi.bench.internal.engine.PlanDraft;
+import io.rvi.bench.internal.engine.PlannedRun;
+import io.rvi.bench.internal.engine.RunInputs;
+import io.rvi.bench.internal.engine.StepRunner;
+import io.rvi.bench.internal.engine.Task;
+import io.rvi.bench.internal.engine.Verdict;
+import io.rvi.bench.internal.experiments.faults.FaultTrials;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.Calibration;
@@ -26,21 +30,19 @@ import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.BundleIndex;
 import io.rvi.bench.result.BundleWriter;
 import io.rvi.bench.result.Environment;
-import io.rvi.bench.result.Json;
 import io.rvi.bench.result.Section;
 import io.rvi.spi.StartException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.node.ObjectNode;
 
 /** One run, from its plan to its closed bundle. */
 final class RunSession {
@@ -50,7 +52,7 @@ final class RunSession {
   private final RunConfig config;
   private final @Nullable Path file;
   private final ParitySheet parity;
-  private final RunPlanner planner;
+  private final PlannedRun planned;
   private final WorkPlace workPlace;
   private @Nullable Path bundle;
 
@@ -59,7 +61,7 @@ final class RunSession {
     this.config = config;
     this.file = file;
     this.parity = ParitySheet.of(config, context.backends());
-    this.planner = new RunPlanner(config);
+    this.planned = PlanDraft.plan(config);
     this.workPlace = new WorkPlace(config.work());
   }
 
@@ -70,15 +72,12 @@ final class RunSession {
    * @return the exit code
    */
   int run(boolean json) throws IOException, StartException, InterruptedException {
-    planner.faultSteps(planner.plan()); // Refuses what cannot be before anything starts.
+    planned.notes().forEach(note -> context.terminal().say("note: " + note));
     workPlace.open();
     try {
-      if (RunPlanner.needsVolumes(planner.plan())) {
-        FaultSession.requireVolumes("durability", config.work());
-      }
       Calibration calibration = new MachineCheck(config).calibrate();
       return run(
-          planner.plan().withDifferences(parity.differences()).withCalibration(calibration),
+          planned.plan().withDifferences(parity.differences()).withCalibration(calibration),
           calibration,
           json);
     } finally {
@@ -93,17 +92,15 @@ final class RunSession {
 
   private int run(Plan plan, Calibration calibration, boolean json)
       throws IOException, StartException, InterruptedException {
-    List<FaultStep> faultSteps = planner.faultSteps(plan);
     BundleWriter writer =
         BundleWriter.create(
             config.output(), Instant.now(), RunJson.write(plan).getBytes(StandardCharsets.UTF_8));
     bundle = writer.directory();
-    int steps = plan.steps().size() + faultSteps.size();
+    int steps = plan.steps().size() + plan.extras().size();
     context.terminal().say(steps + " steps; bundle " + writer.directory());
     try {
-      writeInputs(writer, calibration);
-      new FaultSession(writer).prepare(faultSteps, config.work());
-      return measure(plan, faultSteps, writer, json);
+      RunInputs.write(writer, planned, file, parity, calibration, VersionProvider.version());
+      return measure(plan, writer, json);
     } catch (IOException | StartException | RuntimeException | Error e) {
       abandonAfter(e, writer);
       throw e;
@@ -119,38 +116,46 @@ final class RunSession {
     }
   }
 
-  private int measure(Plan plan, List<FaultStep> faultSteps, BundleWriter writer, boolean json)
+  private int measure(Plan plan, BundleWriter writer, boolean json)
       throws IOException, StartException, InterruptedException {
-    boolean isDiskInMemory = Environment.isInMemory(config.work());
-    Optional<Shown> found;
+    Findings findings;
+    boolean finished;
     try (Lab lab = Lab.open(config.work());
         RunProgress progress = new RunProgress(context.terminal())) {
-      Runner runner =
-          new Runner(
+      StepRunner runner =
+          new StepRunner(
               lab,
               config.work(),
-              planner::tune,
-              (step, name) ->
-                  writer.raw(
-                      String.format(Locale.ROOT, "%s/f%02d/%s", step.name(), step.fork(), name)),
-              progress);
+              spec -> PlannedRun.tune(config, spec),
+              (step, name) -> writer.raw(RunData.place(step.name(), step.fork()) + name));
       Interruption interruption =
           new Interruption(context.terminal(), writer, runner::findings, progress, workPlace);
-      found =
-          run(
-              () -> shareClasses(lab, progress),
-              runner,
-              plan,
-              () -> {
-                new JmhSession(writer, config.work(), JMH_FORKS, plan.shape().warmUpLimits().max())
-                    .run(planner.jmhCells(plan), progress);
-                return new FaultSession(writer).run(faultSteps, lab, progress);
-              },
-              interruption);
+      interruption.arm();
+      try {
+        shareClasses(lab, progress);
+        findings = runner.run(plan, progress);
+        new JmhSession(writer, config.work(), JMH_FORKS, plan.shape().warmUpLimits().max())
+            .run(planned.jmhCells(), progress);
+        runExtras(plan, runner, progress);
+      } catch (UncheckedIOException e) {
+        throw new BundleException(
+            "cannot write to " + writer.directory() + ": " + e.getMessage(), e);
+      } finally {
+        finished = interruption.disarm();
+      }
     }
-    return found.isPresent()
-        ? conclude(plan, found.get(), writer, new Outcome(json, isDiskInMemory))
-        : ExitCode.INTERRUPTED;
+    return finished ? conclude(plan, findings, writer, json) : ExitCode.INTERRUPTED;
+  }
+
+  private void runExtras(Plan plan, StepRunner runner, RunProgress progress)
+      throws InterruptedException {
+    int number = 0;
+    for (Map.Entry<Plan.Extra, Task> extra : planned.extras().entrySet()) {
+      number++;
+      String line = runner.run(plan, plan.steps().size() + number, List.of(extra.getValue()));
+      String position = extra.getKey().experiment() + " " + number + "/" + plan.extras().size();
+      progress.say("[" + position + "] " + extra.getKey().cell().name() + ": " + line);
+    }
   }
 
   /** Servers that start in half the time leave the cores to what is measured. */
@@ -165,81 +170,22 @@ final class RunSession {
     }
   }
 
-  /** What the run showed, or empty when the process is told to end. */
-  private static Optional<Shown> run(
-      Preparation preparation,
-      Runner runner,
-      Plan plan,
-      FaultTrials faultTrials,
-      Interruption interruption)
-      throws InterruptedException, IOException {
-    interruption.arm();
-    try {
-      preparation.run();
-      Shown found = new Shown(runner.run(plan), faultTrials.run());
-      return interruption.disarm() ? Optional.of(found) : Optional.empty();
-    } catch (InterruptedException | IOException | RuntimeException | Error e) {
-      interruption.disarm();
-      throw e;
-    }
-  }
-
-  /** What all parts of a run showed. */
-  private record Shown(Findings findings, List<FaultFinding> faults) {}
-
-  /** What comes before a plan's steps. */
-  private interface Preparation {
-    void run() throws InterruptedException;
-  }
-
-  /** The parts of a run that come after its plan's steps. */
-  private interface FaultTrials {
-    List<FaultFinding> run() throws IOException, InterruptedException;
-  }
-
-  /** How to end: whether the table is printed as JSON, and whether fsync cost nothing. */
-  private record Outcome(boolean json, boolean isDiskInMemory) {}
-
-  private void writeInputs(BundleWriter writer, Calibration calibration) throws IOException {
-    if (file != null) {
-      writer.add(Section.CONFIG, "input.yaml", Files.readAllBytes(file));
-    }
-    writer.add(Section.CONFIG, "resolved.json", ConfigJson.writePublic(config.assignments()));
-    ObjectNode sheet = Json.object();
-    for (ParitySheet.Row row : parity.rows()) {
-      ObjectNode node = sheet.putObject(row.key());
-      row.values().forEach(node::put);
-      node.put("equal", row.isEqual());
-      node.put("inherent", row.isInherent());
-    }
-    writer.add(Section.CONFIG, "parity.json", Json.text(sheet));
-    ObjectNode environment = Environment.capture(config.work());
-    environment.put("rvi", VersionProvider.version());
-    ObjectNode jvm = environment.putObject("nodeJvm");
-    jvm.put("heapMiB", planner.jvm().heapMiB());
-    jvm.put("flags", String.join(" ", planner.jvm().flags()));
-    environment.set("calibration", Json.parse(RunJson.write(calibration)));
-    writer.add(Section.ENV, "environment.json", Json.text(environment));
-  }
-
-  private int conclude(Plan plan, Shown found, BundleWriter writer, Outcome outcome)
+  private int conclude(Plan plan, Findings findings, BundleWriter writer, boolean json)
       throws IOException {
-    Findings findings = found.findings();
+    RunData run = new RunData(plan, findings, writer.directory());
+    List<FaultFinding> faults = FaultTrials.judged(run);
     List<SideTable> sideTables = new ArrayList<>(ReportFiles.sideTables(plan, findings));
-    sideTables.addAll(FaultTable.of(found.faults()));
+    sideTables.addAll(FaultTable.of(faults));
     writer.add(Section.RAW, "findings.json", RunJson.write(findings));
     String digest = writer.seal();
     Derived derived = Derived.of(writer.directory(), plan, findings);
     DecisionTable table = derived.table();
-    Verdict verdict =
-        Verdict.of(plan, findings, config, outcome.isDiskInMemory())
-            .with(DurabilityTable.of(plan, findings), findings.durability())
-            .withSlow(findings.slow())
-            .withRate(RateTable.of(plan, findings), findings.rate())
-            .withDoubts(ReportFiles.doubts(plan, findings))
-            .with(found.faults());
+    Verdict verdict = Verdict.of(run, config, Environment.isInMemory(config.work()));
     derived.write(writer);
-    new FaultSession(writer).derive(found.faults());
+    if (!faults.isEmpty()) {
+      writer.add(Section.DERIVED, "faults.json", FaultFiles.json(faults));
+      writer.add(Section.DERIVED, "faults.csv", FaultFiles.csv(faults));
+    }
     Conditions conditions =
         Conditions.of(
             new Conditions.Standing(writer.id(), digest, verdict.validity(), verdict.reasons()),
@@ -262,13 +208,13 @@ final class RunSession {
     writer.measuredUnder(plan.circumstances());
     writer.close(verdict.validity(), verdict.reasons());
     new BundleIndex(config.output()).update();
-    if (outcome.json()) {
-      context.terminal().out().print(FaultFiles.withTable(table, found.faults()));
+    if (json) {
+      context.terminal().out().print(FaultFiles.withTable(table, faults));
     } else {
-      print(new RunSummary(plan, findings, derived), found.faults());
+      print(new RunSummary(plan, findings, derived), faults);
     }
     conclude(verdict, writer);
-    return verdict.exitCode();
+    return ExitCode.of(verdict);
   }
 
   private static String written(BundleWriter writer, String path) throws IOException {

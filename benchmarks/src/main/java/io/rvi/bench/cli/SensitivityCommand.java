@@ -82,6 +82,10 @@ final class SensitivityCommand implements Callable<Integer> {
           variation
               + ": sensitivity needs exactly two backends, one replica count and one flush class");
     }
+    if (variation.strip().startsWith("backendPath")) {
+      throw new ConfigException(
+          variation + ": cannot vary in one process; use rvi run and rvi compare");
+    }
     return config;
   }
 

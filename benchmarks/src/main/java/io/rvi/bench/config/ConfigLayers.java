@@ -1,12 +1,18 @@
 package io.rvi.bench.config;
 
 import io.rvi.bench.config.Origin.Kind;
+import io.rvi.bench.internal.backend.BackendPath;
+import io.rvi.spi.LogBackend;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingException;
+import java.io.IOException;
+import java.nio.file.InvalidPathException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** Lays the sources over each other: for each key the strongest text and its origin. */
@@ -17,19 +23,28 @@ final class ConfigLayers {
   private final KnownKeys known;
   private final Map<String, Sourced> given = new LinkedHashMap<>();
 
-  ConfigLayers(KnownKeys known, ConfigSources sources) {
-    this.known = known;
+  /** Loads {@code backendPath} first, because its backends add keys. */
+  ConfigLayers(Collection<LogBackend> backends, ConfigSources sources) {
     Map<String, Sourced> users = new LinkedHashMap<>();
     if (sources.file() != null) {
       Origin origin = new Origin(Kind.FILE, sources.file().toString());
       new YamlLayer(sources.file())
           .texts()
-          .forEach((key, text) -> users.put(checkKey(key, origin), new Sourced(text, origin)));
+          .forEach((key, text) -> users.put(key, new Sourced(text, origin)));
     }
+    Map<String, Sourced> properties = new LinkedHashMap<>();
+    sources.properties().forEach(property -> readProperty(property, properties));
+    String path = RunKeys.BACKEND_PATH.key();
+    String name = KnownKeys.variable(path);
+    Optional.ofNullable(sources.environment().get(name))
+        .ifPresent(text -> users.put(path, new Sourced(text, new Origin(Kind.ENVIRONMENT, name))));
+    Sourced unset = new Sourced(RunKeys.NO_PATH, new Origin(Kind.DEFAULT, ""));
+    loadBackends(properties.getOrDefault(path, users.getOrDefault(path, unset)));
+    this.known = new KnownKeys(BackendPath.addTo(backends));
     new TreeMap<>(sources.environment())
         .forEach((variable, text) -> readVariable(variable, text, users));
-    sources.properties().forEach(property -> readProperty(property, users));
-
+    users.putAll(properties);
+    users.forEach((key, sourced) -> checkKey(key, sourced.origin()));
     Preset preset = preset(users);
     preset
         .texts()
@@ -41,6 +56,20 @@ final class ConfigLayers {
       given.remove(RunKeys.WARMUP_MAX.key());
     }
     given.putAll(users);
+  }
+
+  private static void loadBackends(Sourced path) {
+    String key = RunKeys.BACKEND_PATH.key();
+    List<String> paths = parse(RunKeys.BACKEND_PATH, key, path);
+    try {
+      BackendPath.use(paths.equals(List.of(RunKeys.NO_PATH)) ? List.of() : paths);
+    } catch (IOException | InvalidPathException e) {
+      throw new ConfigException(at(key, path.origin()) + e.getMessage());
+    }
+  }
+
+  KnownKeys known() {
+    return known;
   }
 
   private Preset preset(Map<String, Sourced> users) {
@@ -68,22 +97,21 @@ final class ConfigLayers {
     users.put(key, new Sourced(text, new Origin(Kind.ENVIRONMENT, variable)));
   }
 
-  private void readProperty(String property, Map<String, Sourced> users) {
+  private static void readProperty(String property, Map<String, Sourced> users) {
     int equals = property.indexOf('=');
     if (equals < 1) {
       throw new ConfigException(
           "command line -P " + property + ": expected key=value, as in -P backend=isr");
     }
     Origin origin = new Origin(Kind.COMMAND_LINE, "-P");
-    String key = checkKey(property.substring(0, equals).strip(), origin);
+    String key = property.substring(0, equals).strip();
     users.put(key, new Sourced(property.substring(equals + 1).strip(), origin));
   }
 
-  private String checkKey(String key, Origin origin) {
+  private void checkKey(String key, Origin origin) {
     if (known.find(key).isEmpty()) {
       throw new ConfigException(at(key, origin) + "no such key" + known.suggestion(key));
     }
-    return key;
   }
 
   /** The text of a key, whoever set it, or else its default. */

@@ -84,13 +84,6 @@ public record ExperimentChoice(
       followers = List.copyOf(followers);
       replicas = List.copyOf(replicas);
     }
-
-    /** How long all levels last on one cluster, with what each is compared with. */
-    Duration length() {
-      int levels = delays.size() * followers.size() + (pause.isZero() ? 0 : 1);
-      Duration before = time.dividedBy(2);
-      return time.plus(before).multipliedBy(levels).plus(linkCut).plus(before);
-    }
   }
 
   /**
@@ -108,11 +101,6 @@ public record ExperimentChoice(
     public Rate {
       rates = List.copyOf(rates);
       replicas = List.copyOf(replicas);
-    }
-
-    /** Appends of the longest load: at the highest of the rates. */
-    double appendsMax() {
-      return rates.get(rates.size() - 1) * (time.toMillis() / 1_000.0);
     }
   }
 

@@ -34,8 +34,9 @@ public final class JmhParameters {
       Collection<LogBackend> backends,
       ConfigSources sources,
       Function<String, Collection<String>> explicit) {
-    this.known = new KnownKeys(backends);
-    this.layers = new ConfigLayers(known, sources);
+    this.layers = new ConfigLayers(backends, sources);
+    this.known = layers.known();
+    used.add(RunKeys.BACKEND_PATH.key());
     this.explicit = explicit;
     map("backend", RunKeys.BACKEND, names -> names);
     map("replicas", RunKeys.REPLICAS, JmhParameters::texts);

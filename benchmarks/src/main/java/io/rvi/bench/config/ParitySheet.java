@@ -1,5 +1,6 @@
 package io.rvi.bench.config;
 
+import io.rvi.bench.internal.backend.BackendPath;
 import io.rvi.bench.lab.JvmSpec;
 import io.rvi.bench.lab.Topology;
 import io.rvi.spi.CommonSettings;
@@ -68,7 +69,7 @@ public record ParitySheet(List<Row> rows) {
    */
   public static ParitySheet of(RunConfig config, Collection<LogBackend> backends) {
     Map<String, Map<ParityItem, String>> stated = new TreeMap<>();
-    for (LogBackend backend : backends) {
+    for (LogBackend backend : BackendPath.addTo(backends)) {
       if (config.grid().backends().contains(backend.name())) {
         stated.put(backend.name(), stated(config, backend));
       }

@@ -2,11 +2,13 @@ package io.rvi.bench.config;
 
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.lab.fault.FaultSchedule;
+import io.rvi.spi.Setting;
 import io.rvi.spi.Settings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -88,5 +90,21 @@ public record RunConfig(
   /** Whether the run starts ZooKeeper itself, where a backend needs it. */
   public boolean ownsZooKeeper() {
     return zookeeper.equals(RunKeys.OWN_ZOOKEEPER);
+  }
+
+  /** The effective value of any run key, including an experiment's own. */
+  public <T> T value(Setting<T> key) {
+    return key.parse(assignment(key).map(Assignment::text).orElse(key.defaultText()));
+  }
+
+  /** An error that names a key and where its value came from. */
+  public ConfigException refusal(Setting<?> key, String complaint) {
+    Origin origin =
+        assignment(key).map(Assignment::origin).orElse(new Origin(Origin.Kind.DEFAULT, ""));
+    return new ConfigException(ConfigLayers.at(key.key(), origin) + complaint);
+  }
+
+  private Optional<Assignment> assignment(Setting<?> key) {
+    return assignments.stream().filter(given -> given.key().equals(key.key())).findFirst();
   }
 }

@@ -1,6 +1,16 @@
 package io.rvi.bench.config;
 
 import io.rvi.api.Flush;
+import io.rvi.bench.internal.backend.BackendPath;
+import io.rvi.bench.internal.engine.Experiments;
+import io.rvi.bench.internal.engine.KeyChecks;
+import io.rvi.bench.internal.experiments.durability.DurabilityKeys;
+import io.rvi.bench.internal.experiments.faults.FaultsExperiment;
+import io.rvi.bench.internal.experiments.latency.LatencyKeys;
+import io.rvi.bench.internal.experiments.outage.OutageKeys;
+import io.rvi.bench.internal.experiments.rate.RateKeys;
+import io.rvi.bench.internal.experiments.slow.SlowKeys;
+import io.rvi.bench.internal.experiments.tolerance.ToleranceKeys;
 import io.rvi.bench.lab.fault.FaultSchedule;
 import io.rvi.bench.lab.link.Delay;
 import io.rvi.spi.CommonSettings;
@@ -10,14 +20,12 @@ import io.rvi.spi.SettingException;
 import io.rvi.spi.Settings;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /** Makes a {@link RunConfig} of its sources, or says in one line why it cannot be. */
 public final class RunConfigReader {
@@ -27,14 +35,7 @@ public final class RunConfigReader {
    */
   private static final String MIN_IN_SYNC = "min.insync.replicas";
 
-  /** One line of each is kept until a cell has ended; more would not fit the client's heap. */
-  private static final int APPENDS_MAX = 4_000_000;
-
-  /** Delayed round trips that a failure detection has room for, at the least. */
-  private static final int TRIPS_A_DETECTION = 4;
-
-  private final Map<String, LogBackend> backends = new TreeMap<>();
-  private final KnownKeys known;
+  private final List<LogBackend> given;
 
   /**
    * Creates a reader.
@@ -42,18 +43,19 @@ public final class RunConfigReader {
    * @param backends those that may be chosen
    */
   public RunConfigReader(Collection<LogBackend> backends) {
-    backends.forEach(backend -> this.backends.put(backend.name(), backend));
-    this.known = new KnownKeys(this.backends.values());
+    this.given = List.copyOf(backends);
   }
 
   /**
-   * Reads and checks a configuration.
+   * Reads and checks a configuration. Its {@code backendPath} applies to this process until the
+   * next configuration is read.
    *
    * @param sources where from
    * @throws ConfigException naming key, origin and what to do
    */
   public RunConfig read(ConfigSources sources) {
-    ConfigLayers layers = new ConfigLayers(known, sources);
+    ConfigLayers layers = new ConfigLayers(given, sources);
+    RunKeys.all().forEach(layers::value);
     Grid grid = grid(layers);
     LoadShape load =
         new LoadShape(
@@ -63,10 +65,10 @@ public final class RunConfigReader {
             layers.value(RunKeys.WARMUP),
             layers.value(RunKeys.WARMUP_MAX),
             layers.value(RunKeys.DURATION),
-            layers.value(RunKeys.SATURATION),
-            Optional.of(layers.value(RunKeys.LINK_DELAY).strip())
+            layers.value(LatencyKeys.SATURATION),
+            Optional.of(layers.value(LatencyKeys.LINK_DELAY).strip())
                 .filter(text -> !Delay.parse(text).equals(Delay.NONE)),
-            layers.value(RunKeys.CRASHES),
+            layers.value(ToleranceKeys.CRASHES),
             layers.value(RunKeys.RESUME_MAX));
     RunConfig config =
         new RunConfig(
@@ -88,7 +90,7 @@ public final class RunConfigReader {
             path(layers, RunKeys.WORK),
             layers.assignments(grid.backends()));
     checkPairs(layers, config);
-    ParitySheet.of(config, backends.values()).refuseUnless(config.allowed());
+    ParitySheet.of(config, given).refuseUnless(config.allowed());
     return config;
   }
 
@@ -98,23 +100,31 @@ public final class RunConfigReader {
   }
 
   private static FaultSchedule faults(ConfigLayers layers) {
-    String text = layers.value(RunKeys.FAULTS);
+    String text = layers.value(FaultsExperiment.FAULTS);
     try {
       return FaultSchedule.parse(YamlLayer.value(text), layers.value(RunKeys.SEED));
     } catch (SettingException e) {
-      Origin origin = layers.sourced(RunKeys.FAULTS.key(), RunKeys.FAULTS).origin();
+      Origin origin =
+          layers.sourced(FaultsExperiment.FAULTS.key(), FaultsExperiment.FAULTS).origin();
       throw new ConfigException(ConfigLayers.at(e.key(), origin) + e.complaint());
     } catch (IllegalArgumentException e) {
-      throw refusal(layers, RunKeys.FAULTS, String.valueOf(e.getMessage()));
+      throw refusal(layers, FaultsExperiment.FAULTS, String.valueOf(e.getMessage()));
     }
   }
 
+  /** Fills the released record. A new experiment reads its keys with {@link RunConfig#value}. */
   private static ExperimentChoice experiments(ConfigLayers layers, List<Integer> replicas) {
-    List<String> minInSync = layers.value(RunKeys.MIN_IN_SYNC).stream().map(String::strip).toList();
+    List<String> minInSync =
+        layers.value(ToleranceKeys.MIN_IN_SYNC).stream().map(String::strip).toList();
     return new ExperimentChoice(
-        layers.value(RunKeys.EXPERIMENT),
-        minInSync.equals(List.of(RunKeys.AS_SET)) ? List.of() : minInSync,
-        layers.value(RunKeys.LOSS_RECORDS),
+        layers.value(Experiments.KEY).stream()
+            .flatMap(
+                name ->
+                    Arrays.stream(ExperimentKind.values())
+                        .filter(kind -> kind.name().equalsIgnoreCase(name)))
+            .toList(),
+        minInSync.equals(List.of(ToleranceKeys.AS_SET)) ? List.of() : minInSync,
+        layers.value(ToleranceKeys.LOSS_RECORDS),
         layers.value(OutageKeys.TRIALS),
         layers.value(OutageKeys.TRIALS_ELSEWHERE),
         layers.value(OutageKeys.REPLICAS),
@@ -122,10 +132,10 @@ public final class RunConfigReader {
         layers.value(OutageKeys.EVENTS),
         layers.value(OutageKeys.EVENTS_ELSEWHERE),
         new ExperimentChoice.Durability(
-            layers.value(RunKeys.DURABILITY_TRIALS),
-            layers.value(RunKeys.DURABILITY_REPLICAS),
-            layers.value(RunKeys.DURABILITY_FLUSH),
-            layers.value(RunKeys.DURABILITY_EVENTS)),
+            layers.value(DurabilityKeys.TRIALS),
+            layers.value(DurabilityKeys.REPLICAS),
+            layers.value(DurabilityKeys.FLUSH),
+            layers.value(DurabilityKeys.EVENTS)),
         new ExperimentChoice.Slow(
             layers.value(SlowKeys.DELAYS),
             layers.value(SlowKeys.FOLLOWERS),
@@ -175,11 +185,11 @@ public final class RunConfigReader {
   private Grid grid(ConfigLayers layers) {
     List<String> chosen = layers.value(RunKeys.BACKEND);
     for (String name : chosen) {
-      if (!backends.containsKey(name)) {
+      if (!layers.known().backends().contains(name)) {
         throw refusal(
             layers,
             RunKeys.BACKEND,
-            "no backend \"" + name + "\"" + Settings.suggestion(name, backends.keySet()));
+            "no backend \"" + name + "\"" + Settings.suggestion(name, layers.known().backends()));
       }
     }
     List<Integer> replicas = layers.value(RunKeys.REPLICAS).stream().sorted().toList();
@@ -201,7 +211,7 @@ public final class RunConfigReader {
   }
 
   private Map<String, Settings> settings(ConfigLayers layers, Grid grid) {
-    for (String name : backends.keySet()) {
+    for (String name : layers.known().backends()) {
       List<String> keys = layers.usersKeysOf(name);
       if (!grid.backends().contains(name) && !keys.isEmpty()) {
         throw new ConfigException(
@@ -209,12 +219,12 @@ public final class RunConfigReader {
       }
     }
     Map<String, Settings> settings = new LinkedHashMap<>();
-    backends.forEach(
-        (name, backend) -> {
-          if (grid.backends().contains(name)) {
-            settings.put(name, Settings.resolve(backend.settings(), layers.textsOf(name)));
-          }
-        });
+    for (LogBackend backend : BackendPath.addTo(given)) {
+      String name = backend.name();
+      if (grid.backends().contains(name)) {
+        settings.put(name, Settings.resolve(backend.settings(), layers.textsOf(name)));
+      }
+    }
     return settings;
   }
 
@@ -223,46 +233,18 @@ public final class RunConfigReader {
     long loadMs = load.warmup().plus(load.duration()).toMillis();
     double appends =
         load.ratePerSecond() * (Math.max(loadMs, config.faultLoad().toMillis()) / 1_000.0);
-    if (appends > APPENDS_MAX) {
+    if (appends > KeyChecks.APPENDS_MAX) {
       throw refusal(
           layers,
-          loadMs < config.faultLoad().toMillis() ? RunKeys.FAULTS : RunKeys.DURATION,
+          loadMs < config.faultLoad().toMillis() ? FaultsExperiment.FAULTS : RunKeys.DURATION,
           "at this ratePerSecond more than "
-              + APPENDS_MAX
+              + KeyChecks.APPENDS_MAX
               + " appends a repetition; lower one of them");
     }
-    ExperimentChoice experiments = config.experiments();
-    double slowS = experiments.slow().length().toMillis() / 1_000.0;
-    if (experiments.has(ExperimentKind.SLOW)
-        && experiments.outageRatePerSecond() * slowS > APPENDS_MAX) {
-      throw refusal(
-          layers,
-          SlowKeys.TIME,
-          "at this outageRatePerSecond more than "
-              + APPENDS_MAX
-              + " appends a cluster; lower one of them, or the number of levels");
-    }
-    if (experiments.has(ExperimentKind.RATE) && experiments.rate().appendsMax() > APPENDS_MAX) {
-      throw refusal(
-          layers,
-          RateKeys.TIME,
-          "at the highest of rates more than " + APPENDS_MAX + " appends; lower one of them");
-    }
-    if (load.linkDelay().isPresent() && !experiments.has(ExperimentKind.LATENCY)) {
-      throw refusal(
-          layers,
-          RunKeys.LINK_DELAY,
-          "only cells of experiment latency have delayed links; add latency or drop the key");
-    }
-    if (!load.arrivals().equals("constant") && !experiments.has(ExperimentKind.LATENCY)) {
-      throw refusal(
-          layers,
-          LatencyKeys.ARRIVALS,
-          "only experiment latency has another rhythm than constant; add latency or drop the key");
-    }
+    Experiments.all().forEach(experiment -> experiment.check(config));
     for (String name : config.grid().backends()) {
       Settings settings = config.settingsOf(name);
-      checkDelay(layers, load, name, settings);
+
       int bytesMax = settings.get(CommonSettings.RECORD_BYTES_MAX);
       if (config.load().recordBytes() > bytesMax) {
         throw refusal(
@@ -279,31 +261,11 @@ public final class RunConfigReader {
     }
   }
 
-  /**
-   * Links that are as slow as a failure is noticed look like one: a set shrinks, leaders change.
-   */
-  private static void checkDelay(
-      ConfigLayers layers, LoadShape load, String name, Settings settings) {
-    Duration most = settings.get(CommonSettings.FAILURE_DETECTION).dividedBy(TRIPS_A_DETECTION);
-    double meanNs = load.linkDelay().map(text -> 2 * Delay.parse(text).meanNs()).orElse(0.0);
-    if (meanNs > most.toNanos()) {
-      throw refusal(
-          layers,
-          RunKeys.LINK_DELAY,
-          String.format(
-              Locale.ROOT,
-              "the mean round trip of %.1f ms exceeds a quarter of failureDetection of %s, %d ms;"
-                  + " lower this or raise that",
-              meanNs / 1e6,
-              name,
-              most.toMillis()));
-    }
-  }
-
   private void checkMinInSync(
       ConfigLayers layers, RunConfig config, String name, Settings settings) {
     String key = name + "." + MIN_IN_SYNC;
-    known
+    layers
+        .known()
         .find(key)
         .ifPresent(
             setting -> {

@@ -1,5 +1,6 @@
 package io.rvi.bench.config;
 
+import io.rvi.bench.internal.engine.KeyChecks;
 import io.rvi.bench.model.Delay;
 import io.rvi.bench.model.Scenario;
 import io.rvi.spi.Setting;
@@ -40,7 +41,7 @@ public record ScenarioFile(
   private static final Setting<List<Integer>> REPLICAS =
       new Setting<>(
           "replicas",
-          RunKeys.listOf(SettingType.INT),
+          KeyChecks.listOf(SettingType.INT),
           "1, 2, 3, 5",
           "Replica counts, 1 to 9.",
           counts ->

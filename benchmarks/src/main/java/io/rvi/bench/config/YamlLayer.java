@@ -1,5 +1,6 @@
 package io.rvi.bench.config;
 
+import io.rvi.bench.internal.experiments.faults.FaultsExperiment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -95,7 +96,7 @@ final class YamlLayer {
   }
 
   private String list(String key, JsonNode values) {
-    if (key.equals(RunKeys.FAULTS.key())) {
+    if (key.equals(FaultsExperiment.FAULTS.key())) {
       return values.toString(); // JSON, which is YAML too
     }
     List<String> texts = new ArrayList<>();

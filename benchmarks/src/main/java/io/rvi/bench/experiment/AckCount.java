@@ -5,6 +5,7 @@ import io.rvi.api.Consistency;
 import io.rvi.api.LogRecord;
 import io.rvi.api.ReplicatedLog;
 import io.rvi.bench.check.Payload;
+import io.rvi.bench.internal.trial.Waiting;
 import io.rvi.spi.OfflineLog;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -35,15 +36,15 @@ public final class AckCount {
   private boolean isServedToTheEnd;
 
   /** A count of nothing. */
-  AckCount() {}
+  public AckCount() {}
 
   /** An append of this sequence was acknowledged; from any thread. */
-  void acknowledged(long sequence) {
+  public void acknowledged(long sequence) {
     acked.add(sequence);
   }
 
   /** The records acknowledged so far. */
-  long acked() {
+  public long acked() {
     return acked.size();
   }
 
@@ -54,7 +55,7 @@ public final class AckCount {
    * @param consistency of the high watermark
    * @param patience for all of it
    */
-  void readServed(ReplicatedLog log, Consistency consistency, Duration patience)
+  public void readServed(ReplicatedLog log, Consistency consistency, Duration patience)
       throws InterruptedException {
     try {
       long end =
@@ -82,14 +83,14 @@ public final class AckCount {
    * @param log from its first record on
    * @return how many acknowledged records it holds
    */
-  long readDisk(OfflineLog log) throws IOException {
+  public long readDisk(OfflineLog log) throws IOException {
     Set<Long> here = held(log);
     onDisks.addAll(here);
     return here.size();
   }
 
   /** The acknowledged records that a log holds. */
-  Set<Long> held(OfflineLog log) throws IOException {
+  public Set<Long> held(OfflineLog log) throws IOException {
     Set<Long> here = new TreeSet<>();
     for (Optional<OfflineLog.Entry> e = log.next(); e.isPresent(); e = log.next()) {
       Payload.decode(e.get().payload()).ifPresent(told -> here.add(told.sequence()));
@@ -99,7 +100,7 @@ public final class AckCount {
   }
 
   /** Acknowledged records that are not served or, where the log was not, on no disk. */
-  long lost() {
+  public long lost() {
     Set<Long> found = isServedToTheEnd ? served : onDisks;
     return acked.stream().filter(sequence -> !found.contains(sequence)).count();
   }
@@ -109,7 +110,7 @@ public final class AckCount {
    *
    * @param file to be made
    */
-  void write(Path file) throws IOException {
+  public void write(Path file) throws IOException {
     List<String> lines = new ArrayList<>(List.of(HEADER));
     for (long sequence : acked) {
       String inLog = isServedToTheEnd ? String.valueOf(served.contains(sequence)) : "";

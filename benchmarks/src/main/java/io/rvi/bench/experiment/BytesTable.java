@@ -1,5 +1,6 @@
 package io.rvi.bench.experiment;
 
+import io.rvi.bench.internal.analysis.LoadFigures;
 import java.util.List;
 import java.util.Objects;
 

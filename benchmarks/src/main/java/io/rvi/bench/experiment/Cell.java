@@ -2,7 +2,13 @@ package io.rvi.bench.experiment;
 
 import io.rvi.api.Flush;
 import io.rvi.bench.check.Payload;
+import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
+import io.rvi.spi.LogBackend;
+import io.rvi.spi.ReplicationProtocol;
+import io.rvi.spi.Service;
+import io.rvi.spi.SettingException;
+import io.rvi.spi.Settings;
 import java.util.Locale;
 import java.util.Map;
 
@@ -16,6 +22,7 @@ import java.util.Map;
  * @param topology where the nodes run
  * @param settings the backend's settings, text by key, without {@code flush}
  * @param crashes whether replicas are killed and restarted after the latency part
+ * @param declaration what the backend declared; stored so that a bundle opens without the backend
  */
 public record Cell(
     String backend,
@@ -24,15 +31,48 @@ public record Cell(
     int recordBytes,
     Topology topology,
     Map<String, String> settings,
-    boolean crashes) {
+    boolean crashes,
+    Declaration declaration) {
   /** A record says by whom it was appended, and as which. */
   public static final int RECORD_BYTES_MIN = Payload.BYTES_MIN;
 
   /** The setting that trades writes that resume for copies that an append has. */
   public static final String MIN_IN_SYNC = "min.insync.replicas";
 
+  /** A backend's protocol, and whether its clusters include ZooKeeper. */
+  public record Declaration(ReplicationProtocol protocol, boolean zooKeeper) {}
+
+  /** A cell with what its backend declares for these settings. */
+  public Cell(
+      String backend,
+      int replicas,
+      Flush flush,
+      int recordBytes,
+      Topology topology,
+      Map<String, String> settings,
+      boolean crashes) {
+    this(
+        backend,
+        replicas,
+        flush,
+        recordBytes,
+        topology,
+        settings,
+        crashes,
+        declared(backend, settings));
+  }
+
   /** Copies the map and checks the ranges. */
   public Cell {
+    if (declaration == null) {
+      // Plans stored before rules version 3 have none, and were judged by this rule.
+      boolean inSync =
+          backend.equals("isr") || "in-sync".equals(settings.get("memory.replication"));
+      declaration =
+          new Declaration(
+              inSync ? ReplicationProtocol.IN_SYNC_SET : ReplicationProtocol.MAJORITY,
+              declared(backend, settings).zooKeeper());
+    }
     settings = Map.copyOf(settings);
     if (replicas < 1) {
       throw new IllegalArgumentException("replicas are 1 or more, not " + replicas);
@@ -46,9 +86,26 @@ public record Cell(
     }
   }
 
+  private static Declaration declared(String name, Map<String, String> given) {
+    try {
+      LogBackend backend = Lab.backend(name);
+      return new Declaration(
+          backend.protocol(Settings.resolve(backend.settings(), given)),
+          backend.services().contains(Service.ZOOKEEPER));
+    } catch (SettingException e) {
+      // Starting the cluster reports the unknown backend or the bad setting.
+      return new Declaration(ReplicationProtocol.UNDECLARED, false);
+    }
+  }
+
+  /** Whether theory applies: otherwise the cell has no prediction, baseline or claim. */
+  public boolean declaresProtocol() {
+    return declaration.protocol() != ReplicationProtocol.UNDECLARED;
+  }
+
   /** The same cell with or without replicas that are killed. */
-  Cell withCrashes(boolean killed) {
-    return new Cell(backend, replicas, flush, recordBytes, topology, settings, killed);
+  public Cell withCrashes(boolean killed) {
+    return new Cell(backend, replicas, flush, recordBytes, topology, settings, killed, declaration);
   }
 
   /** How many replicas must be in sync for an append, 1 where the backend has no such setting. */

@@ -1,6 +1,7 @@
 package io.rvi.bench.experiment;
 
-import java.util.ArrayList;
+import io.rvi.bench.internal.analysis.RunData;
+import io.rvi.bench.internal.engine.ClaimJudge;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -48,7 +49,7 @@ public record Claims(List<Claim> claims) {
     }
 
     /** What parts that all have to hold make of a whole. */
-    static Status ofAll(Collection<Status> parts) {
+    public static Status ofAll(Collection<Status> parts) {
       if (parts.contains(REFUTED)) {
         return REFUTED;
       }
@@ -82,7 +83,7 @@ public record Claims(List<Claim> claims) {
       data = List.copyOf(data);
     }
 
-    static Claim notRun(String id, String claim, String why) {
+    public static Claim notRun(String id, String claim, String why) {
       return new Claim(id, claim, Status.NOT_RUN, "", why, 0, List.of());
     }
   }
@@ -94,17 +95,6 @@ public record Claims(List<Claim> claims) {
    * @param findings what it showed, possibly of a part
    */
   public static Claims of(Plan plan, Findings findings) {
-    List<Claim> claims = new ArrayList<>();
-    claims.addAll(new ToleranceClaims(plan, findings).judge());
-    claims.addAll(new OldLeaderClaims(plan, findings).judge());
-    claims.addAll(new OutageClaims(plan, findings).judge());
-    claims.addAll(new SlowClaims(plan, findings).judge());
-    claims.addAll(new DurabilityClaims(plan, findings).judge());
-    claims.addAll(new LinkClaims(plan, findings).judge());
-    claims.add(new ThroughputClaim(plan, findings).judge());
-    claims.add(new ShareClaim(plan, findings).judge());
-    claims.addAll(UnjudgedClaims.ALL);
-    claims.sort((one, other) -> one.id().compareTo(other.id()));
-    return new Claims(claims);
+    return ClaimJudge.of(new RunData(plan, findings, null));
   }
 }

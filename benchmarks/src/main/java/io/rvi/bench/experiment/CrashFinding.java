@@ -50,7 +50,7 @@ public record CrashFinding(
   }
 
   /** When replicas were killed, nanoseconds after the begin of the load. */
-  List<Long> killsNs() {
+  public List<Long> killsNs() {
     Stream<Long> together = crowds == null ? Stream.of() : crowds.stream().map(Crowd::atMs);
     return Stream.concat(kills.stream().map(Kill::atMs), together)
         .map(atMs -> atMs * 1_000_000)

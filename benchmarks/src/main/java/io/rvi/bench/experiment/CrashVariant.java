@@ -17,12 +17,12 @@ public enum CrashVariant {
    * @param fork from 0
    * @param replicas where there is only one, it is killed in turn
    */
-  static CrashVariant of(int fork, int replicas) {
+  public static CrashVariant of(int fork, int replicas) {
     return replicas == 1 ? IN_TURN_LEADER_FIRST : values()[fork % values().length];
   }
 
   /** Whether several are killed at once. */
-  boolean atOnce() {
+  public boolean atOnce() {
     return this == AT_ONCE_WITH_LEADER || this == AT_ONCE_WITHOUT_LEADER;
   }
 }

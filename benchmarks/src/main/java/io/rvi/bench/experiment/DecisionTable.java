@@ -119,13 +119,21 @@ public record DecisionTable(String stamp, List<String> notes, List<Row> rows) {
   /**
    * A number of failures survived.
    *
-   * @param theory what the protocol promises
+   * @param theory what the protocol promises; {@link #NO_THEORY} if the backend declares none
    * @param measured the least that was seen, or null when the preset does not measure it
    * @param trials those that it is the least of; 0 where it was not measured, and in bundles of
    *     versions that did not say it
    * @param remark such as {@code not measured in this preset}, or how measured and theory differ
    */
   public record Tolerance(int theory, @Nullable Integer measured, int trials, String remark) {
+    /** The value of {@code theory} for a backend that declares no protocol. */
+    public static final int NO_THEORY = -1;
+
+    /** Whether there is a prediction to compare with. */
+    public boolean hasTheory() {
+      return theory != NO_THEORY;
+    }
+
     /**
      * A tolerance that theory alone speaks of.
      *
@@ -138,7 +146,7 @@ public record DecisionTable(String stamp, List<String> notes, List<Row> rows) {
 
     /** Whether the measurement contradicts theory. */
     public boolean contradicted() {
-      return measured != null && measured != theory;
+      return hasTheory() && measured != null && measured != theory;
     }
   }
 }

@@ -59,7 +59,7 @@ public enum DurabilityEvent {
   }
 
   /** The settings that the event is about, over those of its cell. */
-  Map<String, String> settings() {
+  public Map<String, String> settings() {
     return switch (this) {
       case UNCLEAN_ELECTION -> Map.of("unclean.leader.election.enable", "true");
       case TRUNCATION -> Map.of("truncation", "high-watermark");
@@ -82,14 +82,14 @@ public enum DurabilityEvent {
           case UNCLEAN_ELECTION, TRUNCATION ->
               inSync && cell.minInSync() == 1 && cell.flush() == Flush.NONE;
         };
-    return isMet && cell.replicas() >= replicasMin;
+    return isMet && cell.declaresProtocol() && cell.replicas() >= replicasMin;
   }
 
   /**
    * How many replicas acknowledge the records that count, the leader among them; the others are
    * down meanwhile.
    */
-  int acknowledging(Cell cell) {
+  public int acknowledging(Cell cell) {
     return switch (this) {
       case FOLLOWER, LEADER, ALL, TRUNCATION -> cell.replicas();
       case ACK_SET, ACKER_WITH_LAGGARDS -> cell.replicas() / 2 + 1;

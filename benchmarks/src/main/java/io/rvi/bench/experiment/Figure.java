@@ -77,7 +77,7 @@ public record Figure(
    * @param seed of the interval's resampling
    * @param unit their unit
    */
-  static Figure median(double[] values, long seed, String unit) {
+  public static Figure median(double[] values, long seed, String unit) {
     if (values.length == 0) {
       return missing(unit, "not seen in any trial");
     }

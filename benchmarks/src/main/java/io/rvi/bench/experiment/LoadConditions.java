@@ -1,5 +1,6 @@
 package io.rvi.bench.experiment;
 
+import io.rvi.bench.internal.analysis.Warning;
 import io.rvi.bench.load.SenderCost;
 import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
@@ -67,7 +68,7 @@ public record LoadConditions(
   }
 
   /** The conditions that exceeded their limits. */
-  List<Warning> warnings() {
+  public List<Warning> warnings() {
     List<Warning> warnings = new ArrayList<>();
     starvation().ifPresent(warnings::add);
     if (senderCores != null && senderCores > SenderCost.CORES_MAX) {

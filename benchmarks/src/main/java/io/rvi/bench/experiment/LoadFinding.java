@@ -1,5 +1,6 @@
 package io.rvi.bench.experiment;
 
+import io.rvi.bench.internal.analysis.ConditionMarks;
 import io.rvi.bench.load.LoadResult;
 import io.rvi.bench.load.Outcome;
 import io.rvi.bench.load.OutcomeCounts;
@@ -138,7 +139,7 @@ public record LoadFinding(
    *
    * @param counted null when it was not
    */
-  LoadFinding with(@Nullable LoadBytes counted) {
+  public LoadFinding with(@Nullable LoadBytes counted) {
     return with(counted, ownNs, warmUp, throughputWarmUp);
   }
 
@@ -147,17 +148,17 @@ public record LoadFinding(
    *
    * @param quantilesNs as above
    */
-  LoadFinding withOwn(@Nullable List<Long> quantilesNs) {
+  public LoadFinding withOwn(@Nullable List<Long> quantilesNs) {
     return with(bytes, quantilesNs, warmUp, throughputWarmUp);
   }
 
   /** This finding with the warm-ups that preceded its loads. */
-  LoadFinding withWarmUp(WarmUpCurve latency, @Nullable WarmUpCurve throughput) {
+  public LoadFinding withWarmUp(WarmUpCurve latency, @Nullable WarmUpCurve throughput) {
     return with(bytes, ownNs, latency, throughput);
   }
 
   /** This finding with a rate that was judged round by round. */
-  LoadFinding withRate(double achieved, boolean missed) {
+  public LoadFinding withRate(double achieved, boolean missed) {
     return new LoadFinding(
         targetPerSecond,
         achieved,
@@ -213,7 +214,7 @@ public record LoadFinding(
    * @param throughputCounts as above
    * @param conditions as above
    */
-  static LoadFinding of(
+  public static LoadFinding of(
       LoadResult load,
       double throughputPerSecond,
       OutcomeCounts throughputCounts,

@@ -36,27 +36,27 @@ public enum LossVariant {
    *
    * @param fork from 0
    */
-  static LossVariant of(int fork) {
+  public static LossVariant of(int fork) {
     return values()[fork % values().length];
   }
 
   /** Whether the acknowledging set dies all at once. */
-  boolean atOnce() {
+  public boolean atOnce() {
     return atOnce;
   }
 
   /** Whether the leader is the first to be lost, else the last of the acknowledging set. */
-  boolean leaderFirst() {
+  public boolean leaderFirst() {
     return leaderFirst;
   }
 
   /** Whether the replicas that were cut off are started without the others before any loss. */
-  boolean triesLeftBehind() {
+  public boolean triesLeftBehind() {
     return triesLeftBehind;
   }
 
   /** Whether the replicas that are left at theory's limit are started. */
-  boolean revives() {
+  public boolean revives() {
     return revives;
   }
 }

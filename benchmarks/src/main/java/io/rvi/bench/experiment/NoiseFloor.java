@@ -1,13 +1,13 @@
 package io.rvi.bench.experiment;
 
 import io.rvi.api.Flush;
+import io.rvi.bench.internal.engine.StepRunner;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.Calibration.Noise;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -38,27 +38,9 @@ public final class NoiseFloor {
     Cell cell = new Cell(BACKEND, 1, Flush.NONE, recordBytes, Topology.EMBEDDED, Map.of(), false);
     Shape shape = new Shape(RATE, WARM_UP, MEASURED, Duration.ZERO, Duration.ofSeconds(1), null);
     Step.CellStep step = new Step.CellStep(cell, 0);
-    Plan plan =
-        new Plan(
-            "noise",
-            1,
-            1,
-            shape,
-            List.of(cell),
-            null,
-            null,
-            null,
-            null,
-            null,
-            List.of(step),
-            List.of(),
-            List.of());
     RawFiles raw = (part, name) -> Files.createDirectories(scratch).resolve(name);
     CellFinding finding =
-        new Runner(lab, scratch, UnaryOperator.identity(), raw, Progress.SILENT)
-            .run(plan)
-            .cells()
-            .get(0);
+        new StepRunner(lab, scratch, UnaryOperator.identity(), raw).run(shape, step, 1);
     LoadFinding load = finding.load();
     return finding.failure() != null || load == null || load.p50().atLeast()
         ? Optional.empty()

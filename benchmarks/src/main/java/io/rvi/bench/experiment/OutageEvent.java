@@ -1,17 +1,7 @@
 package io.rvi.bench.experiment;
 
-import io.rvi.bench.lab.Cluster;
-import io.rvi.bench.lab.LabException;
 import io.rvi.bench.lab.Topology;
-import io.rvi.bench.lab.fault.Combined;
-import io.rvi.bench.lab.fault.FaultKind;
-import io.rvi.bench.lab.fault.FaultSpec;
-import io.rvi.bench.lab.fault.Harm;
-import io.rvi.bench.lab.fault.Injected;
-import io.rvi.bench.lab.fault.Scene;
-import io.rvi.spi.StartException;
 import java.util.Locale;
-import java.util.Map;
 
 /** A class of events that may stop writes for a while. */
 public enum OutageEvent {
@@ -67,7 +57,7 @@ public enum OutageEvent {
     boolean met =
         switch (needs) {
           case NOTHING -> true;
-          case ZOOKEEPER -> CellCluster.usesZooKeeper(cell);
+          case ZOOKEEPER -> cell.declaration().zooKeeper();
           case PROCESSES -> cell.topology() == Topology.PROCESSES;
         };
     return met && cell.replicas() >= replicasMin;
@@ -88,7 +78,7 @@ public enum OutageEvent {
    *
    * @param trials of most classes
    */
-  int trialsOf(int trials) {
+  public int trialsOf(int trials) {
     return switch (this) {
       case NONE, LEADER_CUT_OFF, ZOOKEEPER_SERVER_LOST, ROLLING_RESTART -> (trials + 2) / 3;
       case QUORUM_AND_FOLLOWER_LOST -> Math.min(trials, OF_WHAT_DOES_NOT_RESUME);
@@ -97,61 +87,10 @@ public enum OutageEvent {
   }
 
   /** Whether undoing it starts a server. */
-  boolean killsAServer() {
+  public boolean killsAServer() {
     return switch (this) {
       case NONE, LEADER_ISOLATED, LEADER_CUT_OFF, LEADER_PAUSED -> false;
       default -> true;
     };
-  }
-
-  /**
-   * Lets it happen.
-   *
-   * @param scene where
-   * @throws LabException when it cannot be done now
-   */
-  Injected inject(Scene scene) {
-    return switch (this) {
-      case NONE -> fault(scene, "none", Map.of());
-      case LEADER_KILL -> fault(scene, "kill", Map.of("aim", "leader"));
-      case FOLLOWER_KILL -> fault(scene, "kill", Map.of("aim", "follower"));
-      case CONTROLLER_KILL -> fault(scene, "kill", Map.of("aim", "controller"));
-      case LEADER_ISOLATED -> fault(scene, "isolate", Map.of("aim", "leader"));
-      case LEADER_CUT_OFF -> cutOff(scene);
-      case LEADER_PAUSED -> fault(scene, "pause", Map.of("aim", "leader"));
-      case ZOOKEEPER_SERVER_LOST -> fault(scene, "zookeeper-loss", Map.of());
-      case ZOOKEEPER_QUORUM_LOST -> fault(scene, "zookeeper-quorum-loss", Map.of());
-      case QUORUM_AND_FOLLOWER_LOST -> withoutQuorum(scene);
-      case LEADER_STOP -> fault(scene, "stop", Map.of("aim", "leader"));
-      case ROLLING_RESTART ->
-          throw new IllegalStateException("a rolling restart is several stops, not one fault");
-    };
-  }
-
-  private static Injected fault(Scene scene, String kind, Map<String, String> parameters) {
-    return FaultKind.fault(new FaultSpec(kind, parameters)).inject(scene);
-  }
-
-  private static Injected withoutQuorum(Scene scene) {
-    Injected quorum = fault(scene, "zookeeper-quorum-loss", Map.of());
-    try {
-      return new Combined(quorum, fault(scene, "kill", Map.of("aim", "follower")));
-    } catch (LabException e) {
-      try {
-        quorum.heal();
-      } catch (StartException unhealed) {
-        e.addSuppressed(unhealed);
-      }
-      throw e;
-    }
-  }
-
-  private static Injected cutOff(Scene scene) {
-    Cluster cluster = scene.cluster();
-    return Harm.cutFromServers(
-        cluster,
-        cluster
-            .leader(scene.topic(), scene.partition())
-            .orElseThrow(() -> new LabException("no leader to cut off")));
   }
 }

@@ -34,7 +34,7 @@ public record OutagePlan(
    * @param scope the cell's trials
    * @param event the class
    */
-  boolean has(Scope scope, OutageEvent event) {
+  public boolean has(Scope scope, OutageEvent event) {
     return (events == null || events.contains(event))
         && (scope.events == null || scope.events.contains(event))
         && event.appliesTo(scope.cell);
@@ -75,7 +75,7 @@ public record OutagePlan(
      *
      * @param fork which cluster, from 0
      */
-    int trialsOn(int fork) {
+    public int trialsOn(int fork) {
       return trials / clusters + (fork < trials % clusters ? 1 : 0);
     }
   }

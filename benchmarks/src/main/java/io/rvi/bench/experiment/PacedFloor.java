@@ -1,5 +1,6 @@
 package io.rvi.bench.experiment;
 
+import io.rvi.bench.internal.analysis.Floors;
 import io.rvi.bench.load.LoadResult;
 import io.rvi.bench.load.Percentile;
 import io.rvi.bench.load.floor.Floor;

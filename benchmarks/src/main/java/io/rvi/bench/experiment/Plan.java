@@ -1,5 +1,9 @@
 package io.rvi.bench.experiment;
 
+import io.rvi.bench.internal.analysis.Predictions;
+import io.rvi.bench.internal.analysis.Repetitions;
+import io.rvi.bench.internal.engine.Experiments;
+import io.rvi.bench.internal.engine.StepOrder;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.Calibration;
 import java.util.ArrayList;
@@ -27,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param differences in which settings the backends differ though none need, each with its values,
  *     as was allowed; empty for an equal pair
  * @param rules the version of the rules that derive marks and verdicts, from 1 to {@link #RULES}
+ * @param extras trials that follow the steps and keep their findings in files of their own
  */
 public record Plan(
     String name,
@@ -42,12 +47,16 @@ public record Plan(
     List<Step> steps,
     List<Prediction> predictions,
     List<String> differences,
-    int rules) {
+    int rules,
+    List<Extra> extras) {
   /**
-   * The rules of new runs. Version 1 marks whole cells; version 2 marks individual figures. A
-   * bundle is always derived under the rules it was recorded with.
+   * The rules of new runs. Version 1 marks whole cells; version 2 marks individual figures; version
+   * 3 judges claims per backend. A bundle is always derived under the rules it was recorded with.
    */
-  public static final int RULES = 2;
+  public static final int RULES = 3;
+
+  /** One trial of an experiment that has no {@link Step} type of its own. */
+  public record Extra(String experiment, Cell cell, int fork) {}
 
   /** Copies the lists. */
   public Plan {
@@ -55,6 +64,7 @@ public record Plan(
     steps = List.copyOf(steps);
     predictions = List.copyOf(predictions);
     differences = List.copyOf(differences);
+    extras = List.copyOf(extras);
     if (rules < 1 || rules > RULES) {
       throw new IllegalArgumentException(
           "rules version "
@@ -94,7 +104,8 @@ public record Plan(
         steps,
         predictions,
         differences,
-        RULES);
+        RULES,
+        List.of());
   }
 
   /**
@@ -149,6 +160,11 @@ public record Plan(
         @Nullable RatePlan rate) {
       this(outages, durability, slow, rate, null);
     }
+
+    /** The same trials after another selection of loaded cells. */
+    public Trials withLoad(@Nullable LoadScope scope) {
+      return new Trials(outages, durability, slow, rate, scope);
+    }
   }
 
   /**
@@ -166,41 +182,23 @@ public record Plan(
     if (repetitions < 1) {
       throw new IllegalArgumentException("repetitions are 1 or more, not " + repetitions);
     }
-    StepOrder order = new StepOrder(seed, new Repetitions(repetitions, shape, trials.load()));
-    List<Step> steps = new ArrayList<>(order.steps(cells));
-    if (trials.outages() != null) {
-      steps.addAll(order.outages(trials.outages()));
-    }
-    if (trials.slow() != null) {
-      steps.addAll(order.slow(trials.slow()));
-    }
-    if (trials.rate() != null) {
-      steps.addAll(order.rate(trials.rate()));
-    }
-    if (trials.durability() != null) {
-      steps.addAll(order.durability(trials.durability()));
-    }
-    List<Prediction> expected = new ArrayList<>();
-    cells.forEach(cell -> expected.addAll(Predictions.of(cell)));
-    if (trials.outages() != null) {
-      trials.outages().cells().stream()
-          .filter(scope -> trials.outages().has(scope, OutageEvent.LEADER_KILL))
-          .forEach(scope -> expected.addAll(Predictions.outage(scope.cell())));
-    }
-    return new Plan(
-        name,
-        seed,
-        repetitions,
-        shape,
-        cells,
-        trials.outages(),
-        trials.durability(),
-        trials.slow(),
-        trials.rate(),
-        trials.load(),
-        steps,
-        expected,
-        List.of());
+    Plan plan =
+        new Plan(
+            name,
+            seed,
+            repetitions,
+            shape,
+            cells,
+            trials.outages(),
+            trials.durability(),
+            trials.slow(),
+            trials.rate(),
+            trials.load(),
+            List.of(),
+            List.of(),
+            List.of());
+    return plan.with(
+        StepOrder.of(plan), Experiments.predictions(plan), List.of(), RULES, List.of());
   }
 
   /**
@@ -223,7 +221,7 @@ public record Plan(
   }
 
   /** The cells of all trials that come after the cells, in their order; a cell may come twice. */
-  Stream<Cell> trialCells() {
+  public Stream<Cell> trialCells() {
     Stream.Builder<List<Cell>> cells = Stream.builder();
     if (outages != null) {
       cells.add(outages.cells().stream().map(OutagePlan.Scope::cell).toList());
@@ -237,6 +235,7 @@ public record Plan(
     if (durability != null) {
       cells.add(durability.cells());
     }
+    cells.add(extras.stream().map(Extra::cell).toList());
     return cells.build().flatMap(List::stream);
   }
 
@@ -251,7 +250,7 @@ public record Plan(
     cells.stream()
         .filter(repeated::loads)
         .forEach(cell -> all.addAll(Predictions.latency(cell, shape, found)));
-    return with(all, differences, rules);
+    return with(steps, all, differences, rules, extras);
   }
 
   /**
@@ -260,7 +259,7 @@ public record Plan(
    * @param written all of its predictions
    */
   public Plan withPredictions(List<Prediction> written) {
-    return with(written, differences, rules);
+    return with(steps, written, differences, rules, extras);
   }
 
   /**
@@ -269,12 +268,12 @@ public record Plan(
    * @param allowed each difference with its values
    */
   public Plan withDifferences(List<String> allowed) {
-    return with(predictions, allowed, rules);
+    return with(steps, predictions, allowed, rules, extras);
   }
 
   /** This plan under the rules it was recorded with. */
   public Plan withRules(int version) {
-    return with(predictions, differences, version);
+    return with(steps, predictions, differences, version, extras);
   }
 
   /** Whether its rules attach marks to individual figures. */
@@ -282,7 +281,17 @@ public record Plan(
     return rules >= 2;
   }
 
-  private Plan with(List<Prediction> expected, List<String> allowed, int version) {
+  /** This plan with the trials that follow its steps. */
+  public Plan withExtras(List<Extra> trials) {
+    return with(steps, predictions, differences, rules, trials);
+  }
+
+  private Plan with(
+      List<Step> order,
+      List<Prediction> expected,
+      List<String> allowed,
+      int version,
+      List<Extra> trials) {
     return new Plan(
         name,
         seed,
@@ -294,9 +303,10 @@ public record Plan(
         slow,
         rate,
         load,
-        steps,
+        order,
         expected,
         allowed,
-        version);
+        version,
+        trials);
   }
 }

@@ -1,5 +1,6 @@
 package io.rvi.bench.experiment;
 
+import io.rvi.bench.internal.analysis.LoadFigures;
 import io.rvi.bench.load.Outcome;
 import java.util.List;
 import java.util.Objects;

@@ -1,5 +1,6 @@
 package io.rvi.bench.experiment;
 
+import io.rvi.bench.internal.experiments.rate.RateClimb;
 import java.util.List;
 import java.util.Locale;
 import java.util.NavigableMap;
@@ -44,7 +45,7 @@ public record RateFinding(String cell, int fork, List<Rung> rungs, @Nullable Str
    *
    * @param plan says the bound on the p99
    */
-  NavigableMap<Integer, RungVerdict> verdicts(RatePlan plan) {
+  public NavigableMap<Integer, RungVerdict> verdicts(RatePlan plan) {
     NavigableMap<Integer, RungVerdict> verdicts = new TreeMap<>();
     rungs.forEach(rung -> verdicts.put(rung.rate(), RungVerdict.of(rung.load(), plan)));
     return verdicts;

@@ -78,7 +78,7 @@ public record RatePlan(
   }
 
   /** A load at some rate, and nothing else. */
-  Shape shape(int rate) {
+  public Shape shape(int rate) {
     return new Shape(rate, uncounted(), counted(), Duration.ZERO, Duration.ZERO, 0);
   }
 }

@@ -1,5 +1,9 @@
 package io.rvi.bench.experiment;
 
+import io.rvi.bench.internal.analysis.CellWarnings;
+import io.rvi.bench.internal.analysis.ConditionMarks;
+import io.rvi.bench.internal.analysis.LoadFigures;
+import io.rvi.bench.internal.analysis.Warning;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.Outcome;
 import io.rvi.bench.load.Percentile;

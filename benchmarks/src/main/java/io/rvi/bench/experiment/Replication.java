@@ -1,6 +1,6 @@
 package io.rvi.bench.experiment;
 
-import java.util.Locale;
+import io.rvi.spi.ReplicationProtocol;
 
 /** Whom a leader waits for before it acknowledges: what theory needs to know of a cell. */
 public enum Replication {
@@ -9,20 +9,10 @@ public enum Replication {
   /** For a majority of the replicas. */
   MAJORITY;
 
-  /** The in-memory backend replicates either way, by this setting. */
-  private static final String MEMORY_KEY = "memory.replication";
-
-  /**
-   * Of a cell. Theory is about protocols, and the names of the backends that have them are all that
-   * is known of them here; a name that is not known is taken for a majority.
-   *
-   * @param cell the cell
-   */
+  /** The declared rule. Check {@link Cell#declaresProtocol} first: the fallback is a majority. */
   public static Replication of(Cell cell) {
-    String name = cell.backend().toLowerCase(Locale.ROOT);
-    boolean inSync =
-        name.equals("isr")
-            || cell.settings().getOrDefault(MEMORY_KEY, "majority").equals("in-sync");
-    return inSync ? IN_SYNC_SET : MAJORITY;
+    return cell.declaration().protocol() == ReplicationProtocol.IN_SYNC_SET
+        ? IN_SYNC_SET
+        : MAJORITY;
   }
 }

@@ -3,6 +3,7 @@ package io.rvi.bench.experiment;
 import io.rvi.api.Flush;
 import io.rvi.api.LogClient;
 import io.rvi.api.ReplicatedLog;
+import io.rvi.bench.internal.trial.ClusterWarmUp;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.load.ClosedLoop;

@@ -36,13 +36,13 @@ public record Shape(
     @Nullable Workload workload,
     @Nullable Integer rounds) {
   /** From so many appends a round trip on, one waits for another often enough to show. */
-  static final double APART_BELOW = 0.2;
+  public static final double APART_BELOW = 0.2;
 
   /** The implementation's own time is taken for such a part of the measured time. */
   private static final int OWN_PART = 6;
 
   /** How long the implementation's own time is taken before links are delayed. */
-  Duration ownTime() {
+  public Duration ownTime() {
     return measured.dividedBy(OWN_PART);
   }
 
@@ -91,7 +91,7 @@ public record Shape(
   }
 
   /** The same with another length of what is counted of the load; zero for no load. */
-  Shape withMeasured(Duration length) {
+  public Shape withMeasured(Duration length) {
     return new Shape(
         ratePerSecond,
         warmUp,
@@ -167,7 +167,7 @@ public record Shape(
   }
 
   /** What the open loop asks for. */
-  Workload workloadOrAppends() {
+  public Workload workloadOrAppends() {
     return workload == null ? Workload.APPENDS : workload;
   }
 
@@ -176,27 +176,27 @@ public record Shape(
     return warmUpLimits(warmUp);
   }
 
-  WarmUpLimits warmUpLimits(Duration min) {
+  public WarmUpLimits warmUpLimits(Duration min) {
     return new WarmUpLimits(
         min, warmUpMax == null || warmUpMax.compareTo(min) < 0 ? min : warmUpMax);
   }
 
-  int roundsOrOne() {
+  public int roundsOrOne() {
     return rounds == null ? 1 : rounds;
   }
 
   /** Records of each topic of a loss trial; 0 when permanent loss is not tried. */
-  int lossRecordsOrZero() {
+  public int lossRecordsOrZero() {
     return lossRecords == null ? 0 : lossRecords;
   }
 
   /** The delay of every link between nodes, each way; empty for links as they are. */
-  Optional<Delay> delay() {
+  public Optional<Delay> delay() {
     return Optional.ofNullable(linkDelay).map(Delay::parse);
   }
 
   /** The same of a cell's links; empty for a single replica, which has none. */
-  Optional<Delay> delay(Cell cell) {
+  public Optional<Delay> delay(Cell cell) {
     return cell.replicas() > 1 ? delay() : Optional.empty();
   }
 
@@ -204,12 +204,12 @@ public record Shape(
    * Appends in a mean round trip over delayed links; 0 for links as they are. Theory of single
    * appends holds below {@link #APART_BELOW}.
    */
-  double appendsARoundTrip() {
+  public double appendsARoundTrip() {
     return delay().map(delay -> ratePerSecond * 2 * delay.meanNs() / 1e9).orElse(0.0);
   }
 
   /** Whether there is a part under load. */
-  boolean hasLoad() {
+  public boolean hasLoad() {
     return !measured.isZero();
   }
 }

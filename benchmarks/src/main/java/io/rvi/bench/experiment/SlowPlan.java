@@ -1,5 +1,6 @@
 package io.rvi.bench.experiment;
 
+import io.rvi.bench.internal.trial.LoadedCluster;
 import java.time.Duration;
 import java.util.List;
 
@@ -27,19 +28,19 @@ public record SlowPlan(
   }
 
   /** How long a level lasts. */
-  Duration lengthOf(SlowLevel level) {
+  public Duration lengthOf(SlowLevel level) {
     return level.kind() == SlowLevel.Kind.LINK_CUT ? Duration.ofMillis(level.millis()) : length;
   }
 
   /** How long the cluster is watched before a level. */
-  Duration before() {
+  public Duration before() {
     return length.dividedBy(2);
   }
 
   /** How long some levels take at the most, one after the other on one cluster. */
-  Duration lengthMax(List<SlowLevel> some) {
+  public Duration lengthMax(List<SlowLevel> some) {
     // A cluster is waited for before each level and after it, and for an acknowledgement.
-    Duration waits = LoadedCluster.LEVEL_MAX.multipliedBy(2).plus(CrashScene.SERVING_MAX);
+    Duration waits = LoadedCluster.LEVEL_MAX.multipliedBy(2).plus(LoadedCluster.SERVING_MAX);
     return some.stream()
         .map(level -> before().plus(lengthOf(level)).plus(waits))
         .reduce(Duration.ZERO, Duration::plus);

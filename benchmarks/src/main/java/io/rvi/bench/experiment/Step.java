@@ -46,7 +46,7 @@ public sealed interface Step {
       cells = List.copyOf(cells);
     }
 
-    static LoadStep of(List<Cell> cells, int fork) {
+    public static LoadStep of(List<Cell> cells, int fork) {
       List<Cell> sorted =
           cells.stream().sorted(Comparator.comparingInt(Cell::replicas).reversed()).toList();
       return new LoadStep(sorted.get(0), fork, sorted);

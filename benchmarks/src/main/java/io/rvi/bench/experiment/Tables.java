@@ -1,5 +1,12 @@
 package io.rvi.bench.experiment;
 
+import io.rvi.bench.internal.analysis.CellWarnings;
+import io.rvi.bench.internal.analysis.Floors;
+import io.rvi.bench.internal.analysis.LoadFigures;
+import io.rvi.bench.internal.analysis.LoadNotes;
+import io.rvi.bench.internal.analysis.Predictions;
+import io.rvi.bench.internal.analysis.Repetitions;
+import io.rvi.bench.internal.analysis.Warning;
 import io.rvi.bench.stats.Bootstrap;
 import io.rvi.bench.stats.Interval;
 import io.rvi.bench.stats.ZeroEvents;
@@ -63,7 +70,7 @@ public final class Tables {
    * Each cell that a plan has a step for, of whatever kind: a run of outages alone has no cells of
    * its own, and its outages are read by cell all the same.
    */
-  static Collection<Cell> tabled(Plan plan) {
+  public static Collection<Cell> tabled(Plan plan) {
     Map<String, Cell> cells = new LinkedHashMap<>();
     Stream<Cell> own = plan.cells().stream().filter(cell -> isMeasured(plan, cell));
     Stream.concat(own, plan.trialCells()).forEach(cell -> cells.putIfAbsent(cell.name(), cell));
@@ -71,7 +78,7 @@ public final class Tables {
   }
 
   /** Whether a plan has a step for it: a run of latencies alone leaves some replica counts out. */
-  static boolean isMeasured(Plan plan, Cell cell) {
+  public static boolean isMeasured(Plan plan, Cell cell) {
     return plan.cells().contains(cell) && Repetitions.of(plan).has(cell, 0);
   }
 
@@ -222,7 +229,9 @@ public final class Tables {
   private static DecisionTable.Tolerance permanentLoss(
       int theory, List<LossFinding> losses, ToIntFunction<LossFinding> measure) {
     if (losses.isEmpty()) {
-      return DecisionTable.Tolerance.notMeasured(theory, NOT_MEASURED);
+      return DecisionTable.Tolerance.notMeasured(
+          theory,
+          theory == DecisionTable.Tolerance.NO_THEORY ? "needs a declared protocol" : NOT_MEASURED);
     }
     IntSummaryStatistics decided =
         losses.stream()

@@ -1,5 +1,6 @@
 package io.rvi.bench.experiment;
 
+import io.rvi.bench.internal.analysis.Predictions;
 import io.rvi.bench.model.Tolerance;
 import io.rvi.bench.stats.ZeroEvents;
 import java.util.List;

@@ -2,6 +2,7 @@ package io.rvi.bench.experiment;
 
 import io.rvi.api.LogClient;
 import io.rvi.api.NodeId;
+import io.rvi.bench.internal.trial.Waiting;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.spi.Capability;
 import java.time.Duration;
@@ -38,7 +39,7 @@ public final class TopicCreation {
    * Creates a topic on the first replicas of another and gives both the same leader, so that
    * warming one warms the other. A backend without reassignment keeps its own placement.
    */
-  static void awaitBeside(
+  public static void awaitBeside(
       Cluster cluster, LogClient client, String topic, int replicas, String other)
       throws TrialException, InterruptedException {
     await(client, topic, replicas);

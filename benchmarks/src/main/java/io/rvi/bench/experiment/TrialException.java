@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A trial that shows nothing, and why: one line that names what is at fault. */
 public final class TrialException extends Exception {
-  TrialException(String message, @Nullable Throwable cause) {
+  public TrialException(String message, @Nullable Throwable cause) {
     super(message, cause);
   }
 }

@@ -36,7 +36,7 @@ public record Workload(Kind kind, Rhythm rhythm) {
   }
 
   /** What an even load of appends is not, such as {@code , bursts of 10}; else nothing. */
-  String inWords() {
+  public String inWords() {
     return switch (rhythm) {
       case CONSTANT -> "";
       case POISSON -> ", at random (Poisson),";
@@ -50,7 +50,7 @@ public record Workload(Kind kind, Rhythm rhythm) {
    * @param ratePerSecond the mean rate
    * @param seed of what is drawn
    */
-  Arrivals arrivals(double ratePerSecond, long seed) {
+  public Arrivals arrivals(double ratePerSecond, long seed) {
     return switch (rhythm) {
       case CONSTANT -> new Arrivals.Constant(ratePerSecond);
       case POISSON -> new Arrivals.Poisson(ratePerSecond, seed);

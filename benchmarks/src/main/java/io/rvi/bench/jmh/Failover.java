@@ -2,7 +2,7 @@ package io.rvi.bench.jmh;
 
 import io.rvi.bench.experiment.OutageEvent;
 import io.rvi.bench.experiment.OutageFinding;
-import io.rvi.bench.experiment.OutageSession;
+import io.rvi.bench.internal.experiments.outage.OutageCluster;
 import io.rvi.bench.lab.Lab;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -97,7 +97,7 @@ public class Failover {
     public int resumeMaxMs;
 
     private @Nullable Lab lab;
-    private @Nullable OutageSession session;
+    private @Nullable OutageCluster session;
     private @Nullable Path history;
 
     /**
@@ -112,7 +112,7 @@ public class Failover {
       try {
         history = Files.createTempFile(params.base(), "outage-", ".history");
         session =
-            OutageSession.start(
+            OutageCluster.start(
                 lab,
                 params.cell(false),
                 UnaryOperator.identity(),
@@ -127,7 +127,7 @@ public class Failover {
       }
     }
 
-    OutageSession session() {
+    OutageCluster session() {
       if (session == null) {
         throw new IllegalStateException("the cluster was not started");
       }

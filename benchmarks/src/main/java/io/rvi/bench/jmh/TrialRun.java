@@ -2,18 +2,14 @@ package io.rvi.bench.jmh;
 
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellFinding;
-import io.rvi.bench.experiment.Findings;
-import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.experiment.Progress;
-import io.rvi.bench.experiment.Runner;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
+import io.rvi.bench.internal.engine.StepRunner;
 import io.rvi.bench.lab.Lab;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.function.UnaryOperator;
 
 /** Runs one cell of an experiment on a fresh cluster: the code that `run` uses, no other. */
@@ -40,33 +36,13 @@ final class TrialRun {
    */
   CellFinding of(Cell cell, Shape shape) throws IOException, InterruptedException, StartException {
     Step.CellStep step = new Step.CellStep(cell, 0);
-    Plan plan =
-        new Plan(
-            "jmh",
-            1,
-            1,
-            shape,
-            List.of(cell),
-            null,
-            null,
-            null,
-            null,
-            null,
-            List.of(step),
-            List.of(),
-            List.of());
     Path raw = Files.createDirectories(Path.of(rawDir).toAbsolutePath());
     Path directory = Files.createTempDirectory(raw, step.name() + "-");
     try (Lab lab = Lab.open(base)) {
-      Runner runner =
-          new Runner(
-              lab,
-              base,
-              UnaryOperator.identity(),
-              (part, name) -> directory.resolve(name),
-              Progress.SILENT);
-      Findings findings = runner.run(plan);
-      CellFinding finding = findings.cells().get(0);
+      CellFinding finding =
+          new StepRunner(
+                  lab, base, UnaryOperator.identity(), (part, name) -> directory.resolve(name))
+              .run(shape, step, 1);
       if (finding.failure() != null) {
         throw new IllegalStateException(step.name() + ": " + finding.failure());
       }

@@ -1,5 +1,6 @@
 package io.rvi.bench.lab;
 
+import io.rvi.bench.internal.backend.BackendPath;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.SettingException;
 import io.rvi.spi.Settings;
@@ -7,11 +8,9 @@ import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.ServiceLoader;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
@@ -97,12 +96,9 @@ public final class Lab implements AutoCloseable {
     return made.isPresent();
   }
 
-  /** Every backend on the class path, by name. */
+  /** Every backend on the class path or in {@code backendPath}, by name. */
   public static List<LogBackend> backends() {
-    return ServiceLoader.load(LogBackend.class).stream()
-        .map(ServiceLoader.Provider::get)
-        .sorted(Comparator.comparing(LogBackend::name))
-        .toList();
+    return BackendPath.backends();
   }
 
   /**

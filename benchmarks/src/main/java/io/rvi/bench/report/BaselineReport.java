@@ -1,7 +1,7 @@
 package io.rvi.bench.report;
 
-import io.rvi.bench.experiment.BaselineTable;
-import io.rvi.bench.experiment.BaselineTable.Row;
+import io.rvi.bench.internal.analysis.BaselineTable;
+import io.rvi.bench.internal.analysis.BaselineTable.Row;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;

@@ -1,6 +1,5 @@
 package io.rvi.bench.report;
 
-import io.rvi.bench.experiment.BaselineTable;
 import io.rvi.bench.experiment.BytesTable;
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.DecisionTable.Row;
@@ -12,6 +11,7 @@ import io.rvi.bench.experiment.ProcessorTable;
 import io.rvi.bench.experiment.RateTable;
 import io.rvi.bench.experiment.SlowTable;
 import io.rvi.bench.experiment.Tables;
+import io.rvi.bench.internal.analysis.BaselineTable;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.BundleWriter;
 import io.rvi.bench.result.CitedFigure;

@@ -1,12 +1,12 @@
 package io.rvi.bench.report;
 
-import io.rvi.bench.experiment.BaselineTable;
 import io.rvi.bench.experiment.BytesTable;
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Prediction;
 import io.rvi.bench.experiment.ProcessorTable;
+import io.rvi.bench.internal.analysis.BaselineTable;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.CitedFigure;

@@ -103,6 +103,10 @@ public final class RunJson {
                       optional(root, "load", LoadScope.class)))
               .withDifferences(differences)
               .withRules(root.path("rules").asInt(1));
+      if (root.has("extras")) {
+        plan =
+            plan.withExtras(List.of(MAPPER.treeToValue(root.path("extras"), Plan.Extra[].class)));
+      }
       JsonNode written = root.path("predictions");
       return written.isArray()
           ? plan.withPredictions(List.of(MAPPER.treeToValue(written, Prediction[].class)))
@@ -124,7 +128,7 @@ public final class RunJson {
    *
    * @throws IllegalArgumentException when it is not that
    */
-  static <T> T read(String text, Class<T> type) {
+  public static <T> T read(String text, Class<T> type) {
     try {
       return MAPPER.treeToValue(Json.parse(text), type);
     } catch (JacksonException e) {

@@ -2,8 +2,8 @@ package io.rvi.bench.report;
 
 import io.rvi.bench.experiment.CellFinding;
 import io.rvi.bench.experiment.Findings;
-import io.rvi.bench.experiment.LoadNotes;
 import io.rvi.bench.experiment.RateFinding;
+import io.rvi.bench.internal.analysis.LoadNotes;
 import io.rvi.bench.load.warmup.WarmUpCurve;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -12,6 +12,8 @@ import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Tables;
+import io.rvi.bench.internal.analysis.RunData;
+import io.rvi.bench.internal.engine.Verdict;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.report.DecisionText;
 import io.rvi.bench.report.RunJson;
@@ -48,10 +50,10 @@ final class FailedCellTest {
     DecisionTable table = Tables.of(plan, RunJson.findings(RunJson.write(findings)));
     RunConfig config = config("flush=none");
 
-    Verdict verdict = Verdict.of(plan, findings, config, false);
+    Verdict verdict = Verdict.of(new RunData(plan, findings, null), config, false);
 
     assertThat(verdict.validity()).isEqualTo(Validity.INVALID);
-    assertThat(verdict.exitCode()).isEqualTo(ExitCode.RUN_INVALID);
+    assertThat(ExitCode.of(verdict)).isEqualTo(ExitCode.RUN_INVALID);
     assertThat(verdict.reasons()).contains("memory-n3-none-1024: FAILED: node 1: port in use");
     assertThat(table.rows()).hasSize(2);
     assertThat(new DecisionText(table).lines(200))
@@ -68,10 +70,12 @@ final class FailedCellTest {
 
     String reason = "node data lies in memory, where fsync costs nothing";
 
-    assertThat(Verdict.of(plan, findings, config("flush=group"), true).reasons()).contains(reason);
-    assertThat(Verdict.of(plan, findings, config("flush=group"), false).reasons())
+    assertThat(Verdict.of(new RunData(plan, findings, null), config("flush=group"), true).reasons())
+        .contains(reason);
+    assertThat(
+            Verdict.of(new RunData(plan, findings, null), config("flush=group"), false).reasons())
         .doesNotContain(reason);
-    assertThat(Verdict.of(plan, findings, config("flush=none"), true).reasons())
+    assertThat(Verdict.of(new RunData(plan, findings, null), config("flush=none"), true).reasons())
         .doesNotContain(reason);
   }
 

@@ -1,10 +1,17 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.internal.analysis.RunData;
+import java.time.Duration;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Findings;
+import io.rvi.bench.internal.experiments.rate.RateExperiment;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.experiment.RateFinding;
 import io.rvi.bench.experiment.RateTable;
+import io.rvi.bench.internal.engine.Verdict;
 import io.rvi.bench.report.Rederivation;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleShelf;
@@ -92,17 +99,17 @@ final class RateRunTest {
 
   @Test
   void shouldTakeAClimbThatFailedForAnInvalidRun() {
-    Verdict fine = new Verdict(Validity.VALID, List.of(), ExitCode.FINE);
-    RateTable empty = new RateTable(50, List.of(), List.of());
+    
+    
     RateFinding failed = new RateFinding(CELL, 1, List.of(), "not level before 500/s");
 
-    Verdict verdict = fine.withRate(empty, List.of(failed));
+    Verdict verdict = judged(List.of(failed));
 
     assertThat(verdict.validity()).isEqualTo(Validity.INVALID);
-    assertThat(verdict.exitCode()).isEqualTo(ExitCode.RUN_INVALID);
+    assertThat(ExitCode.of(verdict)).isEqualTo(ExitCode.RUN_INVALID);
     assertThat(verdict.reasons())
         .containsExactly("rate, " + CELL + ", cluster 2: FAILED: not level before 500/s");
-    assertThat(fine.withRate(empty, List.of())).isEqualTo(fine);
+    assertThat(judged(List.of()).validity()).isEqualTo(Validity.VALID);
   }
 
   private int rvi(String command, String... properties) {
@@ -130,5 +137,14 @@ final class RateRunTest {
     List<String> arguments = new ArrayList<>(List.of(command));
     Arrays.stream(properties).forEach(property -> arguments.addAll(List.of("-P", property)));
     return new Cli(new Context(terminal, environment, backends)).run(arguments);
+  }
+
+  private static Verdict judged(List<RateFinding> sweeps) {
+    Shape shape = new Shape(100, Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ZERO, 0);
+    Plan plan = Plan.of("test", 1, 1, shape, List.of(), null);
+    Findings found = new Findings(List.of(), List.of(), List.of(), List.of(), List.of(), sweeps, true);
+    Verdict verdict = new Verdict();
+    new RateExperiment().judge(new RunData(plan, found, null), verdict);
+    return verdict;
   }
 }

@@ -11,6 +11,9 @@ import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.SampleLoads;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.Tables;
+import io.rvi.bench.internal.analysis.RunData;
+import io.rvi.bench.internal.engine.PlanDraft;
+import io.rvi.bench.internal.engine.Verdict;
 import io.rvi.bench.report.Derived;
 import io.rvi.bench.report.RunSummary;
 import io.rvi.bench.report.SampleRun;
@@ -39,7 +42,7 @@ final class RunOutputTest {
 
   @Test
   void shouldFitTheDefaultPlanOnOneScreen() {
-    Plan plan = new RunPlanner(config()).plan();
+    Plan plan = PlanDraft.plan(config()).plan();
     Findings findings = findings(plan, SampleLoads.late(500_000, 5_000_000));
     try (RunProgress progress = new RunProgress(terminal)) {
       for (Step step : plan.steps()) {
@@ -51,7 +54,7 @@ final class RunOutputTest {
     List<String> summary =
         new RunSummary(plan, findings, derived).lines(RunProgress.width(terminal));
     summary.forEach(terminal::print);
-    Verdict.of(plan, findings, config(), false).lines().forEach(terminal::say);
+    Verdict.of(new RunData(plan, findings, null), config(), false).lines().forEach(terminal::say);
 
     // The session adds the step count, an empty line and the path of the report.
     assertThat(screen.toString(UTF_8).lines())
@@ -69,7 +72,7 @@ final class RunOutputTest {
   @Test
   void shouldNeverShortenOrSkipAFailure() {
     String failure = "FAILED: " + "disk full; ".repeat(30);
-    List<Step> steps = new RunPlanner(config()).plan().steps();
+    List<Step> steps = PlanDraft.plan(config()).plan().steps();
     try (RunProgress progress = new RunProgress(terminal)) {
       steps.forEach(step -> progress.ended(step, failure));
     }
@@ -77,7 +80,10 @@ final class RunOutputTest {
     assertThat(screen.toString(UTF_8).lines())
         .hasSameSizeAs(steps)
         .allMatch(line -> line.endsWith(failure));
-    assertThat(new Verdict(Validity.INVALID, List.of("a", "b"), ExitCode.RUN_INVALID).lines())
+    Verdict verdict = new Verdict();
+    verdict.add(Verdict.Severity.DEGRADED, "b");
+    verdict.add(Verdict.Severity.INVALID, "a");
+    assertThat(verdict.lines())
         .containsExactly("INVALID:", "! a", "! b");
   }
 
@@ -111,8 +117,8 @@ final class RunOutputTest {
 
   private Validity validity(LoadFinding load) {
     RunConfig config = config("-P", "repetitions=10");
-    Plan plan = new RunPlanner(config).plan();
-    return Verdict.of(plan, findings(plan, load), config, false).validity();
+    Plan plan = PlanDraft.plan(config).plan();
+    return Verdict.of(new RunData(plan, findings(plan, load), null), config, false).validity();
   }
 
   private static Findings findings(Plan plan, LoadFinding load) {

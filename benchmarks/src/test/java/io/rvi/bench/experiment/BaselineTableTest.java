@@ -2,6 +2,7 @@ package io.rvi.bench.experiment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rvi.bench.internal.analysis.BaselineTable;
 import io.rvi.bench.load.OutcomeCounts;
 import io.rvi.bench.load.Percentile;
 import io.rvi.bench.load.warmup.WarmUpCurve;

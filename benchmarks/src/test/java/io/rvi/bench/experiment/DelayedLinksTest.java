@@ -3,6 +3,7 @@ package io.rvi.bench.experiment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.api.Flush;
+import io.rvi.bench.internal.engine.StepRunner;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
 import java.nio.file.Path;
@@ -38,8 +39,8 @@ class DelayedLinksTest {
     CellFinding finding;
     try (Lab lab = Lab.open(directory.resolve("lab"))) {
       finding =
-          new CellTrial(lab, UnaryOperator.identity(), raw, shape, new Step.CellStep(cell, 0), 5)
-              .run();
+          new StepRunner(lab, directory, UnaryOperator.identity(), raw)
+              .run(shape, new Step.CellStep(cell, 0), 5);
     }
 
     assertThat(finding.failure()).isNull();

@@ -3,6 +3,7 @@ package io.rvi.bench.experiment;
 import io.rvi.api.LogClient;
 import io.rvi.memory.BrokenBackend;
 import io.rvi.memory.Flaw;
+import io.rvi.memory.MemoryBackend;
 import io.rvi.spi.Capability;
 import io.rvi.spi.ClientSpec;
 import io.rvi.spi.LogBackend;
@@ -10,6 +11,7 @@ import io.rvi.spi.LogNode;
 import io.rvi.spi.NodeSpec;
 import io.rvi.spi.OfflineLog;
 import io.rvi.spi.ParityItem;
+import io.rvi.spi.ReplicationProtocol;
 import io.rvi.spi.Service;
 import io.rvi.spi.Setting;
 import io.rvi.spi.Settings;
@@ -28,7 +30,7 @@ public final class FlawedBackends {
 
   /** Loses the last records of every replica when a node crashes. */
   public static final class LosesTheTail extends Flawed {
-    static final String NAME = "loses-the-tail";
+    public static final String NAME = "loses-the-tail";
 
     public LosesTheTail() {
       super(NAME, Flaw.LOSES_THE_TAIL_IN_A_CRASH);
@@ -37,7 +39,7 @@ public final class FlawedBackends {
 
   /** Stores each tenth append twice. */
   public static final class StoresTwice extends Flawed {
-    static final String NAME = "stores-twice";
+    public static final String NAME = "stores-twice";
 
     public StoresTwice() {
       super(NAME, Flaw.STORES_TWICE);
@@ -46,7 +48,7 @@ public final class FlawedBackends {
 
   /** Acknowledges each tenth append and does not store it. */
   public static final class StoresNothing extends Flawed {
-    static final String NAME = "stores-nothing";
+    public static final String NAME = "stores-nothing";
 
     public StoresNothing() {
       super(NAME, Flaw.ACKNOWLEDGES_WITHOUT_STORING);
@@ -55,7 +57,7 @@ public final class FlawedBackends {
 
   /** Keeps records on the disk of its first node alone, whoever acknowledged them. */
   public static final class KeepsOneCopy extends Flawed {
-    static final String NAME = "keeps-one-copy";
+    public static final String NAME = "keeps-one-copy";
 
     public KeepsOneCopy() {
       super(NAME, Flaw.NONE);
@@ -70,7 +72,7 @@ public final class FlawedBackends {
 
   /** Has no way to read the directory of a stopped node. */
   public static final class Unreadable extends Flawed {
-    static final String NAME = "unreadable";
+    public static final String NAME = "unreadable";
 
     public Unreadable() {
       super(NAME, Flaw.NONE);
@@ -111,6 +113,11 @@ public final class FlawedBackends {
     @Override
     public String name() {
       return name;
+    }
+
+    @Override
+    public ReplicationProtocol protocol(Settings settings) {
+      return new MemoryBackend().protocol(settings);
     }
 
     @Override

@@ -3,6 +3,8 @@ package io.rvi.bench.experiment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.api.Flush;
+import io.rvi.bench.internal.analysis.LoadFigures;
+import io.rvi.bench.internal.experiments.latency.Measured;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.LoadResult;
 import io.rvi.bench.stats.Mark;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.rvi.api.Flush;
+import io.rvi.bench.internal.analysis.Repetitions;
 import io.rvi.bench.lab.Topology;
 import java.time.Duration;
 import java.util.ArrayList;

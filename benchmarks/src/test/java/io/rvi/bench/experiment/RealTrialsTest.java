@@ -3,6 +3,15 @@ package io.rvi.bench.experiment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.api.Flush;
+import io.rvi.bench.internal.analysis.Predictions;
+import io.rvi.bench.internal.engine.StepRunner;
+import io.rvi.bench.internal.experiments.durability.DurabilityRun;
+import io.rvi.bench.internal.experiments.outage.OutageCluster;
+import io.rvi.bench.internal.experiments.slow.SlowRun;
+import io.rvi.bench.internal.experiments.tolerance.CrashTrial;
+import io.rvi.bench.internal.experiments.tolerance.LossTrial;
+import io.rvi.bench.internal.trial.FindingsLog;
+import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.LoopVolume;
@@ -115,8 +124,7 @@ class RealTrialsTest {
     try (Lab lab = Lab.open(directory.resolve("lab"))) {
       Step.DurabilityStep step = new Step.DurabilityStep(cell, event, 0);
       Duration resumeMax = Duration.ofSeconds(20);
-      finding =
-          new DurabilityRun(lab, UnaryOperator.identity(), raw, step, 100, resumeMax, 5).run();
+      finding = new DurabilityRun(context(lab, raw), step, 100, resumeMax).run();
     }
 
     assertThat(finding.failure()).isNull();
@@ -132,8 +140,8 @@ class RealTrialsTest {
   void shouldMeasureOutagesOfKillsThatEndAndLoseNothing(String backend) throws Exception {
     Cell cell = cell(backend, 1);
     try (Lab lab = Lab.open(directory.resolve("lab"));
-        OutageSession session =
-            OutageSession.start(
+        OutageCluster session =
+            OutageCluster.start(
                 lab,
                 cell,
                 UnaryOperator.identity(),
@@ -166,16 +174,7 @@ class RealTrialsTest {
     SlowFinding finding;
     try (Lab lab = Lab.open(directory.resolve("lab"))) {
       Step.SlowStep step = new Step.SlowStep(cell, 0, levels);
-      finding =
-          new SlowRun(
-                  lab,
-                  UnaryOperator.identity(),
-                  raw,
-                  step,
-                  plan,
-                  WarmUpLimits.fixed(Duration.ZERO),
-                  5)
-              .run();
+      finding = new SlowRun(context(lab, raw), step, plan, WarmUpLimits.fixed(Duration.ZERO)).run();
     }
 
     assertThat(finding.failure()).isNull();
@@ -199,7 +198,7 @@ class RealTrialsTest {
     CellFinding finding;
     try (Lab lab = Lab.open(directory.resolve("lab"))) {
       RawFiles raw = (of, name) -> directory.resolve(name);
-      finding = new CellTrial(lab, UnaryOperator.identity(), raw, shape, step, 5).run();
+      finding = new StepRunner(lab, directory, UnaryOperator.identity(), raw).run(shape, step, 5);
     }
 
     assertThat(finding.failure()).isNull();
@@ -225,5 +224,9 @@ class RealTrialsTest {
       String log = Files.readString(directory.resolve(jvm.process() + ".gc.log"));
       assertThat(JvmPauses.of(jvm.process(), log)).isEqualTo(jvm);
     }
+  }
+
+  private TrialContext context(Lab lab, RawFiles raw) {
+    return new TrialContext(lab, directory, UnaryOperator.identity(), raw, 5, new FindingsLog());
   }
 }

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
+@SuppressWarnings("deprecation") // Also covers the released facade.
 class RunnerTest {
   private static final Shape SHORT =
       new Shape(

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 
 /** Plans and findings of slow followers, made up. */
-final class SlowFindings {
-  static final Roles QUIET = new Roles(0, 0, 0, 0, 100, 1_000_000);
+public final class SlowFindings {
+  public static final Roles QUIET = new Roles(0, 0, 0, 0, 100, 1_000_000);
 
   private static final long ONE_MS_NS = 1_000_000;
   private static final long ONE_S_NS = 1_000 * ONE_MS_NS;
@@ -22,16 +22,16 @@ final class SlowFindings {
 
   private SlowFindings() {}
 
-  static SlowLevel delay(long millis, int followers) {
+  public static SlowLevel delay(long millis, int followers) {
     return new SlowLevel(SlowLevel.Kind.DELAY, millis, followers);
   }
 
-  static Cell cell(String backend, int replicas) {
+  public static Cell cell(String backend, int replicas) {
     return new Cell(backend, replicas, Flush.NONE, 64, Topology.PROCESSES, Map.of(), false);
   }
 
   /** Three clusters of three and of five replicas of both backends, each with all levels. */
-  static Plan plan(List<SlowLevel> levels) {
+  public static Plan plan(List<SlowLevel> levels) {
     Duration second = Duration.ofSeconds(1);
     Shape shape =
         new Shape(200, Duration.ZERO, Duration.ZERO, Duration.ZERO, second.multipliedBy(5), 0);
@@ -45,7 +45,7 @@ final class SlowFindings {
   }
 
   /** One cluster on which a level lifted the median so far. */
-  static SlowFinding one(Cell cell, SlowLevel level, long addedMs, Roles during, long lastedS) {
+  public static SlowFinding one(Cell cell, SlowLevel level, long addedMs, Roles during, long lastedS) {
     SlowFinding.Times times =
         new SlowFinding.Times(
             0, 5 * ONE_S_NS, 5 * ONE_S_NS, (5 + lastedS) * ONE_S_NS, (6 + lastedS) * ONE_S_NS);
@@ -65,18 +65,18 @@ final class SlowFindings {
   }
 
   /** Three such clusters. */
-  static List<SlowFinding> three(
+  public static List<SlowFinding> three(
       Cell cell, SlowLevel level, long addedMs, Roles during, long lastedS) {
     return Collections.nCopies(3, one(cell, level, addedMs, during, lastedS));
   }
 
-  static List<SlowFinding> three(Cell cell, SlowLevel level, long addedMs) {
+  public static List<SlowFinding> three(Cell cell, SlowLevel level, long addedMs) {
     return three(cell, level, addedMs, QUIET, 10);
   }
 
   /** What a run showed that had all of these. */
   @SafeVarargs
-  static Findings findings(List<SlowFinding>... found) {
+  public static Findings findings(List<SlowFinding>... found) {
     List<SlowFinding> all = new ArrayList<>();
     for (List<SlowFinding> some : found) {
       all.addAll(some);

@@ -1,6 +1,7 @@
 package io.rvi.bench.experiment;
 
 import io.rvi.api.Flush;
+import io.rvi.bench.internal.engine.StepRunner;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.stats.Comparison;
@@ -145,14 +146,8 @@ public final class SlowedClusters {
     Path raw =
         Files.createDirectories(directory.resolve(String.format(Locale.ROOT, "f%03d", number)));
     CellFinding finding =
-        new CellTrial(
-                lab,
-                UnaryOperator.identity(),
-                (step, name) -> raw.resolve(name),
-                shape,
-                new Step.CellStep(cell, number),
-                number)
-            .run();
+        new StepRunner(lab, directory, UnaryOperator.identity(), (step, name) -> raw.resolve(name))
+            .run(shape, new Step.CellStep(cell, number), number);
     LoadFinding load = finding.load();
     if (load == null || load.saturated() || load.p50().atLeast()) {
       throw new IllegalStateException("repetition " + number + ": " + finding.failure());

@@ -1,0 +1,84 @@
+package io.rvi.bench.internal.analysis;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.DurabilityPlan;
+import io.rvi.bench.experiment.Findings;
+import io.rvi.bench.experiment.OutagePlan;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.RatePlan;
+import io.rvi.bench.experiment.SlowPlan;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Restricts a run's data to some of its cells, for analysis only: the steps are dropped. */
+public final class CellFilter {
+  private CellFilter() {}
+
+  /** The cells of all experiments; one may appear several times. */
+  public static Stream<Cell> cells(Plan plan) {
+    return Stream.concat(plan.cells().stream(), plan.trialCells());
+  }
+
+  /** The plan of the cells to keep. */
+  public static Plan plan(Plan plan, Predicate<Cell> keep) {
+    OutagePlan o = plan.outages();
+    DurabilityPlan d = plan.durability();
+    SlowPlan s = plan.slow();
+    RatePlan r = plan.rate();
+    UnaryOperator<List<Cell>> kept = cells -> only(cells, keep);
+    return new Plan(
+        plan.name(),
+        plan.seed(),
+        plan.repetitions(),
+        plan.shape(),
+        kept.apply(plan.cells()),
+        o == null
+            ? null
+            : new OutagePlan(
+                only(o.cells(), scope -> keep.test(scope.cell())), o.ratePerSecond(), o.events()),
+        d == null
+            ? null
+            : new DurabilityPlan(kept.apply(d.cells()), d.events(), d.trials(), d.records()),
+        s == null
+            ? null
+            : new SlowPlan(
+                kept.apply(s.cells()), s.levels(), s.length(), s.clusters(), s.ratePerSecond()),
+        r == null
+            ? null
+            : new RatePlan(
+                kept.apply(r.cells()),
+                r.ladder(),
+                r.length(),
+                r.warmUp(),
+                r.latencyMax(),
+                r.steps(),
+                r.clusters()),
+        plan.load(),
+        List.of(),
+        plan.predictions(),
+        plan.differences(),
+        plan.rules(),
+        only(plan.extras(), trial -> keep.test(trial.cell())));
+  }
+
+  /** The findings of a plan's cells, and all baselines. */
+  public static Findings findings(Findings all, Plan plan) {
+    Set<String> names = cells(plan).map(Cell::name).collect(Collectors.toSet());
+    return new Findings(
+        only(all.cells(), found -> names.contains(found.cell())),
+        all.floors(),
+        only(all.outages(), found -> names.contains(found.cell())),
+        only(all.durability(), found -> names.contains(found.cell())),
+        only(all.slow(), found -> names.contains(found.cell())),
+        only(all.rate(), found -> names.contains(found.cell())),
+        all.complete());
+  }
+
+  private static <T> List<T> only(List<T> items, Predicate<T> keep) {
+    return items.stream().filter(keep).toList();
+  }
+}

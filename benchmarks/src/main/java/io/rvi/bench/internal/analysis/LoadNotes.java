@@ -1,0 +1,97 @@
+package io.rvi.bench.internal.analysis;
+
+import io.rvi.bench.experiment.CellFinding;
+import io.rvi.bench.experiment.Findings;
+import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.internal.trial.LoadTrial;
+import io.rvi.bench.load.warmup.WarmUpCurve;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.LongSummaryStatistics;
+import java.util.Objects;
+
+/** Describes how a run measured latency and throughput. */
+public final class LoadNotes {
+  private LoadNotes() {}
+
+  public static List<String> of(Plan plan, Findings findings) {
+    Shape shape = plan.shape();
+    List<String> notes = new ArrayList<>();
+    notes.add(
+        String.format(
+            Locale.ROOT,
+            "Latency: open loop at %.0f records/s%s for %s, timed from the intended start of every append.",
+            shape.ratePerSecond(),
+            shape.workloadOrAppends().inWords(),
+            seconds(shape.measured())));
+    if (!shape.saturation().isZero()) {
+      notes.add("Throughput: closed loop with " + LoadTrial.PIPELINE_DEPTH + " appends in flight.");
+    }
+    if (shape.delay().isPresent()) {
+      notes.add("Delayed links apply to latency and throughput, not to crash trials.");
+    }
+    if (plan.rules() == 1) {
+      notes.add(
+          "Warm-up: "
+              + seconds(shape.warmUp())
+              + " of pipelined appends, then at least as long at the measured rate;"
+              + " JIT compilation was not checked. Load and crashes of a cell share one cluster.");
+      return notes;
+    }
+    Duration limit = shape.warmUpMax();
+    if (limit != null) {
+      notes.add(
+          "Clusters warm up until JIT compilation has died down and latency has stopped falling,"
+              + " up to a limit of "
+              + seconds(limit)
+              + ".");
+    }
+    notes.add(warmUp(plan, findings));
+    notes.add(
+        "Each repetition measures all replica counts of a backend on one cluster, in interleaved"
+            + " rounds. Crash trials use separate clusters.");
+    return notes;
+  }
+
+  /** The length and outcome of the warm-ups for latency, in one line. */
+  public static String warmUp(Plan plan, Findings findings) {
+    List<WarmUpCurve> curves =
+        findings.cells().stream()
+            .map(CellFinding::load)
+            .filter(Objects::nonNull)
+            .map(LoadFinding::warmUp)
+            .filter(Objects::nonNull)
+            .toList();
+    long steady = curves.stream().filter(WarmUpCurve::steady).count();
+    if (plan.shape().warmUpMax() == null && steady == 0) {
+      return "Times are cold: a fixed warm-up of "
+          + seconds(plan.shape().warmUp())
+          + " did not reach a steady state. Do not cite them.";
+    }
+    return curves.isEmpty()
+        ? "Warm-up: none completed."
+        : "Warm-up: "
+            + length(curves)
+            + "; steady before "
+            + steady
+            + " of "
+            + curves.size()
+            + " latency measurements.";
+  }
+
+  /** The range of the lengths of one or more warm-ups, such as {@code 40 to 95 s}. */
+  public static String length(List<WarmUpCurve> curves) {
+    LongSummaryStatistics all =
+        curves.stream().mapToLong(curve -> Math.round(curve.seconds())).summaryStatistics();
+    return (all.getMin() == all.getMax() ? "" : all.getMin() + " to ") + all.getMax() + " s";
+  }
+
+  private static String seconds(Duration time) {
+    return BigDecimal.valueOf(time.toMillis(), 3).stripTrailingZeros().toPlainString() + " s";
+  }
+}

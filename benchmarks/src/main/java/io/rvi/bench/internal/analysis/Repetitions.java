@@ -1,0 +1,70 @@
+package io.rvi.bench.internal.analysis;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.LoadScope;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.experiment.Step;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What each repetition of a cell consists of: load, crashes, or both.
+ *
+ * @param usual fresh clusters per cell, 1 or more
+ * @param shape how each is measured
+ * @param scope which cells are loaded, and how often; null for all of them, as often as usual
+ */
+public record Repetitions(int usual, Shape shape, @Nullable LoadScope scope) {
+  public static Repetitions of(Plan plan) {
+    return new Repetitions(plan.repetitions(), plan.shape(), plan.load());
+  }
+
+  /** Fresh clusters of the cell that has most. */
+  public int most() {
+    return Math.max(usual, scope == null ? 0 : scope.repetitions());
+  }
+
+  /** Fresh clusters of a cell that has a part under load. */
+  public int underLoad() {
+    return scope == null ? usual : scope.repetitions();
+  }
+
+  /** Whether a cell has a part under load at all. */
+  public boolean loads(Cell cell) {
+    return shape.hasLoad() && (scope == null || scope.cells().contains(cell.name()));
+  }
+
+  /** Whether a cell has this repetition. */
+  public boolean has(Cell cell, int fork) {
+    return scope == null ? fork < usual : loads(cell, fork) || crashes(cell, fork);
+  }
+
+  public boolean loads(Cell cell, int fork) {
+    return loads(cell) && fork < underLoad();
+  }
+
+  public boolean crashes(Cell cell, int fork) {
+    return cell.crashes() && fork < usual;
+  }
+
+  /** Whether loads are steps of their own, in which replica counts share a cluster. */
+  public boolean sharesClusters() {
+    return shape.rounds() != null;
+  }
+
+  /** A step with only the crashes that this repetition has. */
+  public Step.CellStep step(Step.CellStep step) {
+    Cell cell = step.cell();
+    return new Step.CellStep(cell.withCrashes(crashes(cell, step.fork())), step.fork());
+  }
+
+  /**
+   * How a step is measured: without load where this repetition has none, or has it in another step.
+   */
+  public Shape shape(Step.CellStep step) {
+    return loads(step.cell(), step.fork()) && !sharesClusters()
+        ? shape
+        : shape.withMeasured(Duration.ZERO);
+  }
+}

@@ -1,0 +1,55 @@
+package io.rvi.bench.internal.analysis;
+
+import io.rvi.bench.experiment.Findings;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.report.RunJson;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a run recorded.
+ *
+ * @param directory its bundle; null if only plan and findings are known
+ */
+public record RunData(Plan plan, Findings findings, @Nullable Path directory) {
+  /** Whether the bundle has a file, such as {@code config/faults.json}. */
+  public boolean has(String file) {
+    return directory != null && Files.exists(path(file));
+  }
+
+  /** The location of a file of the bundle. */
+  public Path path(String file) {
+    return Objects.requireNonNull(directory).resolve(file);
+  }
+
+  /** A JSON file of the bundle; empty if it is absent. */
+  public <T> Optional<T> read(String file, Class<T> type) {
+    try {
+      return has(file)
+          ? Optional.of(RunJson.read(Files.readString(path(file)), type))
+          : Optional.empty();
+    } catch (IOException e) {
+      throw new IllegalArgumentException(file + ": cannot be read: " + e.getMessage(), e);
+    }
+  }
+
+  /** What an experiment's trials stored with {@code TrialContext.store}, in plan order. */
+  public <T> List<T> stored(String experiment, Class<T> type) {
+    return plan.extras().stream()
+        .filter(trial -> trial.experiment().equals(experiment))
+        .map(trial -> "raw/" + place(trial.cell().name(), trial.fork()) + experiment + ".json")
+        .flatMap(file -> read(file, type).stream())
+        .toList();
+  }
+
+  /** The directory below {@code raw/} of one repetition of a step, with a trailing slash. */
+  public static String place(String step, int fork) {
+    return String.format(Locale.ROOT, "%s/f%02d/", step, fork);
+  }
+}

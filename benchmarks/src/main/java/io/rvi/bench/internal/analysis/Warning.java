@@ -1,0 +1,24 @@
+package io.rvi.bench.internal.analysis;
+
+import io.rvi.bench.stats.Mark;
+import java.util.List;
+
+/**
+ * A mark with its evidence.
+ *
+ * @param detail for display only; may be empty
+ */
+public record Warning(Mark mark, String detail) {
+  Warning(Mark mark) {
+    this(mark, "");
+  }
+
+  /** The form that tables store: the label, then a colon and the detail if there is one. */
+  public String text() {
+    return detail.isEmpty() ? mark.label() : mark.label() + ": " + detail;
+  }
+
+  public static List<String> texts(List<Warning> warnings) {
+    return warnings.stream().map(Warning::text).toList();
+  }
+}

@@ -1,0 +1,63 @@
+package io.rvi.bench.internal.engine;
+
+import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.experiment.Claims.Claim;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Prediction;
+import io.rvi.bench.experiment.Step;
+import io.rvi.bench.internal.analysis.RunData;
+import io.rvi.spi.Setting;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * One kind of measurement, from its keys to its report. Implementations are stateless and are
+ * listed in {@code META-INF/services}.
+ *
+ * <p>Only {@link #plan} depends on the selection. Every other method is called for every run, and
+ * returns nothing if the experiment was not part of it.
+ */
+public interface Experiment {
+  /** Its name in key {@code experiment}. */
+  String name();
+
+  /** What it measures, in a few words for the description of key {@code experiment}. */
+  String summary();
+
+  /** False if its own keys turn it on instead; {@link #plan} is then always called. */
+  default boolean isSelectable() {
+    return true;
+  }
+
+  /** Its configuration keys. */
+  List<Setting<?>> keys();
+
+  /** Throws {@link RunConfig#refusal} for values that cannot work together. */
+  default void check(RunConfig config) {}
+
+  /** Adds its trials. A new experiment calls {@link PlanDraft#trial}. */
+  void plan(PlanDraft draft);
+
+  /** What theory expects; the plan holds only backends that declare a protocol. */
+  default List<Prediction> predictions(Plan plan) {
+    return List.of();
+  }
+
+  /** Its steps in order, if it has its own field in {@link Plan}. */
+  default List<Step> steps(Plan plan, StepOrder order) {
+    return List.of();
+  }
+
+  /** Its share of a step; empty if it has none. */
+  default Optional<Task> task(Plan plan, Step step) {
+    return Optional.empty();
+  }
+
+  /** Judges its claims. The run holds at most one backend per protocol, and no undeclared one. */
+  default List<Claim> claims(RunData run) {
+    return List.of();
+  }
+
+  /** Records what limits the run's validity or decides its exit code. */
+  default void judge(RunData run, Verdict verdict) {}
+}

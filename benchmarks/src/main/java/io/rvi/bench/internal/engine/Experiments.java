@@ -1,0 +1,63 @@
+package io.rvi.bench.internal.engine;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Prediction;
+import io.rvi.bench.internal.analysis.CellFilter;
+import io.rvi.spi.Setting;
+import io.rvi.spi.SettingType;
+import java.util.List;
+import java.util.ServiceLoader;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** The registered experiments. Their order decides step seeds, so new ones go last. */
+public final class Experiments {
+  private static final List<Experiment> ALL =
+      ServiceLoader.load(Experiment.class, Experiment.class.getClassLoader()).stream()
+          .map(ServiceLoader.Provider::get)
+          .toList();
+
+  /** The key that selects experiments; the first two are the default. */
+  public static final Setting<List<String>> KEY = key();
+
+  private Experiments() {}
+
+  /** All of them, in registration order. */
+  public static List<Experiment> all() {
+    return ALL;
+  }
+
+  /** What all of them contribute, in registration order. */
+  public static <T> List<T> collect(Function<Experiment, List<T>> part) {
+    return ALL.stream().map(part).flatMap(List::stream).toList();
+  }
+
+  /** What theory expects of the backends that declare a protocol. */
+  public static List<Prediction> predictions(Plan plan) {
+    Plan declared = CellFilter.plan(plan, Cell::declaresProtocol);
+    return collect(experiment -> experiment.predictions(declared));
+  }
+
+  private static Setting<List<String>> key() {
+    List<Experiment> offered = ALL.stream().filter(Experiment::isSelectable).toList();
+    List<String> names = offered.stream().map(Experiment::name).toList();
+    SettingType<String> name =
+        new SettingType<>(
+            "one of " + String.join(", ", names),
+            text ->
+                names.stream()
+                    .filter(text::equals)
+                    .findAny()
+                    .orElseThrow(IllegalArgumentException::new),
+            text -> text);
+    return new Setting<>(
+        "experiment",
+        KeyChecks.listOf(name),
+        String.join(", ", names.subList(0, 2)),
+        offered.stream()
+            .map(one -> one.name() + " (" + one.summary() + ")")
+            .collect(Collectors.joining(", ", "Experiments to run: ", ".")),
+        KeyChecks::complainOfList);
+  }
+}

@@ -1,0 +1,192 @@
+package io.rvi.bench.internal.engine;
+
+import io.rvi.api.Flush;
+import io.rvi.bench.config.Grid;
+import io.rvi.bench.config.LoadShape;
+import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.LoadScope;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.experiment.Workload;
+import io.rvi.bench.lab.Lab;
+import io.rvi.spi.SettingType;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** A plan under construction. Each selected experiment adds to it in turn. */
+public final class PlanDraft {
+  /** One for each third of a measurement, whose medians are compared to detect drift. */
+  private static final int ROUNDS = 3;
+
+  private final RunConfig config;
+  private final Map<Grid.Point, List<Cell>> grid = new HashMap<>();
+  private final Map<Plan.Extra, Task> extras = new LinkedHashMap<>();
+  private final Map<String, String> files = new TreeMap<>();
+  private final Set<String> notes = new LinkedHashSet<>();
+  private final Set<String> needVolumes = new LinkedHashSet<>();
+  private Plan.Trials trials = new Plan.Trials(null, null, null, null);
+  private @Nullable Function<List<Cell>, Optional<LoadScope>> scope;
+  private String experiment = "";
+
+  private PlanDraft(RunConfig config) {
+    this.config = config;
+  }
+
+  /** Plans a run, or throws a {@link ConfigException}. */
+  public static PlannedRun plan(RunConfig config) {
+    PlanDraft draft = new PlanDraft(config);
+    for (Experiment one : Experiments.all()) {
+      if (!one.isSelectable() || config.value(Experiments.KEY).contains(one.name())) {
+        draft.experiment = one.name();
+        one.plan(draft);
+      }
+    }
+    return draft.finish();
+  }
+
+  /** The run's configuration. */
+  public RunConfig config() {
+    return config;
+  }
+
+  /** Whether a backend supports the experiment being planned; if not, the user is told why. */
+  public boolean supports(String backend) {
+    String reason = Lab.backend(backend).unsupportedExperiments().get(experiment);
+    if (reason != null) {
+      note(backend + " skips " + experiment + ": " + reason);
+    }
+    return reason == null;
+  }
+
+  /** Tells the user what the plan leaves out. */
+  public void note(String text) {
+    notes.add(text);
+  }
+
+  /** The grid's points, for the backends that support the experiment. */
+  public List<Grid.Point> points() {
+    return config.grid().points().stream().filter(point -> supports(point.backend())).toList();
+  }
+
+  /** A cell for each replica count and each backend that supports the experiment. */
+  public List<Cell> cells(List<Integer> counts, Flush flush) {
+    List<Cell> cells = new ArrayList<>();
+    for (int count : counts) {
+      config.grid().backends().stream()
+          .filter(this::supports)
+          .forEach(name -> cells.add(cell(new Grid.Point(name, count, flush), Map.of())));
+    }
+    return cells;
+  }
+
+  /** The cell of a point, with some of its backend's settings overridden. */
+  public Cell cell(Grid.Point point, Map<String, String> overrides) {
+    Map<String, String> settings = new TreeMap<>(config.settingsOf(point.backend()).given());
+    settings.putAll(overrides);
+    int bytes = config.load().recordBytes();
+    Cell cell =
+        new Cell(
+            point.backend(),
+            point.replicas(),
+            point.flush(),
+            bytes,
+            config.topology(),
+            settings,
+            false);
+    if (!cell.declaresProtocol()) {
+      note(cell.backend() + " declares no protocol: it gets no prediction, baseline or claim");
+    }
+    return cell;
+  }
+
+  /** Adds a trial that runs after the plan's steps and stores its own finding. */
+  public void trial(Cell cell, int fork, Function<Plan.Extra, Task> task) {
+    Plan.Extra trial = new Plan.Extra(experiment, cell, fork);
+    if (extras.put(trial, task.apply(trial)) != null) {
+      throw new IllegalArgumentException("planned twice: " + trial);
+    }
+  }
+
+  /** Stores the experiment's own parameters as {@code config/<experiment>.json}. */
+  public void parameters(String json) {
+    files.put(experiment + ".json", json);
+  }
+
+  /** Makes the run check for loop devices before it starts. */
+  public void needsVolumes() {
+    needVolumes.add(experiment);
+  }
+
+  /** Sets the decision table's cells at a point. */
+  public void grid(Grid.Point point, List<Cell> cells) {
+    grid.put(point, cells);
+  }
+
+  /** The decision table's cells so far. */
+  public List<Cell> grid() {
+    return config.grid().points().stream()
+        .flatMap(point -> grid.getOrDefault(point, List.of()).stream())
+        .toList();
+  }
+
+  /** Puts the grid under load; {@code which} picks from its final cells, or is empty for all. */
+  public void load(Function<List<Cell>, Optional<LoadScope>> which) {
+    scope = which;
+  }
+
+  /** Sets the experiment's own field of {@link Plan}. */
+  public void trials(UnaryOperator<Plan.Trials> change) {
+    trials = change.apply(trials);
+  }
+
+  private PlannedRun finish() {
+    LoadScope loaded = scope == null ? null : scope.apply(grid()).orElse(null);
+    Plan plan =
+        Plan.ofAll(
+                config.preset().label(),
+                config.seed(),
+                config.repetitions(),
+                shape(),
+                grid(),
+                trials.withLoad(loaded))
+            .withExtras(List.copyOf(extras.keySet()));
+    if (plan.steps().isEmpty() && extras.isEmpty() && !notes.isEmpty()) {
+      throw config.refusal(Experiments.KEY, "nothing to run; " + String.join("; ", notes));
+    }
+    return new PlannedRun(
+        config,
+        plan.withPredictions(Experiments.predictions(plan)),
+        extras,
+        files,
+        notes,
+        needVolumes);
+  }
+
+  private Shape shape() {
+    LoadShape load = config.load();
+    Workload.Rhythm rhythm = SettingType.oneOf(Workload.Rhythm.class).parse(load.arrivals());
+    return new Shape(
+        load.ratePerSecond(),
+        load.warmup(),
+        scope == null ? Duration.ZERO : load.duration(),
+        load.saturation(),
+        load.resumeMax(),
+        config.experiments().lossRecords(),
+        load.linkDelay().orElse(null),
+        load.warmupMax().isZero() ? null : load.warmupMax(),
+        rhythm == Workload.Rhythm.CONSTANT ? null : new Workload(Workload.Kind.APPEND, rhythm),
+        ROUNDS);
+  }
+}

@@ -1,0 +1,93 @@
+package io.rvi.bench.internal.engine;
+
+import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.lab.ClusterSpec;
+import io.rvi.bench.lab.JvmSpec;
+import io.rvi.bench.lab.ServiceSpec;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+
+/**
+ * A plan with everything else that running it takes.
+ *
+ * @param extras the task of each of {@link Plan#extras}, in order
+ * @param files texts for the bundle's {@code config/}, by name
+ * @param notes what the plan leaves out, and why
+ * @param needVolumes the experiments that need loop devices
+ */
+public record PlannedRun(
+    RunConfig config,
+    Plan plan,
+    Map<Plan.Extra, Task> extras,
+    Map<String, String> files,
+    Set<String> notes,
+    Set<String> needVolumes) {
+  private static final int JMH_REPLICAS = 3;
+  private static final double REHEARSAL_S = 15;
+
+  /**
+   * The cells that JMH drives too: one of each backend, of the first flush class, and of three
+   * replicas or the count below that is nearest. None where links are delayed.
+   */
+  public List<Cell> jmhCells() {
+    // JMH starts clusters of its own, on links as they are: its figures would be of other cells.
+    if (!config.jmh() || plan.shape().linkDelay() != null) {
+      return List.of();
+    }
+    Comparator<Cell> nearest =
+        Comparator.comparing((Cell cell) -> cell.replicas() > JMH_REPLICAS)
+            .thenComparingInt(cell -> Math.abs(cell.replicas() - JMH_REPLICAS));
+    return config.grid().backends().stream()
+        .flatMap(
+            backend ->
+                plan.cells().stream()
+                    .filter(cell -> cell.backend().equals(backend))
+                    .filter(cell -> cell.flush() == config.grid().mainFlush())
+                    .min(nearest)
+                    .stream())
+        .toList();
+  }
+
+  /** How node JVMs are started. */
+  static JvmSpec jvm(RunConfig config) {
+    JvmSpec jvm = new JvmSpec(config.nodeHeapBytes() >> 20, JvmSpec.DEFAULT.flags());
+    return config.optimizingCompiler() ? jvm : jvm.withoutOptimizingCompiler();
+  }
+
+  /** A cluster as this configuration has it, its settings left as they are. */
+  public static ClusterSpec tune(RunConfig config, ClusterSpec spec) {
+    ServiceSpec own = ServiceSpec.DEFAULT;
+    return spec.withJvm(jvm(config))
+        .withServices(
+            config.ownsZooKeeper()
+                ? own
+                : new ServiceSpec(
+                    own.zooKeeperServers(), own.tickMs(), Optional.of(config.zookeeper())));
+  }
+
+  /** The likely time of each kind of step, in order of appearance. */
+  public static Map<String, Duration> times(Plan plan, Map<Plan.Extra, Task> extras) {
+    Map<String, Duration> times = new LinkedHashMap<>();
+    BiConsumer<String, Task> add =
+        (kind, task) ->
+            times.merge(kind, Duration.ofMillis(Math.round(1e3 * task.seconds())), Duration::plus);
+    plan.steps()
+        .forEach(step -> Task.of(plan, step).forEach(task -> add.accept(step.kind(), task)));
+    extras.forEach((trial, task) -> add.accept(trial.experiment(), task));
+    return times;
+  }
+
+  /** The sum of {@link #times}, plus the time to archive the servers' classes. */
+  public static Duration total(Map<String, Duration> times) {
+    long millis = times.values().stream().mapToLong(Duration::toMillis).sum();
+    return Duration.ofSeconds(Math.round(millis / 1e3 + REHEARSAL_S));
+  }
+}

@@ -1,0 +1,161 @@
+package io.rvi.bench.internal.experiments.durability;
+
+import io.rvi.bench.config.ExperimentChoice;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Claims.Claim;
+import io.rvi.bench.experiment.DurabilityEvent;
+import io.rvi.bench.experiment.DurabilityFinding;
+import io.rvi.bench.experiment.DurabilityPlan;
+import io.rvi.bench.experiment.DurabilityTable;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Replication;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.experiment.Step;
+import io.rvi.bench.internal.analysis.RunData;
+import io.rvi.bench.internal.engine.Experiment;
+import io.rvi.bench.internal.engine.KeyChecks;
+import io.rvi.bench.internal.engine.PlanDraft;
+import io.rvi.bench.internal.engine.StepOrder;
+import io.rvi.bench.internal.engine.Task;
+import io.rvi.bench.internal.engine.Verdict;
+import io.rvi.bench.internal.engine.Verdict.Severity;
+import io.rvi.bench.internal.trial.Estimates;
+import io.rvi.spi.Setting;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Cuts power or applies an unsafe setting, and counts the acknowledged records lost. */
+public final class DurabilityExperiment implements Experiment {
+  /** Records acknowledged before the fault, and as many again by those that count. */
+  private static final int DURABILITY_RECORDS = 100;
+
+  /** Making and mounting a volume. */
+  private static final double VOLUME_S = 0.3;
+
+  @Override
+  public String name() {
+    return "durability";
+  }
+
+  @Override
+  public String summary() {
+    return "power loss; needs root";
+  }
+
+  @Override
+  public List<Setting<?>> keys() {
+    return DurabilityKeys.all();
+  }
+
+  @Override
+  public void plan(PlanDraft draft) {
+    ExperimentChoice.Durability chosen = draft.config().experiments().durability();
+    List<DurabilityEvent> events =
+        KeyChecks.named(
+            "durabilityEvents",
+            chosen.events(),
+            List.of(DurabilityEvent.values()),
+            DurabilityEvent::label);
+    List<Cell> cells = new ArrayList<>();
+    chosen.flushes().forEach(flush -> cells.addAll(draft.cells(chosen.replicas(), flush)));
+    for (Cell cell : cells) {
+      if (!cell.declaresProtocol()) {
+        draft.note(cell.backend() + " skips durability: it needs a declared protocol");
+      } else if (events.stream().anyMatch(event -> event.takesPower() && event.appliesTo(cell))) {
+        draft.needsVolumes();
+      }
+    }
+    DurabilityPlan own = new DurabilityPlan(cells, events, chosen.trials(), DURABILITY_RECORDS);
+    draft.trials(all -> new Plan.Trials(all.outages(), own, all.slow(), all.rate()));
+  }
+
+  @Override
+  public List<Step> steps(Plan plan, StepOrder order) {
+    DurabilityPlan own = plan.durability();
+    List<Step> steps = new ArrayList<>();
+    for (int fork = 0; own != null && fork < own.trials(); fork++) {
+      List<Step> round = new ArrayList<>();
+      for (Cell cell : own.cells()) {
+        for (DurabilityEvent event : own.events()) {
+          if (event.appliesTo(cell)) {
+            round.add(new Step.DurabilityStep(cell, event, fork));
+          }
+        }
+      }
+      steps.addAll(order.shuffled(round));
+    }
+    return steps;
+  }
+
+  @Override
+  public Optional<Task> task(Plan plan, Step step) {
+    if (!(step instanceof Step.DurabilityStep own)) {
+      return Optional.empty();
+    }
+    int records = Objects.requireNonNull(plan.durability()).records();
+    Task.Work work =
+        trial -> {
+          DurabilityFinding found =
+              new DurabilityRun(trial, own, records, plan.shape().resumeMax()).run();
+          trial.found().durability.add(found);
+          return progress(found);
+        };
+    return Optional.of(new Task("", seconds(plan.shape(), own.cell(), own.event()), work));
+  }
+
+  private static double seconds(Shape shape, Cell cell, DurabilityEvent event) {
+    boolean shrinks = event.acknowledging(cell) < cell.replicas();
+    boolean mayEnd =
+        event.promise(cell) == DurabilityEvent.Promise.MAY_BE_LOST
+            && Replication.of(cell) == Replication.IN_SYNC_SET;
+    return Estimates.start(cell, 1)
+        + (event.takesPower() ? VOLUME_S * cell.replicas() : 0)
+        + (shrinks ? Estimates.UNNOTICED_S : 0)
+        + Estimates.RESTART_S
+        + 2 * Estimates.READ_BACK_S
+        // Where nobody may lead any more, appends and the scan are waited for in vain.
+        + (mayEnd ? 2 * Estimates.seconds(shape.resumeMax()) : 0);
+  }
+
+  private static String progress(DurabilityFinding finding) {
+    DurabilityFinding.Trial trial = finding.trial();
+    return trial == null
+        ? "FAILED: " + finding.failure()
+        : String.format(
+            Locale.ROOT,
+            "%d of %d acked records lost (%d counted by payload), %d unavailable, %s",
+            trial.audit().lost(),
+            trial.audit().acked(),
+            trial.countedLost(),
+            trial.audit().unavailable(),
+            trial.outageMs() == null
+                ? "no append acknowledged afterwards"
+                : "appends again after " + trial.outageMs() + " ms");
+  }
+
+  @Override
+  public List<Claim> claims(RunData run) {
+    return new DurabilityClaims(run.plan(), run.findings()).judge();
+  }
+
+  /** A failed trial only degrades the run, unless its event has no other. */
+  @Override
+  public void judge(RunData run, Verdict verdict) {
+    for (DurabilityFinding found : run.findings().durability()) {
+      String reason = found.directory() + ": void trial: " + found.failure();
+      verdict.addIf(found.failure() != null, Severity.DEGRADED, reason);
+    }
+    for (DurabilityTable.Row row : DurabilityTable.of(run.plan(), run.findings()).rows()) {
+      String where = row.cell() + ": " + row.event().label() + ": ";
+      String broken = "PROMISE BROKEN in " + row.broken() + " of " + row.trials() + " trials";
+      verdict.addIf(
+          row.trials() == 0, Severity.INVALID, where + "FAILED: no trial was carried through");
+      verdict.addIf(row.broken() > 0, Severity.UNSAFE, where + broken);
+      verdict.addIf(
+          !row.countsAgree(), Severity.DEGRADED, where + "the two counts of lost records differ");
+    }
+  }
+}

@@ -1,0 +1,63 @@
+package io.rvi.bench.internal.experiments.durability;
+
+import io.rvi.bench.experiment.DurabilityFinding;
+import io.rvi.bench.experiment.Step;
+import io.rvi.bench.experiment.TrialException;
+import io.rvi.bench.internal.trial.StepWork;
+import io.rvi.bench.internal.trial.TrialContext;
+import io.rvi.bench.lab.Cluster;
+import io.rvi.bench.lab.ClusterSpec;
+import io.rvi.bench.lab.Volumes;
+import io.rvi.spi.Capability;
+import io.rvi.spi.StartException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** One durability step: a fresh cluster, on volumes that can lose power where that is asked. */
+public final class DurabilityRun {
+  private final TrialContext context;
+  private final Step.DurabilityStep step;
+  private final int records;
+  private final Duration resumeMax;
+  private DurabilityFinding.@Nullable Trial trial;
+
+  public DurabilityRun(TrialContext context, Step.DurabilityStep step, int records, Duration resumeMax) {
+    this.context = context;
+    this.step = step;
+    this.records = records;
+    this.resumeMax = resumeMax;
+  }
+
+  /** Runs the step; whatever fails is in the finding. */
+  public DurabilityFinding run() throws InterruptedException {
+    String failure = StepWork.failure(() -> trial = measure());
+    return new DurabilityFinding(
+        step.cell().name(), step.event(), step.fork(), context.seed(), trial, failure);
+  }
+
+  private DurabilityFinding.Trial measure()
+      throws StartException, TrialException, IOException, InterruptedException {
+    ClusterSpec spec = context.spec(step.cell()).startingOften();
+    Map<String, String> settings = new TreeMap<>(spec.settings());
+    settings.putAll(step.event().settings());
+    spec = spec.withSettings(settings);
+    if (step.event().takesPower()) {
+      spec = spec.withVolumes(Volumes.LOOP_MOUNTS);
+    }
+    Path directory =
+        Objects.requireNonNull(context.raw().file(step, "durability.history").getParent());
+    try (Cluster cluster = context.lab().start(spec)) {
+      if (!cluster.backend().capabilities().contains(Capability.OFFLINE_READING)) {
+        throw new TrialException(
+            "backend " + step.cell().backend() + " cannot read a stopped replica", null);
+      }
+      return new DurabilityTrial(cluster, step, records, resumeMax, directory, context.seed())
+          .run();
+    }
+  }
+}

@@ -1,0 +1,189 @@
+package io.rvi.bench.internal.experiments.latency;
+
+import io.rvi.bench.config.ExperimentChoice;
+import io.rvi.bench.config.ExperimentKind;
+import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.CellFinding;
+import io.rvi.bench.experiment.Claims.Claim;
+import io.rvi.bench.experiment.FloorFinding;
+import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.experiment.LoadScope;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.experiment.Step;
+import io.rvi.bench.internal.analysis.Repetitions;
+import io.rvi.bench.internal.analysis.RunData;
+import io.rvi.bench.internal.engine.Experiment;
+import io.rvi.bench.internal.engine.PlanDraft;
+import io.rvi.bench.internal.engine.Task;
+import io.rvi.bench.internal.engine.Verdict;
+import io.rvi.bench.internal.engine.Verdict.Severity;
+import io.rvi.bench.internal.trial.Baselines;
+import io.rvi.bench.internal.trial.Estimates;
+import io.rvi.bench.internal.trial.TrialContext;
+import io.rvi.bench.lab.link.Delay;
+import io.rvi.bench.report.ReportFiles;
+import io.rvi.bench.stats.Mark;
+import io.rvi.spi.CommonSettings;
+import io.rvi.spi.Setting;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/** Open-loop latency and saturation throughput of the grid, between runs of the baseline. */
+public final class LatencyExperiment implements Experiment {
+  /** Delayed round trips that a failure detection has room for, at the least. */
+  private static final int TRIPS_A_DETECTION = 4;
+
+  @Override
+  public String name() {
+    return "latency";
+  }
+
+  @Override
+  public String summary() {
+    return "with throughput";
+  }
+
+  @Override
+  public List<Setting<?>> keys() {
+    return LatencyKeys.all();
+  }
+
+  @Override
+  public void check(RunConfig config) {
+    boolean selected = config.experiments().has(ExperimentKind.LATENCY);
+    if (config.load().linkDelay().isPresent() && !selected) {
+      throw config.refusal(
+          LatencyKeys.LINK_DELAY,
+          "only cells of experiment latency have delayed links; add latency or drop the key");
+    }
+    if (!config.load().arrivals().equals("constant") && !selected) {
+      throw config.refusal(
+          LatencyKeys.ARRIVALS,
+          "only experiment latency has another rhythm than constant; add latency or drop the key");
+    }
+    config.grid().backends().forEach(name -> checkDelay(config, name));
+  }
+
+  /**
+   * Links that are as slow as a failure is noticed look like one: a set shrinks, leaders change.
+   */
+  private static void checkDelay(RunConfig config, String name) {
+    Duration most =
+        config.settingsOf(name).get(CommonSettings.FAILURE_DETECTION).dividedBy(TRIPS_A_DETECTION);
+    double meanNs =
+        config.load().linkDelay().map(text -> 2 * Delay.parse(text).meanNs()).orElse(0.0);
+    if (meanNs > most.toNanos()) {
+      throw config.refusal(
+          LatencyKeys.LINK_DELAY,
+          String.format(
+              Locale.ROOT,
+              "the mean round trip of %.1f ms exceeds a quarter of failureDetection of %s, %d ms;"
+                  + " lower this or raise that",
+              meanNs / 1e6,
+              name,
+              most.toMillis()));
+    }
+  }
+
+  @Override
+  public void plan(PlanDraft draft) {
+    RunConfig config = draft.config();
+    ExperimentChoice.Latency chosen = config.experiments().latency();
+    draft.points().forEach(point -> draft.grid(point, List.of(draft.cell(point, Map.of()))));
+    List<String> backends = draft.grid().stream().map(Cell::backend).toList();
+    List<String> plain = draft.grid().stream().map(Cell::name).toList();
+    int forks = chosen.repetitions() == 0 ? config.repetitions() : chosen.repetitions();
+    draft.load(
+        cells -> {
+          // A selection omits variants of min.insync.replicas: they wait for the same replicas.
+          List<String> names =
+              cells.stream()
+                  .filter(cell -> backends.contains(cell.backend()) && chosen.has(cell.replicas()))
+                  .map(Cell::name)
+                  .filter(name -> chosen.isOfAll() || plain.contains(name))
+                  .toList();
+          return chosen.isOfAll() && names.size() == cells.size()
+              ? Optional.empty()
+              : Optional.of(new LoadScope(names, forks));
+        });
+  }
+
+  @Override
+  public Optional<Task> task(Plan plan, Step step) {
+    Shape shape = plan.shape();
+    if (step instanceof Step.FloorStep own) {
+      return Optional.of(
+          new Task("", Baselines.seconds(own, shape), trial -> baseline(trial, shape, own)));
+    }
+    if (step instanceof Step.CellStep own && Repetitions.of(plan).shape(own).hasLoad()) {
+      return task(plan, new Step.LoadStep(own.cell(), own.fork(), List.of(own.cell())));
+    }
+    return step instanceof Step.LoadStep own
+        ? Optional.of(new Task("", seconds(shape, own), trial -> run(trial, shape, own)))
+        : Optional.empty();
+  }
+
+  private static String run(TrialContext trial, Shape shape, Step.LoadStep step)
+      throws InterruptedException {
+    List<CellFinding> found = new LatencyRun(trial, shape, step).run();
+    found.forEach(trial.found()::add);
+    List<String> parts = new ArrayList<>();
+    for (int i = 0; i < found.size(); i++) {
+      LoadFinding load = found.get(i).load();
+      if (load == null) {
+        return "FAILED: " + found.get(i).failure();
+      }
+      String count = shape.rounds() == null ? "" : "n=" + step.cells().get(i).replicas() + " ";
+      parts.add(count + "p50 " + load.p50().text() + Mark.suffix(load.marks(load.p50())));
+    }
+    return String.join("; ", parts);
+  }
+
+  private static String baseline(TrialContext trial, Shape shape, Step.FloorStep step)
+      throws InterruptedException {
+    FloorFinding finding = new Baselines(trial.work()).measure(step, shape, trial.seed());
+    trial.found().floors.add(finding);
+    return finding.failure() != null
+        ? "FAILED: " + finding.failure()
+        : String.format(
+            Locale.ROOT,
+            "p50 %.3f ms back to back, %.3f ms at the rate",
+            finding.closedP50Ns() / 1e6,
+            finding.pacedP50Ns() / 1e6);
+  }
+
+  private static double seconds(Shape shape, Step.LoadStep step) {
+    double seconds = Estimates.start(step.cell(), 1) + Estimates.warmUp(shape, step.cell());
+    seconds += shape.saturation().isZero() ? 0 : Estimates.furtherWarmUp(shape);
+    for (Cell cell : step.cells()) {
+      seconds +=
+          Estimates.READ_BACK_S
+              + Estimates.seconds(shape.warmUp().plus(shape.measured()).plus(shape.saturation()));
+      seconds +=
+          shape.delay(cell).isPresent()
+              ? Estimates.seconds(shape.warmUp().plus(shape.ownTime()))
+              : 0;
+    }
+    return seconds;
+  }
+
+  @Override
+  public List<Claim> claims(RunData run) {
+    List<Claim> claims = new ArrayList<>(new LinkClaims(run.plan(), run.findings()).judge());
+    claims.add(new ThroughputClaim(run.plan(), run.findings()).judge());
+    claims.add(new ShareClaim(run.plan(), run.findings()).judge());
+    return claims;
+  }
+
+  @Override
+  public void judge(RunData run, Verdict verdict) {
+    ReportFiles.doubts(run.plan(), run.findings())
+        .forEach(doubt -> verdict.add(Severity.DEGRADED, doubt));
+  }
+}

@@ -1,0 +1,5 @@
+/** Latency and throughput with all replicas up, beside the bare-socket baseline. */
+@NullMarked
+package io.rvi.bench.internal.experiments.latency;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,208 @@
+package io.rvi.bench.internal.experiments.outage;
+
+import io.rvi.bench.config.ExperimentChoice;
+import io.rvi.bench.config.Grid;
+import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.CellCluster;
+import io.rvi.bench.experiment.Claims.Claim;
+import io.rvi.bench.experiment.OutageEvent;
+import io.rvi.bench.experiment.OutageFinding;
+import io.rvi.bench.experiment.OutagePlan;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Prediction;
+import io.rvi.bench.experiment.Replication;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.experiment.Step;
+import io.rvi.bench.internal.analysis.Predictions;
+import io.rvi.bench.internal.analysis.RunData;
+import io.rvi.bench.internal.engine.Experiment;
+import io.rvi.bench.internal.engine.KeyChecks;
+import io.rvi.bench.internal.engine.PlanDraft;
+import io.rvi.bench.internal.engine.StepOrder;
+import io.rvi.bench.internal.engine.Task;
+import io.rvi.bench.internal.engine.Verdict;
+import io.rvi.bench.internal.trial.Estimates;
+import io.rvi.bench.internal.trial.LoadedCluster;
+import io.rvi.bench.internal.trial.TrialContext;
+import io.rvi.spi.Setting;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Injects one failure after another under load, and times the stall after each. */
+public final class OutageExperiment implements Experiment {
+  /**
+   * Trials of a class on one cluster before a fresh one is taken: a replica of the majority log
+   * that is started again reads its whole log.
+   */
+  private static final int TRIALS_A_CLUSTER = 6;
+
+  /** ZooKeeper servers beside the nodes: one for a cell, three for outages. */
+  private static final int OUTAGE_ZOOKEEPERS = 3;
+
+  /** Settling, watching and settling again around one event. */
+  private static final double EVENT_S = 1.9;
+
+  /** Two ZooKeeper servers start and elect, and clients that back off find them. */
+  private static final double ENSEMBLE_RESTART_S = 1.3;
+
+  /** For a node that is stopped in order, and what follows until it is started again. */
+  private static final double ORDERLY_STOP_S = 0.1;
+
+  private static final double MAJORITY_ORDERLY_STOP_S = 1.2;
+
+  @Override
+  public String name() {
+    return "outage";
+  }
+
+  @Override
+  public String summary() {
+    return "write stalls";
+  }
+
+  @Override
+  public List<Setting<?>> keys() {
+    return OutageKeys.all();
+  }
+
+  @Override
+  public void plan(PlanDraft draft) {
+    RunConfig config = draft.config();
+    ExperimentChoice experiments = config.experiments();
+    List<OutageEvent> events = outageEvents("outageEvents", experiments.outageEvents());
+    List<OutageEvent> elsewhere =
+        outageEvents("outageEventsElsewhere", experiments.outageEventsElsewhere()).stream()
+            .filter(events::contains)
+            .toList();
+    List<OutagePlan.Scope> scopes = new ArrayList<>();
+    for (Grid.Point point : draft.points()) {
+      boolean isMain = experiments.outageReplicas().contains(point.replicas());
+      int trials = isMain ? experiments.outageTrials() : experiments.outageTrialsElsewhere();
+      if (point.flush() == config.grid().mainFlush() && trials > 0) {
+        Cell cell = draft.cell(point, Map.of());
+        int clusters = Math.max(1, trials / TRIALS_A_CLUSTER);
+        scopes.add(new OutagePlan.Scope(cell, clusters, trials, isMain ? null : elsewhere));
+      }
+    }
+    OutagePlan own = new OutagePlan(scopes, experiments.outageRatePerSecond(), events);
+    draft.trials(all -> new Plan.Trials(own, all.durability(), all.slow(), all.rate()));
+  }
+
+  private static List<OutageEvent> outageEvents(String key, List<String> names) {
+    return KeyChecks.named(key, names, List.of(OutageEvent.values()), OutageEvent::label);
+  }
+
+  @Override
+  public List<Prediction> predictions(Plan plan) {
+    OutagePlan own = plan.outages();
+    return own == null
+        ? List.of()
+        : own.cells().stream()
+            .filter(scope -> own.has(scope, OutageEvent.LEADER_KILL))
+            .map(OutagePlan.Scope::cell)
+            .filter(cell -> Predictions.tolerance(cell).writesResume() > 0)
+            .map(OutageExperiment::failover)
+            .toList();
+  }
+
+  private static Prediction failover(Cell cell) {
+    return new Prediction(
+        cell.name(),
+        OutageEvent.LEADER_KILL.label() + ".p50",
+        CellCluster.failureDetection(cell).toMillis(),
+        "ms",
+        "mean failure detection, as set; an election and the client's search come on top");
+  }
+
+  @Override
+  public List<Step> steps(Plan plan, StepOrder order) {
+    OutagePlan own = plan.outages();
+    if (own == null) {
+      return List.of();
+    }
+    int forks = own.cells().stream().mapToInt(OutagePlan.Scope::clusters).max().orElse(0);
+    return order.repeated(
+        forks,
+        own.cells(),
+        (scope, fork) -> {
+          List<OutageEvent> events = new ArrayList<>();
+          for (OutageEvent event : OutageEvent.values()) {
+            if (own.has(scope, event)) {
+              events.addAll(Collections.nCopies(event.trialsOf(scope.trialsOn(fork)), event));
+            }
+          }
+          return fork < scope.clusters()
+              ? List.of(new Step.OutageStep(scope.cell(), fork, order.shuffled(events)))
+              : List.of();
+        });
+  }
+
+  @Override
+  public Optional<Task> task(Plan plan, Step step) {
+    if (!(step instanceof Step.OutageStep own)) {
+      return Optional.empty();
+    }
+    double seconds =
+        Estimates.start(own.cell(), OUTAGE_ZOOKEEPERS)
+            + Estimates.READ_BACK_S
+            + own.events().stream().mapToDouble(one -> event(plan.shape(), own.cell(), one)).sum();
+    return Optional.of(
+        new Task(own.events().size() + " events", seconds, trial -> run(trial, plan, own)));
+  }
+
+  private static String run(TrialContext trial, Plan plan, Step.OutageStep step)
+      throws InterruptedException {
+    OutageFinding found = new OutageRun(trial, plan, step).run();
+    trial.found().outages.add(found);
+    long voids = found.trials().stream().filter(one -> one.gap() == null).count();
+    return LoadedCluster.progress(
+        found.trials().size() + " events", voids, found.audit(), found.failure());
+  }
+
+  private static double event(Shape shape, Cell cell, OutageEvent event) {
+    if (event == OutageEvent.ROLLING_RESTART) {
+      return EVENT_S + (Estimates.RESTART_S + orderlyStop(cell)) * cell.replicas();
+    }
+    boolean resumes =
+        event != OutageEvent.QUORUM_AND_FOLLOWER_LOST
+            && (Predictions.tolerance(cell).writesResume() > 0 || !event.takesTheLeader());
+    return EVENT_S
+        + (event.takesTheLeader() ? 0 : Estimates.UNNOTICED_S)
+        + (event == OutageEvent.LEADER_STOP ? orderlyStop(cell) : 0)
+        + heal(cell, event)
+        + (resumes ? 0 : Estimates.seconds(shape.resumeMax()));
+  }
+
+  private static double heal(Cell cell, OutageEvent event) {
+    if (event == OutageEvent.ZOOKEEPER_QUORUM_LOST) {
+      return ENSEMBLE_RESTART_S;
+    }
+    if (event == OutageEvent.QUORUM_AND_FOLLOWER_LOST) {
+      return ENSEMBLE_RESTART_S + Estimates.RESTART_S;
+    }
+    return event.killsAServer() ? Estimates.RESTART_S : Estimates.HEAL_S;
+  }
+
+  private static double orderlyStop(Cell cell) {
+    return Replication.of(cell) == Replication.MAJORITY ? MAJORITY_ORDERLY_STOP_S : ORDERLY_STOP_S;
+  }
+
+  @Override
+  public List<Claim> claims(RunData run) {
+    List<Claim> claims = new ArrayList<>(new OutageClaims(run.plan(), run.findings()).judge());
+    claims.addAll(new OldLeaderClaims(run.plan(), run.findings()).judge());
+    return claims;
+  }
+
+  @Override
+  public void judge(RunData run, Verdict verdict) {
+    for (OutageFinding found : run.findings().outages()) {
+      String where = "outages of " + found.cell() + ", cluster " + (found.fork() + 1) + ": ";
+      verdict.addTrial(where, found.failure(), found.audit());
+    }
+  }
+}

@@ -1,0 +1,76 @@
+package io.rvi.bench.internal.experiments.outage;
+
+import io.rvi.bench.experiment.AckAudit;
+import io.rvi.bench.experiment.CellCluster;
+import io.rvi.bench.experiment.OutageEvent;
+import io.rvi.bench.experiment.OutageFinding;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Step;
+import io.rvi.bench.experiment.TrialException;
+import io.rvi.bench.internal.trial.LoadedCluster;
+import io.rvi.bench.internal.trial.StepWork;
+import io.rvi.bench.internal.trial.TrialContext;
+import io.rvi.bench.load.OutcomeCounts;
+import io.rvi.spi.StartException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** One step of outages: a fresh cluster, its events in order, the verdict, and the raw files. */
+final class OutageRun {
+  private final TrialContext context;
+  private final Step.OutageStep step;
+  private final Plan plan;
+  private final List<OutageFinding.Trial> trials = new ArrayList<>();
+  private @Nullable AckAudit audit;
+  private @Nullable OutcomeCounts counts;
+
+  OutageRun(TrialContext context, Plan plan, Step.OutageStep step) {
+    this.context = context;
+    this.step = step;
+    this.plan = plan;
+  }
+
+  /** Runs the step; whatever fails is in the finding, beside the trials made before. */
+  OutageFinding run() throws InterruptedException {
+    String failure = StepWork.failure(this::measure);
+    return new OutageFinding(
+        step.cell().name(),
+        step.fork(),
+        context.seed(),
+        CellCluster.failureDetection(step.cell()).toMillis(),
+        trials,
+        audit,
+        counts,
+        failure);
+  }
+
+  private void measure() throws StartException, TrialException, IOException, InterruptedException {
+    try (OutageCluster session =
+        OutageCluster.start(
+            context.lab(),
+            step.cell(),
+            context.tuning(),
+            Objects.requireNonNull(plan.outages()).ratePerSecond(),
+            plan.shape().resumeMax(),
+            context.raw().file(step, "outage.history"),
+            context.seed())) {
+      try {
+        for (OutageEvent event : step.events()) {
+          trials.add(session.trial(event));
+        }
+      } finally {
+        conclude(session.end());
+      }
+    }
+  }
+
+  private void conclude(LoadedCluster.Ended ended) throws IOException {
+    audit = ended.audit();
+    counts = ended.load().counts();
+    List<Long> eventsNs = trials.stream().map(trial -> trial.times().injectedNs()).toList();
+    ended.write(context.raw(), step, "outage", eventsNs);
+  }
+}

@@ -1,0 +1,143 @@
+package io.rvi.bench.internal.experiments.rate;
+
+import io.rvi.bench.config.ConfigException;
+import io.rvi.bench.config.ExperimentChoice;
+import io.rvi.bench.config.ExperimentKind;
+import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.RateFinding;
+import io.rvi.bench.experiment.RatePlan;
+import io.rvi.bench.experiment.RateTable;
+import io.rvi.bench.experiment.RungVerdict;
+import io.rvi.bench.experiment.Step;
+import io.rvi.bench.internal.analysis.RunData;
+import io.rvi.bench.internal.engine.Experiment;
+import io.rvi.bench.internal.engine.KeyChecks;
+import io.rvi.bench.internal.engine.PlanDraft;
+import io.rvi.bench.internal.engine.StepOrder;
+import io.rvi.bench.internal.engine.Task;
+import io.rvi.bench.internal.engine.Verdict;
+import io.rvi.bench.internal.engine.Verdict.Severity;
+import io.rvi.bench.internal.trial.Estimates;
+import io.rvi.bench.stats.Mark;
+import io.rvi.spi.Setting;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Raises the offered rate until the cluster no longer sustains it. */
+public final class RateExperiment implements Experiment {
+
+  @Override
+  public String name() {
+    return "rate";
+  }
+
+  @Override
+  public String summary() {
+    return "rate sweep";
+  }
+
+  @Override
+  public List<Setting<?>> keys() {
+    return RateKeys.all();
+  }
+
+  @Override
+  public void check(RunConfig config) {
+    ExperimentChoice.Rate rate = config.experiments().rate();
+    if (config.experiments().has(ExperimentKind.RATE)
+        && Collections.max(rate.rates()) * Estimates.seconds(rate.time()) > KeyChecks.APPENDS_MAX) {
+      throw config.refusal(
+          RateKeys.TIME,
+          "at the highest of rates more than "
+              + KeyChecks.APPENDS_MAX
+              + " appends; lower one of them");
+    }
+  }
+
+  @Override
+  public void plan(PlanDraft draft) {
+    RunConfig config = draft.config();
+    ExperimentChoice.Rate chosen = config.experiments().rate();
+    RatePlan plan =
+        new RatePlan(
+            draft.cells(chosen.replicas(), config.grid().mainFlush()),
+            chosen.rates(),
+            chosen.time(),
+            config.load().warmup(),
+            chosen.latencyMax(),
+            chosen.steps(),
+            config.repetitions());
+    if (plan.ladder().stream().noneMatch(plan::carries)) {
+      throw new ConfigException(
+          "rateTime: at none of rates are there the "
+              + RatePlan.appendsMin()
+              + " appends that a p99 takes in two thirds of it; raise it, or add a higher rate");
+    }
+    draft.trials(all -> new Plan.Trials(all.outages(), all.durability(), all.slow(), plan));
+  }
+
+  @Override
+  public List<Step> steps(Plan plan, StepOrder order) {
+    RatePlan own = plan.rate();
+    return own == null
+        ? List.of()
+        : order.repeated(
+            own.clusters(), own.cells(), (cell, fork) -> List.of(new Step.RateStep(cell, fork)));
+  }
+
+  @Override
+  public Optional<Task> task(Plan plan, Step step) {
+    if (!(step instanceof Step.RateStep own)) {
+      return Optional.empty();
+    }
+    RatePlan rates = Objects.requireNonNull(plan.rate());
+    // Assumes the whole sweep: if it ends early, the last load takes longer to drain.
+    int loads = rates.ladder().size() + rates.steps();
+    double seconds =
+        Estimates.start(own.cell(), 1)
+            + Estimates.warmUp(plan.shape(), own.cell())
+            + (loads - 1) * Estimates.furtherWarmUp(plan.shape())
+            + loads * (Estimates.seconds(rates.length()) + Estimates.HEAL_S);
+    Task.Work work =
+        trial -> {
+          RateFinding found =
+              new RateRun(trial, own, rates, plan.shape().warmUpLimits(rates.warmUp())).run();
+          trial.found().rate.add(found);
+          return progress(found, rates);
+        };
+    return Optional.of(new Task("at most " + loads + " rates", seconds, work));
+  }
+
+  static String progress(RateFinding finding, RatePlan plan) {
+    NavigableMap<Integer, RungVerdict> verdicts = finding.verdicts(plan);
+    Integer held = RateClimb.highestHeld(verdicts);
+    return String.format(
+        Locale.ROOT,
+        "%d rates up to %d/s; %s a p99 of at most %s%s",
+        verdicts.size(),
+        verdicts.isEmpty() ? 0 : verdicts.lastKey(),
+        held == null ? "none held" : held + "/s held",
+        Figure.of(plan.latencyMax().toNanos() / 1e6, "ms", 1).text(),
+        finding.failure() == null ? "" : "; FAILED: " + finding.failure());
+  }
+
+  /** A missed rate is no problem: finding it is the purpose of the sweep. */
+  @Override
+  public void judge(RunData run, Verdict verdict) {
+    for (RateFinding found : run.findings().rate()) {
+      String where = "rate, " + found.cell() + ", cluster " + (found.fork() + 1) + ": ";
+      verdict.addTrial(where, found.failure(), null);
+    }
+    for (RateTable.Sustained one : RateTable.of(run.plan(), run.findings()).sustained()) {
+      for (Mark mark : one.rate().marks()) {
+        verdict.add(Severity.DEGRADED, "rate, " + one.cell() + ": " + mark.label());
+      }
+    }
+  }
+}

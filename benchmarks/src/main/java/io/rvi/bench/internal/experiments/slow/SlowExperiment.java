@@ -1,0 +1,165 @@
+package io.rvi.bench.internal.experiments.slow;
+
+import io.rvi.bench.config.ExperimentChoice;
+import io.rvi.bench.config.ExperimentKind;
+import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.experiment.Claims.Claim;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.SlowFinding;
+import io.rvi.bench.experiment.SlowLevel;
+import io.rvi.bench.experiment.SlowPlan;
+import io.rvi.bench.experiment.Step;
+import io.rvi.bench.internal.analysis.RunData;
+import io.rvi.bench.internal.engine.Experiment;
+import io.rvi.bench.internal.engine.KeyChecks;
+import io.rvi.bench.internal.engine.PlanDraft;
+import io.rvi.bench.internal.engine.StepOrder;
+import io.rvi.bench.internal.engine.Task;
+import io.rvi.bench.internal.engine.Verdict;
+import io.rvi.bench.internal.engine.Verdict.Severity;
+import io.rvi.bench.internal.trial.Baselines;
+import io.rvi.bench.internal.trial.Estimates;
+import io.rvi.bench.internal.trial.LoadedCluster;
+import io.rvi.bench.internal.trial.TrialContext;
+import io.rvi.bench.stats.Mark;
+import io.rvi.spi.Setting;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Delays, pauses or partitions followers under load while no node dies. */
+public final class SlowExperiment implements Experiment {
+
+  @Override
+  public String name() {
+    return "slow";
+  }
+
+  @Override
+  public String summary() {
+    return "slow followers";
+  }
+
+  @Override
+  public List<Setting<?>> keys() {
+    return SlowKeys.all();
+  }
+
+  @Override
+  public void check(RunConfig config) {
+    ExperimentChoice.Slow slow = config.experiments().slow();
+    int levels = slow.delays().size() * slow.followers().size() + (slow.pause().isZero() ? 0 : 1);
+    // Each level, the link cut included, follows an undisturbed half of slowTime.
+    double seconds =
+        (1.5 * levels + 0.5) * Estimates.seconds(slow.time()) + Estimates.seconds(slow.linkCut());
+    if (config.experiments().has(ExperimentKind.SLOW)
+        && config.experiments().outageRatePerSecond() * seconds > KeyChecks.APPENDS_MAX) {
+      throw config.refusal(
+          SlowKeys.TIME,
+          "at this outageRatePerSecond more than "
+              + KeyChecks.APPENDS_MAX
+              + " appends a cluster; lower one of them, or the number of levels");
+    }
+  }
+
+  @Override
+  public void plan(PlanDraft draft) {
+    RunConfig config = draft.config();
+    ExperimentChoice experiments = config.experiments();
+    ExperimentChoice.Slow chosen = experiments.slow();
+    List<SlowLevel> levels = new ArrayList<>();
+    for (int followers : chosen.followers()) {
+      for (Duration delay : chosen.delays()) {
+        levels.add(new SlowLevel(SlowLevel.Kind.DELAY, delay.toMillis(), followers));
+      }
+    }
+    addLevel(SlowLevel.Kind.PAUSES, chosen.pause(), levels);
+    addLevel(SlowLevel.Kind.LINK_CUT, chosen.linkCut(), levels);
+    SlowPlan own =
+        new SlowPlan(
+            draft.cells(chosen.replicas(), config.grid().mainFlush()),
+            levels,
+            chosen.time(),
+            config.repetitions(),
+            experiments.outageRatePerSecond());
+    draft.trials(all -> new Plan.Trials(all.outages(), all.durability(), own, all.rate()));
+  }
+
+  private static void addLevel(SlowLevel.Kind kind, Duration time, List<SlowLevel> levels) {
+    if (!time.isZero()) {
+      levels.add(new SlowLevel(kind, time.toMillis(), 1));
+    }
+  }
+
+  @Override
+  public List<Step> steps(Plan plan, StepOrder order) {
+    SlowPlan own = plan.slow();
+    return own == null
+        ? List.of()
+        : order.repeated(
+            own.clusters(),
+            own.cells(),
+            (cell, fork) -> {
+              List<SlowLevel> levels =
+                  order.shuffled(own.levels().stream().filter(one -> one.appliesTo(cell)).toList());
+              return levels.isEmpty() ? List.of() : List.of(new Step.SlowStep(cell, fork, levels));
+            });
+  }
+
+  @Override
+  public Optional<Task> task(Plan plan, Step step) {
+    if (!(step instanceof Step.SlowStep own)) {
+      return Optional.empty();
+    }
+    SlowPlan slow = Objects.requireNonNull(plan.slow());
+    double seconds =
+        Estimates.start(own.cell(), 1)
+            + Estimates.READ_BACK_S
+            + Estimates.warmUp(plan.shape(), own.cell())
+            + Estimates.seconds(plan.shape().warmUp())
+            + Baselines.seconds(own, slow);
+    for (SlowLevel level : own.levels()) {
+      seconds += Estimates.seconds(slow.before().plus(slow.lengthOf(level))) + Estimates.HEAL_S;
+    }
+    return Optional.of(
+        new Task(own.levels().size() + " levels", seconds, trial -> run(trial, plan, own)));
+  }
+
+  private static String run(TrialContext trial, Plan plan, Step.SlowStep step)
+      throws InterruptedException {
+    SlowPlan slow = Objects.requireNonNull(plan.slow());
+    SlowFinding found = new SlowRun(trial, step, slow, plan.shape().warmUpLimits()).run();
+    trial.found().slow.add(found);
+    trial.found().floors.addAll(new Baselines(trial.work()).measure(step, slow, trial.seed()));
+    long voids = found.levels().stream().filter(level -> level.voidBecause() != null).count();
+    return LoadedCluster.progress(
+        found.levels().size() + " levels", voids, found.audit(), found.failure());
+  }
+
+  @Override
+  public List<Claim> claims(RunData run) {
+    return new SlowClaims(run.plan(), run.findings()).judge();
+  }
+
+  @Override
+  public void judge(RunData run, Verdict verdict) {
+    for (SlowFinding found : run.findings().slow()) {
+      String where = "slow, " + found.cell() + ", cluster " + (found.fork() + 1) + ": ";
+      verdict.addTrial(where, found.failure(), found.audit());
+      List<List<Mark>> marks =
+          run.findings().slow().stream()
+              .filter(other -> other.cell().equals(found.cell()))
+              .map(SlowFinding::marks)
+              .toList();
+      for (Mark mark : found.marks()) {
+        verdict.addIf(Mark.ofMedian(marks).contains(mark), Severity.DEGRADED, where + mark.label());
+      }
+      for (SlowFinding.Level level : found.levels()) {
+        String reason = where + level.level().label() + " void: " + level.voidBecause();
+        verdict.addIf(level.voidBecause() != null, Severity.DEGRADED, reason);
+      }
+    }
+  }
+}

@@ -1,0 +1,294 @@
+package io.rvi.bench.internal.experiments.slow;
+
+import io.rvi.api.LogClient;
+import io.rvi.api.NodeId;
+import io.rvi.api.ReplicatedLog;
+import io.rvi.bench.experiment.AckAudit;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.CellCluster;
+import io.rvi.bench.experiment.SlowFinding;
+import io.rvi.bench.experiment.SlowLevel;
+import io.rvi.bench.experiment.SlowPlan;
+import io.rvi.bench.experiment.Step;
+import io.rvi.bench.experiment.TopicCreation;
+import io.rvi.bench.experiment.TrialException;
+import io.rvi.bench.internal.trial.ClusterWarmUp;
+import io.rvi.bench.internal.trial.LoadTrial;
+import io.rvi.bench.internal.trial.LoadedCluster;
+import io.rvi.bench.internal.trial.Looks;
+import io.rvi.bench.internal.trial.StepWork;
+import io.rvi.bench.internal.trial.TrialContext;
+import io.rvi.bench.lab.Cluster;
+import io.rvi.bench.lab.ClusterSpec;
+import io.rvi.bench.lab.LabException;
+import io.rvi.bench.lab.Wiring;
+import io.rvi.bench.lab.fault.FaultKind;
+import io.rvi.bench.lab.fault.FaultSpec;
+import io.rvi.bench.lab.fault.Harm;
+import io.rvi.bench.lab.fault.Injected;
+import io.rvi.bench.lab.fault.Proof;
+import io.rvi.bench.lab.fault.Scene;
+import io.rvi.bench.load.Arrivals;
+import io.rvi.bench.load.OpenLoop;
+import io.rvi.bench.load.Operation;
+import io.rvi.bench.load.OperationLog;
+import io.rvi.bench.load.OutcomeCounts;
+import io.rvi.bench.load.warmup.WarmUpCurve;
+import io.rvi.bench.load.warmup.WarmUpLimits;
+import io.rvi.bench.load.warmup.WarmUpLoad;
+import io.rvi.spi.StartException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** One step of levels: a fresh cluster, its levels in order, the verdict, and the raw files. */
+public final class SlowRun {
+  private static final String TOPIC = "slow";
+
+  /** Sets and leaders change by detection times; more looks would be a load of their own. */
+  private static final long BETWEEN_LOOKS_MS = 50;
+
+  private final TrialContext context;
+  private final Step.SlowStep step;
+  private final SlowPlan plan;
+  private final WarmUpLimits limits;
+  private final Duration detection;
+  private final List<Made> made = new ArrayList<>();
+  private List<SlowFinding.Level> levels = List.of();
+  private @Nullable AckAudit audit;
+  private @Nullable OutcomeCounts counts;
+  private @Nullable WarmUpCurve curve;
+
+  public SlowRun(TrialContext context, Step.SlowStep step, SlowPlan plan, WarmUpLimits limits) {
+    this.context = context;
+    this.step = step;
+    this.plan = plan;
+    this.limits = limits;
+    this.detection = CellCluster.failureDetection(step.cell());
+  }
+
+  /** A level that was made; its appends are read off the load when that has ended. */
+  private record Made(
+      SlowLevel level,
+      String what,
+      Proof proof,
+      SlowFinding.Times times,
+      SlowFinding.Roles rolesBefore,
+      SlowFinding.Roles rolesDuring) {
+    SlowFinding.Level with(OperationLog operations, long detectionNs) {
+      long settledNs = Math.min(times.effectiveNs() + detectionNs, times.healedNs());
+      return new SlowFinding.Level(
+          level,
+          what,
+          proof.evidence(),
+          proof.landed() ? null : "did not land",
+          times,
+          rolesBefore,
+          rolesDuring,
+          SlowTiming.window(operations, times.fromNs(), times.injectedNs()),
+          SlowTiming.window(operations, times.effectiveNs(), times.healedNs()),
+          SlowTiming.window(operations, settledNs, times.healedNs()));
+    }
+  }
+
+  /** Runs the step; whatever fails is in the finding, beside the levels made before. */
+  public SlowFinding run() throws InterruptedException {
+    String failure = StepWork.failure(this::measure);
+    return new SlowFinding(
+        step.cell().name(),
+        step.fork(),
+        context.seed(),
+        detection.toMillis(),
+        levels,
+        audit,
+        counts,
+        failure,
+        curve);
+  }
+
+  private void measure() throws StartException, TrialException, IOException, InterruptedException {
+    ClusterSpec spec = context.spec(step.cell()).withWiring(Wiring.PROXIED);
+    try (Cluster cluster = context.lab().start(spec);
+        LoadedCluster loaded = warmAndLoad(cluster)) {
+      Scene scene = loaded.scene(context.seed());
+      try {
+        Thread.sleep(limits.min().toMillis());
+        for (SlowLevel level : step.levels()) {
+          made.add(make(level, loaded, scene));
+        }
+      } finally {
+        conclude(loaded.end());
+      }
+    }
+  }
+
+  /** Warms on another topic, because the history must hold every record of the measured one. */
+  private LoadedCluster warmAndLoad(Cluster cluster)
+      throws StartException, TrialException, IOException, InterruptedException {
+    Cell cell = step.cell();
+    // One client for both loads: a new connection would deoptimize the nodes' network code.
+    LogClient client = cluster.connect("load", Map.of());
+    TopicCreation.await(client, TOPIC, cell.replicas());
+    TopicCreation.awaitBeside(cluster, client, LoadTrial.TOPIC, cell.replicas(), TOPIC);
+    ReplicatedLog log = client.open(LoadTrial.TOPIC, 0);
+    byte[] payload = new byte[cell.recordBytes()];
+    Operation append = index -> log.append(payload);
+    Duration deadline = CellCluster.deadline(cell);
+    WarmUpLoad paced =
+        WarmUpLoad.openLoop(append, new Arrivals.Constant(plan.ratePerSecond()), deadline);
+    curve =
+        ClusterWarmUp.of(cluster, limits, List.of(log))
+            .primeAndApply(paced, WarmUpLoad.closedLoop(append, deadline));
+    Duration length = limits.min().plus(plan.lengthMax(step.levels()));
+    return new LoadedCluster(
+        cluster,
+        client,
+        cell,
+        TOPIC,
+        new LoadedCluster.Load(plan.ratePerSecond(), length),
+        context.raw().file(step, "slow.history"));
+  }
+
+  private Made make(SlowLevel level, LoadedCluster loaded, Scene scene)
+      throws TrialException, StartException, InterruptedException {
+    loaded.awaitLevel("before " + level.label());
+    OpenLoop loop = loaded.loop();
+    // Acknowledgements come in order: then none is left of what the level before held up.
+    LoadedCluster.awaitAck(
+        loop, loop.elapsedNs(), "no append was acknowledged before " + level.label());
+    RoleCount roles = new RoleCount();
+    try (Looks looks =
+        Looks.start(
+            loaded.cluster(),
+            TOPIC,
+            BETWEEN_LOOKS_MS,
+            loop::elapsedNs,
+            (partition, nowNs) -> {
+              roles.look(partition);
+              return true;
+            })) {
+      long fromNs = loop.elapsedNs();
+      Thread.sleep(plan.before().toMillis());
+      LoadedCluster.awaitAck(loop, fromNs, "no append was acknowledged before " + level.label());
+      SlowFinding.Roles before = roles.take(looks.lookEveryMaxNs());
+      long injectedNs = loop.elapsedNs();
+      Done done = hold(level, loaded, scene, injectedNs);
+      SlowFinding.Roles during = roles.take(looks.lookEveryMaxNs());
+      loaded.awaitLevel("after " + level.label());
+      SlowFinding.Times times =
+          new SlowFinding.Times(
+              fromNs, injectedNs, done.effectiveNs(), done.healedNs(), loop.elapsedNs());
+      return new Made(level, done.what(), done.proof(), times, before, during);
+    }
+  }
+
+  /** What was done. */
+  private record Done(String what, Proof proof, long effectiveNs, long healedNs) {}
+
+  private Done hold(SlowLevel level, LoadedCluster loaded, Scene scene, long injectedNs)
+      throws StartException, InterruptedException {
+    OpenLoop loop = loaded.loop();
+    long untilNs = injectedNs + plan.lengthOf(level).toNanos();
+    try {
+      if (level.kind() == SlowLevel.Kind.PAUSES) {
+        return pauseAgainAndAgain(level, loaded, scene, untilNs);
+      }
+      Injected injected = inject(level, scene);
+      long effectiveNs = loop.elapsedNs();
+      sleepUntil(loop, untilNs);
+      Proof proof = injected.landed();
+      long healedNs = loop.elapsedNs();
+      injected.heal();
+      return new Done(injected.what(), proof, effectiveNs, healedNs);
+    } catch (LabException e) {
+      long nowNs = loop.elapsedNs();
+      Proof none = new Proof(false, "could not be done: " + e.getMessage());
+      return new Done(level.label(), none, nowNs, nowNs);
+    }
+  }
+
+  /** Freezes the same followers each time. */
+  private static Done pauseAgainAndAgain(
+      SlowLevel level, LoadedCluster loaded, Scene scene, long untilNs)
+      throws StartException, InterruptedException {
+    OpenLoop loop = loaded.loop();
+    List<NodeId> victims = pickFollowers(level.followers(), scene);
+    long beganNs = loop.elapsedNs();
+    int pauses = 0;
+    boolean landed = true;
+    do {
+      Injected pause = Harm.pause(loaded.cluster(), victims);
+      Thread.sleep(level.millis());
+      landed &= pause.landed().landed();
+      pause.heal();
+      pauses++;
+      sleepUntil(loop, Math.min(untilNs, beganNs + pauses * SlowLevel.PAUSE_EVERY_NS));
+    } while (loop.elapsedNs() < untilNs);
+    Proof proof =
+        new Proof(landed, pauses + " times in the stopped state" + (landed ? "" : ", or not"));
+    return new Done("pauses " + victims, proof, beganNs, loop.elapsedNs());
+  }
+
+  private static void sleepUntil(OpenLoop loop, long untilNs) throws InterruptedException {
+    long leftMs = (untilNs - loop.elapsedNs()) / 1_000_000;
+    if (leftMs > 0) {
+      Thread.sleep(leftMs);
+    }
+  }
+
+  private void conclude(LoadedCluster.Ended ended) throws IOException {
+    audit = ended.audit();
+    counts = ended.load().counts();
+    levels =
+        made.stream()
+            .map(level -> level.with(ended.load().operations(), detection.toNanos()))
+            .toList();
+    List<Long> eventsNs = made.stream().map(level -> level.times().injectedNs()).toList();
+    ended.write(context.raw(), step, "slow", eventsNs);
+  }
+
+  /**
+   * Lets a level begin that lasts until it is healed, which pauses are not.
+   *
+   * @param scene where; its chance picks the followers
+   * @throws LabException when it cannot be done now
+   */
+  private static Injected inject(SlowLevel level, Scene scene) {
+    int followers = level.followers();
+    String aim = followers == 1 ? "follower" : "follower(" + followers + ")";
+    FaultSpec spec =
+        switch (level.kind()) {
+          case DELAY ->
+              new FaultSpec("slow-link", Map.of("aim", aim, "delay", level.millis() + "ms"));
+          case LINK_CUT -> new FaultSpec("cut", Map.of("aim", "leader", "to", aim));
+          case PAUSES -> throw new IllegalStateException("pauses are several faults, not one");
+        };
+    return FaultKind.fault(spec).inject(scene);
+  }
+
+  /**
+   * Followers to freeze.
+   *
+   * @param scene where; its chance picks them
+   * @throws LabException when there is no leader, or there are not so many
+   */
+  private static List<NodeId> pickFollowers(int followers, Scene scene) {
+    NodeId leader =
+        scene
+            .cluster()
+            .leader(scene.topic(), scene.partition())
+            .orElseThrow(() -> new LabException("no leader"));
+    List<NodeId> picked = new ArrayList<>(scene.running());
+    picked.remove(leader);
+    if (picked.size() < followers) {
+      throw new LabException("not so many followers: " + picked);
+    }
+    while (picked.size() > followers) {
+      picked.remove(scene.random().nextInt(picked.size()));
+    }
+    return picked;
+  }
+}

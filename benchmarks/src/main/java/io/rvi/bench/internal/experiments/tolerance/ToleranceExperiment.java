@@ -1,0 +1,181 @@
+package io.rvi.bench.internal.experiments.tolerance;
+
+import io.rvi.bench.config.Grid;
+import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.CellFinding;
+import io.rvi.bench.experiment.Claims.Claim;
+import io.rvi.bench.experiment.CrashFinding;
+import io.rvi.bench.experiment.DecisionTable;
+import io.rvi.bench.experiment.LossFinding;
+import io.rvi.bench.experiment.LossVariant;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Prediction;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.experiment.Step;
+import io.rvi.bench.experiment.ToleranceTable;
+import io.rvi.bench.internal.analysis.Predictions;
+import io.rvi.bench.internal.analysis.Repetitions;
+import io.rvi.bench.internal.analysis.RunData;
+import io.rvi.bench.internal.engine.Experiment;
+import io.rvi.bench.internal.engine.PlanDraft;
+import io.rvi.bench.internal.engine.Task;
+import io.rvi.bench.internal.engine.Verdict;
+import io.rvi.bench.internal.engine.Verdict.Severity;
+import io.rvi.bench.internal.trial.Estimates;
+import io.rvi.bench.lab.Lab;
+import io.rvi.spi.Setting;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Counts the crashes and disk losses that each cell of the grid tolerates. */
+public final class ToleranceExperiment implements Experiment {
+  /** A kill after which writes resume, with the load around it. */
+  private static final double KILL_S = 1.2;
+
+  /** Appends of a loss trial, its kills, and the disks read after each. */
+  private static final double LOSS_S = 2.5;
+
+  @Override
+  public String name() {
+    return "tolerance";
+  }
+
+  @Override
+  public String summary() {
+    return "crashes and disk losses";
+  }
+
+  @Override
+  public List<Setting<?>> keys() {
+    return ToleranceKeys.all();
+  }
+
+  @Override
+  public void plan(PlanDraft draft) {
+    RunConfig config = draft.config();
+    for (Grid.Point point : draft.points()) {
+      // A crash leaves the page cache intact, so one flush class is enough.
+      if (config.load().crashes() && point.flush() == config.grid().mainFlush()) {
+        List<Cell> cells =
+            variants(config, point).stream()
+                .map(settings -> draft.cell(point, settings).withCrashes(true))
+                .toList();
+        draft.grid(point, cells);
+        if (!cells.get(0).declaresProtocol() && config.experiments().lossRecords() > 0) {
+          draft.note(point.backend() + " skips disk losses: they need a declared protocol");
+        }
+      }
+    }
+  }
+
+  /** One variant for each value of the setting that trades W for L. */
+  private static List<Map<String, String>> variants(RunConfig config, Grid.Point point) {
+    List<Integer> values = config.experiments().minInSyncAt(point.replicas());
+    boolean hasKey =
+        Lab.backend(point.backend()).settings().stream()
+            .anyMatch(setting -> setting.key().equals(Cell.MIN_IN_SYNC));
+    return hasKey && !values.isEmpty()
+        ? values.stream().map(value -> Map.of(Cell.MIN_IN_SYNC, value.toString())).toList()
+        : List.of(Map.of());
+  }
+
+  @Override
+  public List<Prediction> predictions(Plan plan) {
+    return plan.cells().stream().flatMap(cell -> Predictions.of(cell).stream()).toList();
+  }
+
+  @Override
+  public Optional<Task> task(Plan plan, Step step) {
+    if (!(step instanceof Step.CellStep planned)) {
+      return Optional.empty();
+    }
+    Step.CellStep own = Repetitions.of(plan).step(planned);
+    Shape shape = Repetitions.of(plan).shape(planned);
+    Cell cell = own.cell();
+    double seconds =
+        Estimates.start(cell, 1)
+            + 2 * Estimates.READ_BACK_S
+            + crash(shape, cell)
+            + (CellTrial.triesLosses(shape, cell) ? loss(shape, cell, own.fork()) : 0);
+    return Optional.of(
+        new Task(
+            "",
+            cell.crashes() ? seconds : 0,
+            trial -> progress(new CellTrial(trial, shape, own).run())));
+  }
+
+  private static double crash(Shape shape, Cell cell) {
+    int writesResume = Predictions.tolerance(cell).writesResume();
+    boolean stops = writesResume < cell.replicas() - 1;
+    return KILL_S * cell.replicas()
+        + (stops ? Estimates.seconds(shape.resumeMax()) : 0)
+        + Estimates.SERVER_S * cell.replicas();
+  }
+
+  private static double loss(Shape shape, Cell cell, int fork) {
+    LossVariant variant = LossVariant.of(fork);
+    boolean starts = variant.revives() || variant.triesLeftBehind();
+    return LOSS_S
+        + (starts
+            ? Estimates.SERVER_S * cell.replicas() + Estimates.seconds(shape.resumeMax()) / 2
+            : 0);
+  }
+
+  private static String progress(CellFinding finding) {
+    StringBuilder line = new StringBuilder();
+    CrashFinding crash = finding.crash();
+    if (crash != null) {
+
+      line.append(
+          String.format(
+              Locale.ROOT,
+              "writes resumed after %d %s, %d of %d acked records lost",
+              crash.writesResume(),
+              crash.kills().isEmpty()
+                  ? "replicas killed at once"
+                  : "of " + crash.kills().size() + " kills",
+              crash.audit().lost(),
+              crash.audit().acked()));
+    }
+    LossFinding loss = finding.loss();
+    if (loss != null) {
+      line.append(
+          String.format(
+              Locale.ROOT,
+              "; acked records survived %s losses, %s once all had them (%s)",
+              survived(loss, loss.permanentLoss()),
+              survived(loss, loss.permanentLossFull()),
+              loss.variant()));
+    }
+    if (finding.failure() != null) {
+      line.append(line.isEmpty() ? "" : "; ").append("FAILED: ").append(finding.failure());
+    }
+    return line.toString();
+  }
+
+  /** A trial that brought replicas back ended before it could show more. */
+  private static String survived(LossFinding loss, int losses) {
+    return loss.decides(losses) ? Integer.toString(losses) : losses + " or more";
+  }
+
+  @Override
+  public List<Claim> claims(RunData run) {
+    return new ToleranceClaims(run.plan(), run.findings()).judge();
+  }
+
+  @Override
+  public void judge(RunData run, Verdict verdict) {
+    for (ToleranceTable.Row row : ToleranceTable.of(run.plan(), run.findings()).rows()) {
+      verdict.addIf(row.lost() > 0, Severity.UNSAFE, row.cell() + ": PROMISE BROKEN");
+      verdict.addIf(
+          Stream.of(row.writesResume(), row.permanentLoss(), row.permanentLossFull())
+              .anyMatch(DecisionTable.Tolerance::contradicted),
+          Severity.CONTRADICTED,
+          row.cell() + ": the failures tolerated contradict the declared protocol");
+    }
+  }
+}

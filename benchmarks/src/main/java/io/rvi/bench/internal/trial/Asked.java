@@ -1,0 +1,95 @@
+package io.rvi.bench.internal.trial;
+
+import io.rvi.api.Consistency;
+import io.rvi.api.LogClient;
+import io.rvi.api.ReplicatedLog;
+import io.rvi.bench.experiment.TrialException;
+import io.rvi.bench.experiment.Workload;
+import io.rvi.bench.lab.Cluster;
+import io.rvi.bench.load.Operation;
+import io.rvi.bench.load.Tail;
+import io.rvi.spi.StartException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+
+/** The operations of a {@link Workload} on one partition, and whom they take. */
+final class Asked implements Operation, AutoCloseable {
+  /** Records to read from, where a log has fewer. */
+  private static final int FILLED = 1_000;
+
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+  private final Operation operation;
+  private final Runnable end;
+
+  private Asked(Operation operation, Runnable end) {
+    this.operation = operation;
+    this.end = end;
+  }
+
+  /**
+   * Prepares operations.
+   *
+   * @param kind which
+   * @param cluster whose
+   * @param log the partition, of the client that sends
+   * @param payload of each record
+   * @throws StartException when a consumer cannot be connected
+   * @throws TrialException when the log cannot be read or filled
+   */
+  static Asked of(Workload.Kind kind, Cluster cluster, ReplicatedLog log, byte[] payload)
+      throws StartException, TrialException, InterruptedException {
+    return switch (kind) {
+      case APPEND -> new Asked(index -> log.append(payload), () -> {});
+      case VISIBLE -> visible(cluster, log, payload);
+      case READ -> reads(log, payload);
+    };
+  }
+
+  /** The consumer has a client of its own, as one on another machine would. */
+  private static Asked visible(Cluster cluster, ReplicatedLog log, byte[] payload)
+      throws StartException, TrialException, InterruptedException {
+    LogClient consumer = cluster.connect("consumer", Map.of());
+    try {
+      Tail tail = new Tail(consumer.open(log.topic(), log.partition()), records(log));
+      return new Asked(
+          index -> log.append(payload).thenCompose(appended -> tail.read(appended.offset())),
+          () -> {
+            tail.close();
+            consumer.close();
+          });
+    } catch (TrialException | InterruptedException | RuntimeException e) {
+      consumer.close();
+      throw e;
+    }
+  }
+
+  private static Asked reads(ReplicatedLog log, byte[] payload)
+      throws TrialException, InterruptedException {
+    for (long i = records(log); i < FILLED; i++) {
+      var unused = Waiting.result(log.append(payload), PATIENCE, "filling the log");
+    }
+    long records = records(log);
+    SplittableRandom random = new SplittableRandom(records);
+    // A bound of one byte is one record; only the sender draws.
+    return new Asked(
+        index -> log.read(random.nextLong(records), 1, Consistency.COMMITTED), () -> {});
+  }
+
+  private static long records(ReplicatedLog log) throws TrialException, InterruptedException {
+    return Waiting.result(
+        log.highWatermark(Consistency.COMMITTED), PATIENCE, "asking for the log's end");
+  }
+
+  @Override
+  public CompletableFuture<?> start(long index) {
+    return operation.start(index);
+  }
+
+  @Override
+  public void close() {
+    end.run();
+  }
+}

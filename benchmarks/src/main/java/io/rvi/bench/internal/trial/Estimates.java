@@ -1,0 +1,62 @@
+package io.rvi.bench.internal.trial;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Replication;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.load.warmup.WarmUpLimits;
+import java.time.Duration;
+
+/** Typical durations on an idle two-core machine, in seconds. */
+public final class Estimates {
+  /** Starting a cluster: what does not depend on its size, and each server's share. */
+  private static final double CLUSTER_S = 0.5;
+
+  public static final double SERVER_S = 0.5;
+
+  /** Reading everything back, and closing the cluster. */
+  public static final double READ_BACK_S = 1;
+
+  /** More watching where it may take a while until an event is noticed. */
+  public static final double UNNOTICED_S = 0.6;
+
+  /** What was only cut or frozen is level again soon; what was killed starts a JVM first. */
+  public static final double HEAL_S = 0.3;
+
+  public static final double RESTART_S = 1.6;
+
+  /** Warming until steady, for each JVM: the nodes and the client. */
+  private static final double WARM_JVM_S = 7;
+
+  private static final double MAJORITY_WARM_JVM_S = 45;
+
+  /** Warming one more load shape until steady. */
+  private static final double FURTHER_SHAPE_S = 30;
+
+  private Estimates() {}
+
+  /** Starting a cluster. */
+  public static double start(Cell cell, int zooKeepers) {
+    int servers = cell.replicas() + (cell.declaration().zooKeeper() ? zooKeepers : 0);
+    return CLUSTER_S + SERVER_S * servers;
+  }
+
+  /** Warming a fresh cluster. */
+  public static double warmUp(Shape shape, Cell cell) {
+    double jvm = Replication.of(cell) == Replication.MAJORITY ? MAJORITY_WARM_JVM_S : WARM_JVM_S;
+    return within(shape.warmUpLimits(), jvm * (cell.replicas() + 1));
+  }
+
+  /** Warming a warm cluster for another load. */
+  public static double furtherWarmUp(Shape shape) {
+    return within(shape.warmUpLimits().forFurtherShape(), FURTHER_SHAPE_S);
+  }
+
+  /** A duration in seconds. */
+  public static double seconds(Duration duration) {
+    return duration.toMillis() / 1_000.0;
+  }
+
+  private static double within(WarmUpLimits limits, double likely) {
+    return Math.max(seconds(limits.min()), Math.min(likely, seconds(limits.max())));
+  }
+}

@@ -1,0 +1,212 @@
+package io.rvi.bench.internal.trial;
+
+import io.rvi.api.ReplicatedLog;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.CellCluster;
+import io.rvi.bench.experiment.LoadConditions;
+import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.experiment.RawFiles;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.experiment.Step;
+import io.rvi.bench.experiment.TrialException;
+import io.rvi.bench.lab.Cluster;
+import io.rvi.bench.load.Arrivals;
+import io.rvi.bench.load.ClosedLoop;
+import io.rvi.bench.load.ClosedLoopPlan;
+import io.rvi.bench.load.LoadClock;
+import io.rvi.bench.load.LoadResult;
+import io.rvi.bench.load.OpenLoop;
+import io.rvi.bench.load.OpenLoopPlan;
+import io.rvi.bench.load.Operation;
+import io.rvi.bench.load.OperationLog;
+import io.rvi.bench.load.Outcome;
+import io.rvi.bench.load.OutcomeCounts;
+import io.rvi.bench.load.Rounds;
+import io.rvi.bench.load.RunningLoad;
+import io.rvi.bench.load.warmup.WarmUpLoad;
+import io.rvi.spi.StartException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+import org.HdrHistogram.Histogram;
+
+/**
+ * The loads of one shape on one partition: an open loop for latency and a full pipeline for
+ * throughput. The caller warms the cluster and then runs the rounds, between those of other
+ * partitions.
+ */
+public final class LoadTrial implements AutoCloseable {
+  public static final String TOPIC = "load";
+
+  /** Records in flight at full speed: several full requests, far below the client's bound. */
+  public static final int PIPELINE_DEPTH = 256;
+
+  /** This fraction of a round at full speed is not counted. */
+  private static final int SATURATION_LEAD_IN_PART = 3;
+
+  /** Over delayed links a full pipeline completes in waves, and a rate needs many of them. */
+  private static final int SATURATION_ROUND_TRIPS = 30;
+
+  private static final int BURST_ROUND_TRIPS = 8;
+
+  private static final int OWN_QUANTILES = 200;
+  private static final double PERCENT = 100;
+
+  /** An open loop overflows when it is this many seconds of its rate behind. */
+  private static final int BEHIND_MAX_S = 5;
+
+  /** Reading every thread's CPU time takes milliseconds, which must not show in the p99. */
+  private static final long WATCH_AHEAD_NS = 50_000_000;
+
+  private final Cluster cluster;
+  private final Shape shape;
+  private final Duration deadline;
+  private final Duration roundTrip;
+  private final long seed;
+  private final Operation append;
+  private final Asked asked;
+  private final LoadWatch watch;
+  private final List<LoadResult> rounds = new ArrayList<>();
+  private final List<ClosedLoop.Result> saturations = new ArrayList<>();
+  private long startEpochMs;
+
+  public LoadTrial(Cluster cluster, ReplicatedLog log, Cell cell, Shape shape, long seed)
+      throws StartException, TrialException, InterruptedException {
+    byte[] payload = new byte[cell.recordBytes()];
+    new SplittableRandom(seed).nextBytes(payload);
+    this.cluster = cluster;
+    this.shape = shape;
+    this.deadline = CellCluster.deadline(cell);
+    this.roundTrip =
+        Duration.ofNanos(shape.delay(cell).map(delay -> Math.round(2 * delay.meanNs())).orElse(0L));
+    this.seed = seed;
+    this.append = index -> log.append(payload);
+    this.watch = new LoadWatch(cluster, log.topic());
+    this.asked = Asked.of(shape.workloadOrAppends().kind(), cluster, log, payload);
+  }
+
+  public WarmUpLoad closedLoop() {
+    return WarmUpLoad.closedLoop(asked, deadline);
+  }
+
+  public WarmUpLoad openLoop() {
+    return WarmUpLoad.openLoop(asked, arrivals(), deadline);
+  }
+
+  public WarmUpLoad saturation() {
+    return WarmUpLoad.saturation(append, PIPELINE_DEPTH, deadline)
+        .lasting(roundTrip.multipliedBy(BURST_ROUND_TRIPS));
+  }
+
+  /**
+   * Append latency before links are delayed: the implementation's own time, which a prediction from
+   * the links alone lacks.
+   *
+   * @return evenly spaced quantiles, in nanoseconds
+   */
+  public List<Long> ownTimes() throws InterruptedException {
+    Histogram response =
+        new OpenLoop(plan(shape.warmUp(), shape.ownTime()), append, LoadClock.system())
+            .run()
+            .response(Outcome.COMMITTED);
+    return IntStream.range(0, OWN_QUANTILES)
+        .mapToObj(i -> response.getValueAtPercentile(PERCENT * (i + 0.5) / OWN_QUANTILES))
+        .toList();
+  }
+
+  /** Runs one round of the open loop and returns its operations. */
+  public OperationLog latencyRound() throws IOException, InterruptedException {
+    if (rounds.isEmpty()) {
+      watch.beforeFirstRound();
+      startEpochMs = System.currentTimeMillis();
+    }
+    OpenLoopPlan plan = plan(perRound(shape.warmUp()), perRound(shape.measured()));
+    try (RunningLoad running = RunningLoad.start(plan, asked)) {
+      LoadClock clock = LoadClock.system();
+      long leadInLeftNs = plan.warmUp().toNanos() - running.loop().elapsedNs();
+      clock.parkUntil(clock.nowNs() + leadInLeftNs - WATCH_AHEAD_NS);
+      watch.start();
+      LoadResult round = running.await();
+      watch.stop();
+      ClusterWarmUp.requireAllNodes(cluster);
+      rounds.add(round);
+      return round.operations();
+    }
+  }
+
+  /** Runs one round at full speed. */
+  public void throughputRound() throws InterruptedException {
+    Duration length =
+        Collections.max(
+            List.of(perRound(shape.saturation()), roundTrip.multipliedBy(SATURATION_ROUND_TRIPS)));
+    Duration leadIn = length.dividedBy(SATURATION_LEAD_IN_PART);
+    ClosedLoopPlan plan =
+        new ClosedLoopPlan(PIPELINE_DEPTH, leadIn, length.minus(leadIn), deadline);
+    saturations.add(new ClosedLoop(plan, append).saturate());
+    ClusterWarmUp.requireAllNodes(cluster);
+  }
+
+  /**
+   * Joins the rounds and writes their raw files.
+   *
+   * @param name of the files of operations, without their extensions
+   * @param pauseLogs where the JVMs' pause logs go
+   * @throws TrialException when a load committed nothing
+   */
+  public LoadFinding finish(RawFiles raw, Step step, String name, LoadWatch.Place pauseLogs)
+      throws TrialException, IOException {
+    Rounds all = new Rounds(rounds);
+    LoadResult load = all.joined(plan(shape.warmUp(), shape.measured()));
+    new LoadFiles(load, startEpochMs, List.of()).write(raw, step, name);
+    Map<Outcome, Long> counts = new EnumMap<>(Outcome.class);
+    for (ClosedLoop.Result round : saturations) {
+      round.counts().byOutcome().forEach((how, count) -> counts.merge(how, count, Long::sum));
+    }
+    double throughput =
+        saturations.stream().mapToDouble(ClosedLoop.Result::committedPerSecond).average().orElse(0);
+    if (all.achievedPerSecond() == 0 && load.counts().of(Outcome.COMMITTED) == 0) {
+      throw nothingCommitted("the open loop", load.counts());
+    }
+    if (!saturations.isEmpty() && throughput == 0) {
+      throw nothingCommitted("the load at full speed", new OutcomeCounts(counts));
+    }
+    LoadConditions conditions = watch.conditions(load.sender(), pauseLogs);
+    return LoadFinding.of(load, throughput, new OutcomeCounts(counts), conditions)
+        .withRate(all.achievedPerSecond(), all.saturated());
+  }
+
+  private static TrialException nothingCommitted(String load, OutcomeCounts counts) {
+    return new TrialException(
+        load
+            + " committed nothing ("
+            + counts.failures()
+            + " operations failed); check the free space of the work directory, or measure for"
+            + " longer",
+        null);
+  }
+
+  private Duration perRound(Duration whole) {
+    return whole.dividedBy(shape.roundsOrOne());
+  }
+
+  /** Random arrivals differ from round to round. */
+  private Arrivals arrivals() {
+    return shape.workloadOrAppends().arrivals(shape.ratePerSecond(), seed + rounds.size());
+  }
+
+  private OpenLoopPlan plan(Duration uncounted, Duration counted) {
+    int inFlightMax = (int) Math.ceil(BEHIND_MAX_S * shape.ratePerSecond());
+    return new OpenLoopPlan(arrivals(), uncounted, counted, inFlightMax, deadline);
+  }
+
+  @Override
+  public void close() {
+    asked.close();
+  }
+}

@@ -1,0 +1,190 @@
+package io.rvi.bench.internal.trial;
+
+import com.sun.management.OperatingSystemMXBean;
+import io.rvi.api.NodeId;
+import io.rvi.api.TopicDescription;
+import io.rvi.bench.experiment.JvmPauses;
+import io.rvi.bench.experiment.LoadConditions;
+import io.rvi.bench.experiment.ProcessorUse;
+import io.rvi.bench.lab.Cluster;
+import io.rvi.bench.lab.LabException;
+import io.rvi.bench.lab.PauseLog;
+import io.rvi.bench.lab.ThreadTimes;
+import io.rvi.bench.load.SenderCost;
+import java.io.IOException;
+import java.lang.management.GarbageCollectorMXBean;
+import java.lang.management.ManagementFactory;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Records the {@link LoadConditions} of one partition's load, summed over its rounds. It samples
+ * the client and the replicas at the start and end of each round, never in between.
+ */
+final class LoadWatch {
+  /** Far above what a JVM says of its safepoints in the longest load. */
+  private static final long LOG_BYTES_MAX = 16L << 20;
+
+  private static final long NS_PER_MS = 1_000_000;
+
+  private final Cluster cluster;
+  private final String topic;
+  private final Map<NodeId, Long> logOffsets = new TreeMap<>();
+  private final Map<NodeId, String> pauseLogs = new TreeMap<>();
+  private final Map<String, Long> pids = new LinkedHashMap<>();
+  private final Map<String, ThreadTimes> threads = new LinkedHashMap<>();
+  private final Map<String, ProcessorUse> uses = new LinkedHashMap<>();
+  private @Nullable Long epochBefore;
+  private @Nullable Long epochAfter;
+
+  // A sum that lacks a process or a round would be too small, so none is reported then.
+  private boolean isCpuTimeComplete = true;
+  private long startNs;
+  private long startCpuNs;
+  private long startCollectorMs;
+  private long measuredNs;
+  private long cpuNs;
+  private long collectorNs;
+
+  LoadWatch(Cluster cluster, String topic) {
+    this.cluster = cluster;
+    this.topic = topic;
+  }
+
+  /** Notes the partition's epoch and replicas. */
+  void beforeFirstRound() {
+    Optional<TopicDescription.Partition> partition = partition();
+    epochBefore = partition.map(TopicDescription.Partition::epoch).orElse(null);
+    pids.put(JvmPauses.HARNESS, ProcessHandle.current().pid());
+    for (NodeId node :
+        partition.map(TopicDescription.Partition::replicas).orElse(cluster.nodes())) {
+      cluster
+          .pid(node)
+          .ifPresent(
+              pid -> {
+                pids.put(node.toString(), pid);
+                pauseLogs.put(node, "");
+              });
+    }
+  }
+
+  /** Called when the counted part of a round begins. */
+  void start() throws IOException {
+    for (NodeId node : pauseLogs.keySet()) {
+      logOffsets.put(node, Files.size(PauseLog.of(cluster, node)));
+    }
+    threads.clear();
+    pids.forEach((name, pid) -> ThreadTimes.of(pid).ifPresent(now -> threads.put(name, now)));
+    startCollectorMs = collectorMs();
+    startCpuNs = processorNs();
+    startNs = System.nanoTime();
+  }
+
+  /** Called when a round has ended. */
+  void stop() throws IOException {
+    measuredNs += System.nanoTime() - startNs;
+    long roundCpuNs = processorNs() - startCpuNs;
+    cpuNs += roundCpuNs;
+    collectorNs += (collectorMs() - startCollectorMs) * NS_PER_MS;
+    // The sender's thread has ended by now, so only the process's total includes its time.
+    pids.forEach(
+        (name, pid) -> addCpuTime(name, pid, name.equals(JvmPauses.HARNESS) ? roundCpuNs : 0));
+    for (Map.Entry<NodeId, Long> offset : logOffsets.entrySet()) {
+      NodeId node = offset.getKey();
+      pauseLogs.merge(node, part(PauseLog.of(cluster, node), offset.getValue()), String::concat);
+    }
+    epochAfter = partition().map(TopicDescription.Partition::epoch).orElse(null);
+  }
+
+  /** Sums up the rounds, and keeps each replica's pause log as a raw file. */
+  LoadConditions conditions(SenderCost sender, Place place) throws IOException {
+    List<JvmPauses> jvms = new ArrayList<>();
+    jvms.add(new JvmPauses(JvmPauses.HARNESS, collectorNs, collectorNs, 0));
+    for (Map.Entry<NodeId, String> log : pauseLogs.entrySet()) {
+      Files.writeString(
+          place.file(log.getKey() + ".gc.log"), log.getValue(), StandardCharsets.ISO_8859_1);
+      jvms.add(JvmPauses.of(log.getKey().toString(), log.getValue()));
+    }
+    OptionalDouble cores = sender.cores();
+    return new LoadConditions(
+        measuredNs,
+        sender.realTime(),
+        cores.isPresent() ? cores.getAsDouble() : null,
+        startCpuNs < 0 ? null : (double) cpuNs / measuredNs,
+        epochBefore == null || epochAfter == null ? null : epochAfter - epochBefore,
+        jvms,
+        isCpuTimeComplete ? List.copyOf(uses.values()) : null,
+        Runtime.getRuntime().availableProcessors());
+  }
+
+  private void addCpuTime(String process, long pid, long atLeastNs) {
+    ThreadTimes before = threads.get(process);
+    ThreadTimes now = ThreadTimes.of(pid).orElse(null);
+    if (before == null || now == null) {
+      isCpuTimeComplete = false;
+      return;
+    }
+    ThreadTimes.Spent spent = now.since(before);
+    ProcessorUse sum = uses.getOrDefault(process, new ProcessorUse(process, 0, 0));
+    uses.put(
+        process,
+        new ProcessorUse(
+            process,
+            sum.ranNs() + Math.max(atLeastNs, spent.ranNs()),
+            sum.waitedNs() + spent.waitedNs()));
+  }
+
+  /** Empty if the cluster names no leader, which marks the load. */
+  private Optional<TopicDescription.Partition> partition() {
+    try {
+      return cluster
+          .describe(topic)
+          .flatMap(description -> description.partitions().stream().findFirst())
+          .filter(partition -> partition.leader().isPresent());
+    } catch (LabException e) {
+      return Optional.empty();
+    }
+  }
+
+  private static String part(Path log, long from) throws IOException {
+    try (FileChannel channel = FileChannel.open(log)) {
+      long length = Math.min(channel.size() - from, LOG_BYTES_MAX);
+      // A node that was started anew meanwhile has a new log, all of it of this load.
+      long begin = length < 0 ? 0 : from;
+      ByteBuffer bytes = ByteBuffer.allocate((int) (length < 0 ? channel.size() : length));
+      while (bytes.hasRemaining() && channel.read(bytes, begin + bytes.position()) >= 0) {
+        // One read may return less.
+      }
+      return new String(bytes.array(), 0, bytes.position(), StandardCharsets.ISO_8859_1);
+    }
+  }
+
+  private static long collectorMs() {
+    return ManagementFactory.getGarbageCollectorMXBeans().stream()
+        .mapToLong(GarbageCollectorMXBean::getCollectionTime)
+        .filter(ms -> ms > 0)
+        .sum();
+  }
+
+  private static long processorNs() {
+    return ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getProcessCpuTime();
+  }
+
+  /** Where raw files of the load's step go. */
+  @FunctionalInterface
+  public interface Place {
+    /** The place of a file, whose directory exists on return. */
+    Path file(String name) throws IOException;
+  }
+}

@@ -1,0 +1,251 @@
+package io.rvi.bench.internal.trial;
+
+import io.rvi.api.Consistency;
+import io.rvi.api.LogClient;
+import io.rvi.api.NodeId;
+import io.rvi.bench.check.Checker;
+import io.rvi.bench.check.HistoryClock;
+import io.rvi.bench.check.HistoryEvent;
+import io.rvi.bench.check.HistoryWriter;
+import io.rvi.bench.check.LogScan;
+import io.rvi.bench.check.RecordedProducer;
+import io.rvi.bench.experiment.AckAudit;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.CellCluster;
+import io.rvi.bench.experiment.RawFiles;
+import io.rvi.bench.experiment.Step;
+import io.rvi.bench.experiment.TopicCreation;
+import io.rvi.bench.experiment.TrialException;
+import io.rvi.bench.lab.Cluster;
+import io.rvi.bench.lab.ClusterSpec;
+import io.rvi.bench.lab.Lab;
+import io.rvi.bench.lab.fault.Health;
+import io.rvi.bench.lab.fault.Scene;
+import io.rvi.bench.load.Arrivals;
+import io.rvi.bench.load.LoadResult;
+import io.rvi.bench.load.OpenLoop;
+import io.rvi.bench.load.OpenLoopPlan;
+import io.rvi.bench.load.RunningLoad;
+import io.rvi.spi.Capability;
+import io.rvi.spi.StartException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.SplittableRandom;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A cluster under one open loop on one partition, for trials that come one after the other. Every
+ * append is in a history that is judged at the end.
+ */
+public final class LoadedCluster implements AutoCloseable {
+  /** The one partition. */
+  public static final int PARTITION = 0;
+
+  /** From the begin of the load to its first ack, and from restart to the first ack after it. */
+  public static final Duration SERVING_MAX = Duration.ofSeconds(30);
+
+  private static final int IN_FLIGHT_MAX = 100_000;
+
+  /** For the cluster to be level again after an event. */
+  public static final Duration LEVEL_MAX = Duration.ofSeconds(60);
+
+  private static final Duration READ_BACK_MAX = Duration.ofSeconds(60);
+
+  private final Cluster cluster;
+  private final String topic;
+  private final HistoryWriter history;
+  private final Path historyFile;
+  private final RecordedProducer producer;
+  private final RunningLoad load;
+  private final long startEpochMs;
+
+  /**
+   * An open loop.
+   *
+   * @param ratePerSecond appends a second
+   * @param max how long it goes on at the most: a session ends before or is at fault
+   */
+  public record Load(double ratePerSecond, Duration max) {}
+
+  /** Starts the load on a running cluster, which {@link #close} then ends. */
+  public LoadedCluster(
+      Cluster cluster, LogClient client, Cell cell, String topic, Load planned, Path historyFile)
+      throws TrialException, IOException, InterruptedException {
+    this.cluster = cluster;
+    this.topic = topic;
+    this.historyFile = historyFile;
+
+    TopicCreation.await(client, topic, cell.replicas());
+    List<String> replicas = cluster.nodes().stream().map(NodeId::toString).toList();
+    this.history =
+        new HistoryWriter(historyFile, new HistoryEvent.Begun(topic + "-" + PARTITION, replicas));
+    this.producer =
+        new RecordedProducer(
+            client.open(topic, PARTITION), 0, cell.recordBytes(), history, HistoryClock::nowNs);
+    OpenLoopPlan plan =
+        new OpenLoopPlan(
+            new Arrivals.Constant(planned.ratePerSecond()),
+            Duration.ZERO,
+            planned.max(),
+            IN_FLIGHT_MAX,
+            CellCluster.deadline(cell));
+    this.startEpochMs = System.currentTimeMillis();
+    this.load = RunningLoad.start(plan, index -> producer.append(HistoryClock.nowNs()));
+  }
+
+  /**
+   * Starts a cluster and its load.
+   *
+   * @param lab where; the cluster is closed if this does not come to an end
+   * @param spec the cluster
+   * @param cell the cell that it is of
+   * @param topic the topic under load, made here
+   * @param planned the load
+   * @param historyFile where every append is recorded
+   * @throws StartException when the cluster does not start
+   * @throws TrialException when the topic can't be created
+   * @throws IOException when the history can't be written
+   * @throws InterruptedException when the thread is interrupted
+   */
+  public static LoadedCluster start(
+      Lab lab, ClusterSpec spec, Cell cell, String topic, Load planned, Path historyFile)
+      throws StartException, TrialException, IOException, InterruptedException {
+    Cluster cluster = lab.start(spec);
+    try {
+      return new LoadedCluster(
+          cluster, cluster.connect("load", Map.of()), cell, topic, planned, historyFile);
+    } catch (StartException | TrialException | IOException | RuntimeException e) {
+      cluster.close();
+      throw e;
+    }
+  }
+
+  public Cluster cluster() {
+    return cluster;
+  }
+
+  public OpenLoop loop() {
+    return load.loop();
+  }
+
+  /**
+   * Where faults happen to it.
+   *
+   * @param seed picks among equals
+   */
+  public Scene scene(long seed) {
+    return new Scene(cluster, topic, PARTITION, new SplittableRandom(seed));
+  }
+
+  /**
+   * Waits until all replicas are in sync.
+   *
+   * @param when for the message
+   * @throws TrialException when they are not in time
+   */
+  public void awaitLevel(String when) throws TrialException {
+    awaitLevel(cluster, topic, when);
+  }
+
+  /**
+   * Waits until all replicas of a topic are in sync.
+   *
+   * @param cluster whose
+   * @param topic which
+   * @param when for the message
+   * @throws TrialException when they are not in time
+   */
+  public static void awaitLevel(Cluster cluster, String topic, String when) throws TrialException {
+    String complaint = new Health(cluster, topic).await(LEVEL_MAX).orElse("");
+    if (!complaint.isEmpty()) {
+      throw new TrialException("replicas did not catch up  " + when + ": " + complaint, null);
+    }
+  }
+
+  /**
+   * Ends the load, reads everything back and judges it.
+   *
+   * @return the verdict and the load
+   * @throws StartException when the reader cannot be connected
+   * @throws IOException when the history can't be written or read
+   * @throws InterruptedException when the thread is interrupted
+   */
+  public Ended end() throws StartException, IOException, InterruptedException {
+    LoadResult result = load.stop();
+    producer.close();
+    boolean linearizable = cluster.backend().capabilities().contains(Capability.LINEARIZABLE_READS);
+    try (history;
+        LogClient reader = cluster.connect("reader", Map.of())) {
+      // A scan that does not reach the end is in the history; what it lacks is then unavailable.
+      String unused =
+          new LogScan(history, HistoryClock::nowNs)
+              .live(
+                  reader.open(topic, PARTITION),
+                  "reader",
+                  linearizable ? Consistency.LINEARIZABLE : Consistency.COMMITTED,
+                  READ_BACK_MAX);
+    }
+    return new Ended(AckAudit.of(Checker.check(historyFile)), result, startEpochMs);
+  }
+
+  /**
+   * A load that has ended.
+   *
+   * @param audit the verdict on it
+   * @param load what became of its operations
+   * @param startEpochMs when it began, wall clock
+   */
+  public record Ended(AckAudit audit, LoadResult load, long startEpochMs) {
+    /**
+     * Writes its operations, as an interval log and one by one.
+     *
+     * @param raw where to
+     * @param step which
+     * @param name of the files, without their ends
+     * @param eventsNs when something was done to the cluster, after the begin of the load
+     */
+    public void write(RawFiles raw, Step step, String name, List<Long> eventsNs)
+        throws IOException {
+      new LoadFiles(load, startEpochMs, eventsNs).write(raw, step, name);
+    }
+  }
+
+  /**
+   * Ends load and cluster.
+   *
+   * @throws IOException when the history could not be written to its end
+   */
+  @Override
+  public void close() throws IOException {
+    load.close();
+    producer.close();
+    try (cluster) {
+      history.close();
+    }
+  }
+
+  /** The progress line of a cluster that went through several events. */
+  public static String progress(
+      String events, long voids, @Nullable AckAudit audit, @Nullable String failure) {
+    return String.format(
+        Locale.ROOT,
+        "%s, %d of them void; %d of %d acked records lost%s",
+        events,
+        voids,
+        audit == null ? 0 : audit.lost(),
+        audit == null ? 0 : audit.acked(),
+        failure == null ? "" : "; FAILED: " + failure);
+  }
+
+  /** Waits until an append sent after {@code sinceNs} is acknowledged. */
+  public static void awaitAck(OpenLoop loop, long sinceNs, String otherwise)
+      throws TrialException, InterruptedException {
+    if (!Waiting.until(() -> loop.committedSince(sinceNs), SERVING_MAX)) {
+      throw new TrialException(otherwise + " within " + SERVING_MAX.toSeconds() + " s", null);
+    }
+  }
+}

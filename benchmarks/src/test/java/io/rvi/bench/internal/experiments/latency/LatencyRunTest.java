@@ -1,0 +1,141 @@
+package io.rvi.bench.internal.experiments.latency;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.rvi.api.Flush;
+import io.rvi.api.LogClient;
+import io.rvi.api.TopicDescription;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.CellCluster;
+import io.rvi.bench.experiment.CellFinding;
+import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Progress;
+import io.rvi.bench.experiment.Runner;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.experiment.Step;
+import io.rvi.bench.experiment.TopicCreation;
+import io.rvi.bench.internal.trial.ClusterWarmUp;
+import io.rvi.bench.internal.trial.LoadTrial;
+import io.rvi.bench.lab.Cluster;
+import io.rvi.bench.lab.Heaps;
+import io.rvi.bench.lab.Lab;
+import io.rvi.bench.lab.PauseLog;
+import io.rvi.bench.lab.Topology;
+import io.rvi.bench.load.warmup.WarmUpCurve;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Replica counts that share one warm cluster. */
+@SuppressWarnings("deprecation") // Also covers the released facade.
+final class LatencyRunTest {
+  private static final Duration SHORT = Duration.ofMillis(300);
+  private static final Shape SHAPE =
+      new Shape(200, SHORT, SHORT, Duration.ZERO, Duration.ofSeconds(5), 0, null, null, null, 3);
+
+  @TempDir private Path directory;
+
+  @Test
+  void shouldPlanOneClusterForEachBackendSettingsAndRepetition() {
+    Cell isr1 = cell("isr", 1, Map.of());
+    Cell isr3 = cell("isr", 3, Map.of());
+    Cell strict = cell("isr", 3, Map.of(Cell.MIN_IN_SYNC, "2"));
+    Cell raft = cell("raft", 3, Map.of());
+
+    List<Step> steps =
+        Plan.of("test", 1, 2, SHAPE, List.of(isr1, isr3, strict, raft), null).steps();
+
+    assertThat(steps).filteredOn(Step.CellStep.class::isInstance).hasSize(8);
+    assertThat(steps)
+        .filteredOn(Step.LoadStep.class::isInstance)
+        .hasSize(6)
+        .contains(
+            Step.LoadStep.of(List.of(isr1, isr3), 1),
+            Step.LoadStep.of(List.of(strict), 1),
+            Step.LoadStep.of(List.of(raft), 1));
+  }
+
+  @Test
+  void shouldWarmOnceAndGiveEachCellOneFindingWithLoadAndCrashes() throws Exception {
+    Map<String, String> settings =
+        Map.of("memory.replication", "in-sync", "failureDetection", "100ms");
+
+    List<CellFinding> found = run(cell("memory", 1, settings), cell("memory", 2, settings));
+
+    assertThat(found).hasSize(2);
+    WarmUpCurve curve = Objects.requireNonNull(found.get(0).load()).warmUp();
+    for (CellFinding finding : found) {
+      assertThat(finding.failure()).isNull();
+      assertThat(finding.crash()).isNotNull();
+      LoadFinding load = Objects.requireNonNull(finding.load());
+      assertThat(load.p50().samples()).isEqualTo(60);
+      assertThat(load.warmUp()).isNotNull().isSameAs(curve);
+    }
+  }
+
+  @Test
+  void shouldFailACellThatCommitsNothing() throws Exception {
+    Cell refusing = cell("memory", 1, Map.of("record.bytes.max", "1KiB")).withCrashes(false);
+
+    CellFinding finding = run(refusing).get(0);
+
+    assertThat(finding.load()).isNull();
+    assertThat(finding.failure()).contains("committed nothing");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"isr", "raft"})
+  void shouldPlaceTopicsTogetherWatchTheNodesAndFailWhenOneIsLost(String backend) throws Exception {
+    Map<String, String> patient = Map.of("failureDetection", "3s");
+    Cell cell = new Cell(backend, 3, Flush.NONE, 64, Topology.PROCESSES, patient, false);
+    try (Lab lab = Lab.open(directory);
+        Cluster cluster = lab.start(CellCluster.spec(cell).startingOften());
+        LogClient client = cluster.connect("load", Map.of())) {
+      TopicCreation.await(client, "wide", 3);
+      TopicCreation.awaitBeside(cluster, client, "narrow", 1, "wide");
+      TopicDescription.Partition wide = client.describe("wide").get().partitions().get(0);
+      assertThat(client.describe("narrow").get().partitions().get(0).replicas())
+          .containsExactly(wide.replicas().get(0));
+
+      Heaps.collect(cluster);
+      assertThat(PauseLog.of(cluster, wide.replicas().get(0))).content().contains("System.gc()");
+
+      try (LoadTrial trial = new LoadTrial(cluster, client.open("wide", 0), cell, SHAPE, 1)) {
+        WarmUpCurve cold =
+            ClusterWarmUp.of(cluster, SHAPE.warmUpLimits()).apply(trial.closedLoop());
+        assertThat(cold.windows().get(0).compilationMs()).isPositive();
+
+        cluster.kill(wide.replicas().get(2));
+        String lost = "node " + wide.replicas().get(2) + " was lost under load";
+        assertThatThrownBy(trial::latencyRound).hasMessageContaining(lost);
+      }
+    }
+  }
+
+  private static Cell cell(String backend, int replicas, Map<String, String> settings) {
+    return new Cell(backend, replicas, Flush.NONE, 2_048, Topology.EMBEDDED, settings, true);
+  }
+
+  private List<CellFinding> run(Cell... cells) throws Exception {
+    try (Lab lab = Lab.open(directory.resolve("lab"))) {
+      return new Runner(lab, directory, UnaryOperator.identity(), this::raw, Progress.SILENT)
+          .run(Plan.of("test", 1, 1, SHAPE, List.of(cells), null))
+          .cells();
+    }
+  }
+
+  private Path raw(Step step, String name) throws IOException {
+    return Files.createDirectories(directory.resolve(step.name())).resolve(name);
+  }
+}

@@ -1,0 +1,11 @@
+package io.rvi.spi;
+
+/** A backend's acknowledgement rule. It selects the predictions, baseline and claims that apply. */
+public enum ReplicationProtocol {
+  /** Waits for every in-sync replica; setting {@code min.insync.replicas} is the smallest set. */
+  IN_SYNC_SET,
+  /** Waits for a majority of the replicas. */
+  MAJORITY,
+  /** Unknown, or another rule: the backend is measured but not compared with theory. */
+  UNDECLARED
+}
