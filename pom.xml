@@ -53,6 +53,7 @@
     <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
     <commonmark.version>0.33.0</commonmark.version>
+    <jsoup.version>1.24.1</jsoup.version>
 
     <!-- Checks. Newer Error Prone, google-java-format and Checkstyle need a JDK later than 17. -->
     <errorprone.version>2.42.0</errorprone.version>
@@ -126,6 +127,7 @@
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit6</artifactId><version>${archunit.version}</version></dependency>
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${assertj.version}</version></dependency>
       <dependency><groupId>org.commonmark</groupId><artifactId>commonmark</artifactId><version>${commonmark.version}</version></dependency>
+      <dependency><groupId>org.jsoup</groupId><artifactId>jsoup</artifactId><version>${jsoup.version}</version></dependency>
     </dependencies>
   </dependencyManagement>
 

@@ -1,31 +1,24 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.campaign.FaultFinding;
 import io.rvi.bench.config.ParitySheet;
 import io.rvi.bench.config.RunConfig;
-import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.analysis.RunData;
+import io.rvi.bench.internal.document.TextRenderer;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.internal.engine.RunInputs;
+import io.rvi.bench.internal.engine.RunReport;
 import io.rvi.bench.internal.engine.StepRunner;
 import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.internal.engine.Verdict;
-import io.rvi.bench.internal.experiments.faults.FaultTrials;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.Calibration;
 import io.rvi.bench.report.Conditions;
-import io.rvi.bench.report.Derived;
-import io.rvi.bench.report.FaultFiles;
-import io.rvi.bench.report.FaultTable;
 import io.rvi.bench.report.Rederivation;
-import io.rvi.bench.report.ReportFiles;
 import io.rvi.bench.report.RunJson;
-import io.rvi.bench.report.RunSummary;
-import io.rvi.bench.report.SideTable;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.BundleIndex;
 import io.rvi.bench.result.BundleWriter;
@@ -35,10 +28,8 @@ import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -173,34 +164,15 @@ final class RunSession {
   private int conclude(Plan plan, Findings findings, BundleWriter writer, boolean json)
       throws IOException {
     RunData run = new RunData(plan, findings, writer.directory());
-    List<FaultFinding> faults = FaultTrials.judged(run);
-    List<SideTable> sideTables = new ArrayList<>(ReportFiles.sideTables(plan, findings));
-    sideTables.addAll(FaultTable.of(faults));
+
     writer.add(Section.RAW, "findings.json", RunJson.write(findings));
     String digest = writer.seal();
-    Derived derived = Derived.of(writer.directory(), plan, findings);
-    DecisionTable table = derived.table();
+
     Verdict verdict = Verdict.of(run, config, Environment.isInMemory(config.work()));
-    derived.write(writer);
-    if (!faults.isEmpty()) {
-      writer.add(Section.DERIVED, "faults.json", FaultFiles.json(faults));
-      writer.add(Section.DERIVED, "faults.csv", FaultFiles.csv(faults));
-    }
-    Conditions conditions =
-        Conditions.of(
-            new Conditions.Standing(writer.id(), digest, verdict.validity(), verdict.reasons()),
-            written(writer, Conditions.CONFIG_PATH),
-            written(writer, Conditions.ENV_PATH));
-    Map<String, String> report =
-        ReportFiles.of(
-            derived,
-            conditions,
-            written(writer, RunJson.PLAN_PATH),
-            written(writer, Conditions.PARITY_PATH),
-            sideTables);
-    for (Map.Entry<String, String> entry : report.entrySet()) {
-      writer.add(Section.REPORT, entry.getKey(), entry.getValue());
-    }
+    RunReport report = new RunReport(run);
+    report.write(
+        writer,
+        new Conditions.Standing(writer.id(), digest, verdict.validity(), verdict.reasons()));
     writer.addTop("README.md", BundleReadme.text(writer.id(), digest));
     writer.addTop(
         "CITATION.cff",
@@ -209,30 +181,19 @@ final class RunSession {
     writer.close(verdict.validity(), verdict.reasons());
     new BundleIndex(config.output()).update();
     if (json) {
-      context.terminal().out().print(FaultFiles.withTable(table, faults));
+      context.terminal().out().print(report.json());
     } else {
-      print(new RunSummary(plan, findings, derived), faults);
+      context.terminal().say("");
+      report.summary(RunProgress.width(context.terminal())).forEach(context.terminal()::print);
     }
     conclude(verdict, writer);
     return ExitCode.of(verdict);
   }
 
-  private static String written(BundleWriter writer, String path) throws IOException {
-    return Files.readString(writer.directory().resolve(path));
-  }
-
-  private void print(RunSummary summary, List<FaultFinding> faults) {
-    Terminal terminal = context.terminal();
-    int width = RunProgress.width(terminal);
-    terminal.say("");
-    summary.lines(width).forEach(terminal::print);
-    FaultTable.of(faults).forEach(side -> side.text(width).forEach(terminal::print));
-  }
-
   private void conclude(Verdict verdict, BundleWriter writer) {
     Terminal terminal = context.terminal();
     for (String line : verdict.lines()) {
-      RunSummary.wrap(line, RunProgress.width(terminal)).forEach(terminal::say);
+      TextRenderer.wrap(line, RunProgress.width(terminal)).forEach(terminal::say);
     }
     Path report = writer.directory().resolve(Rederivation.HTML_PATH);
     terminal.say("Report: " + report + " (or rvi show " + writer.id() + ")");

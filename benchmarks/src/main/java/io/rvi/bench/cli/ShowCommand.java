@@ -1,10 +1,10 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.internal.document.TextRenderer;
+import io.rvi.bench.internal.engine.RunReport;
 import io.rvi.bench.report.DecisionText;
 import io.rvi.bench.report.Provenance;
-import io.rvi.bench.report.ReportFiles;
 import io.rvi.bench.report.RunJson;
-import io.rvi.bench.report.SideTable;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.BundleShelf;
@@ -137,8 +137,9 @@ final class ShowCommand implements Callable<Integer> {
       new DecisionText(RunJson.table(bundle.read(RunJson.TABLE_PATH)))
           .lines(context.terminal().columns())
           .forEach(context.terminal()::print);
-      for (SideTable side : ReportFiles.sideTables(bundle)) {
-        side.text(context.terminal().columns()).forEach(context.terminal()::print);
+      if (bundle.has(RunJson.FINDINGS_PATH)) {
+        TextRenderer.render(RunReport.of(bundle).tables(), context.terminal().columns())
+            .forEach(context.terminal()::print);
       }
     }
   }

@@ -1,5 +1,6 @@
 package io.rvi.bench.report;
 
+import io.rvi.bench.internal.experiments.latency.report.ForkLatencies;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.CitedFigure;

@@ -1,5 +1,6 @@
 package io.rvi.bench.report;
 
+import io.rvi.bench.internal.report.Figures;
 import io.rvi.bench.result.Json;
 import io.rvi.bench.result.ResultId;
 import io.rvi.bench.result.Validity;
@@ -31,53 +32,13 @@ public record Conditions(Standing standing, List<Fact> facts, String command) {
   /** Where a bundle holds its parity sheet. */
   public static final String PARITY_PATH = "config/parity.json";
 
-  private static final String RATE = "ratePerSecond";
-
-  /** Where the load of an experiment is not {@link #RATE}. */
-  private static final Map<String, String> RATES =
-      Map.of(
-          "outage",
-          "outageRatePerSecond",
-          SlowReport.EXPERIMENT,
-          "outageRatePerSecond",
-          RateReport.EXPERIMENT,
-          "rates");
-
-  /** The conditions that stand under every figure. */
-  private static final List<String> SUMMARISED =
-      List.of(
-          RATE,
-          "recordBytes",
-          "topology",
-          "optimizingCompiler",
-          "failureDetection",
-          "disk",
-          "machine");
-
   /** Copies the list. */
   public Conditions {
     facts = List.copyOf(facts);
   }
 
-  /** The most important ones in a line. */
-  String summary() {
-    return summary("");
-  }
-
-  /** The same for the figures of an experiment, with the rate of its load. */
-  String summary(String experiment) {
-    return SUMMARISED.stream()
-        .map(name -> name.equals(RATE) ? RATES.getOrDefault(experiment, RATE) : name)
-        .flatMap(
-            name ->
-                facts.stream()
-                    .filter(fact -> fact.name().equals(name))
-                    .map(fact -> name + " " + fact.value()))
-        .collect(Collectors.joining("; "));
-  }
-
   /** What a condition was, such as {@code 600ms}; empty where the bundle does not say. */
-  Optional<String> value(String name) {
+  public Optional<String> value(String name) {
     return facts.stream().filter(fact -> fact.name().equals(name)).map(Fact::value).findFirst();
   }
 
@@ -99,16 +60,12 @@ public record Conditions(Standing standing, List<Fact> facts, String command) {
       reasons = List.copyOf(reasons);
     }
 
-    /** Such as {@code DEGRADED: preview}. */
-    String sentence() {
-      return reasons.isEmpty() ? validity.toString() : validity + ": " + String.join("; ", reasons);
-    }
-
     /**
-     * As {@link #sentence}, reasons that several cells share said once. Marks of cells under load
-     * restrict what was timed there and nothing else, and are explained where those cells are.
+     * The validity and its reasons, with those that several cells share said once. Marks of cells
+     * under load restrict what was timed there and nothing else, and are explained where those
+     * cells are.
      */
-    String summary() {
+    public String summary() {
       List<Matcher> marks = reasons.stream().map(MARK::matcher).filter(Matcher::matches).toList();
       if (!reasons.isEmpty() && marks.size() == reasons.size()) {
         return marks.stream()
@@ -131,7 +88,7 @@ public record Conditions(Standing standing, List<Fact> facts, String command) {
     }
 
     /** {@code rvi:} and the digits that result ids begin with. */
-    String citation() {
+    public String citation() {
       return "rvi:" + digest.substring(0, ResultId.HEX_DIGITS);
     }
   }
@@ -195,7 +152,7 @@ public record Conditions(Standing standing, List<Fact> facts, String command) {
             String.format(
                 Locale.ROOT,
                 "p%s %.1f us",
-                Curves.percent(sample.path("shares").get(i).asDouble()),
+                Figures.percent(sample.path("shares").get(i).asDouble()),
                 sample.path("quantilesUs").get(i).asDouble()));
       }
       long count = sample.path("count").asLong(0);

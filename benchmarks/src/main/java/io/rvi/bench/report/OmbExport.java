@@ -1,5 +1,6 @@
 package io.rvi.bench.report;
 
+import io.rvi.bench.internal.raw.OperationLines;
 import io.rvi.bench.result.Json;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,14 +1,12 @@
 package io.rvi.bench.report;
 
-import io.rvi.bench.experiment.RateFinding;
+import io.rvi.bench.internal.engine.RunReport;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureFiles;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -19,32 +17,6 @@ import java.util.regex.Pattern;
  *     for theory the plan alone
  */
 public record Provenance(String derived, List<String> raw) {
-  /** What of a repetition's files the figures of an experiment are computed from. */
-  private static final Map<String, String> RECORDED =
-      Map.of(
-          "latency",
-          "latency\\..*",
-          "throughput",
-          "latency\\..*",
-          "floor",
-          "latency\\..*",
-          LatencyVerdicts.EXPERIMENT,
-          "latency\\..*",
-          "tolerance",
-          "(crash|loss).*",
-          "outage",
-          "(crash|outage).*",
-          DurabilityReport.EXPERIMENT,
-          "(durability|acked).*",
-          SlowReport.EXPERIMENT,
-          "slow\\..*",
-          RateReport.EXPERIMENT,
-          "rung-.*",
-          "timeline",
-          "crash\\..*");
-
-  /** Metrics of one rate: of its files and no other's. */
-  private static final Pattern OF_RATE = Pattern.compile("(\\d{1,9})\\..*");
 
   /** Copies the list. */
   public Provenance {
@@ -72,49 +44,17 @@ public record Provenance(String derived, List<String> raw) {
   }
 
   private static List<String> raw(Bundle bundle, CitedFigure figure) throws BundleException {
-    String metric = figure.id().metric();
-    if (figure.id().experiment().equals("cost")) {
-      // What nodes stored, sent and ran is counted in sums, which the findings hold.
-      return List.of(metric.endsWith(".measured") ? RunJson.FINDINGS_PATH : RunJson.PLAN_PATH);
-    }
-    if (metric.endsWith(".theory")) {
+    List<String> sources =
+        RunReport.reports().stream().flatMap(one -> one.sources(figure.id()).stream()).toList();
+    if (sources.contains(RunJson.PLAN_PATH)) {
       return List.of(RunJson.PLAN_PATH);
     }
-    List<String> raw = new ArrayList<>();
-    if (bundle.has(RunJson.FINDINGS_PATH)) {
-      raw.add(RunJson.FINDINGS_PATH);
-    }
-    Matcher rate = OF_RATE.matcher(metric);
-    String recorded =
-        figure.id().experiment().equals(RateReport.EXPERIMENT) && rate.matches()
-            ? RateFinding.Rung.raw(Integer.parseInt(rate.group(1))) + "\\..*"
-            : RECORDED.getOrDefault(figure.id().experiment(), ".*");
-    addRecorded(bundle, "raw/" + figure.id().cell() + "/", recorded, raw);
-    if (figure.id().experiment().equals(LatencyVerdicts.EXPERIMENT)) {
-      String other = LatencyVerdicts.otherCell(figure.id()).orElse("");
-      if (!other.isEmpty()) {
-        addRecorded(bundle, "raw/" + other + "/", recorded, raw);
-      }
-    }
-    if (List.of("outage", SlowReport.EXPERIMENT, RateReport.EXPERIMENT)
-        .contains(figure.id().experiment())) {
-      String directory = "raw/" + figure.id().experiment() + "-" + figure.id().cell() + "/";
-      addRecorded(bundle, directory, recorded, raw);
-    }
-    if (figure.id().experiment().equals(DurabilityReport.EXPERIMENT)) {
-      String event = metric.substring(0, metric.indexOf('.'));
-      String directory = "raw/durability-" + figure.id().cell() + "-" + event + "/";
-      addRecorded(bundle, directory, recorded, raw);
+    List<String> raw = new ArrayList<>(bundle.files(RunJson.FINDINGS_PATH));
+    for (String source : sources) {
+      bundle.files("").stream()
+          .filter(Pattern.compile(source).asMatchPredicate())
+          .forEach(raw::add);
     }
     return raw;
-  }
-
-  private static void addRecorded(
-      Bundle bundle, String directory, String recorded, List<String> raw) throws BundleException {
-    for (String path : bundle.files(directory)) {
-      if (path.replaceAll(".*/", "").matches(recorded)) {
-        raw.add(path);
-      }
-    }
   }
 }

@@ -1,15 +1,18 @@
 package io.rvi.bench.report;
 
 import io.rvi.bench.experiment.Claims;
-import io.rvi.bench.experiment.Findings;
-import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.engine.RunReport;
+import io.rvi.bench.internal.raw.StoredValues;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureFiles;
+import io.rvi.bench.result.FigureId;
 import io.rvi.bench.result.Json;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -51,13 +54,10 @@ public final class Rederivation {
       return complaints;
     }
     try {
-      Plan plan = RunJson.plan(bundle.read(RunJson.PLAN_PATH));
-      Findings found = RunJson.findings(bundle.read(RunJson.FINDINGS_PATH));
-      complaints.addAll(new RawCheck(bundle.directory(), plan).verify(found));
-      complaints.addAll(new TrialCheck(bundle.directory()).verify(found));
-      complaints.addAll(FaultFiles.verify(bundle));
+      RunReport report = RunReport.of(bundle);
+      complaints.addAll(report.check());
       if (complaints.isEmpty()) {
-        complaints.addAll(compare(Derived.of(bundle.directory(), plan, found)));
+        complaints.addAll(compare(report.derive()));
       }
     } catch (BundleException e) {
       throw e;
@@ -121,8 +121,13 @@ public final class Rederivation {
     return claim.path("id").asString();
   }
 
-  private void compare(String json, String csv, List<CitedFigure> figures, List<String> complaints)
+  private void compare(String json, String csv, List<CitedFigure> derived, List<String> complaints)
       throws BundleException {
+    // The order of figures carries no meaning, and differs between versions.
+    Map<FigureId, Integer> positions = new HashMap<>();
+    bundle.figures(json).forEach(figure -> positions.put(figure.id(), positions.size()));
+    List<CitedFigure> figures = new ArrayList<>(derived);
+    figures.sort(Comparator.comparing(figure -> positions.getOrDefault(figure.id(), -1)));
     if (!StoredValues.match(
         json, FigureFiles.json(bundle.figures(json)), FigureFiles.json(figures))) {
       complaints.add(json + DOES_NOT_FOLLOW);

@@ -1,12 +1,10 @@
 package io.rvi.bench.report;
 
-import io.rvi.bench.experiment.Findings;
-import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.engine.RunReport;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.BundleWriter;
 import io.rvi.bench.result.Section;
-import io.rvi.bench.result.Validity;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -39,26 +37,14 @@ public final class Renewal {
                   : String.join("; ", complaints)),
           null);
     }
-    Plan plan = RunJson.plan(bundle.read(RunJson.PLAN_PATH));
-    Findings findings = RunJson.findings(bundle.read(RunJson.FINDINGS_PATH));
-    Derived derived = Derived.of(bundle.directory(), plan, findings);
-    List<String> reasons = bundle.reasons();
-    Validity validity = bundle.validity();
-    Conditions.Standing standing =
-        new Conditions.Standing(bundle.id(), bundle.digest().orElseThrow(), validity, reasons);
-    Map<String, String> report =
-        ReportFiles.of(
-            derived,
-            Conditions.of(
-                standing, bundle.read(Conditions.CONFIG_PATH), bundle.read(Conditions.ENV_PATH)),
-            bundle.read(RunJson.PLAN_PATH),
-            bundle.read(Conditions.PARITY_PATH),
-            ReportFiles.sideTables(bundle));
+    RunReport run = RunReport.of(bundle);
+    Derived derived = run.derive();
+    Map<String, String> report = run.render(derived, ReportFiles.standing(bundle));
     BundleWriter writer = BundleWriter.reopen(bundle);
     derived.write(writer);
     for (Map.Entry<String, String> file : report.entrySet()) {
       writer.add(Section.REPORT, file.getKey(), file.getValue());
     }
-    writer.close(validity, reasons);
+    writer.close(bundle.validity(), bundle.reasons());
   }
 }

@@ -1,22 +1,18 @@
 package io.rvi.bench.report;
 
-import io.rvi.bench.experiment.BytesTable;
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.experiment.Prediction;
-import io.rvi.bench.experiment.ProcessorTable;
-import io.rvi.bench.internal.analysis.BaselineTable;
+import io.rvi.bench.internal.analysis.RunData;
+import io.rvi.bench.internal.document.Section;
+import io.rvi.bench.internal.engine.RunReport;
+import io.rvi.bench.internal.experiments.latency.report.LatencyVerdicts;
+import io.rvi.bench.internal.report.ReportData;
+import io.rvi.bench.internal.report.ReportDocument;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
-import io.rvi.bench.result.CitedFigure;
-import io.rvi.bench.result.Json;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import tools.jackson.databind.JsonNode;
 
 /**
  * The files of a report, by their paths under {@code report/}: the page, the same as Markdown, each
@@ -53,16 +49,8 @@ public final class ReportFiles {
       String plan,
       String parity,
       List<SideTable> sideTables) {
-    return of(
-        new ReportData(
-            derived.table(),
-            derived.book(),
-            conditions,
-            parity(parity),
-            predictions(plan),
-            RunJson.claims(derived.tables().getOrDefault(DerivedTables.CLAIMS, "")).claims(),
-            sideTables,
-            marksFigures(plan)));
+    List<Section> tables = sideTables.stream().map(SideTable::section).toList();
+    return of(ReportData.of(derived, conditions, plan, parity, tables));
   }
 
   /**
@@ -82,30 +70,18 @@ public final class ReportFiles {
           null);
     }
     DecisionTable table = RunJson.table(bundle.read(RunJson.TABLE_PATH));
-    List<CitedFigure> figures = bundle.figures();
+    Map<String, String> claims =
+        bundle.has(CLAIMS_PATH) ? Map.of(DerivedTables.CLAIMS, bundle.read(CLAIMS_PATH)) : Map.of();
     return of(
-        new ReportData(
-            table,
-            new FigureBook(figures),
-            conditions(bundle),
-            parity(bundle.read(Conditions.PARITY_PATH)),
-            predictions(bundle.read(RunJson.PLAN_PATH)),
-            RunJson.claims(bundle.has(CLAIMS_PATH) ? bundle.read(CLAIMS_PATH) : "").claims(),
-            sideTables(bundle),
-            marksFigures(bundle.read(RunJson.PLAN_PATH))));
-  }
-
-  private static boolean marksFigures(String plan) {
-    return Json.parse(plan).path("rules").asInt(1) > 1;
-  }
-
-  /** Under which conditions a bundle's run was made. */
-  static Conditions conditions(Bundle bundle) throws BundleException {
-    Conditions.Standing standing =
-        new Conditions.Standing(
-            bundle.id(), bundle.digest().orElse(""), bundle.validity(), bundle.reasons());
-    return Conditions.of(
-        standing, bundle.read(Conditions.CONFIG_PATH), bundle.read(Conditions.ENV_PATH));
+        ReportData.of(
+            new Derived(table, bundle.figures(), List.of(), claims),
+            Conditions.of(
+                standing(bundle),
+                bundle.read(Conditions.CONFIG_PATH),
+                bundle.read(Conditions.ENV_PATH)),
+            bundle.read(RunJson.PLAN_PATH),
+            bundle.read(Conditions.PARITY_PATH),
+            sections(bundle)));
   }
 
   /**
@@ -115,15 +91,7 @@ public final class ReportFiles {
    * @throws BundleException when a file cannot be read
    */
   public static List<SideTable> sideTables(Bundle bundle) throws BundleException {
-    List<SideTable> tables = new ArrayList<>();
-    if (bundle.has(RunJson.FINDINGS_PATH)) {
-      tables.addAll(
-          sideTables(
-              RunJson.plan(bundle.read(RunJson.PLAN_PATH)),
-              RunJson.findings(bundle.read(RunJson.FINDINGS_PATH))));
-    }
-    tables.addAll(FaultFiles.tables(bundle));
-    return tables;
+    return SideTable.of(sections(bundle));
   }
 
   /**
@@ -134,7 +102,7 @@ public final class ReportFiles {
    * @return a reason for each cell and percentile that differs from itself; mostly empty
    */
   public static List<String> doubts(Plan plan, Findings findings) {
-    return LatencyVerdicts.doubts(plan, findings);
+    return new LatencyVerdicts(plan, findings).doubts();
   }
 
   /**
@@ -144,100 +112,19 @@ public final class ReportFiles {
    * @param findings of the run
    */
   public static List<SideTable> sideTables(Plan plan, Findings findings) {
-    List<SideTable> tables = new ArrayList<>(experimentTables(plan, findings));
-    tables.addAll(BaselineReport.of(BaselineTable.of(plan, findings)));
-    tables.addAll(WarmUpReport.of(findings));
-    tables.addAll(BytesReport.of(BytesTable.of(plan, findings)));
-    tables.addAll(ProcessorReport.of(ProcessorTable.of(plan, findings)));
-    return tables;
-  }
-
-  /** The side tables that answer a requested experiment, without the supporting ones. */
-  static List<SideTable> experimentTables(Plan plan, Findings findings) {
-    List<SideTable> tables = new ArrayList<>(LatencyVerdicts.of(plan, findings));
-    tables.addAll(OutageReport.of(plan, findings));
-    tables.addAll(SlowReport.of(plan, findings));
-    tables.addAll(RateReport.of(plan, findings));
-    tables.addAll(DurabilityReport.of(plan, findings));
-    return tables;
+    return SideTable.of(new RunReport(new RunData(plan, findings, null)).tables());
   }
 
   static Map<String, String> of(ReportData data) {
-    List<Drawing> drawings = drawings(data);
-    Map<String, String> files = new LinkedHashMap<>();
-    files.put(HTML, new HtmlReport(data, drawings).text());
-    files.put(MARKDOWN, new DecisionMarkdown(data, drawings).text());
-    files.put(DECISION_RECORD, new DecisionRecord(data).text());
-    for (Drawing drawing : drawings) {
-      Svg svg = drawing.svg();
-      if (svg != null) {
-        files.put("figures/" + drawing.name() + ".svg", svg.asFile(data.stamp(drawing)));
-        files.put("figures/" + drawing.name() + ".csv", drawing.csv());
-      }
-    }
-    return files;
+    return new ReportDocument(RunReport.reports(), data).files();
   }
 
-  /** All figures of the report, in their order. */
-  static List<Drawing> drawings(ReportData data) {
-    List<Drawing> drawings = new ArrayList<>();
-    drawings.add(new ToleranceDrawing(data).drawing());
-    drawings.add(new PercentileDrawing(data).drawing());
-    drawings.add(new ReplicasDrawing(data, ReplicasDrawing.LATENCY).drawing());
-    drawings.add(new ReplicasDrawing(data, ReplicasDrawing.THROUGHPUT).drawing());
-    drawings.add(new OutageDrawing(data).drawing());
-    drawings.add(new TimelineDrawing(data).drawing());
-    drawings.add(new CostDrawing(data).drawing());
-    if (RateDrawing.isOf(data)) {
-      drawings.add(new RateDrawing(data).drawing());
-    }
-    drawings.add(new SlowDrawing(data).drawing());
-    drawings.addAll(ReportText.notMeasured(data));
-    return drawings;
+  static Conditions.Standing standing(Bundle bundle) throws BundleException {
+    return new Conditions.Standing(
+        bundle.id(), bundle.digest().orElse(""), bundle.validity(), bundle.reasons());
   }
 
-  private static List<ReportData.ParityRow> parity(String text) {
-    List<ReportData.ParityRow> rows = new ArrayList<>();
-    Json.parse(text)
-        .properties()
-        .forEach(
-            entry -> {
-              Map<String, String> values = new TreeMap<>();
-              entry
-                  .getValue()
-                  .properties()
-                  .forEach(value -> values.put(value.getKey(), value.getValue().asString("")));
-              values.remove("equal");
-              values.remove("inherent");
-              List<String> words = new ArrayList<>();
-              values.forEach((backend, value) -> words.add(backend + " " + value));
-              rows.add(
-                  new ReportData.ParityRow(
-                      entry.getKey(), String.join(", ", words), verdict(entry.getValue())));
-            });
-    return rows;
-  }
-
-  private static String verdict(JsonNode row) {
-    if (row.path("equal").asBoolean(false)) {
-      return "yes";
-    }
-    return row.path("inherent").asBoolean(false) ? "no, by design" : "NO";
-  }
-
-  private static List<Prediction> predictions(String plan) {
-    List<Prediction> predictions = new ArrayList<>();
-    Json.parse(plan)
-        .path("predictions")
-        .forEach(
-            node ->
-                predictions.add(
-                    new Prediction(
-                        node.path("cell").asString(""),
-                        node.path("metric").asString(""),
-                        node.path("value").asDouble(0),
-                        node.path("unit").asString(""),
-                        node.path("basis").asString(""))));
-    return predictions;
+  private static List<Section> sections(Bundle bundle) throws BundleException {
+    return bundle.has(RunJson.FINDINGS_PATH) ? RunReport.of(bundle).tables() : List.of();
   }
 }

@@ -1,12 +1,16 @@
 package io.rvi.bench.report;
 
+import io.rvi.bench.internal.document.Block.Items;
+import io.rvi.bench.internal.document.Section;
+import io.rvi.bench.internal.document.Sentence;
+import io.rvi.bench.internal.document.Table;
+import io.rvi.bench.internal.document.TextRenderer;
 import io.rvi.bench.result.FigureId;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A table of texts that stands beside the decision table, in every form of the report.
@@ -42,115 +46,67 @@ public record SideTable(
     }
   }
 
-  /** A table without figures. */
-  SideTable(
-      String title,
-      String finding,
-      List<String> header,
-      List<List<String>> rows,
-      List<Integer> narrow,
-      List<String> notes) {
-    this(title, finding, header, rows, narrow, notes, List.of());
-  }
-
-  /**
-   * The ids of a row.
-   *
-   * @param prefix of all, such as {@code rate/isr-n3-none-1024/500.}
-   * @param metrics what follows it, for each cell; empty where a cell is no figure
-   */
-  static List<String> ids(String prefix, List<String> metrics) {
-    return metrics.stream().map(metric -> metric.isEmpty() ? "" : prefix + metric).toList();
-  }
-
-  /** How a note begins that is of one cluster of a cell; clusters are counted from 1. */
-  static String ofCluster(String cell, int fork) {
-    return cell + ", cluster " + (fork + 1) + ": ";
-  }
-
   /**
    * As lines of a terminal.
    *
    * @param width characters of a line of the notes
    */
   public List<String> text(int width) {
-    TextTable table = new TextTable(narrow.stream().map(column -> false).toList());
-    table.add(narrow.stream().map(header::get).toList());
-    rows.forEach(row -> table.add(narrow.stream().map(row::get).toList()));
-    List<String> lines = new ArrayList<>(List.of("", title));
-    lines.addAll(DecisionText.wrap(PlainText.escape(finding), width));
-    lines.addAll(table.lines());
-    notes.forEach(note -> lines.addAll(DecisionText.wrap("- " + PlainText.escape(note), width)));
-    return lines;
+    return TextRenderer.render(List.of(section()), width);
   }
 
-  /**
-   * As a section of a Markdown file.
-   *
-   * @param book the figures of the bundle, which numbers lead to
-   */
-  String markdown(FigureBook book) {
-    List<String> lines = new ArrayList<>(List.of("## " + title, ""));
-    lines.addAll(List.of(MarkdownText.escape(finding), "", MarkdownText.row(header)));
-    lines.add(MarkdownText.rule(header.size()));
-    rows.forEach(row -> lines.add(MarkdownText.row(row)));
-    lines.add("");
-    if (!ids.isEmpty()) {
-      lines.add(
-          ids.get(0).stream()
-              .filter(id -> !id.isEmpty() && book.find(FigureId.parse(id)).isPresent())
-              .map(id -> "`" + id + "`")
-              .collect(Collectors.joining(", ", "- Ids of the first row's numbers: ", "")));
+  Section section() {
+    List<Table.Heading> headings = new ArrayList<>();
+    for (int i : IntStream.range(0, header.size()).toArray()) {
+      boolean isNumber = ids.stream().anyMatch(row -> !row.get(i).isEmpty());
+      int dropOrder = narrow.contains(i) ? 0 : Table.NOT_IN_TERMINAL;
+      headings.add(new Table.Heading(header.get(i), isNumber, dropOrder));
     }
-    notes.forEach(note -> lines.add("- " + MarkdownText.escape(note)));
-    return String.join("\n", lines) + "\n";
+    List<Table.Row> lines = IntStream.range(0, rows.size()).mapToObj(this::line).toList();
+    return Section.of(title, new Table(finding, headings, lines), Items.of(notes));
   }
 
-  /**
-   * As a section of a page.
-   *
-   * @param book the figures of the bundle, which numbers lead to
-   */
-  String html(FigureBook book) {
-    StringBuilder html = new StringBuilder();
-    html.append("<h2 id=\"").append(HtmlText.escape(anchor())).append("\">");
-    html.append(HtmlText.escape(title)).append("</h2>\n");
-    Set<String> ofNumbers = new HashSet<>();
-    for (int column = 0; column < header.size(); column++) {
-      if (!ids.isEmpty() && !ids.get(0).get(column).isEmpty()) {
-        ofNumbers.add(header.get(column));
-      }
+  private Table.Row line(int row) {
+    List<Table.Cell> cells = new ArrayList<>();
+    for (String text : rows.get(row)) {
+      String id = ids.isEmpty() ? "" : ids.get(row).get(cells.size());
+      cells.add(id.isEmpty() ? Table.Cell.of(text) : Table.Cell.of(text, FigureId.parse(id)));
     }
-    html.append(new HtmlWriter().beginTable(finding, header, ofNumbers).text());
-    for (int row = 0; row < rows.size(); row++) {
-      html.append("<tr>");
-      for (int column = 0; column < header.size(); column++) {
-        String id = ids.isEmpty() ? "" : ids.get(row).get(column);
-        html.append(cell(rows.get(row).get(column), id, book));
-      }
-      html.append("</tr>\n");
-    }
-    html.append(new HtmlWriter().endTable().text()).append("<ul>\n");
-    notes.forEach(note -> html.append("<li>").append(HtmlText.escape(note)).append("</li>\n"));
-    return html.append("</ul>\n").toString();
+    return new Table.Row("", "", cells);
   }
 
-  private static String cell(String text, String id, FigureBook book) {
-    String words = HtmlText.escape(text);
-    if (id.isEmpty() || book.find(FigureId.parse(id)).isEmpty()) {
-      return "<td>" + words + "</td>";
-    }
-    return "<td class=\"number\" data-id=\""
-        + id
-        + "\"><a href=\"#"
-        + id
-        + "\">"
-        + words
-        + "</a></td>";
+  /** The tables of these sections. */
+  static List<SideTable> of(List<Section> sections) {
+    return sections.stream()
+        .flatMap(section -> blocks(section, Table.class).map(table -> of(section, table)))
+        .toList();
   }
 
-  /** Where a page has it, such as {@code power-loss}. */
-  String anchor() {
-    return title.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-");
+  private static SideTable of(Section section, Table table) {
+    List<Table.Heading> headings = table.headings();
+    List<List<String>> ids =
+        cells(table, cell -> cell.ids().isEmpty() ? "" : cell.ids().get(0).toString());
+    return new SideTable(
+        section.title(),
+        table.caption(),
+        headings.stream().map(Table.Heading::title).toList(),
+        cells(table, Table.Cell::text),
+        IntStream.range(0, headings.size())
+            .filter(i -> headings.get(i).dropOrder() != Table.NOT_IN_TERMINAL)
+            .boxed()
+            .toList(),
+        blocks(section, Items.class)
+            .flatMap(list -> list.items().stream())
+            .map(Sentence::text)
+            .toList(),
+        headings.stream().anyMatch(Table.Heading::isNumber) ? ids : List.of());
+  }
+
+  private static <T> Stream<T> blocks(Section section, Class<T> kind) {
+    return section.blocks().stream().filter(kind::isInstance).map(kind::cast);
+  }
+
+  private static List<List<String>> cells(Table table, Function<Table.Cell, String> part) {
+    return table.rows().stream().map(row -> row.cells().stream().map(part).toList()).toList();
   }
 }

@@ -1,11 +1,11 @@
 package io.rvi.bench.result;
 
+import io.rvi.bench.internal.csv.Csv;
 import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -87,27 +87,19 @@ public final class FigureFiles {
    */
   public static String csv(List<CitedFigure> figures) {
     refuseTwins(figures);
-    StringBuilder csv =
-        new StringBuilder(
-            "experiment,cell,metric,value,low,high,atLeast,forks,unit,note,marks\r\n");
-    for (CitedFigure figure : figures) {
-      csv.append(
-              String.join(
-                  ",",
-                  figure.id().experiment(),
-                  figure.id().cell(),
-                  figure.id().metric(),
-                  plain(figure.value()),
-                  plain(figure.low()),
-                  plain(figure.high()),
-                  Boolean.toString(figure.atLeast()),
-                  Integer.toString(figure.forks()),
-                  quoted(figure.unit()),
-                  quoted(figure.note()),
-                  figure.marks().stream().map(Mark::name).collect(Collectors.joining(" "))))
-          .append("\r\n");
-    }
-    return csv.toString();
+    return new Csv<CitedFigure>()
+        .column("experiment", one -> one.id().experiment())
+        .column("cell", one -> one.id().cell())
+        .column("metric", one -> one.id().metric())
+        .column("value", one -> plain(one.value()))
+        .column("low", one -> plain(one.low()))
+        .column("high", one -> plain(one.high()))
+        .column("atLeast", CitedFigure::atLeast)
+        .column("forks", CitedFigure::forks)
+        .column("unit", CitedFigure::unit)
+        .column("note", CitedFigure::note)
+        .column("marks", one -> String.join(" ", one.marks().stream().map(Mark::name).toList()))
+        .text(figures);
   }
 
   /**
@@ -164,7 +156,6 @@ public final class FigureFiles {
    * @param text the field
    */
   public static String quoted(String text) {
-    String safe = text.matches("(?s)[=+\\-@\\t].*") ? "'" + text : text;
-    return safe.matches("(?s).*[,\"\\r\\n].*") ? "\"" + safe.replace("\"", "\"\"") + "\"" : safe;
+    return Csv.quoted(text);
   }
 }

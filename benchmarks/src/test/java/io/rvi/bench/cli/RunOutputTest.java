@@ -10,12 +10,10 @@ import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.SampleLoads;
 import io.rvi.bench.experiment.Step;
-import io.rvi.bench.experiment.Tables;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.engine.PlanDraft;
+import io.rvi.bench.internal.engine.RunReport;
 import io.rvi.bench.internal.engine.Verdict;
-import io.rvi.bench.report.Derived;
-import io.rvi.bench.report.RunSummary;
 import io.rvi.bench.report.SampleRun;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.Validity;
@@ -50,9 +48,9 @@ final class RunOutputTest {
         progress.ended(step, "a long summary; ".repeat(20));
       }
     }
-    Derived derived = new Derived(Tables.of(plan, findings), List.of(), List.of(), Map.of());
+
     List<String> summary =
-        new RunSummary(plan, findings, derived).lines(RunProgress.width(terminal));
+        new RunReport(new RunData(plan, findings, null)).summary(RunProgress.width(terminal));
     summary.forEach(terminal::print);
     Verdict.of(new RunData(plan, findings, null), config(), false).lines().forEach(terminal::say);
 
@@ -83,8 +81,7 @@ final class RunOutputTest {
     Verdict verdict = new Verdict();
     verdict.add(Verdict.Severity.DEGRADED, "b");
     verdict.add(Verdict.Severity.INVALID, "a");
-    assertThat(verdict.lines())
-        .containsExactly("INVALID:", "! a", "! b");
+    assertThat(verdict.lines()).containsExactly("INVALID:", "! a", "! b");
   }
 
   @Test

@@ -3,15 +3,18 @@ package io.rvi.bench.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.experiment.DecisionTable;
+import io.rvi.bench.internal.engine.RunReport;
+import io.rvi.bench.internal.report.FigureBook;
+import io.rvi.bench.internal.report.ParityRow;
+import io.rvi.bench.internal.report.ReportData;
+import io.rvi.bench.internal.report.ReportDocument;
 import io.rvi.bench.report.Conditions.Standing;
-import io.rvi.bench.report.ReportData.ParityRow;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
 import io.rvi.bench.result.Validity;
 import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -47,7 +50,7 @@ final class AnswersTest {
     String seen =
         "isr 685 ms (681 to 695), raft no longer than without an event (24.2 ms against 25.0 ms)";
     assertThat(answer("Q3", data))
-        .isEqualTo("One follower killed, median gap in writes: " + seen + ".");
+        .isEqualTo("One follower killed, median gap in writes: " + seen + ". ");
     assertThat(answer("Q4", data))
         .isEqualTo(
             "Medians, and the longest, at n = 3: follower killed "
@@ -89,7 +92,7 @@ final class AnswersTest {
   @Test
   void shouldSayWhenFsyncsAreMadeThatNobodyWaitsFor() {
     String key = "fsyncNotWaitedFor";
-    ParityRow row = new ParityRow(key, "isr by the system, raft at once", "no, by design");
+    ParityRow row = new ParityRow(key, "isr by the system, raft at once", false, true);
     String cause = "which the implementations decide and not the protocols";
 
     assertThat(answer("Q5", data(List.of(row), table(), POWER_LOSS)))
@@ -176,7 +179,8 @@ final class AnswersTest {
             List.of(),
             List.of(),
             List.of(),
-            List.of());
+            List.of(),
+            false);
 
     assertThat(answer("Q2", data)).contains("Java's optimizing compiler was off for all");
     assertThat(answer("Q3", data))
@@ -220,10 +224,8 @@ final class AnswersTest {
   @Test
   void shouldLabelMarkedPointsAndExplainTheLabels() {
     ReportData data = withMarkedTail("JVM PAUSES: n1", List.of());
-    Drawing replicas = new ReplicasDrawing(data, ReplicasDrawing.LATENCY).drawing();
-
-    for (Drawing drawing : List.of(replicas, new PercentileDrawing(data).drawing())) {
-      assertThat(Objects.requireNonNull(drawing.svg()).inPage())
+    for (String id : List.of("latency-by-replicas", "percentiles")) {
+      assertThat(Samples.chart(data, id).svg())
           .containsOnlyOnce(">[p]</text>")
           .containsOnlyOnce(">[p] JVM PAUSES</text>");
     }
@@ -250,11 +252,11 @@ final class AnswersTest {
   }
 
   private static String growth(ReportData data) {
-    return new ReplicasDrawing(data, ReplicasDrawing.LATENCY).drawing().title();
+    return Samples.chart(data, "latency-by-replicas").title();
   }
 
   private static String percentiles(ReportData data) {
-    return new PercentileDrawing(data).drawing().title();
+    return Samples.chart(data, "percentiles").title();
   }
 
   /** Of ten repetitions, whose interval ends a tenth below and above. */
@@ -274,16 +276,13 @@ final class AnswersTest {
 
   /** The words of an answer without their links. */
   private static String answer(String id, ReportData data) {
-    return new Answers(data)
-        .all().stream()
-            .filter(answer -> answer.id().equals(id))
+    return new ReportDocument(RunReport.reports(), data)
+        .answers().entries().stream()
+            .filter(answer -> answer.label().equals(id))
             .findFirst()
             .orElseThrow()
-            .words()
-            .html()
-            .replaceAll("<[^>]*>", "")
-            .replace("&gt;", ">")
-            .replace("&#39;", "'");
+            .text()
+            .text();
   }
 
   private static DecisionTable table() {
@@ -311,6 +310,7 @@ final class AnswersTest {
         parity,
         List.of(),
         List.of(),
-        List.of());
+        List.of(),
+        false);
   }
 }

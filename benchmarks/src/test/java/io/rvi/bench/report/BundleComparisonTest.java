@@ -9,6 +9,7 @@ import io.rvi.bench.stats.Comparison;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Objects;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,10 +17,11 @@ final class BundleComparisonTest {
   private static final FigureId P50 =
       new FigureId("latency", "isr-n3-none-1024", "append.response.p50");
 
-  @TempDir Path temp;
+  private static Bundle slowed;
 
-  private Bundle bundle(String name, int repetitions, double slowdown) throws IOException {
-    return SampleRun.write(temp.resolve(name), repetitions, slowdown);
+  @BeforeAll
+  static void write(@TempDir Path temp) throws IOException {
+    slowed = SampleRun.write(temp, 10, 1.2);
   }
 
   private static BundleComparison.Row row(BundleComparison comparison, FigureId id) {
@@ -28,8 +30,7 @@ final class BundleComparisonTest {
 
   @Test
   void shouldCallABundleOfSlowedCellsSlowerAndTheOtherWayRoundFaster() throws IOException {
-    Bundle plain = bundle("plain", 10, 1);
-    Bundle slowed = bundle("slowed", 10, 1.2);
+    Bundle plain = SharedRuns.of(10);
 
     Comparison up =
         Objects.requireNonNull(row(BundleComparison.of(plain, slowed), P50).comparison());
@@ -43,7 +44,7 @@ final class BundleComparisonTest {
 
   @Test
   void shouldCallABundleEquivalentToItself() throws IOException {
-    Bundle plain = bundle("plain", 10, 1);
+    Bundle plain = SharedRuns.of(10);
 
     Comparison same =
         Objects.requireNonNull(row(BundleComparison.of(plain, plain), P50).comparison());
@@ -54,8 +55,7 @@ final class BundleComparisonTest {
 
   @Test
   void shouldGiveNoVerdictOnCellsThatWereRepeatedTooSeldom() throws IOException {
-    BundleComparison comparison =
-        BundleComparison.of(bundle("few", 9, 1), bundle("slowed", 10, 1.2));
+    BundleComparison comparison = BundleComparison.of(SharedRuns.of(9), slowed);
 
     assertThat(row(comparison, P50).ratio()).isNotNull();
     assertThat(comparison.rows()).allMatch(row -> row.comparison() == null);
@@ -63,7 +63,7 @@ final class BundleComparisonTest {
 
   @Test
   void shouldGiveNoVerdictOnFiguresThatAreNoLatencies() throws IOException {
-    Bundle plain = bundle("plain", 10, 1);
+    Bundle plain = SharedRuns.of(10);
 
     BundleComparison comparison = BundleComparison.of(plain, plain);
 

@@ -74,7 +74,8 @@ final class DecisionMarkdownTest {
   void shouldGiveEveryNumberOfTheTableAnId() {
     List<CitedFigure> figures = DecisionFigures.of(Samples.table(Samples.row("isr", 3, 2, null)));
 
-    assertThat(figures).hasSize(15).allSatisfy(figure -> assertThat(text()).isNotEmpty());
+    String text = text();
+    assertThat(figures).hasSize(15).allMatch(figure -> text.contains(figure.id().toString()));
     assertThat(figures)
         .filteredOn(figure -> figure.value() == null)
         .allSatisfy(figure -> assertThat(figure.note()).isNotBlank());
@@ -97,15 +98,8 @@ final class DecisionMarkdownTest {
             Samples.row("isr", 3, 2, 2),
             Samples.row("raft", 2, 0, 0),
             Samples.row("raft", 3, 1, 1));
-    ReportData data =
-        new ReportData(
-            table,
-            new FigureBook(DecisionFigures.of(table)),
-            Conditions.of(standing, CONFIG, ENVIRONMENT),
-            List.of(),
-            List.of(),
-            List.of(),
-            List.of());
-    return new DecisionMarkdown(data, ReportFiles.drawings(data)).text();
+    Conditions conditions = Conditions.of(standing, CONFIG, ENVIRONMENT);
+    return Samples.file(
+        Samples.data(table, DecisionFigures.of(table), conditions), ReportFiles.MARKDOWN);
   }
 }

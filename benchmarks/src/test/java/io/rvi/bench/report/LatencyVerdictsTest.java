@@ -9,6 +9,8 @@ import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.experiment.Tables;
+import io.rvi.bench.internal.experiments.latency.report.LatencyVerdicts;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.OutcomeCounts;
 import io.rvi.bench.load.Percentile;
@@ -63,18 +65,19 @@ final class LatencyVerdictsTest {
   }
 
   private static String verdict(Findings findings, String id) {
-    return LatencyVerdicts.figures(PLAN, findings).stream()
-        .filter(figure -> figure.id().toString().equals(id))
-        .map(CitedFigure::note)
-        .findFirst()
-        .orElseThrow();
+    return new LatencyVerdicts(PLAN, findings)
+        .figures(Tables.of(PLAN, findings)).stream()
+            .filter(figure -> figure.id().toString().equals(id))
+            .map(CitedFigure::note)
+            .findFirst()
+            .orElseThrow();
   }
 
   @Test
   void shouldCompareCellsThatAgreeWithThemselves() {
     Findings findings = both(fork -> 1 + 0.001 * fork, fork -> 3 + 0.001 * fork);
 
-    assertThat(LatencyVerdicts.doubts(PLAN, findings)).isEmpty();
+    assertThat(ReportFiles.doubts(PLAN, findings)).isEmpty();
     assertThat(verdict(findings, "verdict/raft-n3-none-100/p50.against-isr")).isEqualTo("slower");
   }
 
@@ -83,7 +86,7 @@ final class LatencyVerdictsTest {
     // given a backend whose every other cluster is twice as slow
     Findings findings = both(fork -> fork % 2 == 0 ? 2 : 1, fork -> 3 + 0.001 * fork);
 
-    assertThat(LatencyVerdicts.doubts(PLAN, findings))
+    assertThat(ReportFiles.doubts(PLAN, findings))
         .contains(
             "isr-n3-none-100: NOISE: half of its repetitions are slower than the others at p50");
     assertThat(verdict(findings, "verdict/raft-n3-none-100/p50.against-isr"))

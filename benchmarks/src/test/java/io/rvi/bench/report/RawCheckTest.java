@@ -7,6 +7,8 @@ import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Prediction;
 import io.rvi.bench.experiment.RateFinding;
+import io.rvi.bench.internal.analysis.RunData;
+import io.rvi.bench.internal.engine.RunReport;
 import io.rvi.bench.result.Bundle;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,14 +37,14 @@ final class RawCheckTest {
 
   @BeforeEach
   void write() throws IOException {
-    bundle = SampleRun.write(temp, 1);
+    bundle = SharedRuns.copy(SharedRuns.of(1).directory(), temp);
     findings = bundle.read(RunJson.FINDINGS_PATH);
   }
 
   private List<String> check(String text) throws IOException {
     Plan plan = RunJson.plan(bundle.read(RunJson.PLAN_PATH));
     Findings found = RunJson.findings(text);
-    return new RawCheck(bundle.directory(), plan).verify(found);
+    return new RunReport(new RunData(plan, found, bundle.directory())).check();
   }
 
   @Test
@@ -130,7 +132,7 @@ final class RawCheckTest {
   private List<String> verify(Plan plan, RateFinding climb) {
     Findings only =
         new Findings(List.of(), List.of(), List.of(), List.of(), List.of(), List.of(climb), true);
-    return new RawCheck(bundle.directory(), plan).verify(only);
+    return new RunReport(new RunData(plan, only, bundle.directory())).check();
   }
 
   @Test

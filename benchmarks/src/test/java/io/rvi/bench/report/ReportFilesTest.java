@@ -5,13 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.experiment.RateTable;
-import io.rvi.bench.report.Conditions.Standing;
+import io.rvi.bench.internal.experiments.rate.report.RateReporter;
+import io.rvi.bench.internal.raw.OperationLines;
+import io.rvi.bench.internal.report.FigureBook;
+import io.rvi.bench.internal.report.Figures;
+import io.rvi.bench.internal.report.ReportData;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleWriter;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
 import io.rvi.bench.result.Section;
-import io.rvi.bench.result.Validity;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
@@ -22,7 +25,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.xml.parsers.DocumentBuilderFactory;
@@ -46,7 +48,7 @@ final class ReportFilesTest {
 
   @BeforeAll
   static void write() throws IOException {
-    bundle = SampleRun.write(temp, 10);
+    bundle = SharedRuns.of(10);
   }
 
   @Test
@@ -59,7 +61,7 @@ final class ReportFilesTest {
   void shouldRenewWhatAnEarlierVersionDerivedAndKeepTheIds(@TempDir Path directory)
       throws IOException {
     // given a bundle with a table, a verdict and a report of another version
-    Bundle own = SampleRun.write(directory, 1);
+    Bundle own = SharedRuns.copy(SharedRuns.of(1).directory(), directory);
     String digest = own.digest().orElseThrow();
     BundleWriter earlier = BundleWriter.reopen(own);
     earlier.add(Section.DERIVED, "outages.csv", "another table\n");
@@ -161,7 +163,7 @@ final class ReportFilesTest {
     FigureId id = new FigureId("verdict", "raft-n3-none-1024", "p50.against-isr");
     CitedFigure ratio = new FigureBook(bundle.figures()).find(id).orElseThrow();
     assertThat(ratio.note()).isEqualTo("slower");
-    assertThat(FigureWords.hasInterval(ratio)).isTrue();
+    assertThat(Figures.hasInterval(ratio)).isTrue();
   }
 
   @Test
@@ -213,19 +215,17 @@ final class ReportFilesTest {
         .contains(
             "fewer permanent losses (L 0 against L 1); with the same L it stores 3 and sends 2");
     assertThat(text(Samples.table(Samples.row("isr", 3, 2, 2))))
-        .contains("Not measured in this run; experiment slow or outage does.");
+        .contains("Not measured in this run; experiment outage or slow does.");
   }
 
   @Test
   void shouldEndACurveWhereOneClusterMissedARateThatOthersWentBeyond() {
     List<RateTable.Row> rows = List.of(rate(1_000, 2, 0), rate(2_000, 2, 1), rate(5_000, 1, 0));
-    FigureBook book = new FigureBook(RateReport.figures(new RateTable(50, rows, List.of())));
-    ReportData one = data(Samples.table());
-    ReportData data =
-        new ReportData(
-            one.table(), book, one.conditions(), List.of(), List.of(), List.of(), List.of());
+    List<CitedFigure> figures = RateReporter.figures(new RateTable(50, rows, List.of()));
+    ReportData empty = Samples.data(Samples.table());
+    ReportData data = Samples.data(empty.table(), figures, empty.conditions());
 
-    assertThat(new RateDrawing(data).drawing().data())
+    assertThat(Samples.chart(data, "offered-rate").plot().figures())
         .extracting(figure -> figure.id().metric())
         .containsExactly("1000.p50", "1000.p99");
   }
@@ -253,7 +253,7 @@ final class ReportFilesTest {
   @Test
   void shouldNameEveryPercentileByWhatItHoldsAndRefuseThoseThatFewOperationsDoNotCarry()
       throws IOException {
-    Bundle one = SampleRun.write(temp.resolve("one"), 1);
+    Bundle one = SharedRuns.of(1);
     FigureBook book = new FigureBook(one.figures());
     List<Long> sorted = new ArrayList<>();
     OperationLines.read(
@@ -265,13 +265,15 @@ final class ReportFilesTest {
         });
     Collections.sort(sorted);
     for (double quantile : new double[] {0.1, 0.25, 0.5, 0.75, 0.9, 0.95, 0.98}) {
-      FigureId id = new FigureId("latency", "isr-n3-none-1024", Curves.percentileMetric(quantile));
+      FigureId id =
+          new FigureId(
+              "latency", "isr-n3-none-1024", "append.response.p" + Math.round(100 * quantile));
       int rank = (int) Math.ceil(quantile * sorted.size());
       assertThat(book.find(id).orElseThrow().value())
           .as(id.toString())
           .isEqualTo(sorted.get(rank - 1) / 1e6);
     }
-    FigureId tail = new FigureId("latency", "isr-n3-none-1024", Curves.percentileMetric(0.9999));
+    FigureId tail = new FigureId("latency", "isr-n3-none-1024", "append.response.p99.99");
     assertThat(book.find(tail).orElseThrow().value()).isNull();
     assertThat(book.find(tail).orElseThrow().note()).isEqualTo("2000 operations do not carry it");
   }
@@ -290,7 +292,7 @@ final class ReportFilesTest {
             plain.load(),
             plain.faults(),
             List.of());
-    String svg = svg(new ToleranceDrawing(data(Samples.table(plain, strict))).drawing()).inPage();
+    String svg = Samples.chart(Samples.data(Samples.table(plain, strict)), "tolerance").svg();
 
     assertThat(svg).contains(">isr, n = 3</text>", ">isr, n = 3, m = 2</text>");
     assertThat(svg).contains("tolerance/isr-n3-none-1024/", "tolerance/isr-n3-m2-none-1024/");
@@ -301,7 +303,7 @@ final class ReportFilesTest {
     String interval = "append\\.response\\.p50\">[^<]*</a><br><span class=\"ci\">";
     assertThat(html()).containsPattern(interval).doesNotContain("PREVIEW");
 
-    Bundle nine = SampleRun.write(temp.resolve("nine"), 9);
+    Bundle nine = SharedRuns.of(9);
     String page = nine.read("report/report.html");
     assertThat(page.substring(0, page.indexOf("id=\"figures\"")))
         .contains("PREVIEW")
@@ -347,16 +349,11 @@ final class ReportFilesTest {
     DecisionTable.Row named =
         new DecisionTable.Row(
             row.cell(), EVIL, 3, "none", 1_024, "processes", row.load(), row.faults(), row.marks());
-    ReportData data = data(Samples.table(named));
-    Drawing drawing = new ToleranceDrawing(data).drawing();
+    String svg = Samples.chart(Samples.data(Samples.table(named)), "tolerance").svg();
 
     assertThat(text(Samples.table(named))).doesNotContain("<script>alert");
-    assertThat(parse(svg(drawing).asFile("")).getElementsByTagName("script").getLength()).isZero();
-    assertThat(svg(drawing).asFile("")).contains("&lt;script&gt;alert(1)&lt;/script&gt;");
-  }
-
-  private static Svg svg(Drawing drawing) {
-    return Objects.requireNonNull(drawing.svg(), drawing.name());
+    assertThat(parse(svg).getElementsByTagName("script").getLength()).isZero();
+    assertThat(svg).contains("&lt;script&gt;alert(1)&lt;/script&gt;");
   }
 
   private static String html() throws IOException {
@@ -364,21 +361,7 @@ final class ReportFilesTest {
   }
 
   private static String text(DecisionTable table) {
-    ReportData data = data(table);
-    return new HtmlReport(data, ReportFiles.drawings(data)).text();
-  }
-
-  private static ReportData data(DecisionTable table) {
-    Standing standing =
-        new Standing("id", "0123456789abcdef", Validity.INVALID, List.of("a cell failed"));
-    return new ReportData(
-        table,
-        new FigureBook(DecisionFigures.of(table)),
-        new Conditions(standing, List.of(), "./rvi run"),
-        List.of(),
-        List.of(),
-        List.of(),
-        List.of());
+    return Samples.file(Samples.data(table), ReportFiles.HTML);
   }
 
   private static Document parse(String xml)

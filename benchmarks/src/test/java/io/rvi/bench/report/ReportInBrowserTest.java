@@ -2,6 +2,7 @@ package io.rvi.bench.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rvi.bench.internal.report.FigureBook;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.Json;
@@ -63,7 +64,7 @@ final class ReportInBrowserTest {
   @BeforeAll
   static void open() throws IOException {
     browser = Browser.start(temp.resolve("profile"));
-    bundle = SampleRun.write(temp.resolve("results"), 10);
+    bundle = SharedRuns.of(10);
     page = bundle.directory().resolve("report/report.html");
   }
 

@@ -7,6 +7,7 @@ import io.rvi.bench.check.HistoryEvent;
 import io.rvi.bench.check.HistoryWriter;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.raw.OperationTimes;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleIndex;
 import io.rvi.bench.result.BundleWriter;

@@ -6,7 +6,14 @@ import io.rvi.bench.experiment.DecisionTable.Load;
 import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.experiment.DecisionTable.Tolerance;
 import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.internal.document.Chart;
+import io.rvi.bench.internal.engine.RunReport;
+import io.rvi.bench.internal.report.FigureBook;
+import io.rvi.bench.internal.report.ReportData;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.Validity;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Made-up tables for tests; none of their numbers was measured. */
@@ -45,5 +52,37 @@ final class Samples {
             Figure.of(612, "ms", 1),
             null),
         List.of(marks));
+  }
+
+  static ReportData data(DecisionTable table) {
+    Conditions.Standing standing =
+        new Conditions.Standing(
+            "id", "0123456789abcdef", Validity.INVALID, List.of("a cell failed"));
+    return data(table, DecisionFigures.of(table), new Conditions(standing, List.of(), "./rvi run"));
+  }
+
+  static ReportData data(DecisionTable table, List<CitedFigure> figures, Conditions conditions) {
+    return new ReportData(
+        table,
+        new FigureBook(figures),
+        conditions,
+        List.of(),
+        List.of(),
+        List.of(),
+        List.of(),
+        false);
+  }
+
+  static String file(ReportData data, String path) {
+    return Objects.requireNonNull(ReportFiles.of(data).get(path), path);
+  }
+
+  static Chart chart(ReportData data, String id) {
+    return RunReport.reports().stream()
+        .flatMap(report -> report.charts(data).stream())
+        .filter(block -> block instanceof Chart chart && chart.id().equals(id))
+        .map(Chart.class::cast)
+        .findFirst()
+        .orElseThrow();
   }
 }

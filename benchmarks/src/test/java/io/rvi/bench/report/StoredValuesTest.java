@@ -2,15 +2,19 @@ package io.rvi.bench.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rvi.bench.internal.raw.StoredValues;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleWriter;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.FigureFiles;
 import io.rvi.bench.result.Section;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,7 +48,7 @@ final class StoredValuesTest {
       """)
   void shouldIgnoreWordingButNoValue(String file, String from, String to, boolean passes)
       throws IOException {
-    Bundle bundle = copy(Path.of("../results/20261220T125532Z-5922653b"));
+    Bundle bundle = SharedRuns.copy(Path.of("../results/20261220T125532Z-5922653b"), temp);
     String stored = bundle.read("derived/" + file);
     assertThat(stored).contains(from);
     Map<String, String> derived = new HashMap<>();
@@ -86,13 +90,30 @@ final class StoredValuesTest {
     assertThat(StoredValues.match("a.json", "{}", "{\"low\": 0}")).isFalse();
   }
 
-  private Bundle copy(Path source) throws IOException {
-    Path target = temp.resolve(source.getFileName());
-    try (Stream<Path> files = Files.walk(source)) {
-      for (Path file : files.toList()) {
-        Files.copy(file, target.resolve(source.relativize(file)));
-      }
-    }
-    return Bundle.open(target);
+  @Test
+  void shouldAcceptAFormulaThatAnEarlierVersionStoredUnguarded() {
+    assertThat(StoredValues.match("a.csv", "proof\r\n-x\r\n", "proof\r\n'-x\r\n")).isTrue();
+    assertThat(StoredValues.match("a.csv", "proof\r\nx\r\n", "proof\r\n'x\r\n")).isFalse();
+  }
+
+  @Test
+  void shouldIgnoreTheOrderOfFiguresButNotAMissingOne() throws IOException {
+    Bundle bundle = SharedRuns.copy(SharedRuns.of(1).directory(), temp);
+    List<CitedFigure> figures = new ArrayList<>(bundle.figures(FigureFiles.CURVES_JSON_PATH));
+    Collections.reverse(figures);
+
+    assertThat(verifyWith(bundle.directory(), figures)).isEmpty();
+    assertThat(verifyWith(bundle.directory(), figures.subList(1, figures.size())))
+        .hasSize(2)
+        .allMatch(complaint -> complaint.startsWith("derived/curves."));
+  }
+
+  private static List<String> verifyWith(Path directory, List<CitedFigure> curves)
+      throws IOException {
+    Bundle bundle = Bundle.open(directory);
+    BundleWriter writer = BundleWriter.reopen(bundle);
+    FigureFiles.writeCurves(curves, writer);
+    writer.close(bundle.validity(), bundle.reasons());
+    return new Rederivation(Bundle.open(directory)).verify();
   }
 }

@@ -3,31 +3,30 @@ package io.rvi.bench.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.experiment.DecisionTable;
+import io.rvi.bench.internal.report.FigureBook;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Element;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Every number of the report leads to a derived value, and from there to files that are there. */
 final class TraceTest {
   private static final Pattern NUMBER = Pattern.compile("\\d+(\\.\\d+)?");
-
-  @TempDir static Path temp;
 
   private static Bundle bundle;
   private static FigureBook book;
 
   @BeforeAll
   static void write() throws IOException {
-    bundle = SampleRun.write(temp, 10);
+    bundle = SharedRuns.of(10);
     book = new FigureBook(bundle.figures());
   }
 
@@ -93,23 +92,23 @@ final class TraceTest {
   void shouldTraceTheMarkdownTableByItsRowsCellAndItsColumnsIds() throws IOException {
     DecisionTable table = RunJson.table(bundle.read(RunJson.TABLE_PATH));
     String markdown = bundle.read("report/report.md");
-    List<Column> columns = Column.ofPage(table.rows(), book);
+    List<Element> onPage = Jsoup.parse(bundle.read("report/report.html")).select("tr.row");
+
     for (DecisionTable.Row row : table.rows()) {
       String line =
           markdown.lines().filter(l -> l.endsWith("| " + row.cell() + " |")).findFirst().orElse("");
-      String[] cells = line.substring(2).split(" \\| ", -1);
-      for (int i = 0; i < columns.size(); i++) {
-        List<CitedFigure> figures = columns.get(i).figures(row, book);
-        if (!columns.get(i).figures().isEmpty()) {
-          if (figures.isEmpty()) {
-            assertThat(cells[i].replace("\\", "")).as(columns.get(i).title()).isEqualTo("-");
-            continue;
-          }
-          String first = columns.get(i).figures().get(0).replaceFirst("\\|.*", "");
-          assertThat(markdown).contains("`" + first.replaceFirst("/", "/<cell>/") + "`");
-          assertShows(
-              cells[i].replace("\\", ""),
-              figures.stream().map(figure -> figure.id().toString()).toArray(String[]::new));
+      String[] texts = line.substring(2).replace("\\", "").split(" \\| ", -1);
+      List<Element> cells =
+          onPage.get(table.rows().indexOf(row)).select("td.number, td.plain:gt(0)");
+      assertThat(cells).hasSizeGreaterThan(8);
+      for (Element cell : cells) {
+        String text = texts[cell.elementSiblingIndex()];
+        if (cell.hasAttr("data-id")) {
+          String[] ids = cell.attr("data-id").split(" ", -1);
+          assertThat(markdown).contains("`" + ids[0].replace(row.cell(), "<cell>") + "`");
+          assertShows(text, ids);
+        } else {
+          assertThat(text).isEqualTo("-");
         }
       }
     }

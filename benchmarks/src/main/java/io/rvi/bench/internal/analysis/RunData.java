@@ -1,23 +1,45 @@
 package io.rvi.bench.internal.analysis;
 
+import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Tables;
 import io.rvi.bench.report.RunJson;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What a run recorded.
  *
  * @param directory its bundle; null if only plan and findings are known
+ * @param cache the results of {@link #derived}
  */
-public record RunData(Plan plan, Findings findings, @Nullable Path directory) {
+public record RunData(
+    Plan plan, Findings findings, @Nullable Path directory, Map<Class<?>, Object> cache) {
+  /** A run from which nothing was derived yet. Not thread-safe. */
+  public RunData(Plan plan, Findings findings, @Nullable Path directory) {
+    this(plan, findings, directory, new HashMap<>());
+  }
+
+  /** A value that follows from plan and findings, computed once: bootstrap intervals are slow. */
+  public <T> T derived(Class<T> type, BiFunction<Plan, Findings, T> derivation) {
+    return type.cast(cache.computeIfAbsent(type, key -> derivation.apply(plan, findings)));
+  }
+
+  /** The decision table. */
+  public DecisionTable table() {
+    return derived(DecisionTable.class, Tables::of);
+  }
+
   /** Whether the bundle has a file, such as {@code config/faults.json}. */
   public boolean has(String file) {
     return directory != null && Files.exists(path(file));

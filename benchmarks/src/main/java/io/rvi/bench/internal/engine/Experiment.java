@@ -6,6 +6,7 @@ import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Prediction;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.internal.analysis.RunData;
+import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.spi.Setting;
 import java.util.List;
 import java.util.Optional;
@@ -60,4 +61,7 @@ public interface Experiment {
 
   /** Records what limits the run's validity or decides its exit code. */
   default void judge(RunData run, Verdict verdict) {}
+
+  /** Its figures, tables, charts and raw checks. */
+  ExperimentReport report();
 }

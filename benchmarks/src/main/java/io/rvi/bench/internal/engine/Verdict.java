@@ -4,7 +4,6 @@ import io.rvi.api.Flush;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.experiment.AckAudit;
 import io.rvi.bench.experiment.DecisionTable;
-import io.rvi.bench.experiment.Tables;
 import io.rvi.bench.internal.analysis.CellWarnings;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.analysis.Warning;
@@ -34,12 +33,10 @@ public final class Verdict {
 
   private final Map<Severity, List<String>> problems = new EnumMap<>(Severity.class);
 
-  
-
   /** Judges a run; {@code isDiskInMemory} says that fsync cost nothing. */
   public static Verdict of(RunData run, RunConfig config, boolean isDiskInMemory) {
     Verdict verdict = new Verdict();
-    DecisionTable table = Tables.of(run.plan(), run.findings());
+    DecisionTable table = run.table();
     verdict.addIf(!run.findings().complete(), Severity.INVALID, "not every step was run");
     verdict.addIf(
         !table.stamp().isEmpty(),

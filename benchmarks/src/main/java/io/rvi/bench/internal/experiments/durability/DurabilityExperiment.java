@@ -19,6 +19,8 @@ import io.rvi.bench.internal.engine.StepOrder;
 import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.internal.engine.Verdict;
 import io.rvi.bench.internal.engine.Verdict.Severity;
+import io.rvi.bench.internal.experiments.durability.report.DurabilityReporter;
+import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.spi.Setting;
 import java.util.ArrayList;
@@ -157,5 +159,10 @@ public final class DurabilityExperiment implements Experiment {
       verdict.addIf(
           !row.countsAgree(), Severity.DEGRADED, where + "the two counts of lost records differ");
     }
+  }
+
+  @Override
+  public ExperimentReport report() {
+    return new DurabilityReporter();
   }
 }

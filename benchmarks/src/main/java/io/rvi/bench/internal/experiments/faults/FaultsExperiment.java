@@ -16,6 +16,8 @@ import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.internal.engine.Verdict;
 import io.rvi.bench.internal.engine.Verdict.Severity;
+import io.rvi.bench.internal.experiments.faults.report.FaultsReporter;
+import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.lab.ClusterSpec;
@@ -126,5 +128,10 @@ public final class FaultsExperiment implements Experiment {
       verdict.addIf(found.violated(), Severity.UNSAFE, reason);
       verdict.addIf(!found.conclusive(), Severity.INVALID, reason);
     }
+  }
+
+  @Override
+  public ExperimentReport report() {
+    return new FaultsReporter();
   }
 }

@@ -19,11 +19,13 @@ import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.internal.engine.Verdict;
 import io.rvi.bench.internal.engine.Verdict.Severity;
+import io.rvi.bench.internal.experiments.latency.report.LatencyReporter;
+import io.rvi.bench.internal.experiments.latency.report.LatencyVerdicts;
+import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.trial.Baselines;
 import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.lab.link.Delay;
-import io.rvi.bench.report.ReportFiles;
 import io.rvi.bench.stats.Mark;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Setting;
@@ -183,7 +185,13 @@ public final class LatencyExperiment implements Experiment {
 
   @Override
   public void judge(RunData run, Verdict verdict) {
-    ReportFiles.doubts(run.plan(), run.findings())
+    run.derived(LatencyVerdicts.class, LatencyVerdicts::new)
+        .doubts()
         .forEach(doubt -> verdict.add(Severity.DEGRADED, doubt));
+  }
+
+  @Override
+  public ExperimentReport report() {
+    return new LatencyReporter();
   }
 }

@@ -22,6 +22,8 @@ import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.StepOrder;
 import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.internal.engine.Verdict;
+import io.rvi.bench.internal.experiments.outage.report.OutageReporter;
+import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.bench.internal.trial.LoadedCluster;
 import io.rvi.bench.internal.trial.TrialContext;
@@ -204,5 +206,10 @@ public final class OutageExperiment implements Experiment {
       String where = "outages of " + found.cell() + ", cluster " + (found.fork() + 1) + ": ";
       verdict.addTrial(where, found.failure(), found.audit());
     }
+  }
+
+  @Override
+  public ExperimentReport report() {
+    return new OutageReporter();
   }
 }

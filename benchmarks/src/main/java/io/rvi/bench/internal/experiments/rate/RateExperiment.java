@@ -19,6 +19,8 @@ import io.rvi.bench.internal.engine.StepOrder;
 import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.internal.engine.Verdict;
 import io.rvi.bench.internal.engine.Verdict.Severity;
+import io.rvi.bench.internal.experiments.rate.report.RateReporter;
+import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.bench.stats.Mark;
 import io.rvi.spi.Setting;
@@ -139,5 +141,10 @@ public final class RateExperiment implements Experiment {
         verdict.add(Severity.DEGRADED, "rate, " + one.cell() + ": " + mark.label());
       }
     }
+  }
+
+  @Override
+  public ExperimentReport report() {
+    return new RateReporter();
   }
 }

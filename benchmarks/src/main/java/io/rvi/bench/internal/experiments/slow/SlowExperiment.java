@@ -17,6 +17,8 @@ import io.rvi.bench.internal.engine.StepOrder;
 import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.internal.engine.Verdict;
 import io.rvi.bench.internal.engine.Verdict.Severity;
+import io.rvi.bench.internal.experiments.slow.report.SlowReporter;
+import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.trial.Baselines;
 import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.bench.internal.trial.LoadedCluster;
@@ -161,5 +163,10 @@ public final class SlowExperiment implements Experiment {
         verdict.addIf(level.voidBecause() != null, Severity.DEGRADED, reason);
       }
     }
+  }
+
+  @Override
+  public ExperimentReport report() {
+    return new SlowReporter();
   }
 }

@@ -22,6 +22,8 @@ import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.internal.engine.Verdict;
 import io.rvi.bench.internal.engine.Verdict.Severity;
+import io.rvi.bench.internal.experiments.tolerance.report.ToleranceReporter;
+import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.bench.lab.Lab;
 import io.rvi.spi.Setting;
@@ -177,5 +179,10 @@ public final class ToleranceExperiment implements Experiment {
           Severity.CONTRADICTED,
           row.cell() + ": the failures tolerated contradict the declared protocol");
     }
+  }
+
+  @Override
+  public ExperimentReport report() {
+    return new ToleranceReporter();
   }
 }

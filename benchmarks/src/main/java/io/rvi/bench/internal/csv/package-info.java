@@ -1,0 +1,5 @@
+/** The CSV writer behind every derived and exported table. */
+@NullMarked
+package io.rvi.bench.internal.csv;
+
+import org.jspecify.annotations.NullMarked;

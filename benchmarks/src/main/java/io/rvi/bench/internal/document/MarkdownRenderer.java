@@ -1,0 +1,170 @@
+package io.rvi.bench.internal.document;
+
+import io.rvi.bench.internal.document.Block.Definition;
+import io.rvi.bench.internal.document.Block.Paragraph;
+import io.rvi.bench.internal.document.Block.Style;
+import io.rvi.bench.result.FigureId;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.StringJoiner;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Renders a document as GitHub-flavoured Markdown. Ids follow the text or table that uses them. */
+public final class MarkdownRenderer extends Renderer {
+  /** Inline markup, and what starts a heading, list or rule. */
+  private static final Pattern SPECIAL =
+      Pattern.compile("[\\\\`*_{}\\[\\]|~]|^[#+=-]|(?<=^\\d{1,9})[.)](?= )");
+
+  /** A column with more forms of id than this gets an example instead of a list. */
+  private static final int ID_FORMS_MAX = 2;
+
+  private final Document document;
+  private final StringJoiner text = new StringJoiner("\n\n", "", "\n");
+
+  private MarkdownRenderer(Document document) {
+    this.document = document;
+  }
+
+  /** The file. It links to each chart at {@link Chart#path}. */
+  public static String render(Document document) {
+    MarkdownRenderer renderer = new MarkdownRenderer(document);
+    renderer.text.add("# " + escape(document.title()));
+    renderer.add(document.header());
+    renderer.add(document.sections());
+    return renderer.text.toString();
+  }
+
+  @Override
+  void heading(Section section) {
+    text.add("#".repeat(level) + " " + escape(section.title()));
+  }
+
+  @Override
+  void paragraph(Paragraph paragraph) {
+    String strong =
+        paragraph.style() == Style.GOOD || paragraph.style() == Style.WARNING ? "**" : "";
+    if (!paragraph.text().text().isBlank()) {
+      text.add(strong + inline(paragraph.text(), " ") + strong);
+    }
+  }
+
+  @Override
+  void items(List<Sentence> items) {
+    list(items.stream().map(item -> inline(item, " ")).toList());
+  }
+
+  @Override
+  void definitions(List<Definition> entries) {
+    List<String> items = new ArrayList<>();
+    for (Definition entry : entries) {
+      String term = escape(entry.label()) + " **" + escape(entry.term()) + "** ";
+      items.add(term + inline(entry.text(), "\n  - Ids, in order: "));
+    }
+    list(items);
+  }
+
+  @Override
+  void chart(Chart chart) {
+    heading(Section.of(chart.title()));
+    text.add("![" + escape(chart.title()) + "](" + chart.path() + ".svg)");
+    paragraph(new Paragraph(Style.WARNING, chart.stamp()));
+    text.add(escape(chart.caption() + " " + chart.footer()) + " [Data](" + chart.path() + ".csv)");
+  }
+
+  @Override
+  void table(Table table) {
+    paragraph(new Paragraph(table.caption()));
+    // Without links, a reader needs each row's cell name to complete the ids below the table.
+    boolean addsCell =
+        table.rows().stream().anyMatch(row -> !row.cells().get(0).text().contains(cellName(row)));
+    StringJoiner lines = new StringJoiner("\n");
+    lines.add(row(table.headings(), one -> escape(one.title())) + (addsCell ? " cell |" : ""));
+    lines.add(
+        row(table.headings(), one -> one.isNumber() ? "--:" : ":--") + (addsCell ? " :-- |" : ""));
+    for (Table.Row row : table.rows()) {
+      String name = addsCell ? " " + escape(cellName(row)) + " |" : "";
+      lines.add(row(row.cells(), cell -> escape(cell.text())) + name);
+    }
+    text.add(lines.toString());
+    IntStream.range(0, table.headings().size())
+        .boxed()
+        .flatMap(column -> ids(table, column).stream())
+        .reduce((left, right) -> left + "; " + right)
+        .ifPresent(ids -> text.add("Ids: " + ids + "."));
+  }
+
+  private static String cellName(Table.Row row) {
+    return row.cells().stream()
+        .flatMap(cell -> cell.ids().stream())
+        .map(FigureId::cell)
+        .findFirst()
+        .orElse("");
+  }
+
+  private Optional<String> ids(Table table, int column) {
+    List<FigureId> ids =
+        table.rows().stream()
+            .filter(row -> row.anchor().isEmpty())
+            .flatMap(row -> document.citable(row.cells().get(column)).stream())
+            .toList();
+    List<String> forms =
+        ids.stream()
+            .map(id -> code(id.experiment() + "/<cell>/" + id.metric()))
+            .distinct()
+            .toList();
+    String shown =
+        forms.size() > ID_FORMS_MAX
+            ? "such as " + code(ids.get(0).toString())
+            : String.join(", ", forms);
+    return ids.isEmpty()
+        ? Optional.empty()
+        : Optional.of(escape(table.headings().get(column).title()) + " " + shown);
+  }
+
+  private static <T> String row(List<T> cells, Function<T, String> text) {
+    return cells.stream().map(text).collect(Collectors.joining(" | ", "| ", " |"));
+  }
+
+  private void list(List<String> items) {
+    if (!items.isEmpty()) {
+      text.add("- " + String.join("\n- ", items));
+    }
+  }
+
+  private static String inline(Sentence sentence, String beforeIds) {
+    StringBuilder line = new StringBuilder();
+    Set<String> ids = new LinkedHashSet<>();
+    for (Sentence.Piece piece : sentence.pieces()) {
+      if (piece.kind() == Sentence.Kind.FIGURE) {
+        ids.add(code(piece.target()));
+      }
+      // A backtick would end a code span, and not every viewer keeps HTML inside one as text.
+      if (piece.kind() == Sentence.Kind.CODE && piece.text().matches("[^`<]*")) {
+        line.append(code(printable(piece.text())));
+      } else if (piece.kind() != Sentence.Kind.LINK) {
+        line.append(escape(piece.text()));
+      }
+    }
+    return line.toString().strip()
+        + (ids.isEmpty() ? "" : beforeIds + "(" + String.join(", ", ids) + ")");
+  }
+
+  private static String code(String text) {
+    return "`" + text + "`";
+  }
+
+  private static String escape(String text) {
+    return SPECIAL
+        .matcher(printable(text))
+        .replaceAll("\\\\$0")
+        .replace("&", "&amp;")
+        .replace("<", "&lt;")
+        .replace(">", "&gt;");
+  }
+}

@@ -1,0 +1,8 @@
+/**
+ * A document model and its renderers for HTML, Markdown and the terminal. The model holds plain
+ * text only; each renderer escapes it. The same document gives the same bytes in every locale.
+ */
+@NullMarked
+package io.rvi.bench.internal.document;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,121 @@
+package io.rvi.bench.internal.engine;
+
+import io.rvi.bench.experiment.Findings;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.analysis.RunData;
+import io.rvi.bench.internal.document.Section;
+import io.rvi.bench.internal.document.TextRenderer;
+import io.rvi.bench.internal.raw.RawCheck;
+import io.rvi.bench.internal.report.DecisionView;
+import io.rvi.bench.internal.report.ExperimentReport;
+import io.rvi.bench.internal.report.ReportData;
+import io.rvi.bench.internal.report.ReportDocument;
+import io.rvi.bench.report.Conditions;
+import io.rvi.bench.report.Derived;
+import io.rvi.bench.report.DerivedTables;
+import io.rvi.bench.report.RunJson;
+import io.rvi.bench.result.Bundle;
+import io.rvi.bench.result.BundleException;
+import io.rvi.bench.result.BundleWriter;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.Json;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Everything that the registered experiments derive from a run. */
+public final class RunReport {
+  private final List<ExperimentReport> reports = reports();
+  private final RunData run;
+
+  /** The report of a finished run. */
+  public RunReport(RunData run) {
+    this.run = run;
+  }
+
+  /** The report of a bundle that has findings. */
+  public static RunReport of(Bundle bundle) throws BundleException {
+    Plan plan = RunJson.plan(bundle.read(RunJson.PLAN_PATH));
+    Findings findings = RunJson.findings(bundle.read(RunJson.FINDINGS_PATH));
+    return new RunReport(new RunData(plan, findings, bundle.directory()));
+  }
+
+  /** The part of every registered experiment, in their order. */
+  public static List<ExperimentReport> reports() {
+    return Experiments.all().stream().map(Experiment::report).toList();
+  }
+
+  /** The findings that do not follow from the raw files, each naming its file. */
+  public List<String> check() {
+    RawCheck check = new RawCheck(run);
+    reports.forEach(report -> report.check(run, check));
+    return check.complaints();
+  }
+
+  /** The contents of {@code derived/}. */
+  public Derived derive() throws IOException {
+    List<CitedFigure> headline = new ArrayList<>();
+    List<CitedFigure> others = new ArrayList<>();
+    for (ExperimentReport report : reports) {
+      headline.addAll(report.headlineFigures(run));
+      others.addAll(report.figures(run));
+    }
+    return new Derived(run.table(), headline, others, files());
+  }
+
+  /** The derived tables and the verdicts on claims, by file name. */
+  public Map<String, String> files() {
+    Map<String, String> files = new TreeMap<>();
+    reports.forEach(report -> files.putAll(report.files(run)));
+    files.put(DerivedTables.CLAIMS, RunJson.write(ClaimJudge.of(run)));
+    return files;
+  }
+
+  /** The experiments' own sections, the supporting ones last. */
+  public List<Section> tables() {
+    List<Section> tables = new ArrayList<>();
+    reports.forEach(report -> tables.addAll(report.tables(run)));
+    reports.forEach(report -> tables.addAll(report.supportingTables(run)));
+    return tables;
+  }
+
+  /** The contents of {@code report/}, by path. */
+  public Map<String, String> render(Derived derived, Conditions.Standing standing)
+      throws IOException {
+    Conditions conditions =
+        Conditions.of(standing, read(Conditions.CONFIG_PATH), read(Conditions.ENV_PATH));
+    ReportData data =
+        ReportData.of(
+            derived, conditions, read(RunJson.PLAN_PATH), read(Conditions.PARITY_PATH), tables());
+    return new ReportDocument(reports, data).files();
+  }
+
+  private String read(String path) throws IOException {
+    return Files.readString(run.path(path));
+  }
+
+  /** Writes {@code derived/} and {@code report/} into the run's sealed bundle. */
+  public void write(BundleWriter writer, Conditions.Standing standing) throws IOException {
+    Derived derived = derive();
+    derived.write(writer);
+    for (Map.Entry<String, String> file : render(derived, standing).entrySet()) {
+      writer.add(io.rvi.bench.result.Section.REPORT, file.getKey(), file.getValue());
+    }
+  }
+
+  /** The lines that a run prints after {@link #write}. */
+  public List<String> summary(int width) {
+    return TextRenderer.render(DecisionView.summary(reports, run), width);
+  }
+
+  /** What {@code run --json} prints after {@link #write}. */
+  public String json() {
+    ObjectNode root = (ObjectNode) Json.parse(RunJson.write(run.table()));
+    reports.forEach(report -> report.addJson(run, root));
+    return Json.text(root);
+  }
+}

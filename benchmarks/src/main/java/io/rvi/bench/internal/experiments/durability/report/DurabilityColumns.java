@@ -1,0 +1,123 @@
+package io.rvi.bench.internal.experiments.durability.report;
+
+import io.rvi.bench.experiment.AckAudit;
+import io.rvi.bench.experiment.DurabilityFinding;
+import io.rvi.bench.experiment.DurabilityFinding.Trial;
+import io.rvi.bench.experiment.DurabilityTable.Row;
+import io.rvi.bench.internal.csv.Csv;
+import io.rvi.bench.internal.raw.RawCheck;
+import io.rvi.bench.internal.report.Columns;
+import io.rvi.bench.internal.report.Figures;
+import java.util.Collection;
+import java.util.TreeMap;
+
+/** The columns of the durability tables. */
+final class DurabilityColumns {
+  private DurabilityColumns() {}
+
+  /** One row per cell and event. */
+  static Columns<Row> events() {
+    Columns<Row> c =
+        new Columns<>(row -> "durability/" + row.cell() + "/" + row.event().label() + ".");
+    c.show("cell", Row::cell).csv("cell");
+    c.show("event", row -> row.event().label()).csv("event");
+    c.show("promised", Row::promise).csv("promise").text(DurabilityColumns::promise);
+    c.show("trials", Row::trials)
+        .csv("trials")
+        .cite("trials", "trials")
+        .text(row -> Figures.trials(row.trials(), row.voids()));
+    c.csv("voids", Row::voids);
+    c.show("acked", Row::acked).csv("acked").cite("acked", "records");
+    c.show("lost", Row::lost).csv("lost").cite("lost", "records");
+    c.csv("lost_most", Row::lostMost);
+    c.csv("losing_trials", Row::losing).cite("losing", "trials");
+    c.show("by payload", Row::countedLost).csv("counted_lost").cite("lost.by-payload", "records");
+    c.show("by nodes", Row::nodesCountLost)
+        .csv("nodes_count_lost")
+        .cite("lost.by-nodes", "records")
+        .text(
+            row ->
+                row.nodesCountLost() == null
+                    ? "-"
+                    : row.nodesCountLost() + " to " + row.nodesCountCut())
+        .wide();
+    c.csv("nodes_count_cut", Row::nodesCountCut);
+    c.show("unavailable", Row::unavailable).csv("unavailable").cite("unavailable", "records");
+    c.show("served", Row::served)
+        .csv("served")
+        .cite("served", "trials")
+        .text(row -> row.served() + " of " + row.trials());
+    c.show("appends again", Row::resumed)
+        .csv("resumed")
+        .cite("resumed", "trials")
+        .text(row -> row.resumed() + " of " + row.trials())
+        .wide();
+    c.csv("served_without_rest", Row::servedWithoutRest);
+    c.csv("tried_without_rest", Row::triedWithoutRest);
+    c.show("ms until then", Row::outageMs)
+        .csv("outage_p50_ms")
+        .cite("outage.p50", "ms")
+        .text(row -> row.outageMs() == null ? "-" : Long.toString(Math.round(row.outageMs())))
+        .wide();
+    c.show("verdict", Row::broken).csv("broken_trials").text(DurabilityColumns::verdict);
+    c.csv("losing_share_max95", Row::losingShareMax95);
+    return c;
+  }
+
+  private static String promise(Row row) {
+    return switch (row.promise()) {
+      case KEPT -> "none lost";
+      case MAY_BE_LOST -> "may lose";
+      case LOST -> "loses";
+    };
+  }
+
+  /** One row per trial. */
+  static Csv<DurabilityFinding> trials() {
+    return new Csv<DurabilityFinding>()
+        .column("cell", DurabilityFinding::cell)
+        .column("event", row -> row.event().label())
+        .column("trial", DurabilityFinding::fork)
+        .column("seed", DurabilityFinding::seed)
+        .column("acknowledging", ifRun(trial -> words(trial.acknowledging())))
+        .column("victims", ifRun(trial -> words(trial.victims())))
+        .column("acked", ifRun(Trial::acked))
+        .column(
+            "held_by_victims",
+            ifRun(trial -> words(new TreeMap<>(trial.heldByVictims()).entrySet())))
+        .column("lost", ifRun(trial -> trial.audit().lost()))
+        .column("counted_lost", ifRun(Trial::countedLost))
+        .column("nodes_count_lost", ifRun(Trial::nodesCountLost))
+        .column("nodes_count_cut", ifRun(Trial::nodesCountCut))
+        .column("unavailable", ifRun(trial -> trial.audit().unavailable()))
+        .column("served_without_rest", ifRun(Trial::servedWithoutRest))
+        .column("served", ifRun(Trial::served))
+        .column("outage_ms", ifRun(Trial::outageMs))
+        .column("verdict", row -> row.trial() == null ? "VOID" : verdict(row.trial().audit()))
+        .column("proof", ifRun(trial -> String.join("; ", trial.proofs())))
+        .column("failure", DurabilityFinding::failure)
+        .column(
+            "raw", row -> RawCheck.directory(row.directory(), row.fork()) + "durability.history");
+  }
+
+  private static Csv.Field<DurabilityFinding> ifRun(Csv.Field<Trial> field) {
+    return row -> row.trial() == null ? null : field.of(row.trial());
+  }
+
+  private static String verdict(Row row) {
+    if (row.broken() > 0) {
+      return "PROMISE BROKEN";
+    }
+    return !row.countsAgree()
+        ? "COUNTS DIFFER"
+        : row.trials() == 0 ? "VOID" : row.lost() > 0 ? "lost, as may be" : "kept";
+  }
+
+  private static String verdict(AckAudit audit) {
+    return audit.clean() ? "SAFE" : audit.violations().isEmpty() ? "UNAVAILABLE" : "VIOLATED";
+  }
+
+  private static String words(Collection<?> items) {
+    return String.join(" ", items.stream().map(Object::toString).toList());
+  }
+}

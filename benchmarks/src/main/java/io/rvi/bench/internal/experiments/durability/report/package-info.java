@@ -1,0 +1,5 @@
+/** Figures, tables and raw checks of the durability experiment. */
+@NullMarked
+package io.rvi.bench.internal.experiments.durability.report;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,156 @@
+package io.rvi.bench.internal.experiments.latency.report;
+
+import io.rvi.bench.experiment.CellFinding;
+import io.rvi.bench.experiment.DecisionTable.Row;
+import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.internal.analysis.LoadNotes;
+import io.rvi.bench.internal.analysis.RunData;
+import io.rvi.bench.internal.document.Block;
+import io.rvi.bench.internal.document.Section;
+import io.rvi.bench.internal.raw.OperationTimes;
+import io.rvi.bench.internal.raw.RawCheck;
+import io.rvi.bench.internal.raw.StoredValues;
+import io.rvi.bench.internal.report.Answer;
+import io.rvi.bench.internal.report.Columns;
+import io.rvi.bench.internal.report.DecisionView;
+import io.rvi.bench.internal.report.ExperimentReport;
+import io.rvi.bench.internal.report.FigureBook;
+import io.rvi.bench.internal.report.Figures;
+import io.rvi.bench.internal.report.Question;
+import io.rvi.bench.internal.report.ReportData;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.FigureId;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** Reports append latency and throughput, and what they cost. */
+public final class LatencyReporter implements ExperimentReport {
+  static final String P50 = "append.response.p50";
+  static final String P99 = "append.response.p99";
+
+  /** The figures of a row of the decision table. */
+  public static List<CitedFigure> rowFigures(Row row) {
+    String cell = "/" + row.cell() + "/";
+    return List.of(
+        Figures.cite("latency" + cell + P50, row.load().p50()),
+        Figures.cite("latency" + cell + P99, row.load().p99()),
+        Figures.cite("latency" + cell + "append.achieved", row.load().achievedPerSecond()),
+        Figures.cite("throughput" + cell + "append.saturation", row.load().throughput()),
+        Figures.cite("floor" + cell + "floor.response.p50", row.load().floorP50()),
+        Figures.cite("floor" + cell + P50 + ".ratio", row.load().floorRatio()));
+  }
+
+  @Override
+  public List<CitedFigure> headlineFigures(RunData run) {
+    return run.table().rows().stream().flatMap(row -> rowFigures(row).stream()).toList();
+  }
+
+  @Override
+  public List<CitedFigure> figures(RunData run) throws IOException {
+    List<CitedFigure> figures = new ArrayList<>(PercentileFigures.of(run));
+    figures.addAll(BaselineSection.figures(run));
+    figures.addAll(ResourceSections.figures(run));
+    figures.addAll(run.derived(LatencyVerdicts.class, LatencyVerdicts::new).figures(run.table()));
+    return figures;
+  }
+
+  @Override
+  public List<Section> tables(RunData run) {
+    return run.derived(LatencyVerdicts.class, LatencyVerdicts::new).sections(run.table());
+  }
+
+  @Override
+  public List<Section> supportingTables(RunData run) {
+    List<Section> sections = new ArrayList<>(BaselineSection.of(run));
+    sections.addAll(WarmUpSection.of(run.findings()));
+    sections.addAll(ResourceSections.of(run));
+    return sections;
+  }
+
+  @Override
+  public void decisionColumns(DecisionView view, Columns<Row> c, FigureBook book) {
+    c.show("p50", row -> row.load().p50())
+        .links(row -> book.find("latency", row, P50))
+        .legend("median response time of an append from its intended start, open loop");
+    c.show("p99", row -> row.load().p99()).links(row -> book.find("latency", row, P99));
+    if (view != DecisionView.SUMMARY) {
+      c.show("p50/floor", row -> row.load().floorRatio())
+          .links(row -> book.find("floor", row, P50 + ".ratio"))
+          .legend("as a multiple of what bare sockets and files take")
+          .dropOrder(3);
+    }
+    c.show("records/s", row -> row.load().throughput())
+        .text(row -> row.load().throughput().briefText().replace(" records/s", ""))
+        .links(row -> book.find("throughput", row, "append.saturation"))
+        .legend("one pipelined producer at full speed, not a capacity")
+        .dropOrder(1);
+  }
+
+  @Override
+  public List<String> summaryNotes(RunData run) {
+    if (run.findings().cells().stream().allMatch(cell -> cell.load() == null)) {
+      return List.of();
+    }
+    List<Row> rows = run.table().rows().stream().filter(Row::tried).toList();
+    Row first = rows.get(0);
+    Shape shape = run.plan().shape();
+    String conditions =
+        ("Latency at " + Figures.plain(shape.ratePerSecond()) + "/s, records/s at full speed; ")
+            + (DecisionView.varies(rows, Row::recordBytes)
+                ? ""
+                : first.recordBytes() + " B records, ")
+            + (DecisionView.varies(rows, Row::flush) ? "" : "flush " + first.flush() + ", ")
+            + (first.topology().equals("embedded") ? "one JVM (not citable)" : "one host")
+            + (shape.linkDelay() == null ? "." : ", links delayed by " + shape.linkDelay() + ".");
+    return List.of(conditions, LoadNotes.warmUp(run.plan(), run.findings()));
+  }
+
+  @Override
+  public List<Block> charts(ReportData data) {
+    return List.of(
+        ReplicasChart.latency(data),
+        new PercentileChart(data).chart(),
+        ReplicasChart.throughput(data));
+  }
+
+  @Override
+  public List<Answer> answers(ReportData data) {
+    LatencyAnswers answers = new LatencyAnswers(data);
+    return List.of(
+        Question.APPEND.answer(answers.append(), "latency", "percentiles", "latency-by-replicas"),
+        Question.CAUSE.answer(answers.cause(), "latency", "parity", "predictions"));
+  }
+
+  @Override
+  public Map<String, String> predictedMetrics() {
+    return Map.of("p50", P50, "p99", P99);
+  }
+
+  @Override
+  public List<String> sources(FigureId id) {
+    List<String> cells =
+        switch (id.experiment()) {
+          case "latency", "throughput", "floor" -> List.of(id.cell());
+          case StoredValues.VERDICT -> LatencyVerdicts.cells(id);
+          default -> List.of();
+        };
+    return cells.stream().map(cell -> RawCheck.files(cell, "latency\\..*")).toList();
+  }
+
+  @Override
+  public void check(RunData run, RawCheck check) {
+    long warmUpNs = run.plan().shape().warmUp().toNanos();
+    for (CellFinding finding : run.findings().cells()) {
+      LoadFinding load = finding.load();
+      if (load != null) {
+        String raw = RawCheck.directory(finding.cell(), finding.fork());
+        check.file(
+            raw + "latency.csv.gz", file -> check.load(OperationTimes.read(file, warmUpNs), load));
+        check.pauses(raw, load);
+      }
+    }
+  }
+}

@@ -1,0 +1,202 @@
+package io.rvi.bench.internal.experiments.latency.report;
+
+import io.rvi.bench.experiment.DecisionTable;
+import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.experiment.Findings;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.document.Section;
+import io.rvi.bench.internal.raw.StoredValues;
+import io.rvi.bench.internal.report.CellName;
+import io.rvi.bench.internal.report.Columns;
+import io.rvi.bench.internal.report.FigureBook;
+import io.rvi.bench.internal.report.Figures;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.FigureId;
+import io.rvi.bench.stats.Comparison;
+import io.rvi.bench.stats.Interval;
+import io.rvi.bench.stats.Mark;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Compares the latency of cells that differ only in their backend. Each cell is also compared with
+ * itself, half of its repetitions against the other half; if those differ, it is not judged against
+ * any other at that percentile.
+ */
+public final class LatencyVerdicts {
+  private static final List<String> LEGEND =
+      List.of(
+          "Ratio of the medians over repetitions, each on a cluster of its own, with a bootstrap"
+              + " interval over them. A verdict takes all of the interval on one side of a band of"
+              + " 10 % around 1, or within it; else more repetitions are needed.",
+          "itself: every other repetition against the rest. Whatever is called slower or faster"
+              + " there is the run's own noise, and the cell is not judged against any other.",
+          "Sensitivity: the ratio of two backends stands here under each condition that the run"
+              + " varied; rvi sensitivity has it for any other setting, a run for each.");
+
+  private static final String ITSELF = "itself";
+  private static final String NOT_JUDGED = "not judged";
+  private static final String AGAINST = ".against-";
+
+  private final Plan plan;
+  private final List<Ratio> ratios = new ArrayList<>();
+
+  /** A cell's percentile over that of another backend, or of its own other half. */
+  private record Ratio(
+      String cell, String percentile, String against, Comparison comparison, int forks) {
+    String id() {
+      return StoredValues.VERDICT + "/" + cell + "/" + percentile + AGAINST + against;
+    }
+
+    boolean involves(String other) {
+      return cells(FigureId.parse(id())).contains(other);
+    }
+
+    boolean isNoise() {
+      return against.equals(ITSELF)
+          && (comparison.verdict() == Comparison.Verdict.FASTER
+              || comparison.verdict() == Comparison.Verdict.SLOWER);
+    }
+  }
+
+  /** Compares all cells that have enough repetitions for an interval. */
+  public LatencyVerdicts(Plan plan, Findings findings) {
+    this.plan = plan;
+    Map<FigureId, double[]> latencies = ForkLatencies.of(findings);
+    for (Map.Entry<FigureId, double[]> own : latencies.entrySet()) {
+      FigureId id = own.getKey();
+      for (Map.Entry<FigureId, double[]> entry : latencies.entrySet()) {
+        FigureId other = entry.getKey();
+        if (other.metric().equals(id.metric())
+            && conditions(other).equals(conditions(id))
+            && backend(other).compareTo(backend(id)) < 0) {
+          add(id, backend(other), own.getValue(), entry.getValue());
+        }
+      }
+      add(id, ITSELF, half(own.getValue(), 0), half(own.getValue(), 1));
+    }
+  }
+
+  private void add(FigureId id, String against, double[] own, double[] other) {
+    Comparison comparison = Comparison.of(own, other, Comparison.DEFAULT_BAND, plan.seed());
+    String percentile = id.metric().replaceAll(".*\\.", "");
+    ratios.add(new Ratio(id.cell(), percentile, against, comparison, own.length));
+  }
+
+  private static double[] half(double[] forks, int from) {
+    return IntStream.range(0, forks.length)
+        .filter(fork -> fork % 2 == from)
+        .mapToDouble(fork -> forks[fork])
+        .toArray();
+  }
+
+  private static String backend(FigureId id) {
+    return CellName.of(id.cell()).map(CellName::backend).orElse(id.cell());
+  }
+
+  private static String conditions(FigureId id) {
+    return id.cell().substring(backend(id).length());
+  }
+
+  /** The one or two cells that a ratio compares. */
+  static List<String> cells(FigureId ratio) {
+    String against = ratio.metric().replaceFirst(".*?" + Pattern.quote(AGAINST), "");
+    return against.equals(ITSELF)
+        ? List.of(ratio.cell())
+        : List.of(ratio.cell(), against + conditions(ratio));
+  }
+
+  /** The stored ratio of a cell's median to another backend's, unless noise left it unjudged. */
+  static Optional<CitedFigure> judgedMedian(FigureBook book, String cell, String backend) {
+    return book
+        .matching(StoredValues.VERDICT, cell, Pattern.quote("p50" + AGAINST + backend))
+        .stream()
+        .filter(ratio -> !ratio.note().equals(NOT_JUDGED))
+        .findFirst();
+  }
+
+  private boolean isDoubted(Ratio ratio) {
+    return !ratio.against().equals(ITSELF)
+        && ratios.stream()
+            .filter(noise -> noise.isNoise() && noise.percentile().equals(ratio.percentile()))
+            .anyMatch(noise -> ratio.involves(noise.cell()));
+  }
+
+  private String verdict(Ratio ratio) {
+    return isDoubted(ratio)
+        ? NOT_JUDGED
+        : ratio.comparison().verdict().name().toLowerCase(Locale.ROOT);
+  }
+
+  /** One reason per cell and percentile whose repetitions differ among themselves. */
+  public List<String> doubts() {
+    String form = "%s: NOISE: half of its repetitions are %s than the others at %s";
+    return ratios.stream()
+        .filter(Ratio::isNoise)
+        // A noisy tail is left unjudged, but does not degrade the bundle.
+        .filter(ratio -> !plan.marksFigures() || ratio.percentile().equals("p50"))
+        .map(
+            ratio ->
+                String.format(Locale.ROOT, form, ratio.cell(), verdict(ratio), ratio.percentile()))
+        .toList();
+  }
+
+  /** The ratios. Each inherits the marks that its two terms have in the table. */
+  public List<CitedFigure> figures(DecisionTable table) {
+    return columns(table).figures(ratios);
+  }
+
+  private Figure figure(Ratio ratio, DecisionTable table) {
+    List<Mark> marks =
+        table.rows().stream()
+            .filter(row -> ratio.involves(row.cell()))
+            .map(row -> ratio.percentile().equals("p50") ? row.load().p50() : row.load().p99())
+            .map(Figure::marks)
+            .reduce(List.of(), Mark::union);
+    Interval of = ratio.comparison().ratio();
+    return new Figure(
+        of.estimate(), "x", of.low(), of.high(), false, ratio.forks(), verdict(ratio), marks);
+  }
+
+  private Columns<Ratio> columns(DecisionTable table) {
+    Columns<Ratio> c = new Columns<>(Ratio::id);
+    c.show("cell", Ratio::cell);
+    c.show("percentile", Ratio::percentile);
+    c.show("against", Ratio::against);
+    c.show("ratio", ratio -> figure(ratio, table)).cite("");
+    c.show(
+        "95 % interval", ratio -> Figures.cite(ratio.id(), figure(ratio, table)).shortInterval());
+    c.show("verdict", this::verdict);
+    return c;
+  }
+
+  List<Section> sections(DecisionTable table) {
+    String medians =
+        ratios.stream()
+            .filter(ratio -> !ratio.against().equals(ITSELF) && ratio.percentile().equals("p50"))
+            .map(ratio -> ratio.cell() + " " + words(ratio) + " " + ratio.against())
+            .collect(Collectors.joining(", "));
+    String finding = "Median append: " + (medians.isEmpty() ? "one backend alone" : medians);
+    return ratios.isEmpty()
+        ? List.of()
+        : List.of(columns(table).section("Latency compared", finding, ratios, LEGEND));
+  }
+
+  private String words(Ratio ratio) {
+    if (isDoubted(ratio)) {
+      return "is " + NOT_JUDGED + " against";
+    }
+    return switch (ratio.comparison().verdict()) {
+      case FASTER -> "is faster than";
+      case SLOWER -> "is slower than";
+      case EQUIVALENT -> "is within a tenth of";
+      case INCONCLUSIVE -> "is not decided against";
+    };
+  }
+}

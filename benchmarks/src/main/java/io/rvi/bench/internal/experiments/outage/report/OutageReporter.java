@@ -1,0 +1,193 @@
+package io.rvi.bench.internal.experiments.outage.report;
+
+import io.rvi.bench.experiment.DecisionTable.Row;
+import io.rvi.bench.experiment.OutageFinding;
+import io.rvi.bench.experiment.OutageTable;
+import io.rvi.bench.experiment.Tables;
+import io.rvi.bench.internal.analysis.RunData;
+import io.rvi.bench.internal.document.Block;
+import io.rvi.bench.internal.document.Section;
+import io.rvi.bench.internal.raw.OperationTimes;
+import io.rvi.bench.internal.raw.RawCheck;
+import io.rvi.bench.internal.report.Answer;
+import io.rvi.bench.internal.report.Columns;
+import io.rvi.bench.internal.report.DecisionView;
+import io.rvi.bench.internal.report.ExperimentReport;
+import io.rvi.bench.internal.report.FigureBook;
+import io.rvi.bench.internal.report.Figures;
+import io.rvi.bench.internal.report.ReportData;
+import io.rvi.bench.internal.report.TrialRow;
+import io.rvi.bench.report.DerivedTables;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.FigureId;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+
+/** Reports how long writes stopped after each class of events. */
+public final class OutageReporter implements ExperimentReport {
+  private static final List<String> LEGEND =
+      List.of(
+          "The longest gap between acknowledgements, from the last one before the event on; an open"
+              + " loop has gaps without any event too, which event none shows. A median"
+              + " with >=: writes did not resume in half of the trials or more; a longest with >=: in"
+              + " one at least. The first event of each cluster meets JVMs that have not failed over"
+              + " before.",
+          "usual again: from the event until response times were back in their band. to epoch: from"
+              + " the event until some replica knew of a later epoch; to leader: until it had a"
+              + " leader; to ack: until the next acknowledgement. Medians, each on its own.");
+
+  private static List<OutageTable.Row> rows(RunData run) {
+    return run.derived(OutageTable.class, OutageTable::of).rows();
+  }
+
+  @Override
+  public List<CitedFigure> headlineFigures(RunData run) {
+    return OutageColumns.events().figures(rows(run));
+  }
+
+  @Override
+  public List<CitedFigure> figures(RunData run) {
+    return TrialRow.of(run.findings().outages(), OutageFinding::trials).stream()
+        .map(row -> figure(row.cluster(), row.number(), row.trial()))
+        .toList();
+  }
+
+  private static CitedFigure figure(OutageFinding cluster, int number, OutageFinding.Trial trial) {
+    String suffix = String.format(Locale.ROOT, ".f%02d.t%02d", cluster.fork(), number);
+    FigureId id = new FigureId("outage", cluster.cell(), trial.event().label() + suffix);
+    OutageFinding.Gap gap = trial.gap();
+    String why = Objects.requireNonNullElse(trial.voidBecause(), "not observed");
+    return gap == null
+        ? CitedFigure.missing(id, "ms", "void: " + why)
+        : new CitedFigure(
+            id, Figures.ms(gap.lengthNs()), null, null, !gap.ended(), 1, "ms", trial.what());
+  }
+
+  @Override
+  public Map<String, String> files(RunData run) {
+    return run.findings().outages().isEmpty()
+        ? Map.of()
+        : Map.of(
+            DerivedTables.OUTAGES, OutageColumns.events().csvText(rows(run)),
+            DerivedTables.OUTAGE_TRIALS, OutageColumns.trialsCsv(run.findings().outages()));
+  }
+
+  @Override
+  public List<Section> tables(RunData run) {
+    List<String> notes = new ArrayList<>();
+    for (OutageFinding one : run.findings().outages()) {
+      notes.addAll(Figures.note(one.cell(), one.fork(), "FAILED", one.failure()));
+      for (OutageFinding.Trial trial : one.trials()) {
+        String what = trial.event().label() + " void";
+        notes.addAll(Figures.note(one.cell(), one.fork(), what, trial.voidBecause()));
+      }
+    }
+    notes.addAll(LEGEND);
+    return run.findings().outages().isEmpty()
+        ? List.of()
+        : List.of(OutageColumns.events().section("Outages", finding(rows(run)), rows(run), notes));
+  }
+
+  private static String finding(List<OutageTable.Row> rows) {
+    return "Writes resumed while the event lasted in "
+        + rows.stream().mapToInt(OutageTable.Row::resumed).sum()
+        + " of "
+        + rows.stream().mapToInt(OutageTable.Row::trials).sum()
+        + " trials";
+  }
+
+  @Override
+  public void decisionColumns(DecisionView view, Columns<Row> c, FigureBook book) {
+    // Without outage trials, the first kill of the crash trials takes their place.
+    Function<Row, List<CitedFigure>> leader =
+        row -> book.first("outage", row, "leader-kill.p50", "leader-kill");
+    Function<Row, List<CitedFigure>> follower =
+        row -> book.find("outage", row, "follower-kill.p50");
+    switch (view) {
+      case SHOW -> c.show("outage", row -> row.faults().outage()).number().dropOrder(1);
+      case SUMMARY -> c.show("failover", row -> leader.apply(row).get(0).shortText()).number();
+      case REPORT -> {
+        c.show("leader killed", row -> kills(leader.apply(row)))
+            .links(leader)
+            .legend("median of the longest gap between acks; short gaps occur without a kill too");
+        c.show("follower killed", row -> kills(follower.apply(row))).links(follower);
+      }
+    }
+  }
+
+  /** A median, with the number of kills if they are few. */
+  private static String kills(List<CitedFigure> median) {
+    if (median.isEmpty()) {
+      return "-";
+    }
+    int kills = median.get(0).forks();
+    boolean areFew = kills > 0 && kills < Tables.FORKS_FOR_INTERVAL;
+    return median.get(0).shortText() + (areFew ? " (" + Figures.sample(median, "kill") + ")" : "");
+  }
+
+  @Override
+  public List<Block> charts(ReportData data) {
+    List<Block> charts = new ArrayList<>(List.of(new OutageChart(data).chart()));
+    if (data.book().matching("outage", "zookeeper-quorum-lost\\..*").findAny().isEmpty()) {
+      String reason = "Not measured in this run; preset standard does.";
+      charts.add(ReportData.leftOut("dependency", "Writes while ZooKeeper is down", reason));
+    }
+    return charts;
+  }
+
+  @Override
+  public List<Answer> answers(ReportData data) {
+    return new OutageAnswers(data).all();
+  }
+
+  @Override
+  public List<String> sources(FigureId id) {
+    return id.experiment().equals("outage")
+        ? List.of(RawCheck.files("outage-" + id.cell(), "outage.*"))
+        : List.of();
+  }
+
+  @Override
+  public void check(RunData run, RawCheck check) {
+    for (OutageFinding cluster : run.findings().outages()) {
+      if (cluster.audit() != null) {
+        String raw = OutageColumns.raw(cluster);
+        check.audit(raw + "outage.history", cluster.audit());
+        check.file(raw + "outage.csv.gz", file -> checkGaps(OperationTimes.acksNs(file), cluster));
+      }
+    }
+  }
+
+  private static List<String> checkGaps(long[] acksNs, OutageFinding cluster) {
+    List<String> complaints = new ArrayList<>();
+    for (OutageFinding.Trial trial : cluster.trials()) {
+      if (trial.gap() != null) {
+        long stored = trial.gap().lengthNs();
+        long again = longestGapNs(acksNs, trial.times().injectedNs(), trial.times().healedNs());
+        String complaint =
+            "the outage after " + trial.what() + " is " + again + " ns, not " + stored;
+        complaints.addAll(RawCheck.expect(again == stored, complaint));
+      }
+    }
+    return complaints;
+  }
+
+  /**
+   * The longest time between two acknowledgements, from the last one before an event on; a pause
+   * that lasts to the end counts as far as it was seen, if it is the longest.
+   */
+  private static long longestGapNs(long[] acksNs, long eventNs, long untilNs) {
+    long[] seen = Arrays.stream(acksNs).filter(ack -> ack <= untilNs).toArray();
+    int first = (int) Arrays.stream(seen).filter(ack -> ack <= eventNs).count() - 1;
+    long longest = untilNs - seen[seen.length - 1];
+    for (int i = first; i + 1 < seen.length; i++) {
+      longest = Math.max(longest, seen[i + 1] - seen[i]);
+    }
+    return longest;
+  }
+}

@@ -1,0 +1,165 @@
+package io.rvi.bench.internal.experiments.rate.report;
+
+import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.experiment.RateFinding;
+import io.rvi.bench.experiment.RatePlan;
+import io.rvi.bench.experiment.RateTable;
+import io.rvi.bench.internal.analysis.RunData;
+import io.rvi.bench.internal.document.Block;
+import io.rvi.bench.internal.document.Section;
+import io.rvi.bench.internal.raw.RawCheck;
+import io.rvi.bench.internal.report.Answer;
+import io.rvi.bench.internal.report.ExperimentReport;
+import io.rvi.bench.internal.report.Figures;
+import io.rvi.bench.internal.report.ReportData;
+import io.rvi.bench.report.DerivedTables;
+import io.rvi.bench.report.RunJson;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.FigureId;
+import io.rvi.bench.stats.Mark;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+
+/** Reports latency against offered rate, and the highest rate sustained. */
+public final class RateReporter implements ExperimentReport {
+  /** The metric of the highest rate sustained. */
+  static final String SUSTAINED = "sustained";
+
+  /** The metric of the next higher rate that was tried. */
+  static final String NEXT = SUSTAINED + ".next";
+
+  /** The metric of the p99 that it may have, at the most. */
+  static final String BOUND = "sustained.bound";
+
+  private static final String TITLE = "Rates under a bound on p99";
+
+  private static final String METHOD =
+      ", to which one rate after the"
+          + " other is offered as an open loop; the first third of each does not count. Times"
+          + " are medians over trials, from the intended start, over every intended append:"
+          + " what failed counts as infinite. n/a: too few appends carry it, or a trial missed"
+          + " the rate. sender late: at p99.";
+
+  private static final String HELD =
+      "held: trials that kept the rate with a p99 within the bound. A rate is sustained when"
+          + " every trial that was offered it held it and the others, whose steps in between"
+          + " were elsewhere, held a higher one.";
+
+  @Override
+  public List<CitedFigure> figures(RunData run) {
+    return figures(run.derived(RateTable.class, RateTable::of));
+  }
+
+  /** The figures of a table. */
+  public static List<CitedFigure> figures(RateTable table) {
+    List<CitedFigure> figures = new ArrayList<>(RateColumns.rates(table).figures(table.rows()));
+    Figure bound =
+        Figure.of(table.latencyMaxMs(), "ms", 0).withRemark("as asked for, not measured");
+    for (RateTable.Sustained one : table.sustained()) {
+      String prefix = "rate/" + one.cell() + "/";
+      figures.add(Figures.cite(prefix + SUSTAINED, one.rate()));
+      figures.add(Figures.cite(prefix + NEXT, one.next()));
+      figures.add(Figures.cite(prefix + BOUND, bound));
+    }
+    return figures;
+  }
+
+  @Override
+  public Map<String, String> files(RunData run) {
+    if (run.findings().rate().isEmpty()) {
+      return Map.of();
+    }
+    RateTable table = run.derived(RateTable.class, RateTable::of);
+    RatePlan plan = Objects.requireNonNull(run.plan().rate());
+    return Map.of(
+        DerivedTables.RATES, RateColumns.rates(table).csvText(table.rows()),
+        DerivedTables.RATES_JSON, RunJson.write(table),
+        DerivedTables.RATE_TRIALS, RateColumns.trialsCsv(plan, run.findings().rate()));
+  }
+
+  @Override
+  public List<Section> tables(RunData run) {
+    if (run.findings().rate().isEmpty()) {
+      return List.of();
+    }
+    RateTable table = run.derived(RateTable.class, RateTable::of);
+    List<String> notes = new ArrayList<>();
+    for (RateFinding one : run.findings().rate()) {
+      notes.addAll(Figures.note(one.cell(), one.fork(), "FAILED", one.failure()));
+    }
+    for (RateTable.Sustained one : table.sustained()) {
+      notes.add(words(one, table));
+      one.marks().forEach(mark -> notes.add(one.cell() + ": " + mark));
+    }
+    String warmed = run.plan().rules() == 1 ? "warmed at full speed" : "warmed up";
+    notes.addAll(List.of("Each trial is a cluster of its own, " + warmed + METHOD, HELD));
+    return List.of(RateColumns.rates(table).section(TITLE, finding(table), table.rows(), notes));
+  }
+
+  private static String finding(RateTable table) {
+    return "Highest rate sustained with a p99 of at most "
+        + Figures.plain(table.latencyMaxMs())
+        + " ms: "
+        + table.sustained().stream()
+            .map(one -> one.cell() + " " + one.rate().text())
+            .collect(Collectors.joining(", "));
+  }
+
+  private static String words(RateTable.Sustained one, RateTable table) {
+    String bound = "a p99 of at most " + Figures.plain(table.latencyMaxMs()) + " ms";
+    Double rate = one.rate().value();
+    Double next = one.next().value();
+    if (rate == null) {
+      return one.cell() + ": no rate sustained with " + bound + ": " + one.rate().remark();
+    }
+    return String.format(
+        Locale.ROOT,
+        "%s: %s%s, or a higher rate, sustained with %s by each of %d cluster(s)%s; %s",
+        one.cell(),
+        one.rate().atLeast() ? "at least " : "",
+        Figures.plain(rate) + "/s" + Mark.suffix(one.rate().marks()),
+        bound,
+        one.rate().forks(),
+        one.rate().remark().isEmpty() ? "" : " (" + one.rate().remark() + ")",
+        next == null
+            ? one.next().remark()
+            : "the next higher rate tried, "
+                + Figures.plain(next)
+                + "/s"
+                + Mark.suffix(one.next().marks())
+                + ", was not");
+  }
+
+  @Override
+  public List<Block> charts(ReportData data) {
+    return List.of(new RateCurves(data).chart());
+  }
+
+  @Override
+  public List<Answer> answers(ReportData data) {
+    return List.of(new RateCurves(data).answer());
+  }
+
+  @Override
+  public List<String> sources(FigureId id) {
+    String rate = id.metric().split("\\.", 2)[0];
+    String names = rate.matches("\\d+") ? "rung-" + rate + "\\..*" : "rung-.*";
+    return id.experiment().equals("rate")
+        ? List.of(RawCheck.files("rate-" + id.cell(), names))
+        : List.of();
+  }
+
+  @Override
+  public void check(RunData run, RawCheck check) {
+    RatePlan plan = run.plan().rate();
+    if (plan != null) {
+      run.findings().rate().forEach(new RateCheck(plan, check)::verify);
+    } else if (!run.findings().rate().isEmpty()) {
+      check.complain(RunJson.PLAN_PATH, "has no rates, but " + RunJson.FINDINGS_PATH + " does");
+    }
+  }
+}

@@ -1,0 +1,5 @@
+/** Figures, tables, chart and raw checks of the rate experiment. */
+@NullMarked
+package io.rvi.bench.internal.experiments.rate.report;
+
+import org.jspecify.annotations.NullMarked;

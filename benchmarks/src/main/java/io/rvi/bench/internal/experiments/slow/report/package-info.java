@@ -1,0 +1,5 @@
+/** Figures, tables, chart and raw checks of the slow-follower experiment. */
+@NullMarked
+package io.rvi.bench.internal.experiments.slow.report;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,71 @@
+package io.rvi.bench.internal.experiments.tolerance.report;
+
+import io.rvi.bench.experiment.DecisionTable.Row;
+import io.rvi.bench.experiment.DecisionTable.Tolerance;
+import io.rvi.bench.internal.report.Column;
+import io.rvi.bench.internal.report.Columns;
+import io.rvi.bench.internal.report.DecisionView;
+import io.rvi.bench.internal.report.FigureBook;
+import io.rvi.bench.result.CitedFigure;
+import java.util.function.Function;
+
+/** The tolerance experiment's columns of the decision table. */
+record DecisionColumns(DecisionView view, Columns<Row> c, FigureBook book) {
+  void add() {
+    boolean isSummary = view == DecisionView.SUMMARY;
+    tolerance(isSummary ? "crashes" : "W", "writes-resume", 0, row -> row.faults().writesResume())
+        .legend(
+            "crashes after which writes resume; in parentheses theory only, (!) against theory");
+    if (!isSummary) {
+      c.show("lost acked", DecisionColumns::lost)
+          .links(row -> book.find("tolerance", row, "acked.lost", "acked.checked"))
+          .legend("acked records not read back, of those checked");
+    }
+    tolerance(
+            isSummary ? "disk losses" : "L",
+            "permanent-loss",
+            2,
+            row -> row.faults().permanentLoss())
+        .legend("permanent losses survived by a record that the smallest legal set acked");
+    if (view == DecisionView.REPORT) {
+      count("L_full", "tolerance", "permanent-loss-full.measured")
+          .legend("the same for a record that all replicas have");
+      count("stored", "cost", "copies.stored").legend("bytes on disks per byte appended (theory)");
+      count("sent", "cost", "copies.sent").legend("bytes that the leader sends per byte (theory)");
+    }
+  }
+
+  private Column<Row> tolerance(
+      String title, String metric, int dropOrder, Function<Row, Tolerance> of) {
+    if (view == DecisionView.SHOW) {
+      c.show(title + " theory", row -> ToleranceColumns.theory(of.apply(row)))
+          .number()
+          .dropOrder(dropOrder);
+      return c.show(title + " seen", row -> measured(of.apply(row))).number().dropOrder(dropOrder);
+    }
+    return c.show(title, row -> measuredOrTheory(of.apply(row)))
+        .links(row -> book.first("tolerance", row, metric + ".measured", metric + ".theory"));
+  }
+
+  private Column<Row> count(String title, String experiment, String metric) {
+    return c.show(
+            title,
+            row ->
+                book.measured(experiment, row.cell(), metric)
+                    .map(CitedFigure::bareText)
+                    .orElse("-"))
+        .links(row -> book.find(experiment, row, metric));
+  }
+
+  private static String measuredOrTheory(Tolerance of) {
+    return of.measured() == null && of.hasTheory() ? "(" + of.theory() + ")" : measured(of);
+  }
+
+  private static String measured(Tolerance of) {
+    return of.measured() == null ? "-" : of.measured() + (of.contradicted() ? " (!)" : "");
+  }
+
+  static String lost(Row row) {
+    return row.faults().trials() == 0 ? "-" : row.faults().lost() + " of " + row.faults().acked();
+  }
+}

@@ -1,0 +1,170 @@
+package io.rvi.bench.internal.experiments.tolerance.report;
+
+import io.rvi.bench.check.Checker;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.CellFinding;
+import io.rvi.bench.experiment.DecisionTable.Row;
+import io.rvi.bench.experiment.DecisionTable.Tolerance;
+import io.rvi.bench.experiment.LossFinding;
+import io.rvi.bench.experiment.ToleranceTable;
+import io.rvi.bench.internal.analysis.RunData;
+import io.rvi.bench.internal.document.Block;
+import io.rvi.bench.internal.raw.RawCheck;
+import io.rvi.bench.internal.report.Answer;
+import io.rvi.bench.internal.report.Columns;
+import io.rvi.bench.internal.report.DecisionView;
+import io.rvi.bench.internal.report.ExperimentReport;
+import io.rvi.bench.internal.report.FigureBook;
+import io.rvi.bench.internal.report.Question;
+import io.rvi.bench.internal.report.ReportData;
+import io.rvi.bench.report.DerivedTables;
+import io.rvi.bench.report.RunJson;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.FigureId;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Reports the crashes and disk losses that each cell tolerated, and what that costs. */
+public final class ToleranceReporter implements ExperimentReport {
+  @Override
+  public List<CitedFigure> headlineFigures(RunData run) {
+    return run.table().rows().stream().flatMap(row -> ToleranceFigures.of(row).stream()).toList();
+  }
+
+  @Override
+  public List<CitedFigure> figures(RunData run) throws IOException {
+    List<CitedFigure> figures = new ArrayList<>(CopyCost.figures(run.plan()));
+    for (CellFinding finding : run.findings().cells()) {
+      if (finding.crash() != null) {
+        figures.addAll(ToleranceFigures.kills(finding, finding.crash()));
+        figures.addAll(Timeline.figures(run, finding));
+      }
+    }
+    for (Row row : run.table().rows()) {
+      FigureId id = new FigureId("tolerance", row.cell(), "loss-share.max95");
+      if (row.faults().lostShareMax95() != null) {
+        figures.add(CitedFigure.of(id, row.faults().lostShareMax95(), ""));
+      }
+    }
+    return figures;
+  }
+
+  @Override
+  public Map<String, String> files(RunData run) {
+    if (run.plan().cells().stream().noneMatch(Cell::crashes)) {
+      return Map.of();
+    }
+    ToleranceTable table = run.derived(ToleranceTable.class, ToleranceTable::of);
+    return Map.of(
+        DerivedTables.TOLERANCE, ToleranceColumns.cells().text(table.rows()),
+        DerivedTables.TOLERANCE_TRIALS, ToleranceColumns.trialsCsv(run.findings().cells()));
+  }
+
+  @Override
+  public void decisionColumns(DecisionView view, Columns<Row> c, FigureBook book) {
+    new DecisionColumns(view, c, book).add();
+  }
+
+  @Override
+  public List<String> summaryNotes(RunData run) {
+    List<String> notes = new ArrayList<>();
+    notes.add(
+        "Crashes and disk losses: the number tolerated (in parentheses: theory only)."
+            + " Failover: a leader kill on cold JVMs.");
+    for (Row row : run.table().rows()) {
+      addContradiction(row, "crashes", row.faults().writesResume(), notes);
+      addContradiction(row, "disk losses", row.faults().permanentLoss(), notes);
+      addContradiction(
+          row, "disk losses once fully replicated", row.faults().permanentLossFull(), notes);
+      if (row.faults().lost() > 0) {
+        notes.add("(!) " + row.cell() + " lost " + row.faults().lost() + " acked records.");
+      }
+    }
+    return notes;
+  }
+
+  private static void addContradiction(
+      Row row, String what, @Nullable Tolerance seen, List<String> notes) {
+    if (seen != null && seen.contradicted()) {
+      String tolerated = row.cell() + " tolerated " + seen.measured() + " " + what;
+      notes.add("(!) " + tolerated + "; theory says " + seen.theory() + ".");
+    }
+  }
+
+  @Override
+  public List<Block> charts(ReportData data) {
+    return List.of(
+        new ToleranceChart(data).chart(), new CopyCost(data).chart(), new Timeline(data).chart());
+  }
+
+  @Override
+  public List<Answer> answers(ReportData data) {
+    ToleranceAnswers answers = new ToleranceAnswers(data);
+    return List.of(
+        Question.REPLICAS.answer(answers.replicas(), "tolerance", "tolerance"),
+        Question.COST.answer(new CopyCost(data).words(), "tolerance", "cost"),
+        Question.TWO_NODES.answer(answers.twoNodes(), "tolerance", "decision"));
+  }
+
+  @Override
+  public Map<String, String> predictedMetrics() {
+    return Map.of(
+        "W", "writes-resume.measured",
+        "L", "permanent-loss.measured",
+        "L_full", "permanent-loss-full.measured",
+        "lost", "acked.lost");
+  }
+
+  @Override
+  public List<String> sources(FigureId id) {
+    return switch (id.experiment()) {
+      case "cost" -> id.metric().endsWith(".measured") ? List.of() : List.of(RunJson.PLAN_PATH);
+      case "tolerance" ->
+          List.of(
+              id.metric().endsWith(".theory")
+                  ? RunJson.PLAN_PATH
+                  : RawCheck.files(id.cell(), "(crash|loss).*"));
+      case "outage", "timeline" -> List.of(RawCheck.files(id.cell(), "crash.*"));
+      default -> List.of();
+    };
+  }
+
+  @Override
+  public void check(RunData run, RawCheck check) {
+    for (CellFinding finding : run.findings().cells()) {
+      String raw = RawCheck.directory(finding.cell(), finding.fork());
+      if (finding.crash() != null) {
+        check.audit(raw + "crash.history", finding.crash().audit());
+      }
+      LossFinding loss = finding.loss();
+      if (loss != null) {
+        for (LossFinding.Stage stage : loss.stages()) {
+          String after = "-after-" + stage.losses() + ".history";
+          check.file(raw + "loss-full" + after, lost(stage.lostFull()));
+          check.file(raw + "loss-least" + after, lost(stage.lostLeast()));
+        }
+        checkRevival(check, raw + "loss-least-left-behind.history", loss.leftBehind());
+        checkRevival(check, raw + "loss-least-revived.history", loss.revived());
+      }
+    }
+  }
+
+  private static RawCheck.FileCheck lost(long stored) {
+    return file -> RawCheck.lost(Checker.check(file).lost(), stored);
+  }
+
+  private static void checkRevival(
+      RawCheck check, String path, LossFinding.@Nullable Revival revival) {
+    if (revival != null) {
+      String complaint = "says otherwise whether the log was served";
+      boolean served = revival.served();
+      check.file(path, lost(revival.lost()));
+      check.file(
+          path,
+          file -> RawCheck.expect((Checker.check(file).unavailable() == 0) == served, complaint));
+    }
+  }
+}

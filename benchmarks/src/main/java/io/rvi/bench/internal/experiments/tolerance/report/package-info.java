@@ -1,0 +1,5 @@
+/** Figures, tables, charts and raw checks of the tolerance experiment. */
+@NullMarked
+package io.rvi.bench.internal.experiments.tolerance.report;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,94 @@
+package io.rvi.bench.internal.report;
+
+import io.rvi.bench.experiment.DecisionTable;
+import io.rvi.bench.experiment.DecisionTable.Row;
+import io.rvi.bench.internal.analysis.RunData;
+import io.rvi.bench.internal.document.Block;
+import io.rvi.bench.internal.document.Block.Items;
+import io.rvi.bench.internal.document.Block.Paragraph;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * The forms of the decision table: a row per cell, with the columns that experiments contribute.
+ */
+public enum DecisionView {
+  /** In the report and the decision record. */
+  REPORT,
+  /** As {@code show} prints it. */
+  SHOW,
+  /** At the end of a run. */
+  SUMMARY;
+
+  Columns<Row> columns(List<ExperimentReport> reports, List<Row> rows, FigureBook book) {
+    Columns<Row> columns = new Columns<>();
+    columns.show("n", Row::replicas).number().legend("replicas");
+    columns
+        .show("backend", row -> CellName.of(row).variant())
+        .legend("m is min.insync.replicas, 1 unless named");
+    if (this != SUMMARY || varies(rows, Row::flush)) {
+      columns.show("flush", Row::flush);
+    }
+    if (varies(rows, Row::recordBytes)) {
+      columns.show("bytes", Row::recordBytes);
+    }
+    reports.forEach(report -> report.decisionColumns(this, columns, book));
+    if (this == REPORT) {
+      columns.removeUnmeasured(1, rows);
+    }
+    if (this == SHOW || (this == REPORT && rows.stream().anyMatch(row -> !row.marks().isEmpty()))) {
+      columns.show("marks", row -> Figures.markNames(row.marks()));
+    }
+    return columns;
+  }
+
+  /** Whether rows differ in a setting. */
+  public static boolean varies(List<Row> rows, Function<Row, Object> setting) {
+    return rows.stream().map(setting).distinct().count() > 1;
+  }
+
+  /** The table with its stamp, marks and notes; nothing if no row was measured. */
+  public static List<Block> show(List<ExperimentReport> reports, DecisionTable table) {
+    List<Row> rows = table.rows().stream().filter(Row::tried).toList();
+    if (rows.isEmpty()) {
+      return List.of();
+    }
+    List<Block> blocks = new ArrayList<>();
+    if (!table.stamp().isEmpty()) {
+      blocks.addAll(List.of(new Paragraph(table.stamp()), new Paragraph("")));
+    }
+    SHOW.addTable(reports, rows, new FigureBook(List.of()), blocks);
+    for (Row row : rows) {
+      row.marks().forEach(mark -> blocks.add(new Paragraph("! " + row.cell() + ": " + mark)));
+    }
+    blocks.add(Items.of(table.notes()));
+    return blocks;
+  }
+
+  /** What a run prints when it ends: the table, a few notes, and the experiments' own tables. */
+  public static List<Block> summary(List<ExperimentReport> reports, RunData run) {
+    List<Block> blocks = new ArrayList<>();
+    if (!run.plan().differences().isEmpty()) {
+      blocks.add(new Paragraph(run.table().stamp()));
+    }
+    List<Row> rows = run.table().rows().stream().filter(Row::tried).toList();
+    if (!rows.isEmpty() && !run.findings().cells().isEmpty()) {
+      FigureBook book =
+          new FigureBook(
+              reports.stream().flatMap(one -> one.headlineFigures(run).stream()).toList());
+      SUMMARY.addTable(reports, rows, book, blocks);
+      reports.forEach(
+          one -> one.summaryNotes(run).forEach(note -> blocks.add(new Paragraph(note))));
+    }
+    reports.forEach(report -> blocks.addAll(report.tables(run)));
+    return blocks;
+  }
+
+  private void addTable(
+      List<ExperimentReport> reports, List<Row> rows, FigureBook book, List<Block> blocks) {
+    Columns<Row> columns = columns(reports, rows, book);
+    blocks.addAll(List.of(columns.table("", rows), new Paragraph("")));
+    columns.markLegend(rows).ifPresent(legend -> blocks.add(new Paragraph(legend)));
+  }
+}

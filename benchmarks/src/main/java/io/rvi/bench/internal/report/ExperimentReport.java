@@ -1,0 +1,84 @@
+package io.rvi.bench.internal.report;
+
+import io.rvi.bench.experiment.DecisionTable.Row;
+import io.rvi.bench.internal.analysis.RunData;
+import io.rvi.bench.internal.document.Block;
+import io.rvi.bench.internal.document.Section;
+import io.rvi.bench.internal.raw.RawCheck;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.FigureId;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * An experiment's part of the derived files, the report and {@code verify}. Every method is called
+ * for every run, so it must cope with a run that lacks the experiment. Results depend on the bundle
+ * alone.
+ */
+public interface ExperimentReport {
+  /** Citable figures, stored in {@code derived/curves.*}. {@code verify} recomputes them. */
+  default List<CitedFigure> figures(RunData run) throws IOException {
+    return List.of();
+  }
+
+  /**
+   * Like {@link #figures}, for those of the decision table, stored in {@code derived/figures.*}.
+   */
+  default List<CitedFigure> headlineFigures(RunData run) {
+    return List.of();
+  }
+
+  /** Further JSON or CSV files of {@code derived/}, by name. {@code verify} recomputes them. */
+  default Map<String, String> files(RunData run) {
+    return Map.of();
+  }
+
+  /** Checks the stored findings against the raw files. */
+  default void check(RunData run, RawCheck check) {}
+
+  /** Regular expressions for the paths of the files behind a figure; none for a foreign figure. */
+  default List<String> sources(FigureId id) {
+    return List.of();
+  }
+
+  /** Sections for the report, {@code show} and the summary of a run. */
+  default List<Section> tables(RunData run) {
+    return List.of();
+  }
+
+  /** Sections for the report and {@code show} only. */
+  default List<Section> supportingTables(RunData run) {
+    return List.of();
+  }
+
+  /** Adds columns to the decision table. */
+  default void decisionColumns(DecisionView view, Columns<Row> columns, FigureBook book) {}
+
+  /** Lines below the decision table in the summary of a run. */
+  default List<String> summaryNotes(RunData run) {
+    return List.of();
+  }
+
+  /** Adds fields to the output of {@code run --json}. */
+  default void addJson(RunData run, ObjectNode root) {}
+
+  /** Charts, or {@link ReportData#leftOut} in place of those without data. */
+  default List<Block> charts(ReportData data) {
+    return List.of();
+  }
+
+  /** Answers to design-review questions. Answers to the same question are joined. */
+  default List<Answer> answers(ReportData data) {
+    return List.of();
+  }
+
+  /**
+   * The metric of the figure that tests a prediction, by the prediction's metric, where they
+   * differ.
+   */
+  default Map<String, String> predictedMetrics() {
+    return Map.of();
+  }
+}

@@ -1,0 +1,87 @@
+package io.rvi.bench.internal.document;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rvi.bench.internal.document.Block.Definition;
+import io.rvi.bench.internal.document.Block.Definitions;
+import io.rvi.bench.internal.document.Block.Details;
+import io.rvi.bench.internal.document.Block.Items;
+import io.rvi.bench.internal.document.Block.Paragraph;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.FigureId;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import org.commonmark.parser.Parser;
+import org.jsoup.Jsoup;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class RenderersTest {
+  private static final CitedFigure FIGURE = CitedFigure.of(FigureId.parse("x/cell/p50"), 2, "ms");
+
+  /** Every kind of block, with the same text wherever text can go. */
+  private static Document document(String text) {
+    Sentence sentence = new Sentence().say(text + " ").code(text).say(" ").show(FIGURE, text);
+    Table.Row row =
+        new Table.Row(text, "", List.of(new Table.Cell(text, List.of(FIGURE.id()), text)));
+    LinePlot lines = new LinePlot(List.of(text));
+    lines.curve(text, text, false, List.of(new Panel.Point(0, FIGURE, text)));
+    Plot plot = lines.draw(Scale.names(List.of(text)), text, text);
+    Section section =
+        new Section(
+            "id",
+            text,
+            new Paragraph(text),
+            new Items(List.of(sentence)),
+            new Details(
+                text, List.of(new Definitions(List.of(new Definition(text, text, sentence))))),
+            new Table(text, List.of(new Table.Heading(text, false, 0)), List.of(row)),
+            new Chart("chart", text, text, text, text, plot));
+    return new Document(text, List.of(), List.of(section), List.of(text), Set.of(FIGURE.id()));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "</title><b>bold</b>",
+        "\"' a=\"&amp;",
+        "# *a* `b` [c](d) | \\e",
+        "1. one",
+        "- two"
+      })
+  void shouldKeepTextAsTextInEveryFormat(String text) {
+    List<Function<Document, String>> formats =
+        List.of(
+            document -> Jsoup.parse(HtmlRenderer.render(document)).text(),
+            RenderersTest::markdownAsRead,
+            document -> String.join("\n", TextRenderer.render(document.sections(), 500)));
+
+    for (Function<Document, String> format : formats) {
+      String plain = format.apply(document("WORD"));
+      assertThat(format.apply(document(text)))
+          .contains(text)
+          .isEqualTo(plain.replace("WORD", text));
+    }
+  }
+
+  @Test
+  void shouldWriteNoControlCharacters() {
+    Document document = document("a\u001b[31m\u009bb");
+
+    assertThat(
+            HtmlRenderer.render(document)
+                + MarkdownRenderer.render(document)
+                + TextRenderer.render(document.sections(), 80))
+        .doesNotContain("\u001b", "\u009b");
+  }
+
+  private static String markdownAsRead(Document document) {
+    return Jsoup.parse(
+            org.commonmark.renderer.html.HtmlRenderer.builder()
+                .build()
+                .render(Parser.builder().build().parse(MarkdownRenderer.render(document))))
+        .text();
+  }
+}

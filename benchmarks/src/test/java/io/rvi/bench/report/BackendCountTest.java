@@ -1,0 +1,74 @@
+package io.rvi.bench.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rvi.bench.experiment.DecisionTable.Row;
+import io.rvi.bench.internal.document.Plot;
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Element;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tables and charts for one to six backends, with or without a declared protocol. */
+final class BackendCountTest {
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3, 4, 5, 6})
+  void shouldTellEveryBackendApart(int count) {
+    Row[] rows =
+        IntStream.range(0, count)
+            .mapToObj(i -> Samples.row("a-rather-long-name-" + i, 3, 1, 1))
+            .toArray(Row[]::new);
+    Element page = page(rows);
+
+    List<Element> medians = page.select("#latency-by-replicas .m[data-id$=p50]");
+    assertThat(medians).hasSize(count).extracting(Element::className).doesNotHaveDuplicates();
+    assertThat(medians)
+        .extracting(mark -> mark.expectFirst("path").attr("d").replaceFirst("M[^m]*", ""))
+        .doesNotHaveDuplicates();
+    for (int i = 0; i < count; i++) {
+      String name = rows[i].backend();
+      assertThat(page.expectFirst("button[data-series=s" + i + "]").text()).isEqualTo(name);
+      assertThat(page.expectFirst("tr.row.s" + i).text()).contains(name);
+      assertThat(page.expectFirst("style").data()).contains("svg.plot .s" + i, ".off-s" + i);
+      Element key = page.expectFirst("#latency-by-replicas .s" + i + " text");
+      assertThat(Double.parseDouble(key.attr("x")) + 8 * name.length()).isLessThan(Plot.WIDTH);
+    }
+  }
+
+  @Test
+  void shouldShowMeasurementsButNoTheoryForAnUndeclaredBackend() {
+    Row other = Samples.row("other", 2, -1, 1);
+    Element page = page(other, Samples.row("raft", 3, 1, 1));
+
+    assertThat(page.outerHtml())
+        .contains("tolerance/other-n2-none-1024/writes-resume.measured")
+        .doesNotContain("tolerance/other-n2-none-1024/writes-resume.theory")
+        .doesNotContain("ZooKeeper's servers elsewhere");
+    assertThat(page.select("tr.row.s0").eachText())
+        .as("in both framings")
+        .hasSize(2)
+        .noneMatch(text -> text.contains("(!)") || text.contains("-1"));
+    assertThat(page.expectFirst("#tolerance h3").text()).contains("1 cells with a theory");
+    assertThat(page(other).expectFirst("#tolerance h3").text()).doesNotContain("theory says");
+    assertThat(new DecisionText(Samples.table(other)).lines(200).get(3)).containsPattern(" - +1 ");
+  }
+
+  @Test
+  void shouldGiveEveryLinkOneTarget() throws IOException {
+    Element full = Jsoup.parse(SharedRuns.of(10).read("report/report.html"));
+
+    for (Element page : List.of(full, page(Samples.row("isr", 3, 2, 2)), page())) {
+      List<String> ids = page.select("[id]").stream().map(one -> "#" + one.id()).toList();
+      assertThat(ids).doesNotHaveDuplicates();
+      assertThat(page.select("a[href^=#]").eachAttr("href")).isNotEmpty().allMatch(ids::contains);
+    }
+  }
+
+  private static Element page(Row... rows) {
+    return Jsoup.parse(Samples.file(Samples.data(Samples.table(rows)), ReportFiles.HTML));
+  }
+}
