@@ -8,6 +8,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
 
 @AnalyzeClasses(packages = "io.rvi.bench", importOptions = ImportOption.DoNotIncludeTests.class)
 final class ArchitectureTest {
@@ -37,6 +38,8 @@ final class ArchitectureTest {
               "..bench.experiment..",
               "..bench.report..",
               "..bench.config..",
+              "..bench.internal.engine..",
+              "..bench.internal.experiments..",
               "..bench.cli..");
 
   @ArchTest
@@ -63,7 +66,14 @@ final class ArchitectureTest {
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage(
-              "..bench.load..", "..bench.check..", "..bench.stats..", "..bench.experiment..");
+              "..bench.load..",
+              "..bench.check..",
+              "..bench.stats..",
+              "..bench.experiment..",
+              "..internal.engine..",
+              "..internal.experiments..",
+              "..internal.trial..",
+              "..internal.analysis..");
 
   @ArchTest
   static final ArchRule STATISTICS_AND_MODEL_ARE_ARITHMETIC =
@@ -111,4 +121,59 @@ final class ArchitectureTest {
           .resideOutsideOfPackage("..bench.jmh..")
           .should()
           .haveModifier(JavaModifier.FINAL);
+
+  @ArchTest
+  static final ArchRule SHARED_CODE_NAMES_NO_EXPERIMENT =
+      noClasses()
+          .that()
+          .resideInAnyPackage(
+              "..bench.cli..",
+              "..internal.engine..",
+              "..internal.trial..",
+              "..internal.analysis..",
+              "..internal.backend..",
+              "..internal.report..",
+              "..internal.document..")
+          .should()
+          .dependOnClassesThat()
+          .resideInAPackage("..internal.experiments..");
+
+  @ArchTest
+  static final ArchRule ENGINE_AND_CLI_USE_NO_EXPERIMENTS_DATA =
+      noClasses()
+          .that()
+          .resideInAnyPackage("..bench.cli..", "..internal.engine..")
+          .should()
+          .dependOnClassesThat()
+          .haveNameMatching(
+              "io.rvi.bench.*[.$](ExperimentKind|(Outage|Slow|Rate|Durability|Crash|Loss|Fault)[A-Z].*)");
+
+  @ArchTest
+  static final ArchRule EXPERIMENTS_ARE_INDEPENDENT =
+      SlicesRuleDefinition.slices()
+          .matching("..internal.experiments.(*)..")
+          .should()
+          .notDependOnEachOther();
+
+  @ArchTest
+  static final ArchRule INTERNAL_PACKAGES_FORM_NO_CYCLE =
+      SlicesRuleDefinition.slices().matching("..bench.internal.(*)..").should().beFreeOfCycles();
+
+  @ArchTest
+  static final ArchRule INTERNAL_CODE_IGNORES_THE_COMMAND_LINE =
+      noClasses()
+          .that()
+          .resideInAPackage("..bench.internal..")
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage("..bench.cli..", "..bench.jmh..");
+
+  @ArchTest
+  static final ArchRule TRIALS_IGNORE_CONFIGURATION_AND_BUNDLES =
+      noClasses()
+          .that()
+          .haveNameMatching(".*internal.(trial.*|experiments.[a-z]+.[A-Za-z]+(Run|Trial|Cluster))")
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage("..bench.config..", "..bench.result..");
 }

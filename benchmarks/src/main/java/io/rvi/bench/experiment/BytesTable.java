@@ -34,7 +34,7 @@ public record BytesTable(List<Row> rows) {
    * @param findings of the run
    */
   public static BytesTable of(Plan plan, Findings findings) {
-    LoadFigures figures = new LoadFigures(plan.seed());
+    LoadFigures figures = new LoadFigures(plan);
     return new BytesTable(
         plan.cells().stream()
             .filter(cell -> !counts(findings, cell).isEmpty())
@@ -43,10 +43,7 @@ public record BytesTable(List<Row> rows) {
   }
 
   private static List<LoadBytes> counts(Findings findings, Cell cell) {
-    return findings.cells().stream()
-        .filter(finding -> finding.cell().equals(cell.name()))
-        .map(CellFinding::load)
-        .filter(Objects::nonNull)
+    return findings.of(cell, CellFinding::load).stream()
         .map(LoadFinding::bytes)
         .filter(Objects::nonNull)
         .toList();

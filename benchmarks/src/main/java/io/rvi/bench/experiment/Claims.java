@@ -83,6 +83,7 @@ public record Claims(List<Claim> claims) {
       data = List.copyOf(data);
     }
 
+    /** A claim on which the run has no data. */
     public static Claim notRun(String id, String claim, String why) {
       return new Claim(id, claim, Status.NOT_RUN, "", why, 0, List.of());
     }

@@ -3,7 +3,6 @@ package io.rvi.bench.experiment;
 import io.rvi.bench.internal.analysis.LoadFigures;
 import io.rvi.bench.load.Outcome;
 import java.util.List;
-import java.util.Objects;
 
 /**
  * What each cell took of the processors for an operation of its open loop.
@@ -39,7 +38,7 @@ public record ProcessorTable(List<Row> rows) {
    * @param findings of the run
    */
   public static ProcessorTable of(Plan plan, Findings findings) {
-    LoadFigures figures = new LoadFigures(plan.seed());
+    LoadFigures figures = new LoadFigures(plan);
     return new ProcessorTable(
         plan.cells().stream()
             .filter(cell -> !counted(findings, cell).isEmpty())
@@ -48,10 +47,7 @@ public record ProcessorTable(List<Row> rows) {
   }
 
   private static List<Load> counted(Findings findings, Cell cell) {
-    return findings.cells().stream()
-        .filter(finding -> finding.cell().equals(cell.name()))
-        .map(CellFinding::load)
-        .filter(Objects::nonNull)
+    return findings.of(cell, CellFinding::load).stream()
         .map(Load::of)
         .filter(load -> load.operations > 0 && load.nodesRanNs > 0)
         .toList();

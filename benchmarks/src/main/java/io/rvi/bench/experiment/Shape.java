@@ -176,11 +176,13 @@ public record Shape(
     return warmUpLimits(warmUp);
   }
 
+  /** The warm-up limits with another minimum. */
   public WarmUpLimits warmUpLimits(Duration min) {
     return new WarmUpLimits(
         min, warmUpMax == null || warmUpMax.compareTo(min) < 0 ? min : warmUpMax);
   }
 
+  /** The number of interleaved rounds. */
   public int roundsOrOne() {
     return rounds == null ? 1 : rounds;
   }

@@ -46,6 +46,7 @@ public sealed interface Step {
       cells = List.copyOf(cells);
     }
 
+    /** The step for cells that share a cluster. */
     public static LoadStep of(List<Cell> cells, int fork) {
       List<Cell> sorted =
           cells.stream().sorted(Comparator.comparingInt(Cell::replicas).reversed()).toList();

@@ -130,13 +130,10 @@ public final class Tables {
   }
 
   private DecisionTable.Row row(Cell cell) {
-    List<CellFinding> own =
-        findings.cells().stream().filter(found -> found.cell().equals(cell.name())).toList();
-    List<LoadFinding> loads = own.stream().map(CellFinding::load).filter(Objects::nonNull).toList();
-    List<CrashFinding> crashes =
-        own.stream().map(CellFinding::crash).filter(Objects::nonNull).toList();
-    List<LossFinding> losses =
-        own.stream().map(CellFinding::loss).filter(Objects::nonNull).toList();
+
+    List<LoadFinding> loads = findings.of(cell, CellFinding::load);
+    List<CrashFinding> crashes = findings.of(cell, CellFinding::crash);
+    List<LossFinding> losses = findings.of(cell, CellFinding::loss);
     return new DecisionTable.Row(
         cell.name(),
         cell.backend(),

@@ -81,12 +81,9 @@ public record ToleranceTable(List<Row> rows) {
   }
 
   private static Row row(Cell cell, Findings findings, DecisionTable decision) {
-    List<CellFinding> own =
-        findings.cells().stream().filter(found -> found.cell().equals(cell.name())).toList();
-    List<CrashFinding> crashes =
-        own.stream().map(CellFinding::crash).filter(Objects::nonNull).toList();
-    List<LossFinding> losses =
-        own.stream().map(CellFinding::loss).filter(Objects::nonNull).toList();
+
+    List<CrashFinding> crashes = findings.of(cell, CellFinding::crash);
+    List<LossFinding> losses = findings.of(cell, CellFinding::loss);
     DecisionTable.Faults faults =
         decision.rows().stream()
             .filter(row -> row.cell().equals(cell.name()))

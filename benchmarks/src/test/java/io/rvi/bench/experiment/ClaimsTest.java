@@ -8,6 +8,7 @@ import io.rvi.bench.experiment.Claims.Claim;
 import io.rvi.bench.experiment.Claims.Status;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.OutcomeCounts;
+import io.rvi.spi.ReplicationProtocol;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -409,5 +410,37 @@ class ClaimsTest {
     assertThat(row.resumed()).isZero();
     assertThat(row.outage().atLeast()).isTrue();
     assertThat(row.longOnes()).isEqualTo(10);
+  }
+
+  @Test
+  void shouldJudgeEachBackendByItsOwnTrials() {
+    Cell good = declared("good", ReplicationProtocol.MAJORITY);
+    Cell bad = declared("bad", ReplicationProtocol.MAJORITY);
+    Cell set = declared("set", ReplicationProtocol.IN_SYNC_SET);
+    Cell unknown = declared("unknown", ReplicationProtocol.UNDECLARED);
+    Plan plan = plan(unknown, good, set, bad);
+    Findings findings =
+        found(
+            Stream.of(
+                    repeated(30, good, crashes(1, CLEAN), losses(2, 3)),
+                    repeated(1, bad, crashes(0, CLEAN), losses(2, 3)),
+                    repeated(1, set, crashes(2, CLEAN), losses(1, 3)),
+                    repeated(1, unknown, crashes(2, CLEAN), losses(1, 3)))
+                .flatMap(cells -> cells));
+
+    assertThat(Claims.of(plan, findings).claims())
+        .extracting(claim -> claim.id() + " " + claim.status() + " " + claim.trials())
+        .contains("C04 CONFIRMED 30", "C04@bad REFUTED 1", "C01 INCONCLUSIVE 1")
+        .noneMatch(line -> line.startsWith("C01@") || line.contains("unknown"));
+    assertThat(Claims.of(plan.withRules(2), findings).claims())
+        .as("older bundles keep their pooled verdicts")
+        .extracting(claim -> claim.id() + " " + claim.status())
+        .hasSize(40)
+        .contains("C04 REFUTED");
+  }
+
+  private static Cell declared(String backend, ReplicationProtocol protocol) {
+    Cell.Declaration declaration = new Cell.Declaration(protocol, false);
+    return new Cell(backend, 3, Flush.NONE, 64, Topology.EMBEDDED, Map.of(), true, declaration);
   }
 }

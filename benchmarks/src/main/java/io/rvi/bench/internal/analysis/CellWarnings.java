@@ -11,7 +11,6 @@ import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Collectors;
 
 /**
@@ -29,9 +28,9 @@ public final class CellWarnings {
         .collect(Collectors.toMap(Cell::name, cell -> of(plan, findings, cell)));
   }
 
+  /** The warnings of one cell. */
   public static List<Warning> of(Plan plan, Findings findings, Cell cell) {
-    List<CellFinding> own =
-        findings.cells().stream().filter(found -> found.cell().equals(cell.name())).toList();
+    List<CellFinding> own = findings.of(cell);
     List<Warning> warnings = new ArrayList<>();
     if (plan.shape().delay(cell).isPresent()) {
       warnings.add(
@@ -45,7 +44,7 @@ public final class CellWarnings {
         warnings.add(new Warning(Mark.FAILED, finding.failure()));
       }
     }
-    List<LoadFinding> loads = own.stream().map(CellFinding::load).filter(Objects::nonNull).toList();
+    List<LoadFinding> loads = findings.of(cell, CellFinding::load);
     if (loads.stream().anyMatch(LoadFinding::saturated)) {
       warnings.add(new Warning(Mark.SATURATED));
     }

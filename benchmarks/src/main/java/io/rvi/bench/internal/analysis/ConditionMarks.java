@@ -18,6 +18,7 @@ public final class ConditionMarks {
 
   private ConditionMarks() {}
 
+  /** The marks that a warm-up leaves on what follows it. */
   public static List<Mark> ofWarmUp(@Nullable WarmUpCurve curve) {
     return curve == null || curve.steady() ? List.of() : List.of(Mark.NOT_STEADY);
   }

@@ -23,10 +23,7 @@ import java.util.function.ToDoubleFunction;
 public record LoadFigures(long seed, boolean marksFigures) {
   private static final double NS_PER_MS = 1e6;
 
-  public LoadFigures(long seed) {
-    this(seed, true);
-  }
-
+  /** With a plan's seed and rules. */
   public LoadFigures(Plan plan) {
     this(plan.seed(), plan.marksFigures());
   }
@@ -39,6 +36,7 @@ public record LoadFigures(long seed, boolean marksFigures) {
         : figure;
   }
 
+  /** The median saturation throughput. */
   public Figure throughput(List<LoadFinding> loads) {
     return marked(
         median(loads, LoadFinding::throughputPerSecond, "records/s"),

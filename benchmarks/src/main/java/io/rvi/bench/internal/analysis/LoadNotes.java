@@ -19,6 +19,7 @@ import java.util.Objects;
 public final class LoadNotes {
   private LoadNotes() {}
 
+  /** The notes below the decision table. */
   public static List<String> of(Plan plan, Findings findings) {
     Shape shape = plan.shape();
     List<String> notes = new ArrayList<>();

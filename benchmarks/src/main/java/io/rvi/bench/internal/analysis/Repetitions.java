@@ -40,10 +40,12 @@ public record Repetitions(int usual, Shape shape, @Nullable LoadScope scope) {
     return scope == null ? fork < usual : loads(cell, fork) || crashes(cell, fork);
   }
 
+  /** Whether this repetition puts the cell under load. */
   public boolean loads(Cell cell, int fork) {
     return loads(cell) && fork < underLoad();
   }
 
+  /** Whether this repetition kills the cell's replicas. */
   public boolean crashes(Cell cell, int fork) {
     return cell.crashes() && fork < usual;
   }

@@ -34,6 +34,7 @@ public final class Tally {
     }
   }
 
+  /** Adds one trial. */
   public void add(Replication protocol, boolean holds) {
     add(protocol, 1, holds ? 0 : 1);
   }
@@ -55,6 +56,7 @@ public final class Tally {
     return trials.values().stream().mapToInt(Integer::intValue).sum();
   }
 
+  /** The verdict that the trials support. */
   public Status status() {
     if (against > 0) {
       return Status.REFUTED;
@@ -64,6 +66,7 @@ public final class Tally {
         : Status.INCONCLUSIVE;
   }
 
+  /** The counts, and the failure rate that they exclude. */
   public String words() {
     if (against > 0) {
       return String.format(Locale.ROOT, "contradicted in %d of %s", against, trials(trials()));

@@ -18,6 +18,7 @@ public record Warning(Mark mark, String detail) {
     return detail.isEmpty() ? mark.label() : mark.label() + ": " + detail;
   }
 
+  /** The warnings as they are printed. */
   public static List<String> texts(List<Warning> warnings) {
     return warnings.stream().map(Warning::text).toList();
   }

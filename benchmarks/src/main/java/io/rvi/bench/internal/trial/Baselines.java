@@ -52,6 +52,7 @@ public final class Baselines {
     this.base = base;
   }
 
+  /** The baseline of the latency experiment. */
   public FloorFinding measure(Step.FloorStep step, Shape shape, long seed)
       throws InterruptedException {
     FloorSpec spec = step.spec();
@@ -105,6 +106,7 @@ public final class Baselines {
         + length(shape, new Arrivals.Constant(shape.ratePerSecond()), delay).toMillis() / 1e3;
   }
 
+  /** The expected duration of a step's slowed baselines. */
   public static double seconds(Step.SlowStep step, SlowPlan plan) {
     long millis =
         levels(step).stream()

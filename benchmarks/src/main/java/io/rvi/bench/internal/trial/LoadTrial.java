@@ -76,6 +76,7 @@ public final class LoadTrial implements AutoCloseable {
   private final List<ClosedLoop.Result> saturations = new ArrayList<>();
   private long startEpochMs;
 
+  /** Prepares loads on an existing topic. */
   public LoadTrial(Cluster cluster, ReplicatedLog log, Cell cell, Shape shape, long seed)
       throws StartException, TrialException, InterruptedException {
     byte[] payload = new byte[cell.recordBytes()];
@@ -91,14 +92,17 @@ public final class LoadTrial implements AutoCloseable {
     this.asked = Asked.of(shape.workloadOrAppends().kind(), cluster, log, payload);
   }
 
+  /** A warm-up load with one operation in flight. */
   public WarmUpLoad closedLoop() {
     return WarmUpLoad.closedLoop(asked, deadline);
   }
 
+  /** A warm-up load at the measured rate. */
   public WarmUpLoad openLoop() {
     return WarmUpLoad.openLoop(asked, arrivals(), deadline);
   }
 
+  /** A warm-up load at full speed. */
   public WarmUpLoad saturation() {
     return WarmUpLoad.saturation(append, PIPELINE_DEPTH, deadline)
         .lasting(roundTrip.multipliedBy(BURST_ROUND_TRIPS));

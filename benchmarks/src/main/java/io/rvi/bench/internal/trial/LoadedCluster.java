@@ -1,6 +1,5 @@
 package io.rvi.bench.internal.trial;
 
-import io.rvi.api.Consistency;
 import io.rvi.api.LogClient;
 import io.rvi.api.NodeId;
 import io.rvi.bench.check.Checker;
@@ -17,16 +16,12 @@ import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.TopicCreation;
 import io.rvi.bench.experiment.TrialException;
 import io.rvi.bench.lab.Cluster;
-import io.rvi.bench.lab.ClusterSpec;
-import io.rvi.bench.lab.Lab;
-import io.rvi.bench.lab.fault.Health;
 import io.rvi.bench.lab.fault.Scene;
 import io.rvi.bench.load.Arrivals;
 import io.rvi.bench.load.LoadResult;
 import io.rvi.bench.load.OpenLoop;
 import io.rvi.bench.load.OpenLoopPlan;
 import io.rvi.bench.load.RunningLoad;
-import io.rvi.spi.Capability;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -71,7 +66,7 @@ public final class LoadedCluster implements AutoCloseable {
    */
   public record Load(double ratePerSecond, Duration max) {}
 
-  /** Starts the load on a running cluster, which {@link #close} then ends. */
+  /** Starts the load on a running cluster, which the caller closes. */
   public LoadedCluster(
       Cluster cluster, LogClient client, Cell cell, String topic, Load planned, Path historyFile)
       throws TrialException, IOException, InterruptedException {
@@ -97,37 +92,12 @@ public final class LoadedCluster implements AutoCloseable {
     this.load = RunningLoad.start(plan, index -> producer.append(HistoryClock.nowNs()));
   }
 
-  /**
-   * Starts a cluster and its load.
-   *
-   * @param lab where; the cluster is closed if this does not come to an end
-   * @param spec the cluster
-   * @param cell the cell that it is of
-   * @param topic the topic under load, made here
-   * @param planned the load
-   * @param historyFile where every append is recorded
-   * @throws StartException when the cluster does not start
-   * @throws TrialException when the topic can't be created
-   * @throws IOException when the history can't be written
-   * @throws InterruptedException when the thread is interrupted
-   */
-  public static LoadedCluster start(
-      Lab lab, ClusterSpec spec, Cell cell, String topic, Load planned, Path historyFile)
-      throws StartException, TrialException, IOException, InterruptedException {
-    Cluster cluster = lab.start(spec);
-    try {
-      return new LoadedCluster(
-          cluster, cluster.connect("load", Map.of()), cell, topic, planned, historyFile);
-    } catch (StartException | TrialException | IOException | RuntimeException e) {
-      cluster.close();
-      throw e;
-    }
-  }
-
+  /** The cluster under load. */
   public Cluster cluster() {
     return cluster;
   }
 
+  /** The running load, whose clock times all events. */
   public OpenLoop loop() {
     return load.loop();
   }
@@ -160,10 +130,7 @@ public final class LoadedCluster implements AutoCloseable {
    * @throws TrialException when they are not in time
    */
   public static void awaitLevel(Cluster cluster, String topic, String when) throws TrialException {
-    String complaint = new Health(cluster, topic).await(LEVEL_MAX).orElse("");
-    if (!complaint.isEmpty()) {
-      throw new TrialException("replicas did not catch up  " + when + ": " + complaint, null);
-    }
+    Clusters.awaitCaughtUp(cluster, topic, LEVEL_MAX, when);
   }
 
   /**
@@ -177,7 +144,7 @@ public final class LoadedCluster implements AutoCloseable {
   public Ended end() throws StartException, IOException, InterruptedException {
     LoadResult result = load.stop();
     producer.close();
-    boolean linearizable = cluster.backend().capabilities().contains(Capability.LINEARIZABLE_READS);
+
     try (history;
         LogClient reader = cluster.connect("reader", Map.of())) {
       // A scan that does not reach the end is in the history; what it lacks is then unavailable.
@@ -186,7 +153,7 @@ public final class LoadedCluster implements AutoCloseable {
               .live(
                   reader.open(topic, PARTITION),
                   "reader",
-                  linearizable ? Consistency.LINEARIZABLE : Consistency.COMMITTED,
+                  Clusters.strongestRead(cluster),
                   READ_BACK_MAX);
     }
     return new Ended(AckAudit.of(Checker.check(historyFile)), result, startEpochMs);
@@ -215,7 +182,7 @@ public final class LoadedCluster implements AutoCloseable {
   }
 
   /**
-   * Ends load and cluster.
+   * Ends the load and its history.
    *
    * @throws IOException when the history could not be written to its end
    */
@@ -223,9 +190,7 @@ public final class LoadedCluster implements AutoCloseable {
   public void close() throws IOException {
     load.close();
     producer.close();
-    try (cluster) {
-      history.close();
-    }
+    history.close();
   }
 
   /** The progress line of a cluster that went through several events. */

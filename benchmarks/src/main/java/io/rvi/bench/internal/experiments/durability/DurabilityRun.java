@@ -26,7 +26,9 @@ public final class DurabilityRun {
   private final Duration resumeMax;
   private DurabilityFinding.@Nullable Trial trial;
 
-  public DurabilityRun(TrialContext context, Step.DurabilityStep step, int records, Duration resumeMax) {
+  /** Prepares the step. */
+  public DurabilityRun(
+      TrialContext context, Step.DurabilityStep step, int records, Duration resumeMax) {
     this.context = context;
     this.step = step;
     this.records = records;

@@ -19,13 +19,12 @@ import io.rvi.bench.experiment.DurabilityFinding;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.TopicCreation;
 import io.rvi.bench.experiment.TrialException;
-import io.rvi.bench.internal.trial.ParallelStart;
+import io.rvi.bench.internal.trial.Clusters;
 import io.rvi.bench.internal.trial.Waiting;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.fault.Harm;
 import io.rvi.bench.lab.fault.Health;
 import io.rvi.bench.lab.fault.Injected;
-import io.rvi.bench.lab.fault.Proof;
 import io.rvi.spi.Capability;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.NodeStatus;
@@ -35,13 +34,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,7 +94,7 @@ final class DurabilityTrial {
     this.cell = step.cell();
     this.event = step.event();
     this.records = records;
-    this.resumeMax = resumeMax;
+    this.resumeMax = resumeMax.plus(Clusters.recoveryWait(cluster, cell));
     this.directory = directory;
     this.random = new Random(seed);
   }
@@ -151,11 +148,7 @@ final class DurabilityTrial {
       @Nullable Long outageMs) {}
 
   private void requireLevel() throws TrialException {
-    String complaint = new Health(cluster, TOPIC).await(LEVEL_MAX).orElse("");
-    if (!complaint.isEmpty()) {
-      throw new TrialException(
-          "replicas did not catch up before " + event.label() + ": " + complaint, null);
-    }
+    Clusters.awaitCaughtUp(cluster, TOPIC, LEVEL_MAX, "before " + event.label());
   }
 
   private Seen harm(LogClient client, HistoryWriter history)
@@ -165,7 +158,7 @@ final class DurabilityTrial {
             client.open(TOPIC, 0), 0, cell.recordBytes(), history, HistoryClock::nowNs)) {
       append(producer, records);
       requireLevel();
-      List<NodeId> order = leaderFirst();
+      List<NodeId> order = Clusters.leaderFirst(cluster, TOPIC, random);
       List<NodeId> acknowledging = order.subList(0, event.acknowledging(cell));
       List<NodeId> others = order.subList(acknowledging.size(), order.size());
       if (!others.isEmpty()) {
@@ -241,17 +234,6 @@ final class DurabilityTrial {
             });
   }
 
-  private List<NodeId> leaderFirst() throws TrialException {
-    NodeId leader =
-        cluster
-            .leader(TOPIC, 0)
-            .orElseThrow(() -> new TrialException("no leader before " + event.label(), null));
-    List<NodeId> followers = new ArrayList<>(cluster.nodes());
-    followers.remove(leader);
-    Collections.shuffle(followers, random);
-    return Stream.concat(Stream.of(leader), followers.stream()).toList();
-  }
-
   private List<NodeId> victims(List<NodeId> acknowledging) {
     return switch (event) {
       case FOLLOWER, ACKER_WITH_LAGGARDS -> List.of(acknowledging.get(1));
@@ -280,11 +262,7 @@ final class DurabilityTrial {
   }
 
   private void prove(Injected injected) throws TrialException {
-    Proof proof = injected.landed();
-    if (!proof.landed()) {
-      throw new TrialException(injected.what() + " did not take effect: " + proof.evidence(), null);
-    }
-    proofs.add(injected.what() + ": " + proof.evidence());
+    proofs.add(injected.what() + ": " + Clusters.evidence(injected));
   }
 
   private Map<String, Long> held(List<NodeId> victims) {
@@ -305,11 +283,9 @@ final class DurabilityTrial {
   }
 
   private void start(List<NodeId> nodes) throws InterruptedException {
-    if (nodes.isEmpty()) {
-      return;
-    }
+
     try {
-      new ParallelStart(cluster).all(nodes);
+      Clusters.start(cluster, nodes);
     } catch (StartException e) {
       // A replica may rightly refuse what its disk holds; the others go on without it.
       remark("a replica did not start: " + e.getMessage());

@@ -10,6 +10,7 @@ import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.TopicCreation;
 import io.rvi.bench.experiment.TrialException;
 import io.rvi.bench.internal.trial.ClusterWarmUp;
+import io.rvi.bench.internal.trial.Clusters;
 import io.rvi.bench.internal.trial.LoadTrial;
 import io.rvi.bench.internal.trial.LoadedCluster;
 import io.rvi.bench.internal.trial.StepWork;
@@ -21,7 +22,6 @@ import io.rvi.bench.lab.Heaps;
 import io.rvi.bench.lab.Wiring;
 import io.rvi.bench.lab.fault.Harm;
 import io.rvi.bench.lab.fault.Injected;
-import io.rvi.bench.lab.fault.Proof;
 import io.rvi.bench.lab.link.Delay;
 import io.rvi.bench.load.warmup.WarmUp;
 import io.rvi.bench.load.warmup.WarmUpCurve;
@@ -130,10 +130,7 @@ final class LatencyRun {
     }
     Injected delayed = Harm.delayLinks(cluster, delay);
     measure(cluster, warmUp);
-    Proof proof = delayed.landed();
-    if (!proof.landed()) {
-      throw new TrialException("links were not delayed: " + proof.evidence(), null);
-    }
+    Clusters.evidence(delayed);
   }
 
   private void measure(Cluster cluster, WarmUp warmUp)

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * The claims C15, C16 and C18, from latencies over delayed links. They are of single appends, so
  * that there is no verdict where appends are not a round trip apart.
  */
-final class LinkClaims {
+record LinkClaims(Plan plan, Findings findings) {
   private static final List<String> DATA = List.of("derived/figures.csv", "plan.json");
 
   /** Fewer repetitions than this decide nothing about latencies. */
@@ -43,14 +43,6 @@ final class LinkClaims {
   private static final String NOT_BOTH = "no cell of three replicas, flush none, of each protocol";
 
   private static final double NS_PER_MS = 1e6;
-
-  private final Plan plan;
-  private final Findings findings;
-
-  LinkClaims(Plan plan, Findings findings) {
-    this.plan = plan;
-    this.findings = findings;
-  }
 
   List<Claim> judge() {
     return List.of(twoReplicas(), percentiles(), evenCounts());
@@ -215,10 +207,7 @@ final class LinkClaims {
    */
   private double ownTime(Cell cell) {
     long[] ownNs =
-        findings.cells().stream()
-            .filter(finding -> finding.cell().equals(cell.name()))
-            .map(CellFinding::load)
-            .filter(Objects::nonNull)
+        findings.of(cell, CellFinding::load).stream()
             .map(LoadFinding::ownNs)
             .filter(Objects::nonNull)
             .flatMapToLong(quantiles -> quantiles.stream().mapToLong(Long::longValue))

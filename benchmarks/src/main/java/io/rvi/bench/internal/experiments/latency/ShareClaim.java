@@ -18,7 +18,7 @@ import java.util.Locale;
  * two more replicas on the same host add there, the processors that they take among it: that is
  * said, and decides nothing.
  */
-final class ShareClaim {
+record ShareClaim(Plan plan, Findings findings) {
   private static final String ID = "C40";
   private static final String CLAIM =
       "within one data centre, replication does not dominate append latency";
@@ -28,14 +28,6 @@ final class ShareClaim {
   private static final double TRIP_MAX_NS = 1e6;
 
   private static final double PERCENT = 100;
-
-  private final Plan plan;
-  private final Findings findings;
-
-  ShareClaim(Plan plan, Findings findings) {
-    this.plan = plan;
-    this.findings = findings;
-  }
 
   Claim judge() {
     double tripNs = plan.shape().delay().map(delay -> 2 * delay.meanNs()).orElse(0.0);

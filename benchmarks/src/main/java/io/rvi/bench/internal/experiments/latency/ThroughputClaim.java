@@ -13,25 +13,16 @@ import io.rvi.bench.experiment.Replication;
 import io.rvi.bench.internal.analysis.LoadFigures;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 
 /**
  * Claim C28, that both protocols bear as much at equal replica counts, where their leaders have as
  * many messages. All nodes of a run share the processors of one host: at full speed it is the host
  * that is full and no leader, so that the ratios are shown and decide nothing.
  */
-final class ThroughputClaim {
+record ThroughputClaim(Plan plan, Findings findings) {
   private static final String ID = "C28";
   private static final String CLAIM =
       "at equal replica counts, both protocols reach about the same throughput";
-
-  private final Plan plan;
-  private final Findings findings;
-
-  ThroughputClaim(Plan plan, Findings findings) {
-    this.plan = plan;
-    this.findings = findings;
-  }
 
   Claim judge() {
     List<String> seen = new ArrayList<>();
@@ -75,18 +66,12 @@ final class ThroughputClaim {
   }
 
   private Figure fullSpeed(Replication protocol, int replicas) {
-    List<String> cells =
+    List<LoadFinding> loads =
         plan.cells().stream()
             .filter(cell -> Replication.of(cell) == protocol && cell.replicas() == replicas)
             .filter(cell -> cell.flush() == Flush.NONE)
-            .map(Cell::name)
             .limit(1)
-            .toList();
-    List<LoadFinding> loads =
-        findings.cells().stream()
-            .filter(found -> cells.contains(found.cell()))
-            .map(CellFinding::load)
-            .filter(Objects::nonNull)
+            .flatMap(cell -> findings.of(cell, CellFinding::load).stream())
             .filter(load -> load.throughputPerSecond() > 0)
             .toList();
     return new LoadFigures(plan).throughput(loads);

@@ -20,17 +20,9 @@ import java.util.Locale;
  * all of a cluster's appends at once, so that a lost record speaks against a class of events only
  * where nothing else was done to the cluster.
  */
-final class OldLeaderClaims {
+record OldLeaderClaims(Plan plan, Findings findings) {
   private static final List<String> DATA =
       List.of("derived/outage-trials.csv", "raw/findings.json");
-
-  private final Plan plan;
-  private final Findings findings;
-
-  OldLeaderClaims(Plan plan, Findings findings) {
-    this.plan = plan;
-    this.findings = findings;
-  }
 
   List<Claim> judge() {
     return List.of(paused(), cutOff());

@@ -21,7 +21,6 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The claims C33 to C38, from outages. */
@@ -115,7 +114,7 @@ final class OutageClaims {
         return Claim.notRun(
             id, claim, "fewer than " + TRIALS_MIN + " of " + event.label() + " for each backend");
       }
-      status = worse(status, judge.apply(row));
+      status = Status.ofAll(List.of(status, judge.apply(row)));
       trials += row.trials();
       seen.add(words(row));
     }
@@ -133,13 +132,6 @@ final class OutageClaims {
     return high <= bound ? Status.CONFIRMED : low > bound ? Status.REFUTED : Status.INCONCLUSIVE;
   }
 
-  private static Status worse(Status one, Status other) {
-    if (one == Status.REFUTED || other == Status.REFUTED) {
-      return Status.REFUTED;
-    }
-    return one == Status.INCONCLUSIVE ? one : other;
-  }
-
   private static String words(OutageTable.Row row) {
     return String.format(
         Locale.ROOT,
@@ -151,6 +143,11 @@ final class OutageClaims {
         row.longest().text(),
         row.longOnes(),
         row.trials());
+  }
+
+  private static String words(Interval ratio) {
+    String format = "ratio of medians %.2f, 95 %% %.2f to %.2f";
+    return String.format(Locale.ROOT, format, ratio.estimate(), ratio.low(), ratio.high());
   }
 
   private Claim equalDetection() {
@@ -171,12 +168,7 @@ final class OutageClaims {
         claim,
         inside ? Status.CONFIRMED : outside ? Status.REFUTED : Status.INCONCLUSIVE,
         "outage of the in-sync set 1 to 3 times that of the majority",
-        String.format(
-            Locale.ROOT,
-            "ratio of medians %.2f, 95 %% %.2f to %.2f",
-            ratio.estimate(),
-            ratio.low(),
-            ratio.high()),
+        words(ratio),
         trials(inSync) + trials(majority),
         DATA);
   }
@@ -224,7 +216,7 @@ final class OutageClaims {
     return new Claim(
         id,
         claim,
-        worse(ofSet, within(majority.outage(), bound)),
+        Status.ofAll(List.of(ofSet, within(majority.outage(), bound))),
         "the set stalls for half to twice the detection; the majority's median gap is at most twice"
             + " the longest gap without any event",
         words(set)
@@ -262,15 +254,7 @@ final class OutageClaims {
             ? Status.INCONCLUSIVE
             : ratio.low() > 1 ? Status.CONFIRMED : Status.REFUTED,
         "the outage is longer where the leader was the controller too",
-        String.format(
-            Locale.ROOT,
-            "ratio of medians %.2f, 95 %% %.2f to %.2f, %s",
-            ratio.estimate(),
-            ratio.low(),
-            ratio.high(),
-            List.of(trials(both), trials(apart)).stream()
-                .map(String::valueOf)
-                .collect(Collectors.joining(" kills with and ", "", " without"))),
+        words(ratio) + ", " + trials(both) + " kills with and " + trials(apart) + " without",
         trials(both) + trials(apart),
         DATA);
   }
@@ -309,7 +293,7 @@ final class OutageClaims {
     return new Claim(
         id,
         claim,
-        worse(goesOn.status(), stops.status()),
+        Status.ofAll(List.of(goesOn.status(), stops.status())),
         "without the quorum no gap as long as the failure detection; with a follower killed too no"
             + " append until the quorum is back. A majority has no ZooKeeper",
         "goes on: " + goesOn.words() + "; stops with a follower killed: " + stops.words(),

@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.experiments.outage;
 
+import io.rvi.api.LogClient;
 import io.rvi.api.NodeId;
 import io.rvi.api.TopicDescription;
 import io.rvi.bench.experiment.Cell;
@@ -97,10 +98,19 @@ public final class OutageCluster implements AutoCloseable {
       // One server could not be lost without the quorum.
       spec = spec.withServices(spec.services().withServers(3));
     }
-    LoadedCluster loaded =
-        LoadedCluster.start(
-            lab, spec, cell, TOPIC, new LoadedCluster.Load(ratePerSecond, LOAD_MAX), historyFile);
-    return new OutageCluster(loaded, cell, resumeMax, seed);
+    Cluster cluster = lab.start(spec);
+    try {
+      LoadedCluster.Load load = new LoadedCluster.Load(ratePerSecond, LOAD_MAX);
+      LogClient client = cluster.connect("load", Map.of());
+      return new OutageCluster(
+          new LoadedCluster(cluster, client, cell, TOPIC, load, historyFile),
+          cell,
+          resumeMax,
+          seed);
+    } catch (StartException | TrialException | IOException | RuntimeException e) {
+      cluster.close();
+      throw e;
+    }
   }
 
   /**
@@ -256,7 +266,9 @@ public final class OutageCluster implements AutoCloseable {
    */
   @Override
   public void close() throws IOException {
-    loaded.close();
+    try (cluster) {
+      loaded.close();
+    }
   }
 
   /** A watch for a new leader, or none. */

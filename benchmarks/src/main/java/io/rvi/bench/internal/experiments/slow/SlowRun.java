@@ -62,6 +62,7 @@ public final class SlowRun {
   private @Nullable OutcomeCounts counts;
   private @Nullable WarmUpCurve curve;
 
+  /** Prepares the step. */
   public SlowRun(TrialContext context, Step.SlowStep step, SlowPlan plan, WarmUpLimits limits) {
     this.context = context;
     this.step = step;

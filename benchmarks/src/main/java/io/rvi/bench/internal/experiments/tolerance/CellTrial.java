@@ -9,7 +9,6 @@ import io.rvi.bench.experiment.LossVariant;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.TrialException;
-import io.rvi.bench.internal.trial.LoadFiles;
 import io.rvi.bench.internal.trial.StepWork;
 import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.lab.Cluster;
@@ -65,8 +64,7 @@ final class CellTrial {
                   context.seed())
               .run();
       crash = crashed.finding();
-      new LoadFiles(crashed.load(), crashed.startEpochMs(), crashed.finding().killsNs())
-          .write(context.raw(), step, "crash");
+      crashed.load().write(context.raw(), step, "crash", crashed.finding().killsNs());
       if (triesLosses(shape, cell)) {
         Path directory =
             Objects.requireNonNull(context.raw().file(step, "loss-appends.history").getParent());

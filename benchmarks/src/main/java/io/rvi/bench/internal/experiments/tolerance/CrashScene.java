@@ -4,11 +4,11 @@ import io.rvi.api.NodeId;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.TrialException;
+import io.rvi.bench.internal.trial.Clusters;
 import io.rvi.bench.internal.trial.LoadedCluster;
 import io.rvi.bench.internal.trial.Waiting;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.fault.Harm;
-import io.rvi.bench.lab.fault.Proof;
 import io.rvi.bench.load.OpenLoop;
 import io.rvi.bench.load.OperationLog;
 import io.rvi.bench.load.Outage;
@@ -50,12 +50,7 @@ record CrashScene(Cluster cluster, Cell cell, Shape shape, String topic, Random 
 
   /** Kills nodes at once; returns how it is known that they are down. */
   String kill(List<NodeId> nodes) throws TrialException {
-    Proof proof = Harm.kill(cluster, nodes).landed();
-    if (!proof.landed()) {
-      throw new TrialException(
-          "the kill of " + nodes + " did not take effect: " + proof.evidence(), null);
-    }
-    return proof.evidence();
+    return Clusters.evidence(Harm.kill(cluster, nodes));
   }
 
   /** Whether an append that was sent since a time is committed in time. */

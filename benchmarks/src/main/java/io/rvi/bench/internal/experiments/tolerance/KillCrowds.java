@@ -4,9 +4,8 @@ import io.rvi.api.NodeId;
 import io.rvi.bench.experiment.CrashFinding;
 import io.rvi.bench.experiment.TrialException;
 import io.rvi.bench.internal.analysis.Predictions;
+import io.rvi.bench.internal.trial.Clusters;
 import io.rvi.bench.internal.trial.LoadedCluster;
-import io.rvi.bench.internal.trial.ParallelStart;
-import io.rvi.bench.lab.fault.Health;
 import io.rvi.bench.load.OpenLoop;
 import io.rvi.bench.load.OperationLog;
 import io.rvi.spi.StartException;
@@ -58,13 +57,10 @@ final class KillCrowds {
     boolean resumed = scene.resumes(loop, downNs);
     long untilNs = loop.elapsedNs();
     crowds.add(new PendingCrowd(victims, atNs, untilNs, resumed, proof));
-    new ParallelStart(scene.cluster()).all(victims);
+    Clusters.start(scene.cluster(), victims);
     LoadedCluster.awaitAck(loop, loop.elapsedNs(), "writes did not resume after a restart");
-    String complaint =
-        new Health(scene.cluster(), scene.topic()).await(LoadedCluster.SERVING_MAX).orElse("");
-    if (!complaint.isEmpty()) {
-      throw new TrialException("replicas did not catch up after a restart: " + complaint, null);
-    }
+    Clusters.awaitCaughtUp(
+        scene.cluster(), scene.topic(), LoadedCluster.SERVING_MAX, "after a restart");
     scene.settle();
     return resumed;
   }

@@ -1,6 +1,5 @@
 package io.rvi.bench.internal.experiments.tolerance;
 
-import io.rvi.api.Consistency;
 import io.rvi.api.LogClient;
 import io.rvi.api.NodeId;
 import io.rvi.bench.check.Checker;
@@ -12,6 +11,7 @@ import io.rvi.bench.check.LogScan;
 import io.rvi.bench.check.RecordedProducer;
 import io.rvi.bench.check.Verdict;
 import io.rvi.bench.experiment.TrialException;
+import io.rvi.bench.internal.trial.Clusters;
 import io.rvi.bench.internal.trial.Waiting;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.spi.OfflineLog;
@@ -28,26 +28,9 @@ import java.util.concurrent.CompletableFuture;
  * time as a history of its own that holds the appends again. So each reading has the checker's
  * verdict by itself, and can be judged again from its file.
  */
-final class LossHistory {
+record LossHistory(Cluster cluster, String topic, Path directory) {
   /** For one record to be acknowledged, a change of the in-sync set among it. */
   private static final Duration ACK_MAX = Duration.ofSeconds(30);
-
-  private final Cluster cluster;
-  private final String topic;
-  private final Path directory;
-
-  /**
-   * A topic.
-   *
-   * @param cluster where it is
-   * @param topic its name; histories bear it
-   * @param directory where they are written, existing
-   */
-  LossHistory(Cluster cluster, String topic, Path directory) {
-    this.cluster = cluster;
-    this.topic = topic;
-    this.directory = directory;
-  }
 
   private Path appendsFile() {
     return directory.resolve(topic + "-appends.history");
@@ -115,16 +98,10 @@ final class LossHistory {
    * @param name of the reading
    * @param replicas those that run
    * @param client reads
-   * @param consistency the level
    * @param patience how long it may take
    * @return the verdict; {@code unavailable} is above 0 when the log was not served to its end
    */
-  Verdict served(
-      String name,
-      List<NodeId> replicas,
-      LogClient client,
-      Consistency consistency,
-      Duration patience)
+  Verdict served(String name, List<NodeId> replicas, LogClient client, Duration patience)
       throws IOException, InterruptedException {
     Path file = directory.resolve(topic + "-" + name + ".history");
     try (HistoryWriter history = new HistoryWriter(file, begun(replicas))) {
@@ -132,7 +109,7 @@ final class LossHistory {
       // What stopped it is in the history, and in the verdict's remarks.
       String unused =
           new LogScan(history, HistoryClock::nowNs)
-              .live(client.open(topic, 0), "reader", consistency, patience);
+              .live(client.open(topic, 0), "reader", Clusters.strongestRead(cluster), patience);
     }
     return Checker.check(file);
   }

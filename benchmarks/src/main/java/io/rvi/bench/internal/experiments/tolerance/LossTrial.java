@@ -1,6 +1,5 @@
 package io.rvi.bench.internal.experiments.tolerance;
 
-import io.rvi.api.Consistency;
 import io.rvi.api.LogClient;
 import io.rvi.api.NodeId;
 import io.rvi.bench.check.Verdict;
@@ -12,12 +11,11 @@ import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.TopicCreation;
 import io.rvi.bench.experiment.TrialException;
 import io.rvi.bench.internal.analysis.Predictions;
-import io.rvi.bench.internal.trial.ParallelStart;
+import io.rvi.bench.internal.trial.Clusters;
+import io.rvi.bench.internal.trial.LoadedCluster;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.fault.Harm;
-import io.rvi.bench.lab.fault.Health;
 import io.rvi.bench.lab.fault.Injected;
-import io.rvi.bench.lab.fault.Proof;
 import io.rvi.spi.Capability;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.StartException;
@@ -29,7 +27,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.stream.Stream;
 
 /**
  * Counts permanent losses that an acknowledged record survives. Records are acknowledged while all
@@ -44,9 +41,6 @@ import java.util.stream.Stream;
 public final class LossTrial {
   private static final String FULL = "loss-full";
   private static final String LEAST = "loss-least";
-
-  /** For a cluster that was just restarted to be level again. */
-  private static final Duration LEVEL_MAX = Duration.ofSeconds(60);
 
   /** Kills in turn leave this many detection times for the others to take note. */
   private static final int DETECTIONS_BETWEEN = 2;
@@ -89,7 +83,8 @@ public final class LossTrial {
    * @throws TrialException when it shows nothing: no leader, records that the smallest set does not
    *     acknowledge, a fault that did not land, a disk that cannot be read
    */
-  public LossFinding run() throws TrialException, InterruptedException, StartException, IOException {
+  public LossFinding run()
+      throws TrialException, InterruptedException, StartException, IOException {
     if (!cluster.backend().capabilities().contains(Capability.OFFLINE_READING)) {
       throw new TrialException(
           "backend "
@@ -102,10 +97,11 @@ public final class LossTrial {
     try (LogClient client = cluster.connect("loss", Map.of())) {
       TopicCreation.await(client, FULL, cell.replicas());
       TopicCreation.await(client, LEAST, cell.replicas());
-      requireLevel(LEAST);
+      LoadedCluster.awaitLevel(cluster, LEAST, "before the disk losses");
       full.append(client, shape.lossRecordsOrZero(), cell.recordBytes());
-      requireLevel(FULL);
-      ackSet = chooseAckSet();
+      LoadedCluster.awaitLevel(cluster, FULL, "before the disk losses");
+      ackSet =
+          Clusters.leaderFirst(cluster, LEAST, random).subList(0, Predictions.smallestAckSet(cell));
       cutOff = cluster.nodes().stream().filter(node -> !ackSet.contains(node)).toList();
       if (!cutOff.isEmpty()) {
         prove(Harm.kill(cluster, cutOff));
@@ -114,27 +110,6 @@ public final class LossTrial {
       killAckSet(ackSet);
     }
     return lose(ackSet, cutOff);
-  }
-
-  private void requireLevel(String topic) throws TrialException {
-    String complaint = new Health(cluster, topic).await(LEVEL_MAX).orElse("");
-    if (!complaint.isEmpty()) {
-      throw new TrialException(
-          "replicas did not catch up before the disk losses: " + complaint, null);
-    }
-  }
-
-  /** The smallest legal set, its leader first. */
-  private List<NodeId> chooseAckSet() throws TrialException {
-    NodeId leader =
-        cluster
-            .leader(LEAST, 0)
-            .orElseThrow(() -> new TrialException("no leader of " + LEAST, null));
-    List<NodeId> followers = new ArrayList<>(cluster.nodes());
-    followers.remove(leader);
-    Collections.shuffle(followers, random);
-    int size = Predictions.smallestAckSet(cell);
-    return Stream.concat(Stream.of(leader), followers.stream()).limit(size).toList();
   }
 
   private void killAckSet(List<NodeId> ackSet) throws TrialException, InterruptedException {
@@ -158,11 +133,7 @@ public final class LossTrial {
   }
 
   private void prove(Injected injected) throws TrialException {
-    Proof proof = injected.landed();
-    if (!proof.landed()) {
-      throw new TrialException(injected.what() + " did not take effect: " + proof.evidence(), null);
-    }
-    proofs.add(injected.what() + ": " + proof.evidence());
+    proofs.add(injected.what() + ": " + Clusters.evidence(injected));
   }
 
   private LossFinding lose(List<NodeId> ackSet, List<NodeId> cutOff)
@@ -207,19 +178,14 @@ public final class LossTrial {
   /** Starts replicas without the others, sees what they serve, and kills them again. */
   private LossFinding.Revival revive(String name, List<NodeId> replicas, int losses)
       throws TrialException, InterruptedException, StartException, IOException {
-    new ParallelStart(cluster).all(replicas);
-    boolean linearizable = cluster.backend().capabilities().contains(Capability.LINEARIZABLE_READS);
-    String deadline = shape.resumeMax().toMillis() + "ms";
+    Clusters.start(cluster, replicas);
+
+    Duration patience = shape.resumeMax().plus(Clusters.recoveryWait(cluster, cell));
+    String deadline = patience.toMillis() + "ms";
     Verdict verdict;
     try (LogClient reader =
         cluster.connect(name, Map.of(CommonSettings.REQUEST_DEADLINE.key(), deadline))) {
-      verdict =
-          least.served(
-              name,
-              replicas,
-              reader,
-              linearizable ? Consistency.LINEARIZABLE : Consistency.COMMITTED,
-              shape.resumeMax());
+      verdict = least.served(name, replicas, reader, patience);
     }
     prove(Harm.kill(cluster, replicas));
     boolean served = verdict.unavailable() == 0;

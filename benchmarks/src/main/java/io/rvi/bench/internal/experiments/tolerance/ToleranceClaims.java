@@ -19,19 +19,11 @@ import java.util.stream.Collectors;
  * The claims C01 to C07, from crashes and losses. Each trial is asked by itself whether it bears a
  * claim out, as one without is enough to refute it; one that could not have told does not count.
  */
-final class ToleranceClaims {
+record ToleranceClaims(Plan plan, Findings findings) {
   private static final List<String> DATA =
       List.of("derived/tolerance-trials.csv", "raw/findings.json");
 
   private static final String REFUSED = "NOT_ENOUGH_REPLICAS";
-
-  private final Plan plan;
-  private final Findings findings;
-
-  ToleranceClaims(Plan plan, Findings findings) {
-    this.plan = plan;
-    this.findings = findings;
-  }
 
   List<Claim> judge() {
     return List.of(
@@ -97,7 +89,7 @@ final class ToleranceClaims {
     List<String> seen = new ArrayList<>();
     for (Cell cell : cellsOfSeveral(about)) {
       List<Shown> shown =
-          found(cell).stream().flatMap(found -> reading.of(cell, found).stream()).toList();
+          findings.of(cell).stream().flatMap(found -> reading.of(cell, found).stream()).toList();
       shown.forEach(one -> tally.add(Replication.of(cell), one.holds()));
       if (!shown.isEmpty()) {
         String figures = distinct(shown.stream().map(Shown::figure).toList());
@@ -127,10 +119,6 @@ final class ToleranceClaims {
         .filter(cell -> cell.replicas() > 1)
         .filter(cell -> Arrays.asList(protocols).contains(Replication.of(cell)))
         .toList();
-  }
-
-  private List<CellFinding> found(Cell cell) {
-    return findings.cells().stream().filter(found -> found.cell().equals(cell.name())).toList();
   }
 
   private static String distinct(List<?> figures) {
@@ -260,6 +248,6 @@ final class ToleranceClaims {
   }
 
   private List<Survived> survived(Cell cell) {
-    return found(cell).stream().flatMap(found -> Survived.of(found).stream()).toList();
+    return findings.of(cell).stream().flatMap(found -> Survived.of(found).stream()).toList();
   }
 }

@@ -1,0 +1,5 @@
+/** A complete small experiment, and the example that the manual refers to. */
+@NullMarked
+package io.rvi.bench.extension.firstappend;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** Adds experiments and backends the way a user would, and runs them in a separate process. */
+@NullMarked
+package io.rvi.bench.extension;
+
+import org.jspecify.annotations.NullMarked;
