@@ -176,4 +176,26 @@ final class ArchitectureTest {
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage("..bench.config..", "..bench.result..");
+
+  @ArchTest
+  static final ArchRule DOCUMENTS_KNOW_NO_RUN =
+      noClasses()
+          .that()
+          .resideInAnyPackage("..internal.document..", "..internal.csv..")
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage(
+              "..bench.experiment..",
+              "..internal.analysis..",
+              "..internal.trial..",
+              "..internal.raw..");
+
+  @ArchTest
+  static final ArchRule ONLY_THE_RENDERER_WRITES_HTML =
+      noClasses()
+          .that()
+          .resideOutsideOfPackage("..internal.document..")
+          .should()
+          .dependOnClassesThat()
+          .resideInAPackage("org.jsoup..");
 }

@@ -4,13 +4,13 @@ import io.rvi.api.Flush;
 import io.rvi.bench.internal.backend.BackendPath;
 import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.internal.engine.KeyChecks;
-import io.rvi.bench.internal.experiments.durability.DurabilityKeys;
+import io.rvi.bench.internal.experiments.durability.DurabilityExperiment;
 import io.rvi.bench.internal.experiments.faults.FaultsExperiment;
-import io.rvi.bench.internal.experiments.latency.LatencyKeys;
-import io.rvi.bench.internal.experiments.outage.OutageKeys;
-import io.rvi.bench.internal.experiments.rate.RateKeys;
-import io.rvi.bench.internal.experiments.slow.SlowKeys;
-import io.rvi.bench.internal.experiments.tolerance.ToleranceKeys;
+import io.rvi.bench.internal.experiments.latency.LatencyExperiment;
+import io.rvi.bench.internal.experiments.outage.OutageExperiment;
+import io.rvi.bench.internal.experiments.rate.RateExperiment;
+import io.rvi.bench.internal.experiments.slow.SlowExperiment;
+import io.rvi.bench.internal.experiments.tolerance.ToleranceExperiment;
 import io.rvi.bench.lab.fault.FaultSchedule;
 import io.rvi.bench.lab.link.Delay;
 import io.rvi.spi.CommonSettings;
@@ -61,14 +61,14 @@ public final class RunConfigReader {
         new LoadShape(
             layers.value(RunKeys.RECORD_BYTES),
             layers.value(RunKeys.RATE_PER_SECOND),
-            layers.value(LatencyKeys.ARRIVALS),
+            layers.value(LatencyExperiment.ARRIVALS),
             layers.value(RunKeys.WARMUP),
             layers.value(RunKeys.WARMUP_MAX),
             layers.value(RunKeys.DURATION),
-            layers.value(LatencyKeys.SATURATION),
-            Optional.of(layers.value(LatencyKeys.LINK_DELAY).strip())
+            layers.value(LatencyExperiment.SATURATION),
+            Optional.of(layers.value(LatencyExperiment.LINK_DELAY).strip())
                 .filter(text -> !Delay.parse(text).equals(Delay.NONE)),
-            layers.value(ToleranceKeys.CRASHES),
+            layers.value(ToleranceExperiment.CRASHES),
             layers.value(RunKeys.RESUME_MAX));
     RunConfig config =
         new RunConfig(
@@ -115,7 +115,7 @@ public final class RunConfigReader {
   /** Fills the released record. A new experiment reads its keys with {@link RunConfig#value}. */
   private static ExperimentChoice experiments(ConfigLayers layers, List<Integer> replicas) {
     List<String> minInSync =
-        layers.value(ToleranceKeys.MIN_IN_SYNC).stream().map(String::strip).toList();
+        layers.value(ToleranceExperiment.MIN_IN_SYNC).stream().map(String::strip).toList();
     return new ExperimentChoice(
         layers.value(Experiments.KEY).stream()
             .flatMap(
@@ -123,45 +123,46 @@ public final class RunConfigReader {
                     Arrays.stream(ExperimentKind.values())
                         .filter(kind -> kind.name().equalsIgnoreCase(name)))
             .toList(),
-        minInSync.equals(List.of(ToleranceKeys.AS_SET)) ? List.of() : minInSync,
-        layers.value(ToleranceKeys.LOSS_RECORDS),
-        layers.value(OutageKeys.TRIALS),
-        layers.value(OutageKeys.TRIALS_ELSEWHERE),
-        layers.value(OutageKeys.REPLICAS),
-        layers.value(OutageKeys.RATE),
-        layers.value(OutageKeys.EVENTS),
-        layers.value(OutageKeys.EVENTS_ELSEWHERE),
+        minInSync.equals(List.of(ToleranceExperiment.AS_SET)) ? List.of() : minInSync,
+        layers.value(ToleranceExperiment.LOSS_RECORDS),
+        layers.value(OutageExperiment.TRIALS),
+        layers.value(OutageExperiment.TRIALS_ELSEWHERE),
+        layers.value(OutageExperiment.REPLICAS),
+        layers.value(OutageExperiment.RATE),
+        layers.value(OutageExperiment.EVENTS),
+        layers.value(OutageExperiment.EVENTS_ELSEWHERE),
         new ExperimentChoice.Durability(
-            layers.value(DurabilityKeys.TRIALS),
-            layers.value(DurabilityKeys.REPLICAS),
-            layers.value(DurabilityKeys.FLUSH),
-            layers.value(DurabilityKeys.EVENTS)),
+            layers.value(DurabilityExperiment.TRIALS),
+            layers.value(DurabilityExperiment.REPLICAS),
+            layers.value(DurabilityExperiment.FLUSH),
+            layers.value(DurabilityExperiment.EVENTS)),
         new ExperimentChoice.Slow(
-            layers.value(SlowKeys.DELAYS),
-            layers.value(SlowKeys.FOLLOWERS),
-            layers.value(SlowKeys.PAUSE),
-            layers.value(SlowKeys.TIME),
-            layers.value(SlowKeys.REPLICAS),
-            layers.value(SlowKeys.LINK_CUT)),
+            layers.value(SlowExperiment.DELAYS),
+            layers.value(SlowExperiment.FOLLOWERS),
+            layers.value(SlowExperiment.PAUSE),
+            layers.value(SlowExperiment.TIME),
+            layers.value(SlowExperiment.REPLICAS),
+            layers.value(SlowExperiment.LINK_CUT)),
         new ExperimentChoice.Rate(
-            layers.value(RateKeys.RATES),
-            layers.value(RateKeys.TIME),
-            layers.value(RateKeys.LATENCY_MAX),
-            layers.value(RateKeys.STEPS),
-            layers.value(RateKeys.REPLICAS)),
+            layers.value(RateExperiment.RATES),
+            layers.value(RateExperiment.TIME),
+            layers.value(RateExperiment.LATENCY_MAX),
+            layers.value(RateExperiment.STEPS),
+            layers.value(RateExperiment.REPLICAS)),
         latency(layers, replicas));
   }
 
   /** A preset's counts hold as far as they are among {@code replicas}; all where none is. */
   private static ExperimentChoice.Latency latency(ConfigLayers layers, List<Integer> replicas) {
-    List<String> counts = layers.value(LatencyKeys.REPLICAS);
+    List<String> counts = layers.value(LatencyExperiment.REPLICAS);
     List<Integer> asked =
-        counts.equals(List.of(LatencyKeys.EVERY))
+        counts.equals(List.of(LatencyExperiment.EVERY))
             ? List.of()
             : counts.stream().map(text -> Integer.parseInt(text.strip())).toList();
-    refuseOthers(layers, LatencyKeys.REPLICAS, asked, replicas);
+    refuseOthers(layers, LatencyExperiment.REPLICAS, asked, replicas);
     return new ExperimentChoice.Latency(
-        asked.stream().filter(replicas::contains).toList(), layers.value(LatencyKeys.REPETITIONS));
+        asked.stream().filter(replicas::contains).toList(),
+        layers.value(LatencyExperiment.REPETITIONS));
   }
 
   /** Refuses what the user asked for and would not get. */
@@ -234,8 +235,7 @@ public final class RunConfigReader {
     double appends =
         load.ratePerSecond() * (Math.max(loadMs, config.faultLoad().toMillis()) / 1_000.0);
     if (appends > KeyChecks.APPENDS_MAX) {
-      throw refusal(
-          layers,
+      throw config.refusal(
           loadMs < config.faultLoad().toMillis() ? FaultsExperiment.FAULTS : RunKeys.DURATION,
           "at this ratePerSecond more than "
               + KeyChecks.APPENDS_MAX
@@ -247,8 +247,7 @@ public final class RunConfigReader {
 
       int bytesMax = settings.get(CommonSettings.RECORD_BYTES_MAX);
       if (config.load().recordBytes() > bytesMax) {
-        throw refusal(
-            layers,
+        throw config.refusal(
             RunKeys.RECORD_BYTES,
             config.load().recordBytes()
                 + " bytes exceed record.bytes.max of "

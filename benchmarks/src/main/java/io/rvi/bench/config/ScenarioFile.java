@@ -100,13 +100,10 @@ public record ScenarioFile(
       duration("failureDetection", "600ms", "Mean time from a crash to its detection.");
   private static final Setting<Duration> ELECTION =
       duration("election", "100ms", "From detection to the first acknowledgement.");
+
   private static final Setting<Integer> ZOOKEEPERS =
-      new Setting<>(
-          "zookeeperServers",
-          SettingType.INT,
-          "3",
-          "Servers of ISR's ZooKeeper.",
-          value -> value < 1 || value > 9 ? "must be 1 to 9" : "");
+      KeyChecks.range("zookeeperServers", 3, 1, 9, "Servers of ISR's ZooKeeper.");
+
   private static final Setting<Duration> DISK_MTTF =
       duration("diskMttf", "438000h", "Mean time to the permanent loss of a copy.");
   private static final Setting<Duration> DISK_REPAIR =

@@ -82,7 +82,7 @@ public enum DurabilityEvent {
           case UNCLEAN_ELECTION, TRUNCATION ->
               inSync && cell.minInSync() == 1 && cell.flush() == Flush.NONE;
         };
-    return isMet && cell.declaresProtocol() && cell.replicas() >= replicasMin;
+    return isMet && cell.replicas() >= replicasMin;
   }
 
   /**

@@ -21,6 +21,9 @@ import java.util.function.ToDoubleFunction;
  * @param marksFigures {@link Plan#marksFigures}
  */
 public record LoadFigures(long seed, boolean marksFigures) {
+  /** Records in flight at full speed: several full requests, far below the client's bound. */
+  public static final int PIPELINE_DEPTH = 256;
+
   private static final double NS_PER_MS = 1e6;
 
   /** With a plan's seed and rules. */

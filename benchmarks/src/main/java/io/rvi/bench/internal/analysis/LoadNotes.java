@@ -5,7 +5,6 @@ import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
-import io.rvi.bench.internal.trial.LoadTrial;
 import io.rvi.bench.load.warmup.WarmUpCurve;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -31,7 +30,8 @@ public final class LoadNotes {
             shape.workloadOrAppends().inWords(),
             seconds(shape.measured())));
     if (!shape.saturation().isZero()) {
-      notes.add("Throughput: closed loop with " + LoadTrial.PIPELINE_DEPTH + " appends in flight.");
+      notes.add(
+          "Throughput: closed loop with " + LoadFigures.PIPELINE_DEPTH + " appends in flight.");
     }
     if (shape.delay().isPresent()) {
       notes.add("Delayed links apply to latency and throughput, not to crash trials.");

@@ -15,19 +15,11 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 
 /** The operations of a {@link Workload} on one partition, and whom they take. */
-final class Asked implements Operation, AutoCloseable {
+record Asked(Operation operation, Runnable end) implements Operation, AutoCloseable {
   /** Records to read from, where a log has fewer. */
   private static final int FILLED = 1_000;
 
   private static final Duration PATIENCE = Duration.ofSeconds(30);
-
-  private final Operation operation;
-  private final Runnable end;
-
-  private Asked(Operation operation, Runnable end) {
-    this.operation = operation;
-    this.end = end;
-  }
 
   /**
    * Prepares operations.

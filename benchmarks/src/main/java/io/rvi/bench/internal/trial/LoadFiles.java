@@ -13,23 +13,11 @@ import java.util.List;
  *
  * @param load what became of them
  * @param startEpochMs when the load began, wall clock
- * @param eventsNs when something was done to the cluster, after the begin of the load
  */
-public record LoadFiles(LoadResult load, long startEpochMs, List<Long> eventsNs) {
-  /** Copies the list. */
-  public LoadFiles {
-    eventsNs = List.copyOf(eventsNs);
-  }
+public record LoadFiles(LoadResult load, long startEpochMs) {
 
-  /**
-   * Writes both.
-   *
-   * @param raw where to
-   * @param step whose load it is
-   * @param name of the files, without their ends
-   * @throws IOException when one cannot be written
-   */
-  public void write(RawFiles raw, Step step, String name) throws IOException {
+  /** Writes both files; {@code eventsNs} are the times of faults since the start of the load. */
+  public void write(RawFiles raw, Step step, String name, List<Long> eventsNs) throws IOException {
     new IntervalLog(load.operations(), "write", startEpochMs, eventsNs)
         .write(raw.file(step, name + ".hlog"));
     OperationsFile.write(load.operations(), raw.file(step, name + ".csv.gz"));

@@ -9,6 +9,7 @@ import io.rvi.bench.experiment.RawFiles;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.TrialException;
+import io.rvi.bench.internal.analysis.LoadFigures;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.load.Arrivals;
 import io.rvi.bench.load.ClosedLoop;
@@ -43,9 +44,6 @@ import org.HdrHistogram.Histogram;
  */
 public final class LoadTrial implements AutoCloseable {
   public static final String TOPIC = "load";
-
-  /** Records in flight at full speed: several full requests, far below the client's bound. */
-  public static final int PIPELINE_DEPTH = 256;
 
   /** This fraction of a round at full speed is not counted. */
   private static final int SATURATION_LEAD_IN_PART = 3;
@@ -104,7 +102,7 @@ public final class LoadTrial implements AutoCloseable {
 
   /** A warm-up load at full speed. */
   public WarmUpLoad saturation() {
-    return WarmUpLoad.saturation(append, PIPELINE_DEPTH, deadline)
+    return WarmUpLoad.saturation(append, LoadFigures.PIPELINE_DEPTH, deadline)
         .lasting(roundTrip.multipliedBy(BURST_ROUND_TRIPS));
   }
 
@@ -151,7 +149,7 @@ public final class LoadTrial implements AutoCloseable {
             List.of(perRound(shape.saturation()), roundTrip.multipliedBy(SATURATION_ROUND_TRIPS)));
     Duration leadIn = length.dividedBy(SATURATION_LEAD_IN_PART);
     ClosedLoopPlan plan =
-        new ClosedLoopPlan(PIPELINE_DEPTH, leadIn, length.minus(leadIn), deadline);
+        new ClosedLoopPlan(LoadFigures.PIPELINE_DEPTH, leadIn, length.minus(leadIn), deadline);
     saturations.add(new ClosedLoop(plan, append).saturate());
     ClusterWarmUp.requireAllNodes(cluster);
   }
@@ -167,7 +165,7 @@ public final class LoadTrial implements AutoCloseable {
       throws TrialException, IOException {
     Rounds all = new Rounds(rounds);
     LoadResult load = all.joined(plan(shape.warmUp(), shape.measured()));
-    new LoadFiles(load, startEpochMs, List.of()).write(raw, step, name);
+    new LoadFiles(load, startEpochMs).write(raw, step, name, List.of());
     Map<Outcome, Long> counts = new EnumMap<>(Outcome.class);
     for (ClosedLoop.Result round : saturations) {
       round.counts().byOutcome().forEach((how, count) -> counts.merge(how, count, Long::sum));

@@ -11,8 +11,6 @@ import io.rvi.bench.check.RecordedProducer;
 import io.rvi.bench.experiment.AckAudit;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellCluster;
-import io.rvi.bench.experiment.RawFiles;
-import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.TopicCreation;
 import io.rvi.bench.experiment.TrialException;
 import io.rvi.bench.lab.Cluster;
@@ -156,30 +154,12 @@ public final class LoadedCluster implements AutoCloseable {
                   Clusters.strongestRead(cluster),
                   READ_BACK_MAX);
     }
-    return new Ended(AckAudit.of(Checker.check(historyFile)), result, startEpochMs);
+    return new Ended(
+        AckAudit.of(Checker.check(historyFile)), result, new LoadFiles(result, startEpochMs));
   }
 
-  /**
-   * A load that has ended.
-   *
-   * @param audit the verdict on it
-   * @param load what became of its operations
-   * @param startEpochMs when it began, wall clock
-   */
-  public record Ended(AckAudit audit, LoadResult load, long startEpochMs) {
-    /**
-     * Writes its operations, as an interval log and one by one.
-     *
-     * @param raw where to
-     * @param step which
-     * @param name of the files, without their ends
-     * @param eventsNs when something was done to the cluster, after the begin of the load
-     */
-    public void write(RawFiles raw, Step step, String name, List<Long> eventsNs)
-        throws IOException {
-      new LoadFiles(load, startEpochMs, eventsNs).write(raw, step, name);
-    }
-  }
+  /** A load that has ended, with the verdict on its history. */
+  public record Ended(AckAudit audit, LoadResult load, LoadFiles files) {}
 
   /**
    * Ends the load and its history.

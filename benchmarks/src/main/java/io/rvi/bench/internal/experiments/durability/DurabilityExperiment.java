@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.experiments.durability;
 
+import io.rvi.api.Flush;
 import io.rvi.bench.config.ExperimentChoice;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Claims.Claim;
@@ -23,6 +24,7 @@ import io.rvi.bench.internal.experiments.durability.report.DurabilityReporter;
 import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.spi.Setting;
+import io.rvi.spi.SettingType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -31,6 +33,30 @@ import java.util.Optional;
 
 /** Cuts power or applies an unsafe setting, and counts the acknowledged records lost. */
 public final class DurabilityExperiment implements Experiment {
+  public static final Setting<Integer> TRIALS =
+      KeyChecks.range(
+          "durabilityTrials", 3, 1, 1_000, "Trials per durability event, flush class and backend.");
+
+  public static final Setting<List<Integer>> REPLICAS =
+      KeyChecks.counts("durabilityReplicas", "3", "Replica counts for durability trials.");
+
+  public static final Setting<List<Flush>> FLUSH =
+      new Setting<>(
+          "durabilityFlush",
+          KeyChecks.listOf(SettingType.oneOf(Flush.class)),
+          "none, group, each",
+          "Flush classes for durability trials.",
+          KeyChecks::complainOfList);
+
+  public static final Setting<List<String>> EVENTS =
+      new Setting<>(
+          "durabilityEvents",
+          KeyChecks.listOf(SettingType.TEXT),
+          ExperimentChoice.EVERY_EVENT,
+          "Durability events: every, or any of follower, leader, ack-set, all,"
+              + " acker-with-laggards, last-standing, unclean-election, truncation.",
+          KeyChecks::complainOfList);
+
   /** Records acknowledged before the fault, and as many again by those that count. */
   private static final int DURABILITY_RECORDS = 100;
 
@@ -49,7 +75,7 @@ public final class DurabilityExperiment implements Experiment {
 
   @Override
   public List<Setting<?>> keys() {
-    return DurabilityKeys.all();
+    return List.of(TRIALS, REPLICAS, FLUSH, EVENTS);
   }
 
   @Override
@@ -70,7 +96,12 @@ public final class DurabilityExperiment implements Experiment {
         draft.needsVolumes();
       }
     }
-    DurabilityPlan own = new DurabilityPlan(cells, events, chosen.trials(), DURABILITY_RECORDS);
+    DurabilityPlan own =
+        new DurabilityPlan(
+            cells.stream().filter(Cell::declaresProtocol).toList(),
+            events,
+            chosen.trials(),
+            DURABILITY_RECORDS);
     draft.trials(all -> new Plan.Trials(all.outages(), own, all.slow(), all.rate()));
   }
 

@@ -15,6 +15,7 @@ import io.rvi.bench.experiment.Step;
 import io.rvi.bench.internal.analysis.Repetitions;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.engine.Experiment;
+import io.rvi.bench.internal.engine.KeyChecks;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.internal.engine.Verdict;
@@ -29,15 +30,66 @@ import io.rvi.bench.lab.link.Delay;
 import io.rvi.bench.stats.Mark;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Setting;
+import io.rvi.spi.SettingType;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Open-loop latency and saturation throughput of the grid, between runs of the baseline. */
 public final class LatencyExperiment implements Experiment {
+  /** The text for every replica count of the run. */
+  public static final String EVERY = "every";
+
+  public static final Setting<List<String>> REPLICAS =
+      new Setting<>(
+          "latencyReplicas",
+          KeyChecks.listOf(SettingType.TEXT),
+          EVERY,
+          "Replica counts for the latency experiment, or every.",
+          LatencyExperiment::complainOfReplicas);
+
+  public static final Setting<Integer> REPETITIONS =
+      KeyChecks.range(
+          "latencyRepetitions",
+          0,
+          0,
+          100,
+          "Repetitions of the latency experiment; 0 uses repetitions. Confidence"
+              + " intervals need 10.");
+
+  /** Of {@code io.rvi.bench.experiment.Workload.Rhythm}. */
+  private static final Set<String> RHYTHMS = Set.of("constant", "poisson", "bursts");
+
+  public static final Setting<String> ARRIVALS =
+      new Setting<>(
+          "arrivals",
+          SettingType.TEXT,
+          "constant",
+          "Arrival pattern in the latency experiment: constant, poisson or bursts (ten at"
+              + " once), at the same mean rate.",
+          value -> RHYTHMS.contains(value) ? "" : "must be constant, poisson or bursts");
+
+  public static final Setting<Duration> SATURATION =
+      new Setting<>(
+          "saturation",
+          SettingType.DURATION,
+          "4s",
+          "Length of the full-speed load that measures throughput; 0ms skips it.",
+          value -> value.toHours() >= 1 ? "must be below 1h" : "");
+
+  public static final Setting<String> LINK_DELAY =
+      new Setting<>(
+          "linkDelay",
+          SettingType.TEXT,
+          "0ms",
+          "One-way delay between nodes in the latency experiment, such as 2ms,"
+              + " uniform(1ms, 5ms) or lognormal(10ms, 0.6).",
+          LatencyExperiment::complainOfDelay);
+
   /** Delayed round trips that a failure detection has room for, at the least. */
   private static final int TRIPS_A_DETECTION = 4;
 
@@ -53,7 +105,25 @@ public final class LatencyExperiment implements Experiment {
 
   @Override
   public List<Setting<?>> keys() {
-    return LatencyKeys.all();
+    return List.of(SATURATION, LINK_DELAY, REPLICAS, REPETITIONS, ARRIVALS);
+  }
+
+  private static String complainOfReplicas(List<String> values) {
+    boolean areKnown =
+        values.equals(List.of(EVERY))
+            || values.stream().allMatch(text -> text.strip().matches("[1-9]"));
+    return areKnown ? KeyChecks.complainOfList(values) : "must be numbers from 1 to 9, or every";
+  }
+
+  private static String complainOfDelay(String text) {
+    try {
+      return Delay.parse(text) instanceof Delay.Recorded
+          ? "does not accept recorded delays, because a bundle must be verifiable without"
+              + " external files"
+          : "";
+    } catch (IllegalArgumentException e) {
+      return "is not a valid delay: " + e.getMessage();
+    }
   }
 
   @Override
@@ -61,12 +131,12 @@ public final class LatencyExperiment implements Experiment {
     boolean selected = config.experiments().has(ExperimentKind.LATENCY);
     if (config.load().linkDelay().isPresent() && !selected) {
       throw config.refusal(
-          LatencyKeys.LINK_DELAY,
+          LINK_DELAY,
           "only cells of experiment latency have delayed links; add latency or drop the key");
     }
     if (!config.load().arrivals().equals("constant") && !selected) {
       throw config.refusal(
-          LatencyKeys.ARRIVALS,
+          ARRIVALS,
           "only experiment latency has another rhythm than constant; add latency or drop the key");
     }
     config.grid().backends().forEach(name -> checkDelay(config, name));
@@ -82,7 +152,7 @@ public final class LatencyExperiment implements Experiment {
         config.load().linkDelay().map(text -> 2 * Delay.parse(text).meanNs()).orElse(0.0);
     if (meanNs > most.toNanos()) {
       throw config.refusal(
-          LatencyKeys.LINK_DELAY,
+          LINK_DELAY,
           String.format(
               Locale.ROOT,
               "the mean round trip of %.1f ms exceeds a quarter of failureDetection of %s, %d ms;"
@@ -124,7 +194,7 @@ public final class LatencyExperiment implements Experiment {
           new Task("", Baselines.seconds(own, shape), trial -> baseline(trial, shape, own)));
     }
     if (step instanceof Step.CellStep own && Repetitions.of(plan).shape(own).hasLoad()) {
-      return task(plan, new Step.LoadStep(own.cell(), own.fork(), List.of(own.cell())));
+      return task(plan, Step.LoadStep.of(List.of(own.cell()), own.fork()));
     }
     return step instanceof Step.LoadStep own
         ? Optional.of(new Task("", seconds(shape, own), trial -> run(trial, shape, own)))

@@ -71,6 +71,6 @@ final class OutageRun {
     audit = ended.audit();
     counts = ended.load().counts();
     List<Long> eventsNs = trials.stream().map(trial -> trial.times().injectedNs()).toList();
-    ended.write(context.raw(), step, "outage", eventsNs);
+    ended.files().write(context.raw(), step, "outage", eventsNs);
   }
 }

@@ -24,6 +24,8 @@ import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.bench.stats.Mark;
 import io.rvi.spi.Setting;
+import io.rvi.spi.SettingType;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -33,6 +35,47 @@ import java.util.Optional;
 
 /** Raises the offered rate until the cluster no longer sustains it. */
 public final class RateExperiment implements Experiment {
+  /** Slower ones have no percentile within a rung; faster ones are beyond a single sender. */
+  private static final int RATE_MIN = 10;
+
+  private static final int RATE_MAX = 100_000;
+
+  public static final Setting<List<Integer>> RATES =
+      new Setting<>(
+          "rates",
+          KeyChecks.listOf(SettingType.INT),
+          "100, 200, 500, 1000, 2000, 5000, 10000",
+          "Appends per second for the rate sweep, ascending. The sweep stops at the first"
+              + " missed rate.",
+          RateExperiment::complainOfRates);
+
+  public static final Setting<Duration> TIME =
+      new Setting<>(
+          "rateTime",
+          SettingType.DURATION,
+          "10s",
+          "Time at each rate; the first third is not counted.",
+          value ->
+              value.toMillis() < 1_000 || value.toMillis() > 600_000 ? "must be 1s to 10min" : "");
+
+  public static final Setting<Duration> LATENCY_MAX =
+      new Setting<>(
+          "rateLatencyMax",
+          SettingType.DURATION,
+          "50ms",
+          "Highest p99 at which a rate counts as sustained.",
+          value -> value.isZero() || value.toMillis() > 60_000 ? "must be 1us to 60s" : "");
+
+  public static final Setting<Integer> STEPS =
+      KeyChecks.range(
+          "rateSteps",
+          2,
+          0,
+          10,
+          "Bisection steps between the highest sustained rate and the next rate tried.");
+
+  public static final Setting<List<Integer>> REPLICAS =
+      KeyChecks.counts("rateReplicas", "3", "Replica counts for the rate sweep.");
 
   @Override
   public String name() {
@@ -46,7 +89,19 @@ public final class RateExperiment implements Experiment {
 
   @Override
   public List<Setting<?>> keys() {
-    return RateKeys.all();
+    return List.of(RATES, TIME, LATENCY_MAX, STEPS, REPLICAS);
+  }
+
+  private static String complainOfRates(List<Integer> rates) {
+    for (int i = 0; i < rates.size(); i++) {
+      if (rates.get(i) < RATE_MIN || rates.get(i) > RATE_MAX) {
+        return "must be " + RATE_MIN + " to " + RATE_MAX + " appends a second";
+      }
+      if (i > 0 && rates.get(i) <= rates.get(i - 1)) {
+        return "must ascend, and " + rates.get(i) + " comes after " + rates.get(i - 1);
+      }
+    }
+    return "";
   }
 
   @Override
@@ -55,7 +110,7 @@ public final class RateExperiment implements Experiment {
     if (config.experiments().has(ExperimentKind.RATE)
         && Collections.max(rate.rates()) * Estimates.seconds(rate.time()) > KeyChecks.APPENDS_MAX) {
       throw config.refusal(
-          RateKeys.TIME,
+          TIME,
           "at the highest of rates more than "
               + KeyChecks.APPENDS_MAX
               + " appends; lower one of them");

@@ -25,6 +25,7 @@ import io.rvi.bench.internal.trial.LoadedCluster;
 import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.stats.Mark;
 import io.rvi.spi.Setting;
+import io.rvi.spi.SettingType;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,6 +34,47 @@ import java.util.Optional;
 
 /** Delays, pauses or partitions followers under load while no node dies. */
 public final class SlowExperiment implements Experiment {
+  public static final Setting<List<Duration>> DELAYS =
+      new Setting<>(
+          "slowDelays",
+          KeyChecks.listOf(SettingType.DURATION),
+          "1ms, 5ms, 20ms, 100ms",
+          "One-way delays to apply in turn to a slow follower's links.",
+          SlowExperiment::complainOfDelays);
+
+  public static final Setting<List<Integer>> FOLLOWERS =
+      KeyChecks.counts(
+          "slowFollowers",
+          "1",
+          "Numbers of simultaneously slow followers; those too large for a cluster are skipped.");
+
+  public static final Setting<Duration> PAUSE =
+      new Setting<>(
+          "slowPause",
+          SettingType.DURATION,
+          "300ms",
+          "How long a follower is paused in every second; 0ms skips this.",
+          value -> value.toMillis() > 900 ? "must be 0ms to 900ms" : "");
+
+  public static final Setting<Duration> TIME =
+      new Setting<>(
+          "slowTime",
+          SettingType.DURATION,
+          "10s",
+          "How long each slowdown lasts.",
+          value -> value.toMillis() < 1_000 || value.toSeconds() > 300 ? "must be 1s to 5min" : "");
+
+  public static final Setting<List<Integer>> REPLICAS =
+      KeyChecks.counts("slowReplicas", "3", "Replica counts for the slow experiment.");
+
+  public static final Setting<Duration> LINK_CUT =
+      new Setting<>(
+          "linkCut",
+          SettingType.DURATION,
+          "0ms",
+          "How long the slow experiment partitions the leader from one follower; 0ms"
+              + " skips this.",
+          value -> value.toSeconds() > 600 ? "must be 0ms to 10min" : "");
 
   @Override
   public String name() {
@@ -46,7 +88,13 @@ public final class SlowExperiment implements Experiment {
 
   @Override
   public List<Setting<?>> keys() {
-    return SlowKeys.all();
+    return List.of(DELAYS, FOLLOWERS, PAUSE, TIME, REPLICAS, LINK_CUT);
+  }
+
+  private static String complainOfDelays(List<Duration> delays) {
+    return delays.stream().anyMatch(delay -> delay.toMillis() < 1 || delay.toMillis() > 10_000)
+        ? "must be 1ms to 10s"
+        : KeyChecks.complainOfList(delays);
   }
 
   @Override
@@ -59,7 +107,7 @@ public final class SlowExperiment implements Experiment {
     if (config.experiments().has(ExperimentKind.SLOW)
         && config.experiments().outageRatePerSecond() * seconds > KeyChecks.APPENDS_MAX) {
       throw config.refusal(
-          SlowKeys.TIME,
+          TIME,
           "at this outageRatePerSecond more than "
               + KeyChecks.APPENDS_MAX
               + " appends a cluster; lower one of them, or the number of levels");

@@ -248,7 +248,7 @@ public final class SlowRun {
             .map(level -> level.with(ended.load().operations(), detection.toNanos()))
             .toList();
     List<Long> eventsNs = made.stream().map(level -> level.times().injectedNs()).toList();
-    ended.write(context.raw(), step, "slow", eventsNs);
+    ended.files().write(context.raw(), step, "slow", eventsNs);
   }
 
   /**

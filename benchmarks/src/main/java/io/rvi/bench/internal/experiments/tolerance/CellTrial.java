@@ -64,7 +64,7 @@ final class CellTrial {
                   context.seed())
               .run();
       crash = crashed.finding();
-      crashed.load().write(context.raw(), step, "crash", crashed.finding().killsNs());
+      crashed.load().files().write(context.raw(), step, "crash", crashed.finding().killsNs());
       if (triesLosses(shape, cell)) {
         Path directory =
             Objects.requireNonNull(context.raw().file(step, "loss-appends.history").getParent());

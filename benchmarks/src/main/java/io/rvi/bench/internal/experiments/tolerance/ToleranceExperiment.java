@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.experiments.tolerance;
 
+import io.rvi.bench.config.ExperimentChoice;
 import io.rvi.bench.config.Grid;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.experiment.Cell;
@@ -18,6 +19,7 @@ import io.rvi.bench.internal.analysis.Predictions;
 import io.rvi.bench.internal.analysis.Repetitions;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.engine.Experiment;
+import io.rvi.bench.internal.engine.KeyChecks;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.internal.engine.Verdict;
@@ -27,6 +29,7 @@ import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.bench.lab.Lab;
 import io.rvi.spi.Setting;
+import io.rvi.spi.SettingType;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -35,6 +38,33 @@ import java.util.stream.Stream;
 
 /** Counts the crashes and disk losses that each cell of the grid tolerates. */
 public final class ToleranceExperiment implements Experiment {
+  /** The value of {@code minInSync} that leaves it to the backend's own key. */
+  public static final String AS_SET = "as-set";
+
+  public static final Setting<Boolean> CRASHES =
+      Setting.of(
+          "crashes",
+          SettingType.BOOLEAN,
+          "true",
+          "Whether to kill replicas to count the crashes tolerated.");
+
+  public static final Setting<List<String>> MIN_IN_SYNC =
+      new Setting<>(
+          "minInSync",
+          KeyChecks.listOf(SettingType.TEXT),
+          AS_SET,
+          "Values of min.insync.replicas for the tolerance experiment: numbers, majority,"
+              + " or as-set for the backend's own setting.",
+          ToleranceExperiment::complainOfMinInSync);
+
+  public static final Setting<Integer> LOSS_RECORDS =
+      KeyChecks.range(
+          "lossRecords",
+          50,
+          0,
+          10_000,
+          "Records written to each topic of a disk-loss trial; 0 skips these trials.");
+
   /** A kill after which writes resume, with the load around it. */
   private static final double KILL_S = 1.2;
 
@@ -53,7 +83,17 @@ public final class ToleranceExperiment implements Experiment {
 
   @Override
   public List<Setting<?>> keys() {
-    return ToleranceKeys.all();
+    return List.of(CRASHES, MIN_IN_SYNC, LOSS_RECORDS);
+  }
+
+  private static String complainOfMinInSync(List<String> values) {
+    boolean areKnown =
+        values.equals(List.of(AS_SET))
+            || values.stream()
+                .allMatch(text -> text.equals(ExperimentChoice.MAJORITY) || text.matches("[1-9]"));
+    return areKnown
+        ? KeyChecks.complainOfList(values)
+        : "must be numbers from 1 to 9, majority, or as-set";
   }
 
   @Override

@@ -1,0 +1,47 @@
+package io.rvi.bench.extension;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rvi.bench.extension.firstappend.FirstAppendExperiment;
+import io.rvi.bench.internal.engine.Experiment;
+import io.rvi.bench.result.Bundle;
+import io.rvi.bench.result.ResultId;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** One package and one registration add an experiment to every command. */
+@Tag("slow")
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
+final class NewExperimentTest {
+  private static final String OPTIONS =
+      " -P experiment=first-append -P firstAppends=7 -P backend=memory -P topology=embedded"
+          + " -P replicas=3";
+  private static final String FIGURE = "first-append/memory-n3-none-1024/length";
+
+  @TempDir Path temp;
+
+  @Test
+  void shouldAppearInPlanReportVerifyAndCite() throws Exception {
+    Path jar = Rvi.jar(temp.resolve("new.jar"), Experiment.class, FirstAppendExperiment.class);
+    Rvi rvi = new Rvi(temp, List.of(jar));
+
+    assertThat(rvi.run(0, "plan" + OPTIONS))
+        .contains("1. memory-n3-none-1024 under first-append, repetition 1, 7 appends")
+        .contains("length = 1 records");
+    assertThat(rvi.run(0, "run" + OPTIONS)).contains("First appends");
+
+    Bundle bundle = rvi.bundle();
+    assertThat(bundle.read("report/report.html")).contains("First appends", FIGURE);
+    assertThat(bundle.read("report/report.md")).contains("First appends");
+    String id = "rvi:" + bundle.digest().orElseThrow().substring(0, ResultId.HEX_DIGITS);
+    assertThat(rvi.run(0, "cite " + id + "#" + FIGURE)).contains("7 records");
+    rvi.run(0, "verify " + id);
+    // The checksums still match, so this fails only because verify recomputes the figure.
+    assertThat(new Rvi(temp, List.of()).run(8, "verify " + id)).contains("derived/curves.json");
+  }
+}

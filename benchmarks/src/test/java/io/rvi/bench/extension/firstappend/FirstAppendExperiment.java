@@ -1,0 +1,123 @@
+package io.rvi.bench.extension.firstappend;
+
+import io.rvi.api.LogClient;
+import io.rvi.api.ReplicatedLog;
+import io.rvi.bench.config.Grid;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Prediction;
+import io.rvi.bench.experiment.TopicCreation;
+import io.rvi.bench.internal.analysis.RunData;
+import io.rvi.bench.internal.document.Section;
+import io.rvi.bench.internal.document.Table;
+import io.rvi.bench.internal.engine.Experiment;
+import io.rvi.bench.internal.engine.KeyChecks;
+import io.rvi.bench.internal.engine.PlanDraft;
+import io.rvi.bench.internal.engine.Task;
+import io.rvi.bench.internal.engine.Verdict;
+import io.rvi.bench.internal.report.ExperimentReport;
+import io.rvi.bench.internal.trial.StepWork;
+import io.rvi.bench.internal.trial.TrialContext;
+import io.rvi.bench.lab.Cluster;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.FigureId;
+import io.rvi.spi.Setting;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/** Measures how many records a fresh topic holds after its first appends. */
+public final class FirstAppendExperiment implements Experiment, ExperimentReport {
+  private static final Setting<Integer> APPENDS =
+      KeyChecks.range("firstAppends", 1, 1, 100, "Appends to a fresh topic.");
+
+  /** What one trial stores. */
+  public record Finding(String cell, long records, @Nullable String failure) {}
+
+  @Override
+  public String name() {
+    return "first-append";
+  }
+
+  @Override
+  public String summary() {
+    return "a fresh topic";
+  }
+
+  @Override
+  public List<Setting<?>> keys() {
+    return List.of(APPENDS);
+  }
+
+  @Override
+  public void plan(PlanDraft draft) {
+    int appends = draft.config().value(APPENDS);
+    Grid grid = draft.config().grid();
+    for (Cell cell : draft.cells(grid.replicas(), grid.mainFlush())) {
+      draft.trial(
+          cell, 0, extra -> new Task(appends + " appends", 2, trial -> run(trial, extra, appends)));
+    }
+  }
+
+  private static String run(TrialContext trial, Plan.Extra extra, int appends)
+      throws InterruptedException {
+    Cell cell = extra.cell();
+    AtomicLong records = new AtomicLong();
+    String failure =
+        StepWork.failure(
+            () -> {
+              try (Cluster cluster = trial.lab().start(trial.spec(cell));
+                  LogClient client = cluster.connect("first", Map.of())) {
+                TopicCreation.await(client, "first", cell.replicas());
+                ReplicatedLog log = client.open("first", 0);
+                for (int i = 0; i < appends; i++) {
+                  records.set(log.append(new byte[cell.recordBytes()]).join().offset() + 1);
+                }
+              }
+            });
+    trial.store(extra, new Finding(cell.name(), records.get(), failure));
+    return records + " records";
+  }
+
+  @Override
+  public List<Prediction> predictions(Plan plan) {
+    return plan.extras().stream()
+        .filter(extra -> extra.experiment().equals(name()))
+        .map(extra -> new Prediction(extra.cell().name(), "length", 1, "records", "at least"))
+        .toList();
+  }
+
+  @Override
+  public void judge(RunData run, Verdict verdict) {
+    for (Finding found : run.stored(name(), Finding.class)) {
+      verdict.addTrial(found.cell() + ": ", found.failure(), null);
+    }
+  }
+
+  @Override
+  public ExperimentReport report() {
+    return this;
+  }
+
+  @Override
+  public List<CitedFigure> figures(RunData run) {
+    return run.stored(name(), Finding.class).stream()
+        .filter(found -> found.failure() == null)
+        .map(
+            found ->
+                CitedFigure.of(
+                    new FigureId(name(), found.cell(), "length"),
+                    (double) found.records(),
+                    "records"))
+        .toList();
+  }
+
+  @Override
+  public List<Section> tables(RunData run) {
+    List<CitedFigure> figures = figures(run);
+    return figures.isEmpty()
+        ? List.of()
+        : List.of(Section.of("First appends", Table.ofFigures("Length of the topic", figures)));
+  }
+}
