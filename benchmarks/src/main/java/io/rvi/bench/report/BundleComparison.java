@@ -1,6 +1,8 @@
 package io.rvi.bench.report;
 
+import io.rvi.bench.internal.engine.RunReport;
 import io.rvi.bench.internal.experiments.latency.report.ForkLatencies;
+import io.rvi.bench.internal.report.FigureBook;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.CitedFigure;
@@ -8,11 +10,11 @@ import io.rvi.bench.result.FigureId;
 import io.rvi.bench.result.Json;
 import io.rvi.bench.stats.Comparison;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -69,23 +71,28 @@ public record BundleComparison(List<String> differences, List<Row> rows) {
    * @throws BundleException when a file of one cannot be read
    */
   public static BundleComparison of(Bundle a, Bundle b) throws BundleException {
-    Map<FigureId, CitedFigure> first = byId(a);
-    Map<FigureId, CitedFigure> second = byId(b);
-    List<FigureId> ids = new ArrayList<>(first.keySet());
-    second.keySet().stream().filter(id -> !first.containsKey(id)).forEach(ids::add);
-    Map<FigureId, double[]> firstForks = ForkLatencies.of(a);
-    Map<FigureId, double[]> secondForks = ForkLatencies.of(b);
+    FigureBook first = new FigureBook(a.figures());
+    FigureBook second = new FigureBook(b.figures());
+    Map<FigureId, double[]> firstForks = forks(a);
+    Map<FigureId, double[]> secondForks = forks(b);
     List<Row> rows =
-        ids.stream()
+        Stream.concat(first.ids().stream(), second.ids().stream())
+            .distinct()
             .map(
                 id ->
                     new Row(
                         id,
-                        first.get(id),
-                        second.get(id),
+                        first.find(id).orElse(null),
+                        second.find(id).orElse(null),
                         comparison(firstForks.get(id), secondForks.get(id))))
             .toList();
     return new BundleComparison(differences(conditions(a), conditions(b)), rows);
+  }
+
+  private static Map<FigureId, double[]> forks(Bundle bundle) throws BundleException {
+    return bundle.has(RunJson.FINDINGS_PATH)
+        ? ForkLatencies.of(RunReport.parse(bundle, RunJson.FINDINGS_PATH, RunJson::findings))
+        : Map.of();
   }
 
   private static @Nullable Comparison comparison(
@@ -93,12 +100,6 @@ public record BundleComparison(List<String> differences, List<Row> rows) {
     return first == null || second == null
         ? null
         : Comparison.of(second, first, Comparison.DEFAULT_BAND, SEED);
-  }
-
-  private static Map<FigureId, CitedFigure> byId(Bundle bundle) throws BundleException {
-    Map<FigureId, CitedFigure> figures = new LinkedHashMap<>();
-    bundle.figures().forEach(figure -> figures.put(figure.id(), figure));
-    return figures;
   }
 
   private static List<String> differences(Map<String, String> a, Map<String, String> b) {
@@ -118,26 +119,23 @@ public record BundleComparison(List<String> differences, List<Row> rows) {
   /** What figures depend on, by name; what changes from run to run by itself is left out. */
   private static Map<String, String> conditions(Bundle bundle) throws BundleException {
     Map<String, String> conditions = new TreeMap<>();
-    try {
-      Json.parse(bundle.read(Conditions.CONFIG_PATH))
-          .properties()
-          .forEach(
-              entry -> conditions.put(entry.getKey(), entry.getValue().path("value").asString("")));
-      JsonNode env = Json.parse(bundle.read(Conditions.ENV_PATH));
-      for (String path :
-          List.of(
-              "machine/processors",
-              "machine/processorModel",
-              "machine/memoryBytes",
-              "system/version",
-              "jvm/version",
-              "disk/fileSystem",
-              "source/commit")) {
-        conditions.put(path, env.at("/" + path).asString("unknown"));
-      }
-    } catch (IllegalArgumentException e) {
-      throw new BundleException("bundle " + bundle.directory() + ": " + e.getMessage(), e);
+    RunReport.parse(bundle, Conditions.CONFIG_PATH, Json::parse)
+        .properties()
+        .forEach(
+            entry -> conditions.put(entry.getKey(), entry.getValue().path("value").asString("")));
+    JsonNode env = RunReport.parse(bundle, Conditions.ENV_PATH, Json::parse);
+    for (String path :
+        List.of(
+            "machine/processors",
+            "machine/processorModel",
+            "machine/memoryBytes",
+            "system/version",
+            "jvm/version",
+            "disk/fileSystem",
+            "source/commit")) {
+      conditions.put(path, env.at("/" + path).asString("unknown"));
     }
+
     return conditions;
   }
 }

@@ -14,11 +14,7 @@ import java.util.List;
 public final class DecisionFigures {
   private DecisionFigures() {}
 
-  /**
-   * The figures, row by row.
-   *
-   * @param table the decision table
-   */
+  /** The figures, row by row. */
   public static List<CitedFigure> of(DecisionTable table) {
     return of(table, new OutageTable(List.of()));
   }
@@ -26,7 +22,6 @@ public final class DecisionFigures {
   /**
    * The figures, those of outages among them.
    *
-   * @param table the decision table
    * @param outages how long writes stopped after each class of events; may be empty
    */
   public static List<CitedFigure> of(DecisionTable table, OutageTable outages) {

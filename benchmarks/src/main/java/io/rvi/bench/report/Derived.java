@@ -20,7 +20,6 @@ import java.util.Map;
 /**
  * All that follows from a run's plan, findings and raw files.
  *
- * @param table the decision table
  * @param figures its numbers under their ids
  * @param curves the other figures, which drawings are made of
  * @param tables further files of {@code derived/} by their names: {@link DerivedTables}
@@ -41,8 +40,6 @@ public record Derived(
    * Derives.
    *
    * @param directory of the bundle, whose raw files are there
-   * @param plan of its run
-   * @param findings of its run
    * @throws IOException when a raw file cannot be read or is of another form
    */
   public static Derived of(Path directory, Plan plan, Findings findings) throws IOException {

@@ -50,12 +50,7 @@ public final class DerivedTables {
 
   private DerivedTables() {}
 
-  /**
-   * The files by their names in the derived section; those without a row are left out.
-   *
-   * @param plan of the run
-   * @param findings of the run
-   */
+  /** The files by their names in the derived section; those without a row are left out. */
   public static Map<String, String> of(Plan plan, Findings findings) {
     return new RunReport(new RunData(plan, findings, null)).files();
   }

@@ -2,6 +2,7 @@ package io.rvi.bench.report;
 
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.engine.RunReport;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.CitedFigure;
@@ -65,7 +66,7 @@ public final class Export {
   private static Map<String, String> repetitions(Bundle bundle, String file, String suffix)
       throws BundleException {
     Map<String, String> texts = new LinkedHashMap<>();
-    Plan plan = plan(bundle);
+    Plan plan = RunReport.parse(bundle, RunJson.PLAN_PATH, RunJson::plan);
     for (String path : bundle.files("raw/")) {
       String[] parts = path.split("/", -1);
       if (parts.length == 4 && path.endsWith(file)) {
@@ -81,15 +82,6 @@ public final class Export {
       }
     }
     return texts;
-  }
-
-  private static Plan plan(Bundle bundle) throws BundleException {
-    try {
-      return RunJson.plan(bundle.read(RunJson.PLAN_PATH));
-    } catch (IllegalArgumentException e) {
-      throw BundleException.damaged(
-          "bundle " + bundle.id() + ": " + RunJson.PLAN_PATH + ": " + e.getMessage(), e);
-    }
   }
 
   private static OmbExport.Subject subject(Plan plan, String[] parts) throws IOException {

@@ -3,11 +3,11 @@ package io.rvi.bench.report;
 import io.rvi.bench.campaign.FaultFinding;
 import io.rvi.bench.campaign.FaultStep;
 import io.rvi.bench.experiment.DecisionTable;
+import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.experiments.faults.report.FaultsReporter;
 import io.rvi.bench.lab.fault.FaultSchedule;
 import io.rvi.bench.result.Json;
 import java.util.List;
-import java.util.Locale;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -28,34 +28,17 @@ public final class FaultFiles {
 
   private FaultFiles() {}
 
-  /**
-   * Where a file of a trial lies, below {@code raw/}.
-   *
-   * @param step the trial
-   * @param name of the file
-   */
+  /** Where a file of a trial lies, below {@code raw/}. */
   public static String rawPath(FaultStep step, String name) {
-    return rawPath(step.cell(), step.fork(), name);
+    return RunData.place(step.cell(), step.fork()) + name;
   }
 
-  /**
-   * Where the record of a trial lies, below {@code raw/}.
-   *
-   * @param step the trial
-   */
+  /** Where the record of a trial lies, below {@code raw/}. */
   public static String recordPath(FaultStep step) {
     return rawPath(step, RECORD);
   }
 
-  private static String rawPath(String cell, int fork, String name) {
-    return String.format(Locale.ROOT, "%s/f%02d/%s", cell, fork, name);
-  }
-
-  /**
-   * The trials of a run as JSON, written before the first begins.
-   *
-   * @param steps in their order
-   */
+  /** The trials of a run as JSON, written before the first begins. */
   public static String plan(List<FaultStep> steps) {
     return RunJson.write(new Planned(steps.stream().map(PlannedTrial::of).toList()));
   }
@@ -72,7 +55,6 @@ public final class FaultFiles {
   /**
    * The decision table as JSON, with the trials below the name {@code faults} when there are any.
    *
-   * @param table the decision table
    * @param findings in the order of the plan
    */
   public static String withTable(DecisionTable table, List<FaultFinding> findings) {

@@ -7,8 +7,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Function;
+import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
+import org.HdrHistogram.HistogramIterationValue;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -28,24 +30,8 @@ final class OmbExport {
 
   private static final long INTERVAL_NS = INTERVAL_S * 1_000_000_000L;
   private static final double US_PER_MS = 1_000;
-  private static final Map<String, Double> PERCENTILES = percentiles();
-
-  private static final List<String> NOT_MEASURED =
-      List.of("Avg", "50pct", "75pct", "95pct", "99pct", "999pct", "9999pct", "99999pct", "Max");
 
   private OmbExport() {}
-
-  private static Map<String, Double> percentiles() {
-    Map<String, Double> percentiles = new TreeMap<>();
-    percentiles.put("50pct", 50.0);
-    percentiles.put("75pct", 75.0);
-    percentiles.put("95pct", 95.0);
-    percentiles.put("99pct", 99.0);
-    percentiles.put("999pct", 99.9);
-    percentiles.put("9999pct", 99.99);
-    percentiles.put("99999pct", 99.999);
-    return percentiles;
-  }
 
   /**
    * What a file is about.
@@ -108,15 +94,11 @@ final class OmbExport {
     }
     root.put("consumersPerTopic", 0);
     addRates(root, samples, subject);
-    addSeries(root, "publishLatency", samples, sample -> sample.publishUs, true);
-    addSeries(root, "publishDelayLatency", samples, sample -> sample.delayUs, false);
-    addAggregated(root, "aggregatedPublishLatency", all.publishUs, true);
-    addAggregated(root, "aggregatedPublishDelayLatency", all.delayUs, false);
-    for (String name : NOT_MEASURED) {
-      root.putArray("endToEndLatency" + name);
-      root.put("aggregatedEndToEndLatency" + name, 0.0);
-    }
-    root.putObject("aggregatedEndToEndLatencyQuantiles");
+    Stream<Histogram> publish = samples.values().stream().map(sample -> sample.publishUs);
+    Stream<Histogram> delay = samples.values().stream().map(sample -> sample.delayUs);
+    addLatency(root, "publishLatency", publish, all.publishUs, true);
+    addLatency(root, "publishDelayLatency", delay, all.delayUs, false);
+    addLatency(root, "endToEndLatency", Stream.empty(), new Histogram(1), true);
     return Json.text(root);
   }
 
@@ -132,55 +114,34 @@ final class OmbExport {
         });
   }
 
-  private static void addSeries(
-      ObjectNode root,
-      String prefix,
-      Map<Long, Sample> samples,
-      Function<Sample, Histogram> which,
-      boolean isMs) {
-    ArrayNode averages = root.putArray(prefix + "Avg");
-    samples.values().forEach(s -> averages.add(mean(which.apply(s), isMs)));
-    PERCENTILES.forEach(
-        (name, percentile) -> {
-          ArrayNode values = root.putArray(prefix + name);
-          for (Sample sample : samples.values()) {
-            add(values, which.apply(sample).getValueAtPercentile(percentile), isMs);
-          }
-        });
-    ArrayNode maxima = root.putArray(prefix + "Max");
-    samples.values().forEach(s -> add(maxima, which.apply(s).getMaxValue(), isMs));
-  }
-
-  private static void addAggregated(
-      ObjectNode root, String prefix, Histogram histogram, boolean isMs) {
-    root.put(prefix + "Avg", mean(histogram, isMs));
-    PERCENTILES.forEach(
-        (name, percentile) ->
-            put(root, prefix + name, histogram.getValueAtPercentile(percentile), isMs));
-    put(root, prefix + "Max", histogram.getMaxValue(), isMs);
-    ObjectNode quantiles = root.putObject(prefix + "Quantiles");
-    histogram
-        .percentiles(100)
-        .forEach(
-            value ->
-                put(
-                    quantiles,
-                    Double.toString(value.getPercentileLevelIteratedTo()),
-                    value.getValueIteratedTo(),
-                    isMs));
-  }
-
-  private static double mean(Histogram histogram, boolean isMs) {
-    double us = histogram.getTotalCount() == 0 ? 0 : histogram.getMean();
-    return isMs ? us / US_PER_MS : us;
-  }
-
-  private static void add(ArrayNode values, long us, boolean isMs) {
-    if (isMs) {
-      values.add(us / US_PER_MS);
-    } else {
-      values.add(us);
+  /** Adds one kind of latency: a list with an entry per sample, and an aggregate over all. */
+  private static void addLatency(
+      ObjectNode root, String name, Stream<Histogram> samples, Histogram all, boolean isMs) {
+    samples.forEach(
+        sample ->
+            statistics(sample, isMs)
+                .properties()
+                .forEach(one -> root.withArrayProperty(name + one.getKey()).add(one.getValue())));
+    String aggregated = "aggregated" + Character.toUpperCase(name.charAt(0)) + name.substring(1);
+    for (Map.Entry<String, JsonNode> one : statistics(all, isMs).properties()) {
+      root.withArrayProperty(name + one.getKey()); // Present even without samples.
+      root.set(aggregated + one.getKey(), one.getValue());
     }
+    ObjectNode quantiles = root.putObject(aggregated + "Quantiles");
+    for (HistogramIterationValue value : all.percentiles(100)) {
+      String level = Double.toString(value.getPercentileLevelIteratedTo());
+      put(quantiles, level, value.getValueIteratedTo(), isMs);
+    }
+  }
+
+  private static ObjectNode statistics(Histogram us, boolean isMs) {
+    ObjectNode node = Json.object().put("Avg", us.getMean() / (isMs ? US_PER_MS : 1));
+    for (String percentile : List.of("50", "75", "95", "99", "99.9", "99.99", "99.999")) {
+      long value = us.getValueAtPercentile(Double.parseDouble(percentile));
+      put(node, percentile.replace(".", "") + "pct", value, isMs);
+    }
+    put(node, "Max", us.getMaxValue(), isMs);
+    return node;
   }
 
   private static void put(ObjectNode node, String name, long us, boolean isMs) {

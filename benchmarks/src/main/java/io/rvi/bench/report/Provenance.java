@@ -1,10 +1,12 @@
 package io.rvi.bench.report;
 
 import io.rvi.bench.internal.engine.RunReport;
+import io.rvi.bench.internal.raw.RawCheck;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureFiles;
+import io.rvi.bench.result.FigureId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -26,8 +28,6 @@ public record Provenance(String derived, List<String> raw) {
   /**
    * Traces a figure.
    *
-   * @param bundle the bundle that has it
-   * @param figure the figure
    * @throws BundleException when the bundle cannot be read, or does not hold the figure
    */
   public static Provenance of(Bundle bundle, CitedFigure figure) throws BundleException {
@@ -44,8 +44,12 @@ public record Provenance(String derived, List<String> raw) {
   }
 
   private static List<String> raw(Bundle bundle, CitedFigure figure) throws BundleException {
-    List<String> sources =
-        RunReport.reports().stream().flatMap(one -> one.sources(figure.id()).stream()).toList();
+    FigureId id = figure.id();
+    List<String> sources = new ArrayList<>();
+    RunReport.reports().forEach(report -> sources.addAll(report.sources(id)));
+    for (String step : List.of(id.cell(), id.experiment() + "-" + id.cell())) {
+      sources.add(RawCheck.files(step, Pattern.quote(id.experiment()) + "\\..*"));
+    }
     if (sources.contains(RunJson.PLAN_PATH)) {
       return List.of(RunJson.PLAN_PATH);
     }
@@ -55,6 +59,6 @@ public record Provenance(String derived, List<String> raw) {
           .filter(Pattern.compile(source).asMatchPredicate())
           .forEach(raw::add);
     }
-    return raw;
+    return raw.stream().distinct().toList();
   }
 }

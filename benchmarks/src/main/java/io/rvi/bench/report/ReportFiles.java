@@ -97,20 +97,13 @@ public final class ReportFiles {
   /**
    * What keeps latencies of the run from being compared.
    *
-   * @param plan of the run
-   * @param findings of the run
    * @return a reason for each cell and percentile that differs from itself; mostly empty
    */
   public static List<String> doubts(Plan plan, Findings findings) {
     return new LatencyVerdicts(plan, findings).doubts();
   }
 
-  /**
-   * The tables of experiments that have one of their own.
-   *
-   * @param plan of the run
-   * @param findings of the run
-   */
+  /** The tables of experiments that have one of their own. */
   public static List<SideTable> sideTables(Plan plan, Findings findings) {
     return SideTable.of(new RunReport(new RunData(plan, findings, null)).tables());
   }

@@ -5,6 +5,7 @@ import io.rvi.bench.internal.document.Section;
 import io.rvi.bench.internal.document.Sentence;
 import io.rvi.bench.internal.document.Table;
 import io.rvi.bench.internal.document.TextRenderer;
+import io.rvi.bench.internal.report.Columns;
 import io.rvi.bench.result.FigureId;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,15 +53,17 @@ public record SideTable(
    * @param width characters of a line of the notes
    */
   public List<String> text(int width) {
-    return TextRenderer.render(List.of(section()), width);
+    Columns<List<String>> columns = new Columns<>();
+    narrow.forEach(i -> columns.show(header.get(i), row -> row.get(i)));
+    return TextRenderer.render(List.of(columns.section(title, finding, rows, notes)), width);
   }
 
   Section section() {
     List<Table.Heading> headings = new ArrayList<>();
     for (int i : IntStream.range(0, header.size()).toArray()) {
       boolean isNumber = ids.stream().anyMatch(row -> !row.get(i).isEmpty());
-      int dropOrder = narrow.contains(i) ? 0 : Table.NOT_IN_TERMINAL;
-      headings.add(new Table.Heading(header.get(i), isNumber, dropOrder));
+
+      headings.add(new Table.Heading(header.get(i), isNumber, 0));
     }
     List<Table.Row> lines = IntStream.range(0, rows.size()).mapToObj(this::line).toList();
     return Section.of(title, new Table(finding, headings, lines), Items.of(notes));

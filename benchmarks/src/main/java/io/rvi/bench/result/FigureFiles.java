@@ -38,7 +38,6 @@ public final class FigureFiles {
    * Writes both files.
    *
    * @param figures all of them, each id once
-   * @param writer the bundle
    * @throws BundleException when a file cannot be written
    */
   public static void write(List<CitedFigure> figures, BundleWriter writer) throws BundleException {
@@ -50,7 +49,6 @@ public final class FigureFiles {
    * Writes the figures that drawings are made of, in both forms.
    *
    * @param figures all of them, each id once and none of the decision table's
-   * @param writer the bundle
    * @throws BundleException when a file cannot be written
    */
   public static void writeCurves(List<CitedFigure> figures, BundleWriter writer)
@@ -66,7 +64,6 @@ public final class FigureFiles {
   /**
    * The JSON text.
    *
-   * @param figures all of them
    * @throws IllegalArgumentException when two have one id
    */
   public static String json(List<CitedFigure> figures) {
@@ -82,7 +79,6 @@ public final class FigureFiles {
   /**
    * The CSV text.
    *
-   * @param figures all of them
    * @throws IllegalArgumentException when two have one id
    */
   public static String csv(List<CitedFigure> figures) {
@@ -150,11 +146,7 @@ public final class FigureFiles {
     return value == null ? "" : CitedFigure.plain(value);
   }
 
-  /**
-   * A field in quotes where CSV needs them; a formula's first character is made plain text.
-   *
-   * @param text the field
-   */
+  /** A field in quotes where CSV needs them; a formula's first character is made plain text. */
   public static String quoted(String text) {
     return Csv.quoted(text);
   }

@@ -3,7 +3,6 @@ package io.rvi.bench.stats;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 import java.util.function.DoubleSupplier;
-import java.util.function.ToDoubleFunction;
 
 /**
  * Percentile bootstrap over forks (Efron and Tibshirani, chapter 13): resamples the forks with
@@ -32,7 +31,7 @@ public final class Bootstrap {
    * @param forks one value for each, one or more; copied
    */
   public Interval median(double[] forks) {
-    return of(forks, Bootstrap::middle);
+    return medianOf(new Medians(forks), false);
   }
 
   /**
@@ -41,7 +40,11 @@ public final class Bootstrap {
    * @param forks one value for each, one or more; copied
    */
   public Interval mean(double[] forks) {
-    return of(forks, values -> Arrays.stream(values).average().orElseThrow());
+    requireForks(forks);
+    SplittableRandom random = new SplittableRandom(seed);
+    return interval(
+        Arrays.stream(forks).average().orElseThrow(),
+        () -> Arrays.stream(resample(forks, random)).average().orElseThrow());
   }
 
   /**
@@ -51,12 +54,7 @@ public final class Bootstrap {
    * @param denominator likewise, above 0
    */
   public Interval ratioOfMedians(double[] numerator, double[] denominator) {
-    requireForks(numerator);
-    requireForks(denominator);
-    SplittableRandom random = new SplittableRandom(seed);
-    return interval(
-        middle(numerator) / middle(denominator),
-        () -> middle(resample(numerator, random)) / middle(resample(denominator, random)));
+    return ratioOf(new Medians(numerator), new Medians(denominator), false);
   }
 
   /**
@@ -66,9 +64,7 @@ public final class Bootstrap {
    * @param clusters the trials of each; one cluster or more, none empty
    */
   public Interval medianOfTrials(double[][] clusters) {
-    requireTrials(clusters);
-    SplittableRandom random = new SplittableRandom(seed);
-    return interval(middle(pooled(clusters)), () -> middle(resample(clusters, random)));
+    return medianOf(new Medians(clusters), true);
   }
 
   /**
@@ -78,12 +74,7 @@ public final class Bootstrap {
    * @param denominator likewise, above 0
    */
   public Interval ratioOfTrials(double[][] numerator, double[][] denominator) {
-    requireTrials(numerator);
-    requireTrials(denominator);
-    SplittableRandom random = new SplittableRandom(seed);
-    return interval(
-        middle(pooled(numerator)) / middle(pooled(denominator)),
-        () -> middle(resample(numerator, random)) / middle(resample(denominator, random)));
+    return ratioOf(new Medians(numerator), new Medians(denominator), true);
   }
 
   /**
@@ -108,12 +99,16 @@ public final class Bootstrap {
         });
   }
 
-  private Interval of(double[] forks, ToDoubleFunction<double[]> statistic) {
-    requireForks(forks);
+  private Interval medianOf(Medians values, boolean drawsClusters) {
+    SplittableRandom random = new SplittableRandom(seed);
+    return interval(values.estimate(), () -> values.draw(random, drawsClusters));
+  }
+
+  private Interval ratioOf(Medians over, Medians under, boolean drawsClusters) {
     SplittableRandom random = new SplittableRandom(seed);
     return interval(
-        statistic.applyAsDouble(forks.clone()),
-        () -> statistic.applyAsDouble(resample(forks, random)));
+        over.estimate() / under.estimate(),
+        () -> over.draw(random, drawsClusters) / under.draw(random, drawsClusters));
   }
 
   private static Interval interval(double estimate, DoubleSupplier once) {
@@ -130,33 +125,56 @@ public final class Bootstrap {
     return drawn;
   }
 
-  private static double[] resample(double[][] clusters, SplittableRandom random) {
-    double[][] drawn = new double[clusters.length][];
-    Arrays.setAll(drawn, i -> resample(clusters[random.nextInt(clusters.length)], random));
-    return pooled(drawn);
-  }
-
-  private static double[] pooled(double[][] clusters) {
-    return Arrays.stream(clusters).flatMapToDouble(Arrays::stream).toArray();
-  }
-
-  private static double middle(double[] values) {
-    double[] sorted = values.clone();
-    Arrays.sort(sorted);
-    int half = sorted.length / 2;
-    return sorted.length % 2 == 1 ? sorted[half] : (sorted[half - 1] + sorted[half]) / 2;
-  }
-
-  private static void requireTrials(double[][] clusters) {
-    requireForks(pooled(clusters));
-    if (Arrays.stream(clusters).anyMatch(trials -> trials.length == 0)) {
-      throw new IllegalArgumentException("a cluster without trials says nothing");
-    }
-  }
-
   private static void requireForks(double[] forks) {
     if (forks.length == 0) {
       throw new IllegalArgumentException("a bootstrap needs one fork or more");
+    }
+  }
+
+  /** Medians of resamples. Counting draws by rank avoids sorting each resample. */
+  private static final class Medians {
+    private final double[] sorted;
+    private final int[][] ranks;
+    private final int[] counts;
+
+    Medians(double[]... clusters) {
+      sorted = Arrays.stream(clusters).flatMapToDouble(Arrays::stream).sorted().toArray();
+      requireForks(sorted);
+      if (Arrays.stream(clusters).anyMatch(trials -> trials.length == 0)) {
+        throw new IllegalArgumentException("a cluster without trials says nothing");
+      }
+      ranks = Arrays.stream(clusters).map(this::ranksOf).toArray(int[][]::new);
+      counts = new int[sorted.length];
+    }
+
+    private int[] ranksOf(double[] values) {
+      return Arrays.stream(values).mapToInt(value -> Arrays.binarySearch(sorted, value)).toArray();
+    }
+
+    double estimate() {
+      return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
+    }
+
+    /** Stored intervals depend on the exact sequence of calls to {@code random}. */
+    double draw(SplittableRandom random, boolean drawsClusters) {
+      Arrays.fill(counts, 0);
+      int size = 0;
+      for (int[] inTurn : ranks) {
+        int[] cluster = drawsClusters ? ranks[random.nextInt(ranks.length)] : inTurn;
+        size += cluster.length;
+        for (int i = 0; i < cluster.length; i++) {
+          counts[cluster[random.nextInt(cluster.length)]]++;
+        }
+      }
+      return (drawn((size - 1) / 2) + drawn(size / 2)) / 2;
+    }
+
+    private double drawn(int position) {
+      int rank = 0;
+      for (int seen = counts[0]; seen <= position; seen += counts[rank]) {
+        rank++;
+      }
+      return sorted[rank];
     }
   }
 }

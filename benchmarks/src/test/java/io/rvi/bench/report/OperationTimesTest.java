@@ -12,6 +12,8 @@ import java.nio.file.Path;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class OperationTimesTest {
   @TempDir Path temp;
@@ -57,11 +59,12 @@ final class OperationTimesTest {
     assertThat(times.latenessNs(0.99)).isEqualTo(1);
   }
 
-  @Test
-  void shouldRefuseALineOfAnotherForm() {
-    assertThatThrownBy(() -> read("intended_ns,sent_ns,ended_ns,outcome\n1,2,3\n"))
+  @ParameterizedTest
+  @ValueSource(strings = {"1", "1,2", "1,2,3", "1,2,3,committed,5"})
+  void shouldRefuseALineOfAnotherForm(String line) {
+    assertThatThrownBy(() -> read("intended_ns,sent_ns,ended_ns,outcome\n" + line))
         .isInstanceOf(IOException.class)
-        .hasMessageContaining("1,2,3");
+        .hasMessageEndingWith(": " + line);
   }
 
   private OperationTimes read(String text) throws IOException {

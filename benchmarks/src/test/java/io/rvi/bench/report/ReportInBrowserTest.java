@@ -137,17 +137,16 @@ final class ReportInBrowserTest {
     assertThat(button.getText()).isEqualTo("isr");
     By own = By.cssSelector("#latency-by-replicas .m.s0, #decision ~ .scroll tr.row.s0");
     By other = By.cssSelector("#latency-by-replicas .m.s1, #decision ~ .scroll tr.row.s1");
-    assertThat(browser.driver().findElements(own)).isNotEmpty().allMatch(WebElement::isDisplayed);
+    assertThat(visibility(own)).containsOnly(true);
 
     button.click();
     assertThat(button.getAttribute("aria-pressed")).isEqualTo("false");
-    assertThat(browser.driver().findElements(own)).noneMatch(WebElement::isDisplayed);
-    assertThat(browser.driver().findElements(other)).isNotEmpty().allMatch(WebElement::isDisplayed);
-    assertThat(browser.driver().findElements(By.cssSelector("#cost .m.s0")))
-        .allMatch(WebElement::isDisplayed);
+    assertThat(visibility(own)).containsOnly(false);
+    assertThat(visibility(other)).containsOnly(true);
+    assertThat(visibility(By.cssSelector("#cost .m.s0"))).containsOnly(true);
 
     button.click();
-    assertThat(browser.driver().findElements(own)).allMatch(WebElement::isDisplayed);
+    assertThat(visibility(own)).containsOnly(true);
   }
 
   @Test
@@ -248,6 +247,13 @@ final class ReportInBrowserTest {
           .driver()
           .executeCdpCommand("Emulation.setScriptExecutionDisabled", Map.of("value", false));
     }
+  }
+
+  /** Asks about all elements at once, because each call to the browser is slow. */
+  private static List<Object> visibility(By selector) {
+    String script = "return arguments[0].map(e => e.getBoundingClientRect().width > 0)";
+    Object result = browser.driver().executeScript(script, browser.driver().findElements(selector));
+    return List.copyOf((List<?>) Objects.requireNonNull(result));
   }
 
   private static void wide(String scheme) {

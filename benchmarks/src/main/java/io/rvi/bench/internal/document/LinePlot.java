@@ -23,14 +23,14 @@ public final class LinePlot {
     this.plot = new Plot(series);
   }
 
-  /** Adds a curve, unless it has no points. A lower bound is always drawn hollow. */
+  /** Adds a curve, unless it has no points. */
   public void curve(String panel, String series, boolean isHollow, List<Panel.Point> points) {
     if (!points.isEmpty()) {
       steps(panel).add(on -> on.line(series, points));
     }
     for (Panel.Point point : points) {
       values.add(point.y());
-      steps(panel).add(on -> on.point(series, point, isHollow || point.figure().atLeast()));
+      steps(panel).add(on -> on.point(series, point, isHollow));
     }
   }
 

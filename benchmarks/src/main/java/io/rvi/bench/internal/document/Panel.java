@@ -58,7 +58,10 @@ public final class Panel {
     plot.shapes(series).path("line edge", commands.toString());
   }
 
-  /** Draws a point with its figure's interval and the letters of its marks. */
+  /**
+   * Draws a point with its figure's interval, the letters of its marks, and a sign if it is a
+   * bound.
+   */
   public void point(String series, Point point, boolean isHollow) {
     CitedFigure figure = point.figure();
     Shapes mark = plot.mark(series, figure, point.label());
@@ -67,8 +70,9 @@ public final class Panel {
       mark.line("ci edge", x, y(figure.low()), x, y(figure.high()));
     }
     mark.symbol(isHollow, x, y(point.y()));
-    if (!figure.marks().isEmpty()) {
-      mark.text("soft", x, y(point.y()) - 9, "middle", Mark.letters(figure.marks()).strip());
+    String note = (figure.atLeast() ? ">=" : "") + Mark.letters(figure.marks());
+    if (!note.isEmpty()) {
+      mark.text("soft", x, y(point.y()) - 9, "middle", note.strip());
     }
   }
 

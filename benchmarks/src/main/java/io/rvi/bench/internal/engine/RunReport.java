@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Everything that the registered experiments derive from a run. */
@@ -42,6 +43,17 @@ public final class RunReport {
     Plan plan = RunJson.plan(bundle.read(RunJson.PLAN_PATH));
     Findings findings = RunJson.findings(bundle.read(RunJson.FINDINGS_PATH));
     return new RunReport(new RunData(plan, findings, bundle.directory()));
+  }
+
+  /** Parses a file of a bundle. Malformed content counts as damage. */
+  public static <T> T parse(Bundle bundle, String path, Function<String, T> parser)
+      throws BundleException {
+    try {
+      return parser.apply(bundle.read(path));
+    } catch (IllegalArgumentException e) {
+      throw BundleException.damaged(
+          "bundle " + bundle.id() + ": " + path + ": " + e.getMessage(), e);
+    }
   }
 
   /** The part of every registered experiment, in their order. */

@@ -42,7 +42,8 @@ public final class OperationLines {
     try (BufferedReader lines =
         new BufferedReader(
             new InputStreamReader(
-                new GZIPInputStream(Files.newInputStream(file)), StandardCharsets.US_ASCII))) {
+                new GZIPInputStream(Files.newInputStream(file), 1 << 16),
+                StandardCharsets.US_ASCII))) {
       String header = lines.readLine();
       boolean isEarlier = EARLIER_HEADER.equals(header);
       if (!isEarlier && !HEADER.equals(header)) {
@@ -50,24 +51,28 @@ public final class OperationLines {
       }
       long lastNs = 0;
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-        String[] fields = line.split(",", -1);
-        if (fields.length != 4) {
+        int late = line.indexOf(',') + 1;
+        int response = line.indexOf(',', late) + 1;
+        int outcome = line.indexOf(',', response) + 1;
+        if (response == 0 || outcome == 0 || line.indexOf(',', outcome) >= 0) {
           throw new IOException("a line is not of the form " + header + ": " + line);
         }
-        long intendedNs = lastNs + number(fields[0]);
+        long intendedNs = lastNs + number(line, 0, late);
         long sinceNs = isEarlier ? 0 : intendedNs;
-        long endedNs = fields[2].isEmpty() ? NOT_ENDED : sinceNs + number(fields[2]);
-        each.accept(new Line(intendedNs, sinceNs + number(fields[1]), endedNs, fields[3]));
+        long endedNs =
+            outcome == response + 1 ? NOT_ENDED : sinceNs + number(line, response, outcome);
+        long sentNs = sinceNs + number(line, late, response);
+        each.accept(new Line(intendedNs, sentNs, endedNs, line.substring(outcome)));
         lastNs = isEarlier ? 0 : intendedNs;
       }
     }
   }
 
-  private static long number(String text) throws IOException {
+  private static long number(String line, int field, int next) throws IOException {
     try {
-      return Long.parseLong(text);
+      return Long.parseLong(line, field, next - 1, 10);
     } catch (NumberFormatException e) {
-      throw new IOException("not a number: " + text, e);
+      throw new IOException("not a number: " + line.substring(field, next - 1), e);
     }
   }
 }

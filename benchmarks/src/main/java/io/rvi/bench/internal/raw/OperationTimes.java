@@ -6,84 +6,71 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The measured part of an open loop as its raw file has it, reduced to what percentiles need. It is
- * computed here from the file alone, not by the code that measured.
+ * The operations of an open loop that were meant to start in a window of time, whatever their
+ * outcome. Quantiles are by nearest rank over all of them, and a failure counts as infinitely slow.
  */
 public final class OperationTimes {
-  /** Operations that were meant to start in the measured part, whatever became of them. */
-  private final long intended;
+  private final Map<String, Long> byOutcome = new HashMap<>();
+  private long ackedWithin;
 
-  /** Response times of those that were committed, ascending. */
-  private final long[] committedNs;
-
-  /** Acknowledgements that came in the measured part. */
-  private final long ackedWithin;
-
-  /** Operations that were meant to start in the measured part, by outcome as the file has it. */
-  private final Map<String, Long> byOutcome;
-
-  /** How late the sender was, of every one, ascending. */
-  private final long[] latenessNs;
-
-  /** Service times of the committed operations, ascending. */
-  private final long[] serviceNs;
-
-  /** Response times in order of intended start; a failure counts as infinite. */
+  /** In order of intended start. The other arrays are ascending. */
   private final long[] responsesNs;
 
-  private OperationTimes(Collected collected) {
-    this.serviceNs = collected.service.build().sorted().toArray();
-    this.responsesNs = collected.responses.build().toArray();
-    this.intended = collected.intended;
-    this.committedNs =
-        Arrays.stream(responsesNs).filter(ns -> ns != Long.MAX_VALUE).sorted().toArray();
-    this.ackedWithin = collected.ackedWithin;
-    this.byOutcome = Map.copyOf(collected.byOutcome);
-    this.latenessNs = collected.lateness.build().sorted().toArray();
+  private final long[] committedNs;
+  private final long[] serviceNs;
+  private final long[] latenessNs;
+
+  /** Hands out operations in the order of their file. */
+  public interface Source {
+    /** Calls the consumer once per operation. */
+    void forEach(Consumer<OperationLines.Line> each) throws IOException;
   }
 
-  /**
-   * Reads a file of operations.
-   *
-   * @param file gzipped CSV
-   * @param warmUpNs operations that were meant to start before this do not count
-   * @throws IOException when it cannot be read or a line is of another form
-   */
+  /** The window includes its start and excludes its end. */
+  public OperationTimes(Source source, long fromNs, long untilNs) throws IOException {
+    LongStream.Builder responses = LongStream.builder();
+    LongStream.Builder service = LongStream.builder();
+    LongStream.Builder lateness = LongStream.builder();
+    source.forEach(
+        line -> {
+          boolean isCommitted = line.isCommitted();
+          if (isCommitted && line.endedNs() >= fromNs && line.endedNs() < untilNs) {
+            ackedWithin++;
+          }
+          if (line.intendedNs() >= fromNs && line.intendedNs() < untilNs) {
+            byOutcome.merge(line.outcome(), 1L, Long::sum);
+            lateness.add(line.sentNs() - line.intendedNs());
+            responses.add(isCommitted ? line.endedNs() - line.intendedNs() : Long.MAX_VALUE);
+            if (isCommitted) {
+              service.add(line.endedNs() - line.sentNs());
+            }
+          }
+        });
+    responsesNs = responses.build().toArray();
+    committedNs = Arrays.stream(responsesNs).filter(ns -> ns != Long.MAX_VALUE).sorted().toArray();
+    serviceNs = service.build().sorted().toArray();
+    latenessNs = lateness.build().sorted().toArray();
+  }
+
+  /** Reads the operations after the warm-up from a gzipped CSV file. */
   public static OperationTimes read(Path file, long warmUpNs) throws IOException {
     return read(file, warmUpNs, Long.MAX_VALUE);
   }
 
-  /**
-   * Reads a part of a file of operations.
-   *
-   * @param file gzipped CSV
-   * @param fromNs operations that were meant to start before this do not count
-   * @param untilNs nor those that were meant to start then or later
-   * @throws IOException when it cannot be read or a line is of another form
-   */
+  /** Reads a window from a gzipped CSV file. */
   public static OperationTimes read(Path file, long fromNs, long untilNs) throws IOException {
-    Collected collected = new Collected();
-    OperationLines.read(file, line -> collected.add(line, fromNs, untilNs));
-    return new OperationTimes(collected);
-  }
-
-  /** The same for lines that were already read. */
-  public static OperationTimes of(List<OperationLines.Line> lines, long fromNs, long untilNs) {
-    Collected collected = new Collected();
-    lines.forEach(line -> collected.add(line, fromNs, untilNs));
-    return new OperationTimes(collected);
+    return new OperationTimes(each -> OperationLines.read(file, each), fromNs, untilNs);
   }
 
   /**
    * When operations of a file were acknowledged, ascending, nanoseconds after the load's begin.
    *
-   * @param file gzipped CSV
    * @throws IOException when it cannot be read or a line is of another form
    */
   public static long[] acksNs(Path file) throws IOException {
@@ -98,43 +85,18 @@ public final class OperationTimes {
     return acks.build().sorted().toArray();
   }
 
-  private static final class Collected {
-    private long intended;
-    private long ackedWithin;
-    private final Map<String, Long> byOutcome = new HashMap<>();
-    private final LongStream.Builder responses = LongStream.builder();
-    private final LongStream.Builder service = LongStream.builder();
-    private final LongStream.Builder lateness = LongStream.builder();
-
-    void add(OperationLines.Line line, long fromNs, long untilNs) {
-      if (line.isCommitted() && line.endedNs() >= fromNs && line.endedNs() < untilNs) {
-        ackedWithin++;
-      }
-      if (line.intendedNs() < fromNs || line.intendedNs() >= untilNs) {
-        return;
-      }
-      intended++;
-      byOutcome.merge(line.outcome(), 1L, Long::sum);
-      lateness.add(line.sentNs() - line.intendedNs());
-      responses.add(line.isCommitted() ? line.endedNs() - line.intendedNs() : Long.MAX_VALUE);
-      if (line.isCommitted()) {
-        service.add(line.endedNs() - line.sentNs());
-      }
-    }
-  }
-
-  /** Operations that were meant to start in the measured part. */
+  /** How many there are. */
   public long intended() {
-    return intended;
+    return responsesNs.length;
   }
 
-  /** Acknowledgements that came in the measured part. */
+  /** Acknowledgements that came in the window. */
   public long ackedWithin() {
     return ackedWithin;
   }
 
   /**
-   * Operations of the measured part with an outcome.
+   * Operations of the window with an outcome.
    *
    * @param outcome as the file has it
    */
@@ -165,19 +127,19 @@ public final class OperationTimes {
   /** All of it, as findings have it. */
   public SlowFinding.Window window() {
     return new SlowFinding.Window(
-        intended, committedNs.length, ackedWithin, valueOrNull(0.50), valueOrNull(0.99));
+        intended(), committedNs.length, ackedWithin, valueOrNull(0.50), valueOrNull(0.99));
   }
 
   private @Nullable Long valueOrNull(double quantile) {
     return isAmongFailed(quantile) ? null : (Long) valueNs(quantile);
   }
 
-  /** The sender's lateness at a quantile, by nearest rank; 0 without operations. */
+  /** The sender's lateness at a quantile; 0 without operations. */
   public long latenessNs(double quantile) {
     return latenessNs.length == 0 ? 0 : latenessNs[(int) rank(quantile) - 1];
   }
 
   private long rank(double quantile) {
-    return Math.max(1, (long) Math.ceil(quantile * intended));
+    return Math.max(1, (long) Math.ceil(quantile * intended()));
   }
 }

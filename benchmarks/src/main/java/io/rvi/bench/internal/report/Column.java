@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One value of a row, and where it appears: in a displayed table, in a CSV file, as a citable
@@ -21,8 +22,9 @@ public final class Column<R> {
   Function<R, Optional<Figure>> figure = row -> Optional.empty();
   Function<R, List<CitedFigure>> links = row -> List.of();
   String csvName = "";
-  String metric = "";
+  @Nullable String metric;
   String legend = "";
+  boolean isShown = true;
   boolean isNumber;
   int dropOrder;
 
@@ -69,7 +71,7 @@ public final class Column<R> {
     return number();
   }
 
-  /** Links it to figures that are stored elsewhere. A page shows the first one's interval. */
+  /** Links it to figures that are stored elsewhere. */
   public Column<R> links(Function<R, List<CitedFigure>> figures) {
     links = figures;
     return number();

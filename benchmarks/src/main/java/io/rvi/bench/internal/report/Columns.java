@@ -6,6 +6,7 @@ import io.rvi.bench.internal.document.Block.Items;
 import io.rvi.bench.internal.document.Section;
 import io.rvi.bench.internal.document.Table;
 import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.FigureId;
 import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 public final class Columns<R> {
   private final List<Column<R>> columns = new ArrayList<>();
   private final Function<R, String> idPrefix;
+
+  /** Whether a page shows the interval of a linked figure below it. */
+  boolean showsIntervals;
 
   /** Columns that define no figures. */
   public Columns() {
@@ -41,7 +45,9 @@ public final class Columns<R> {
 
   /** Appends a CSV column that is not displayed. */
   public Column<R> csv(String name, Csv.Field<R> value) {
-    return show("", value).csv(name);
+    Column<R> column = show(name, value).csv(name);
+    column.isShown = false;
+    return column;
   }
 
   /** The CSV file. */
@@ -100,15 +106,17 @@ public final class Columns<R> {
 
   private Table.Cell cell(Column<R> column, R row) {
     List<CitedFigure> links = column.links.apply(row);
-    boolean hasInterval = !links.isEmpty() && Figures.hasInterval(links.get(0));
+    boolean hasInterval = showsIntervals && !links.isEmpty() && Figures.hasInterval(links.get(0));
     return new Table.Cell(
         column.text.apply(row),
-        Stream.concat(figure(column, row).stream(), links.stream()).map(CitedFigure::id).toList(),
+        column.metric == null
+            ? links.stream().map(CitedFigure::id).toList()
+            : List.of(FigureId.parse(idPrefix.apply(row) + column.metric)),
         hasInterval ? links.get(0).shortInterval() : "");
   }
 
   private Stream<Column<R>> shown() {
-    return columns.stream().filter(column -> !column.title.isEmpty());
+    return columns.stream().filter(column -> column.isShown);
   }
 
   /** Removes the columns after the first few that link to no value in any of these rows. */

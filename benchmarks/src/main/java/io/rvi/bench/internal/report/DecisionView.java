@@ -23,6 +23,7 @@ public enum DecisionView {
 
   Columns<Row> columns(List<ExperimentReport> reports, List<Row> rows, FigureBook book) {
     Columns<Row> columns = new Columns<>();
+    columns.showsIntervals = true;
     columns.show("n", Row::replicas).number().legend("replicas");
     columns
         .show("backend", row -> CellName.of(row).variant())

@@ -5,6 +5,7 @@ import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.document.Block;
 import io.rvi.bench.internal.document.Section;
 import io.rvi.bench.internal.raw.RawCheck;
+import io.rvi.bench.internal.report.Question.Answer;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
 import java.io.IOException;
@@ -38,7 +39,10 @@ public interface ExperimentReport {
   /** Checks the stored findings against the raw files. */
   default void check(RunData run, RawCheck check) {}
 
-  /** Regular expressions for the paths of the files behind a figure; none for a foreign figure. */
+  /**
+   * Regular expressions for the paths of the files behind a figure; none for a foreign figure. The
+   * cell's files that are named after the experiment are found without this.
+   */
   default List<String> sources(FigureId id) {
     return List.of();
   }

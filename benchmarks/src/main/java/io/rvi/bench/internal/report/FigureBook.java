@@ -1,6 +1,7 @@
 package io.rvi.bench.internal.report;
 
 import io.rvi.bench.experiment.DecisionTable.Row;
+import io.rvi.bench.internal.document.Sentence;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
 import java.util.Collection;
@@ -48,7 +49,8 @@ public final class FigureBook {
     return List.copyOf(byId.values());
   }
 
-  Set<FigureId> ids() {
+  /** Their ids, in the same order. */
+  public Set<FigureId> ids() {
     return byId.keySet();
   }
 
@@ -79,6 +81,13 @@ public final class FigureBook {
   /** A figure that has a value. */
   public Optional<CitedFigure> measured(String experiment, String cell, String metric) {
     return find(new FigureId(experiment, cell, metric)).filter(figure -> figure.value() != null);
+  }
+
+  /** A figure without its unit, for a sentence; empty if it has no value. */
+  public Sentence count(String experiment, String cell, String metric) {
+    Sentence words = new Sentence();
+    measured(experiment, cell, metric).ifPresent(figure -> words.show(figure, figure.bareText()));
+    return words;
   }
 
   /** A figure above zero, as a logarithmic axis needs. */

@@ -17,7 +17,10 @@ public record Question(int number, String text) {
       new Question(9, "Is it the protocol, or the implementation?");
   static final Question CITATION = new Question(10, "Can I repeat and cite this?");
 
-  /** An answer to this question. */
+  /** One experiment's part of an answer. */
+  public record Answer(Question question, Sentence text, String experiment, List<String> links) {}
+
+  /** An answer with links to sections. If it is empty, the report names the experiment to run. */
   public Answer answer(Sentence words, String experiment, String... links) {
     return new Answer(this, words, experiment, List.of(links));
   }

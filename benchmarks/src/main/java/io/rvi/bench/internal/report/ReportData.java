@@ -185,13 +185,13 @@ public record ReportData(
 
   /** A chart of figures measured over repetitions, under the load that {@code rateKey} sets. */
   public Chart loadChart(String id, String title, String caption, String rateKey, Plot plot) {
-    return new Chart(id, title, caption, stamp(plot), footer(plot, rateKey), plot);
+    return new Chart(id, title, caption, stamp(plot), footer(plot, "repetition", rateKey), plot);
   }
 
   /** A chart of trials or theory, which too few repetitions do not make a preview. */
   public Chart trialChart(String id, String title, String caption, String rateKey, Plot plot) {
     String stamp = stamp(plot).replaceFirst("^" + DecisionTable.PREVIEW + "(\\. )?", "");
-    return new Chart(id, title, caption, stamp, footer(plot, rateKey), plot);
+    return new Chart(id, title, caption, stamp, footer(plot, "trial", rateKey), plot);
   }
 
   /** What takes the place of a chart without data. */
@@ -205,10 +205,10 @@ public record ReportData(
     return (table.stamp() + Mark.suffix(marks)).strip();
   }
 
-  private String footer(Plot plot, String rateKey) {
+  private String footer(Plot plot, String sample, String rateKey) {
     List<CitedFigure> measured = plot.figures().stream().filter(one -> one.forks() > 0).toList();
     String first = plot.figures().stream().map(one -> one.id().toString()).findFirst().orElse("");
-    return (measured.isEmpty() ? "" : Figures.sample(measured, "sample") + " per figure. ")
+    return (measured.isEmpty() ? "" : Figures.sample(measured, sample) + " per figure. ")
         + ("Conditions: " + mainConditions(rateKey) + ". ")
         + ("First id: " + conditions.standing().citation() + "#" + first);
   }

@@ -14,6 +14,7 @@ import io.rvi.bench.internal.document.HtmlRenderer;
 import io.rvi.bench.internal.document.MarkdownRenderer;
 import io.rvi.bench.internal.document.Section;
 import io.rvi.bench.internal.document.Sentence;
+import io.rvi.bench.internal.report.Question.Answer;
 import io.rvi.bench.report.Conditions;
 import io.rvi.bench.report.ReportFiles;
 import io.rvi.bench.result.Validity;

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -86,36 +87,6 @@ final class LossAnswer {
     return words;
   }
 
-  private void addLost(Sentence words, String experiment, CellName cell, String lost, String of) {
-    Optional<CitedFigure> found = data.book().measured(experiment, cell.cell(), lost);
-    Optional<CitedFigure> acked = data.book().measured(experiment, cell.cell(), of);
-    if (found.isPresent() && acked.isPresent()) {
-      words.separate(", ").say(cell.variant() + " ").show(found.get(), found.get().bareText());
-      words.say(" of ").show(acked.get(), acked.get().bareText());
-    }
-  }
-
-  /**
-   * Such as {@code (300 unavailable; the log was served again in 0 of 3 trials)}; empty where every
-   * record that was not lost was served in the end.
-   */
-  private Sentence notServed(String cell, String event) {
-    Sentence words = new Sentence();
-    measured(cell, event + ".unavailable")
-        .filter(figure -> Figures.value(figure) > 0)
-        .ifPresent(figure -> words.show(figure, figure.bareText()).say(" unavailable"));
-    Optional<CitedFigure> served = measured(cell, event + ".served");
-    Optional<CitedFigure> trials = measured(cell, event + ".trials");
-    if (served.isPresent()
-        && trials.isPresent()
-        && Figures.value(served.get()) < Figures.value(trials.get())) {
-      words.separate("; ").say("the log was served again in ");
-      words.show(served.get(), served.get().bareText()).say(" of ");
-      words.show(trials.get(), trials.get().bareText()).say(" trials");
-    }
-    return words.between(" (", ")");
-  }
-
   /**
    * Under flush class none, losses depend on when a backend happens to fsync. Without this remark
    * they would pass for a property of the protocol.
@@ -145,5 +116,32 @@ final class LossAnswer {
 
   private Optional<CitedFigure> measured(String cell, String metric) {
     return data.book().measured("durability", cell, metric);
+  }
+
+  private void addLost(Sentence words, String experiment, CellName cell, String lost, String of) {
+    String name = (words.isEmpty() ? "" : ", ") + cell.variant() + " ";
+    words.append(share(experiment, cell.cell(), lost, of).between(name, ""));
+  }
+
+  private Sentence share(String experiment, String cell, String part, String whole) {
+    Sentence of = data.book().count(experiment, cell, whole).between(" of ", "");
+    return data.book().count(experiment, cell, part).append(of);
+  }
+
+  /** Empty if every record that was not lost was served in the end. */
+  private Sentence notServed(String cell, String event) {
+    ToDoubleFunction<String> value =
+        metric -> measured(cell, event + metric).map(Figures::value).orElse(0.0);
+    Sentence words = new Sentence();
+    if (value.applyAsDouble(".unavailable") > 0) {
+      words
+          .append(data.book().count("durability", cell, event + ".unavailable"))
+          .say(" unavailable");
+    }
+    if (value.applyAsDouble(".served") < value.applyAsDouble(".trials")) {
+      words.separate("; ").say("the log was served again in ");
+      words.append(share("durability", cell, event + ".served", event + ".trials")).say(" trials");
+    }
+    return words.between(" (", ")");
   }
 }

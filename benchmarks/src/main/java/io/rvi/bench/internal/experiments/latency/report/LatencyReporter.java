@@ -11,13 +11,13 @@ import io.rvi.bench.internal.document.Section;
 import io.rvi.bench.internal.raw.OperationTimes;
 import io.rvi.bench.internal.raw.RawCheck;
 import io.rvi.bench.internal.raw.StoredValues;
-import io.rvi.bench.internal.report.Answer;
 import io.rvi.bench.internal.report.Columns;
 import io.rvi.bench.internal.report.DecisionView;
 import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.report.FigureBook;
 import io.rvi.bench.internal.report.Figures;
 import io.rvi.bench.internal.report.Question;
+import io.rvi.bench.internal.report.Question.Answer;
 import io.rvi.bench.internal.report.ReportData;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
@@ -133,7 +133,7 @@ public final class LatencyReporter implements ExperimentReport {
   public List<String> sources(FigureId id) {
     List<String> cells =
         switch (id.experiment()) {
-          case "latency", "throughput", "floor" -> List.of(id.cell());
+          case "throughput", "floor" -> List.of(id.cell());
           case StoredValues.VERDICT -> LatencyVerdicts.cells(id);
           default -> List.of();
         };

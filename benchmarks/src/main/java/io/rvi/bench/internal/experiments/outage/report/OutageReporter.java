@@ -9,12 +9,12 @@ import io.rvi.bench.internal.document.Block;
 import io.rvi.bench.internal.document.Section;
 import io.rvi.bench.internal.raw.OperationTimes;
 import io.rvi.bench.internal.raw.RawCheck;
-import io.rvi.bench.internal.report.Answer;
 import io.rvi.bench.internal.report.Columns;
 import io.rvi.bench.internal.report.DecisionView;
 import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.report.FigureBook;
 import io.rvi.bench.internal.report.Figures;
+import io.rvi.bench.internal.report.Question.Answer;
 import io.rvi.bench.internal.report.ReportData;
 import io.rvi.bench.internal.report.TrialRow;
 import io.rvi.bench.report.DerivedTables;
@@ -143,13 +143,6 @@ public final class OutageReporter implements ExperimentReport {
   @Override
   public List<Answer> answers(ReportData data) {
     return new OutageAnswers(data).all();
-  }
-
-  @Override
-  public List<String> sources(FigureId id) {
-    return id.experiment().equals("outage")
-        ? List.of(RawCheck.files("outage-" + id.cell(), "outage.*"))
-        : List.of();
   }
 
   @Override

@@ -8,9 +8,9 @@ import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.document.Block;
 import io.rvi.bench.internal.document.Section;
 import io.rvi.bench.internal.raw.RawCheck;
-import io.rvi.bench.internal.report.Answer;
 import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.report.Figures;
+import io.rvi.bench.internal.report.Question.Answer;
 import io.rvi.bench.internal.report.ReportData;
 import io.rvi.bench.report.DerivedTables;
 import io.rvi.bench.report.RunJson;
@@ -19,7 +19,6 @@ import io.rvi.bench.result.FigureId;
 import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -111,27 +110,22 @@ public final class RateReporter implements ExperimentReport {
 
   private static String words(RateTable.Sustained one, RateTable table) {
     String bound = "a p99 of at most " + Figures.plain(table.latencyMaxMs()) + " ms";
-    Double rate = one.rate().value();
-    Double next = one.next().value();
-    if (rate == null) {
+    if (one.rate().value() == null) {
       return one.cell() + ": no rate sustained with " + bound + ": " + one.rate().remark();
     }
-    return String.format(
-        Locale.ROOT,
-        "%s: %s%s, or a higher rate, sustained with %s by each of %d cluster(s)%s; %s",
-        one.cell(),
-        one.rate().atLeast() ? "at least " : "",
-        Figures.plain(rate) + "/s" + Mark.suffix(one.rate().marks()),
-        bound,
-        one.rate().forks(),
-        one.rate().remark().isEmpty() ? "" : " (" + one.rate().remark() + ")",
-        next == null
+    String clusters = " by each of " + one.rate().forks() + " cluster(s)";
+    String remark = one.rate().remark().isEmpty() ? "" : " (" + one.rate().remark() + ")";
+    String next =
+        one.next().value() == null
             ? one.next().remark()
-            : "the next higher rate tried, "
-                + Figures.plain(next)
-                + "/s"
-                + Mark.suffix(one.next().marks())
-                + ", was not");
+            : "the next higher rate tried, " + perSecond(one.next()) + ", was not";
+    String rate = perSecond(one.rate()) + ", or a higher rate, sustained with " + bound;
+    return one.cell() + ": " + rate + clusters + remark + "; " + next;
+  }
+
+  private static String perSecond(Figure rate) {
+    String value = Figures.plain(Objects.requireNonNull(rate.value()));
+    return (rate.atLeast() ? "at least " : "") + value + "/s" + Mark.suffix(rate.marks());
   }
 
   @Override

@@ -9,13 +9,12 @@ import io.rvi.bench.internal.document.Section;
 import io.rvi.bench.internal.raw.OperationLines;
 import io.rvi.bench.internal.raw.OperationTimes;
 import io.rvi.bench.internal.raw.RawCheck;
-import io.rvi.bench.internal.report.Answer;
 import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.report.Figures;
+import io.rvi.bench.internal.report.Question.Answer;
 import io.rvi.bench.internal.report.ReportData;
 import io.rvi.bench.report.DerivedTables;
 import io.rvi.bench.result.CitedFigure;
-import io.rvi.bench.result.FigureId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -110,13 +109,6 @@ public final class SlowReporter implements ExperimentReport {
   }
 
   @Override
-  public List<String> sources(FigureId id) {
-    return id.experiment().equals("slow")
-        ? List.of(RawCheck.files("slow-" + id.cell(), "slow\\..*"))
-        : List.of();
-  }
-
-  @Override
   public void check(RunData run, RawCheck check) {
     for (SlowFinding finding : run.findings().slow()) {
       if (finding.audit() != null) {
@@ -137,9 +129,9 @@ public final class SlowReporter implements ExperimentReport {
       List<SlowFinding.Window> stored = List.of(level.before(), level.during(), level.settled());
       List<SlowFinding.Window> again =
           List.of(
-              OperationTimes.of(lines, at.fromNs(), at.injectedNs()).window(),
-              OperationTimes.of(lines, at.effectiveNs(), at.healedNs()).window(),
-              OperationTimes.of(lines, settledNs, at.healedNs()).window());
+              new OperationTimes(lines::forEach, at.fromNs(), at.injectedNs()).window(),
+              new OperationTimes(lines::forEach, at.effectiveNs(), at.healedNs()).window(),
+              new OperationTimes(lines::forEach, settledNs, at.healedNs()).window());
       if (!again.equals(stored)) {
         String what = level.level().label() + " (before, during, settled)";
         complaints.add("the appends of " + what + " are " + again + ", not " + stored);

@@ -1,7 +1,6 @@
 package io.rvi.bench.internal.experiments.tolerance.report;
 
 import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Replication;
@@ -18,7 +17,6 @@ import io.rvi.bench.model.Tolerance;
 import io.rvi.bench.result.CitedFigure;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /** The copies that each protocol stores and sends to survive crashes. All of it is theory. */
 record CopyCost(ReportData data) {
@@ -95,75 +93,40 @@ record CopyCost(ReportData data) {
 
   /** Empty for a bundle without these figures. */
   Sentence words() {
-    Sentence inSync = copies("in-sync-w" + CRASHES);
-    Sentence majority = copies("majority-w" + CRASHES);
-    if (inSync.isEmpty() || majority.isEmpty()) {
-      return new Sentence();
-    }
-    return new Sentence()
-        .say("To go on after one crash, an in-sync set ")
-        .append(inSync)
-        .say(", a majority ")
-        .append(majority)
-        .say(" bytes for each byte appended (theory). ")
-        .append(atEqualLoss())
-        .say(
-            "An in-sync set needs ZooKeeper beside it: three small servers to survive one crash, for"
-                + " all logs together.");
-  }
-
-  /** Such as {@code stores 2 and sends 1}. */
-  private Sentence copies(String way) {
-    Optional<CitedFigure> stored = data.book().measured("cost", way, "copies.stored");
-    Optional<CitedFigure> sent = data.book().measured("cost", way, "copies.sent");
-    if (stored.isEmpty() || sent.isEmpty()) {
-      return new Sentence();
-    }
-    return new Sentence()
-        .say("stores ")
-        .show(stored.get(), stored.get().bareText())
-        .say(" and sends ")
-        .show(sent.get(), sent.get().bareText());
-  }
-
-  /**
-   * Replicas that survive the same crashes do not survive the same permanent losses. As W + L = n -
-   * 1, and copies hang on n alone, an in-sync set with the majority's L has as many as one that
-   * survives so many more crashes.
-   */
-  private Sentence atEqualLoss() {
     int fewer = Cost.ofInSyncSet(CRASHES).replicas();
     int more = Cost.ofMajority(CRASHES).replicas();
     int loss = Tolerance.ofMajority(more).permanentLoss();
-    Sentence copies = copies("in-sync-w" + (CRASHES + loss));
-    return copies.isEmpty()
-        ? copies
-        : new Sentence()
-            .say("The in-sync set then survives fewer permanent losses (")
-            .append(permanentLoss(fewer, Tolerance.ofInSyncSet(fewer, 1).permanentLoss()))
-            .say(" against ")
-            .append(permanentLoss(more, loss))
-            .say("); with the same L it ")
-            .append(copies)
-            .say(" too. ");
+    Sentence words =
+        copies("in-sync-w" + CRASHES).between("To go on after one crash, an in-sync set ", "");
+    if (words.isEmpty()) {
+      return words;
+    }
+    words.say(", a majority ").append(copies("majority-w" + CRASHES));
+    words.say(" bytes for each byte appended (theory).");
+    words.say(" The in-sync set then survives fewer permanent losses (");
+    words.append(permanentLoss(fewer, Tolerance.ofInSyncSet(fewer, 1).permanentLoss()));
+    words.say(" against ").append(permanentLoss(more, loss));
+    // W + L = n - 1, so each further loss costs as many copies as a further crash.
+    words.say("); with the same L it ").append(copies("in-sync-w" + (CRASHES + loss)));
+    words.say(" too. An in-sync set needs ZooKeeper beside it: three small servers to survive one");
+    return words.say(" crash, for all logs together.");
   }
 
-  /** Such as {@code L 0}; with its figure, where the run has a cell of that kind. */
+  private Sentence copies(String cell) {
+    return data.book()
+        .count("cost", cell, "copies.stored")
+        .between("stores ", " and sends ")
+        .append(data.book().count("cost", cell, "copies.sent"));
+  }
+
+  /** Such as {@code L 0}, linked to its figure if the run has such a cell. */
   private Sentence permanentLoss(int replicas, int losses) {
-    Sentence words = new Sentence();
-    for (Row row : data.table().rows()) {
-      boolean isOfKind =
-          row.replicas() == replicas
-              && row.faults().writesResume().theory() == CRASHES
-              && row.faults().permanentLoss().theory() == losses
-              // Not one whose min.insync.replicas was raised to this L.
-              && CellName.of(row).minInSync() == 1;
-      if (isOfKind && words.isEmpty()) {
-        data.book()
-            .measured("tolerance", row.cell(), "permanent-loss.theory")
-            .ifPresent(figure -> words.show(figure, "L " + figure.bareText()));
-      }
-    }
-    return words.isEmpty() ? words.say("L " + losses) : words;
+    return data.table().rows().stream()
+        .filter(row -> row.replicas() == replicas && CellName.of(row).minInSync() == 1)
+        .filter(row -> row.faults().permanentLoss().theory() == losses)
+        .map(row -> data.book().count("tolerance", row.cell(), "permanent-loss.theory"))
+        .findFirst()
+        .orElse(new Sentence().say(Integer.toString(losses)))
+        .between("L ", "");
   }
 }
