@@ -121,11 +121,7 @@ public record ExperimentChoice(
       return replicas.isEmpty() && repetitions == 0;
     }
 
-    /**
-     * Whether cells of a count are loaded.
-     *
-     * @param count of replicas
-     */
+    /** Whether cells of a count are loaded. */
     public boolean has(int count) {
       return replicas.isEmpty() || replicas.contains(count);
     }
@@ -140,11 +136,7 @@ public record ExperimentChoice(
     outageEventsElsewhere = outageEventsElsewhere.stream().map(String::strip).toList();
   }
 
-  /**
-   * Whether an experiment is made.
-   *
-   * @param kind which
-   */
+  /** Whether an experiment is made. */
   public boolean has(ExperimentKind kind) {
     return kinds.contains(kind);
   }
@@ -152,8 +144,6 @@ public record ExperimentChoice(
   /**
    * The values of {@code min.insync.replicas} at a replica count, ascending, each once; those above
    * the count are left out.
-   *
-   * @param replicas the count
    */
   public List<Integer> minInSyncAt(int replicas) {
     TreeSet<Integer> values = new TreeSet<>();

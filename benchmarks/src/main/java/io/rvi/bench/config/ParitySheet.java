@@ -63,7 +63,6 @@ public record ParitySheet(List<Row> rows) {
   /**
    * The sheet of a run.
    *
-   * @param config the run
    * @param backends those that it names, at least
    * @throws ConfigException when settings of a backend contradict each other
    */
@@ -142,7 +141,6 @@ public record ParitySheet(List<Row> rows) {
   /**
    * The gate.
    *
-   * @param allowed items that may differ
    * @throws ConfigException naming each item that differs and is not allowed, its values, and what
    *     to do
    */

@@ -65,11 +65,7 @@ public record RunConfig(
     }
   }
 
-  /**
-   * The settings of one backend, without the cell's flush class.
-   *
-   * @param backend its name
-   */
+  /** The settings of one backend, without the cell's flush class. */
   public Settings settingsOf(String backend) {
     Settings found = settings.get(backend);
     if (found == null) {

@@ -37,11 +37,7 @@ public final class RunConfigReader {
 
   private final List<LogBackend> given;
 
-  /**
-   * Creates a reader.
-   *
-   * @param backends those that may be chosen
-   */
+  /** Creates a reader. */
   public RunConfigReader(Collection<LogBackend> backends) {
     this.given = List.copyOf(backends);
   }
@@ -50,7 +46,6 @@ public final class RunConfigReader {
    * Reads and checks a configuration. Its {@code backendPath} applies to this process until the
    * next configuration is read.
    *
-   * @param sources where from
    * @throws ConfigException naming key, origin and what to do
    */
   public RunConfig read(ConfigSources sources) {

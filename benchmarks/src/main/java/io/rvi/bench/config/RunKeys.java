@@ -202,11 +202,7 @@ public final class RunKeys {
     return List.copyOf(all);
   }
 
-  /**
-   * Whether a key's value is a path of the machine.
-   *
-   * @param key a key
-   */
+  /** Whether a key's value is a path of the machine. */
   public static boolean isPath(String key) {
     return key.equals(OUTPUT.key()) || key.equals(WORK.key()) || key.equals(BACKEND_PATH.key());
   }

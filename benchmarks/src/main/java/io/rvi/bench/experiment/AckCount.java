@@ -48,13 +48,7 @@ public final class AckCount {
     return acked.size();
   }
 
-  /**
-   * Reads what the cluster serves, to its high watermark.
-   *
-   * @param log what
-   * @param consistency of the high watermark
-   * @param patience for all of it
-   */
+  /** Reads what the cluster serves, to its high watermark. */
   public void readServed(ReplicatedLog log, Consistency consistency, Duration patience)
       throws InterruptedException {
     try {
@@ -80,7 +74,6 @@ public final class AckCount {
   /**
    * Reads the log of a stopped replica.
    *
-   * @param log from its first record on
    * @return how many acknowledged records it holds
    */
   public long readDisk(OfflineLog log) throws IOException {
@@ -105,11 +98,7 @@ public final class AckCount {
     return acked.stream().filter(sequence -> !found.contains(sequence)).count();
   }
 
-  /**
-   * Writes a line for each acknowledged record.
-   *
-   * @param file to be made
-   */
+  /** Writes a line for each acknowledged record. */
   public void write(Path file) throws IOException {
     List<String> lines = new ArrayList<>(List.of(HEADER));
     for (long sequence : acked) {
@@ -122,7 +111,6 @@ public final class AckCount {
   /**
    * Counts again from a file that {@link #write} made.
    *
-   * @param file the file
    * @return the acknowledged records that are lost
    * @throws IOException when it cannot be read, or is no such file
    */

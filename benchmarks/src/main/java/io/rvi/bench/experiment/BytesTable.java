@@ -27,12 +27,7 @@ public record BytesTable(List<Row> rows) {
    */
   public record Row(String cell, int replicas, Figure stored, Figure sent) {}
 
-  /**
-   * The table.
-   *
-   * @param plan of the run
-   * @param findings of the run
-   */
+  /** The table. */
   public static BytesTable of(Plan plan, Findings findings) {
     LoadFigures figures = new LoadFigures(plan);
     return new BytesTable(

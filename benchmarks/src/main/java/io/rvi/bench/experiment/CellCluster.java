@@ -13,11 +13,7 @@ import java.util.TreeMap;
 public final class CellCluster {
   private CellCluster() {}
 
-  /**
-   * The cluster to start for a cell, everything but its settings at the lab's default.
-   *
-   * @param cell the cell
-   */
+  /** The cluster to start for a cell, everything but its settings at the lab's default. */
   public static ClusterSpec spec(Cell cell) {
     Map<String, String> settings = new TreeMap<>(cell.settings());
     settings.put(

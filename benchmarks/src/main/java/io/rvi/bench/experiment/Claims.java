@@ -92,7 +92,6 @@ public record Claims(List<Claim> claims) {
   /**
    * Judges the claims of a run.
    *
-   * @param plan what was to be run
    * @param findings what it showed, possibly of a part
    */
   public static Claims of(Plan plan, Findings findings) {

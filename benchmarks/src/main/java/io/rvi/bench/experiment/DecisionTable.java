@@ -134,12 +134,7 @@ public record DecisionTable(String stamp, List<String> notes, List<Row> rows) {
       return theory != NO_THEORY;
     }
 
-    /**
-     * A tolerance that theory alone speaks of.
-     *
-     * @param theory as above
-     * @param remark as above
-     */
+    /** A tolerance that theory alone speaks of. */
     public static Tolerance notMeasured(int theory, String remark) {
       return new Tolerance(theory, null, 0, remark);
     }

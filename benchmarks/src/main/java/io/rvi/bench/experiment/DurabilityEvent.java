@@ -70,8 +70,6 @@ public enum DurabilityEvent {
   /**
    * Whether it says something of a cell. A leader alone acknowledges in an in-sync set only; what a
    * setting shows that has nothing to do with disks is shown without an fsync.
-   *
-   * @param cell the cell
    */
   public boolean appliesTo(Cell cell) {
     boolean inSync = Replication.of(cell) == Replication.IN_SYNC_SET;
@@ -101,8 +99,6 @@ public enum DurabilityEvent {
    * What a cell's protocol and flush class promise. Class {@code none} promises nothing of power
    * losses by itself: there the copies that others have count, and an in-sync set's rule that a
    * replica that may have lost bytes is a new one.
-   *
-   * @param cell the cell
    */
   public Promise promise(Cell cell) {
     if (this == UNCLEAN_ELECTION) {

@@ -62,8 +62,6 @@ public record Figure(
   /**
    * A value without an interval.
    *
-   * @param value finite
-   * @param unit its unit
    * @param forks the fresh clusters it was measured on
    */
   public static Figure of(double value, String unit, int forks) {
@@ -74,8 +72,6 @@ public record Figure(
    * The median of trials, with an interval where there are enough of them.
    *
    * @param values one for each trial, finite, in any order
-   * @param seed of the interval's resampling
-   * @param unit their unit
    */
   public static Figure median(double[] values, long seed, String unit) {
     if (values.length == 0) {
@@ -94,8 +90,6 @@ public record Figure(
    * The median of trials that share clusters, with an interval where there are enough of both.
    *
    * @param clusters the trials of each cluster, finite, in any order; none empty
-   * @param seed of the interval's resampling
-   * @param unit their unit
    */
   static Figure medianOfTrials(double[][] clusters, long seed, String unit) {
     int trials = Arrays.stream(clusters).mapToInt(cluster -> cluster.length).sum();
@@ -112,28 +106,18 @@ public record Figure(
    * A lower bound.
    *
    * @param value finite; the true value is this or more
-   * @param unit its unit
    * @param forks the fresh clusters it was measured on
    */
   public static Figure atLeast(double value, String unit, int forks) {
     return new Figure(value, unit, null, null, true, forks, "");
   }
 
-  /**
-   * No value.
-   *
-   * @param unit the unit it would have
-   * @param reason why there is none
-   */
+  /** No value. */
   public static Figure missing(String unit, String reason) {
     return new Figure(null, unit, null, null, false, 0, reason);
   }
 
-  /**
-   * This figure with another remark.
-   *
-   * @param words the remark
-   */
+  /** This figure with another remark. */
   public Figure withRemark(String words) {
     return new Figure(value, unit, low, high, atLeast, forks, words, marks);
   }

@@ -35,14 +35,7 @@ public record Findings(
     rate = rate == null ? List.of() : List.copyOf(rate);
   }
 
-  /**
-   * Without durability trials, levels of slowness and climbs.
-   *
-   * @param cells as above
-   * @param floors as above
-   * @param outages as above
-   * @param complete as above
-   */
+  /** Without durability trials, levels of slowness and climbs. */
   public Findings(
       List<CellFinding> cells,
       List<FloorFinding> floors,

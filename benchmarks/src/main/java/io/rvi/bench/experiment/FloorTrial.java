@@ -43,9 +43,7 @@ public final class FloorTrial {
   /**
    * Prepares a trial.
    *
-   * @param lab where the cluster runs
    * @param base an existing directory for the floor's files, on the file system of the lab
-   * @param cell which cell
    */
   public FloorTrial(Lab lab, Path base, Cell cell) {
     this.lab = lab;
@@ -61,7 +59,6 @@ public final class FloorTrial {
    * @throws StartException when the cluster does not start
    * @throws TrialException when an append failed
    * @throws IOException when a floor failed
-   * @throws InterruptedException when the thread is interrupted
    */
   public Result run(Duration warmUp, Duration measured)
       throws StartException, TrialException, IOException, InterruptedException {

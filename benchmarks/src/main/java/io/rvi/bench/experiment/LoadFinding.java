@@ -143,11 +143,7 @@ public record LoadFinding(
     return with(counted, ownNs, warmUp, throughputWarmUp);
   }
 
-  /**
-   * The same with the implementation's own time.
-   *
-   * @param quantilesNs as above
-   */
+  /** The same with the implementation's own time. */
   public LoadFinding withOwn(@Nullable List<Long> quantilesNs) {
     return with(bytes, quantilesNs, warmUp, throughputWarmUp);
   }
@@ -206,14 +202,7 @@ public record LoadFinding(
         throughput);
   }
 
-  /**
-   * Of an open loop and what went before it.
-   *
-   * @param load the open loop
-   * @param throughputPerSecond as above
-   * @param throughputCounts as above
-   * @param conditions as above
-   */
+  /** Of an open loop and what went before it. */
   public static LoadFinding of(
       LoadResult load,
       double throughputPerSecond,

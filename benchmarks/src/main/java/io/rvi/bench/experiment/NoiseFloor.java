@@ -29,9 +29,7 @@ public final class NoiseFloor {
    *
    * @param lab where the node runs, within this JVM
    * @param scratch an existing directory for raw files, which nobody keeps
-   * @param recordBytes payload of a record
    * @return empty where the backend is not there or the load went wrong
-   * @throws InterruptedException when the thread is interrupted
    */
   public static Optional<Noise> measure(Lab lab, Path scratch, int recordBytes)
       throws InterruptedException {

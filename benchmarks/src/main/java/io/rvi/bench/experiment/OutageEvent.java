@@ -75,8 +75,6 @@ public enum OutageEvent {
    * How many trials of it there are where there are so many of most classes: the control, and what
    * is made for its verdict more than for its time, need fewer (one ZooKeeper server of three is
    * not missed); a rolling restart is one stop of each replica.
-   *
-   * @param trials of most classes
    */
   public int trialsOf(int trials) {
     return switch (this) {

@@ -18,22 +18,12 @@ public record OutagePlan(
     events = events == null ? null : List.copyOf(events);
   }
 
-  /**
-   * Outages of every class.
-   *
-   * @param cells as above
-   * @param ratePerSecond as above
-   */
+  /** Outages of every class. */
   public OutagePlan(List<Scope> cells, double ratePerSecond) {
     this(cells, ratePerSecond, null);
   }
 
-  /**
-   * Whether a class of events happens to a cell's clusters.
-   *
-   * @param scope the cell's trials
-   * @param event the class
-   */
+  /** Whether a class of events happens to a cell's clusters. */
   public boolean has(Scope scope, OutageEvent event) {
     return (events == null || events.contains(event))
         && (scope.events == null || scope.events.contains(event))
@@ -59,13 +49,7 @@ public record OutagePlan(
       }
     }
 
-    /**
-     * Trials of every class of the plan's.
-     *
-     * @param cell as above
-     * @param clusters as above
-     * @param trials as above
-     */
+    /** Trials of every class of the plan's. */
     public Scope(Cell cell, int clusters, int trials) {
       this(cell, clusters, trials, null);
     }

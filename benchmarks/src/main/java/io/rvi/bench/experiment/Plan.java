@@ -113,8 +113,6 @@ public record Plan(
    * together with their floors; groups, and the cells of a group, come in an order drawn from the
    * seed.
    *
-   * @param name the preset or experiment
-   * @param seed of order and choices
    * @param repetitions fresh clusters per cell, 1 or more
    * @param shape how each cell is measured
    * @param cells what to measure, each once
@@ -145,14 +143,7 @@ public record Plan(
       @Nullable SlowPlan slow,
       @Nullable RatePlan rate,
       @Nullable LoadScope load) {
-    /**
-     * Trials after cells that are all loaded.
-     *
-     * @param outages as above
-     * @param durability as above
-     * @param slow as above
-     * @param rate as above
-     */
+    /** Trials after cells that are all loaded. */
     public Trials(
         @Nullable OutagePlan outages,
         @Nullable DurabilityPlan durability,
@@ -170,12 +161,9 @@ public record Plan(
   /**
    * Plans a run with all that a run can have.
    *
-   * @param name the preset or experiment
-   * @param seed of order and choices
    * @param repetitions fresh clusters per cell, 1 or more
    * @param shape how each cell is measured
    * @param cells what to measure, each once
-   * @param trials what comes after the cells
    */
   public static Plan ofAll(
       String name, long seed, int repetitions, Shape shape, List<Cell> cells, Trials trials) {
@@ -253,11 +241,7 @@ public record Plan(
     return with(steps, all, differences, rules, extras);
   }
 
-  /**
-   * The same plan with what was expected of it when it was written: it depends on the machine.
-   *
-   * @param written all of its predictions
-   */
+  /** The same plan with what was expected of it when it was written: it depends on the machine. */
   public Plan withPredictions(List<Prediction> written) {
     return with(steps, written, differences, rules, extras);
   }

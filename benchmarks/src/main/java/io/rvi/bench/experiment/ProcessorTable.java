@@ -31,12 +31,7 @@ public record ProcessorTable(List<Row> rows) {
    */
   public record Row(String cell, double perSecond, Figure nodes, Figure client, Figure waited) {}
 
-  /**
-   * The table.
-   *
-   * @param plan of the run
-   * @param findings of the run
-   */
+  /** The table. */
   public static ProcessorTable of(Plan plan, Findings findings) {
     LoadFigures figures = new LoadFigures(plan);
     return new ProcessorTable(

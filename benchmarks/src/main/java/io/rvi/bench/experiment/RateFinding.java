@@ -54,8 +54,6 @@ public record RateFinding(String cell, int fork, List<Rung> rungs, @Nullable Str
   /**
    * Whether these rates are a climb: each the one that the verdicts before it ask for and, where
    * nothing failed, up to its end. A rate left out could make a higher one look sustained.
-   *
-   * @param plan of the climb
    */
   public boolean isClimbOf(RatePlan plan) {
     RateClimb climb = new RateClimb(plan.ladder(), plan.steps());

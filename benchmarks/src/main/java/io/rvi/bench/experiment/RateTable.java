@@ -110,7 +110,6 @@ public record RateTable(double latencyMaxMs, List<Row> rows, List<Sustained> sus
   /**
    * The table of a run.
    *
-   * @param plan what was to be run
    * @param findings what it showed, possibly of a part
    */
   public static RateTable of(Plan plan, Findings findings) {

@@ -48,10 +48,8 @@ public final class SaturationTrial {
   /**
    * Prepares a trial.
    *
-   * @param lab where the cluster runs
    * @param base an existing directory for the floor's files, on the file system of the lab
    * @param cell which cell; of flush class {@code none}
-   * @param underWay appends under way
    */
   public SaturationTrial(Lab lab, Path base, Cell cell, int underWay) {
     if (cell.flush() != Flush.NONE) {
@@ -71,7 +69,6 @@ public final class SaturationTrial {
    * @throws StartException when the cluster does not start
    * @throws TrialException when an append failed
    * @throws IOException when a floor failed
-   * @throws InterruptedException when the thread is interrupted
    */
   public Result run(Duration warmUp, Duration measured)
       throws StartException, TrialException, IOException, InterruptedException {

@@ -70,16 +70,7 @@ public record Shape(
         null);
   }
 
-  /**
-   * Over links as they are.
-   *
-   * @param ratePerSecond as above
-   * @param warmUp as above
-   * @param measured as above
-   * @param saturation as above
-   * @param resumeMax as above
-   * @param lossRecords as above
-   */
+  /** Over links as they are. */
   public Shape(
       double ratePerSecond,
       Duration warmUp,
@@ -105,17 +96,7 @@ public record Shape(
         rounds);
   }
 
-  /**
-   * Evenly spaced appends after the warm-up alone.
-   *
-   * @param ratePerSecond as above
-   * @param warmUp as above
-   * @param measured as above
-   * @param saturation as above
-   * @param resumeMax as above
-   * @param lossRecords as above
-   * @param linkDelay as above
-   */
+  /** Evenly spaced appends after the warm-up alone. */
   public Shape(
       double ratePerSecond,
       Duration warmUp,

@@ -106,12 +106,7 @@ public sealed interface Step {
       return name(cell.name(), event);
     }
 
-    /**
-     * The name of a cell's trials of an event.
-     *
-     * @param cell the cell's name
-     * @param event the event
-     */
+    /** The name of a cell's trials of an event. */
     static String name(String cell, DurabilityEvent event) {
       return "durability-" + cell + "-" + event.label();
     }
@@ -140,11 +135,7 @@ public sealed interface Step {
       return name(cell.name());
     }
 
-    /**
-     * The name of a cell's steps.
-     *
-     * @param cell the cell's name
-     */
+    /** The name of a cell's steps. */
     static String name(String cell) {
       return "slow-" + cell;
     }
@@ -167,11 +158,7 @@ public sealed interface Step {
       return name(cell.name());
     }
 
-    /**
-     * The name of a cell's steps.
-     *
-     * @param cell the cell's name
-     */
+    /** The name of a cell's steps. */
     static String name(String cell) {
       return "rate-" + cell;
     }

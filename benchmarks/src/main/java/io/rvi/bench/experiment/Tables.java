@@ -49,7 +49,6 @@ public final class Tables {
   /**
    * The table.
    *
-   * @param plan what was to be run
    * @param findings what it showed, possibly of a part
    */
   public static DecisionTable of(Plan plan, Findings findings) {

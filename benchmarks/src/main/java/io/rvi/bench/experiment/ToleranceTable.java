@@ -68,7 +68,6 @@ public record ToleranceTable(List<Row> rows) {
   /**
    * The table of a run.
    *
-   * @param plan what was to be run
    * @param findings what it showed, possibly of a part
    */
   public static ToleranceTable of(Plan plan, Findings findings) {

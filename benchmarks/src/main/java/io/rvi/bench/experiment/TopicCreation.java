@@ -24,11 +24,7 @@ public final class TopicCreation {
   /**
    * Creates a topic and returns when it has a leader.
    *
-   * @param client asks for it
-   * @param topic its name
-   * @param replicas of its partition
    * @throws TrialException with the last failure, when it did not come about in time
-   * @throws InterruptedException when the thread is interrupted
    */
   public static void await(LogClient client, String topic, int replicas)
       throws TrialException, InterruptedException {

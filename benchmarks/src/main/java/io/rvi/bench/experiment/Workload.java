@@ -44,12 +44,7 @@ public record Workload(Kind kind, Rhythm rhythm) {
     };
   }
 
-  /**
-   * Its arrivals.
-   *
-   * @param ratePerSecond the mean rate
-   * @param seed of what is drawn
-   */
+  /** Its arrivals. */
   public Arrivals arrivals(double ratePerSecond, long seed) {
     return switch (rhythm) {
       case CONSTANT -> new Arrivals.Constant(ratePerSecond);

@@ -1,17 +1,15 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.internal.analysis.RunData;
-import java.time.Duration;
-import io.rvi.bench.experiment.Shape;
-import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.experiment.Findings;
-import io.rvi.bench.internal.experiments.rate.RateExperiment;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rvi.bench.experiment.Findings;
+import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.RateFinding;
-import io.rvi.bench.experiment.RateTable;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.engine.Verdict;
+import io.rvi.bench.internal.experiments.rate.RateExperiment;
 import io.rvi.bench.report.Rederivation;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleShelf;
@@ -25,6 +23,7 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -99,8 +98,7 @@ final class RateRunTest {
 
   @Test
   void shouldTakeAClimbThatFailedForAnInvalidRun() {
-    
-    
+
     RateFinding failed = new RateFinding(CELL, 1, List.of(), "not level before 500/s");
 
     Verdict verdict = judged(List.of(failed));
@@ -142,7 +140,8 @@ final class RateRunTest {
   private static Verdict judged(List<RateFinding> sweeps) {
     Shape shape = new Shape(100, Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ZERO, 0);
     Plan plan = Plan.of("test", 1, 1, shape, List.of(), null);
-    Findings found = new Findings(List.of(), List.of(), List.of(), List.of(), List.of(), sweeps, true);
+    Findings found =
+        new Findings(List.of(), List.of(), List.of(), List.of(), List.of(), sweeps, true);
     Verdict verdict = new Verdict();
     new RateExperiment().judge(new RunData(plan, found, null), verdict);
     return verdict;

@@ -45,7 +45,8 @@ public final class SlowFindings {
   }
 
   /** One cluster on which a level lifted the median so far. */
-  public static SlowFinding one(Cell cell, SlowLevel level, long addedMs, Roles during, long lastedS) {
+  public static SlowFinding one(
+      Cell cell, SlowLevel level, long addedMs, Roles during, long lastedS) {
     SlowFinding.Times times =
         new SlowFinding.Times(
             0, 5 * ONE_S_NS, 5 * ONE_S_NS, (5 + lastedS) * ONE_S_NS, (6 + lastedS) * ONE_S_NS);

@@ -78,8 +78,6 @@ public record LoadFigures(long seed, boolean marksFigures) {
    * The median over forks, with a bootstrap interval where there are forks enough.
    *
    * @param forks what each showed
-   * @param value of one
-   * @param unit of the values
    */
   public <T> Figure median(List<T> forks, ToDoubleFunction<T> value, String unit) {
     if (forks.isEmpty()) {

@@ -42,9 +42,7 @@ public final class Tally {
   /**
    * Adds trials.
    *
-   * @param protocol of which
    * @param decided that could have contradicted the claim
-   * @param contradicting that did
    */
   public void add(Replication protocol, int decided, int contradicting) {
     trials.merge(protocol, decided, Integer::sum);

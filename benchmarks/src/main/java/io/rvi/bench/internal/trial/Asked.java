@@ -24,8 +24,6 @@ record Asked(Operation operation, Runnable end) implements Operation, AutoClosea
   /**
    * Prepares operations.
    *
-   * @param kind which
-   * @param cluster whose
    * @param log the partition, of the client that sends
    * @param payload of each record
    * @throws StartException when a consumer cannot be connected

@@ -100,11 +100,7 @@ public final class LoadedCluster implements AutoCloseable {
     return load.loop();
   }
 
-  /**
-   * Where faults happen to it.
-   *
-   * @param seed picks among equals
-   */
+  /** Where faults happen to it. */
   public Scene scene(long seed) {
     return new Scene(cluster, topic, PARTITION, new SplittableRandom(seed));
   }
@@ -112,7 +108,6 @@ public final class LoadedCluster implements AutoCloseable {
   /**
    * Waits until all replicas are in sync.
    *
-   * @param when for the message
    * @throws TrialException when they are not in time
    */
   public void awaitLevel(String when) throws TrialException {
@@ -122,9 +117,6 @@ public final class LoadedCluster implements AutoCloseable {
   /**
    * Waits until all replicas of a topic are in sync.
    *
-   * @param cluster whose
-   * @param topic which
-   * @param when for the message
    * @throws TrialException when they are not in time
    */
   public static void awaitLevel(Cluster cluster, String topic, String when) throws TrialException {
@@ -137,7 +129,6 @@ public final class LoadedCluster implements AutoCloseable {
    * @return the verdict and the load
    * @throws StartException when the reader cannot be connected
    * @throws IOException when the history can't be written or read
-   * @throws InterruptedException when the thread is interrupted
    */
   public Ended end() throws StartException, IOException, InterruptedException {
     LoadResult result = load.stop();

@@ -38,7 +38,6 @@ public final class Looks implements AutoCloseable {
     /**
      * Takes it.
      *
-     * @param partition as it was described
      * @param nowNs when the answer was there, by the clock of the looks
      * @return whether to go on looking
      */
@@ -48,8 +47,6 @@ public final class Looks implements AutoCloseable {
   /**
    * Starts to look.
    *
-   * @param cluster whose
-   * @param topic of one partition
    * @param betweenMs from the end of a look to the next, in milliseconds: looks cost the nodes time
    * @param clockNs the load's clock
    * @param seen hears of each look that had an answer

@@ -15,7 +15,6 @@ public interface StepWork {
   /**
    * Does it, and takes whatever fails for a finding.
    *
-   * @param work what to do
    * @return why it was not done to its end, in one line; null when it was
    */
   static @Nullable String failure(StepWork work) throws InterruptedException {

@@ -77,11 +77,9 @@ final class DurabilityTrial {
    * Prepares a trial.
    *
    * @param cluster on which; all its nodes are up
-   * @param step of which cell and event
    * @param records acknowledged before the others go down, and as many again after
    * @param resumeMax how long writes may take to resume, and the log to be read
    * @param directory where its files are written, existing
-   * @param seed of every choice
    */
   DurabilityTrial(
       Cluster cluster,

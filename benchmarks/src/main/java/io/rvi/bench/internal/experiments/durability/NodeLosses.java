@@ -36,7 +36,6 @@ final class NodeLosses {
   /**
    * Reads what nodes said.
    *
-   * @param cluster whose
    * @return null when no node has a log file
    */
   static @Nullable NodeLosses of(Cluster cluster) throws IOException {

@@ -36,8 +36,6 @@ record ByteCount(long records, long storedBytes, @Nullable Long sentBytes) {
   /**
    * Counts.
    *
-   * @param cluster whose
-   * @param log the partition under load
    * @return null when the log does not say how long it is, as one may not that was overloaded
    */
   static @Nullable ByteCount of(Cluster cluster, ReplicatedLog log)

@@ -38,10 +38,6 @@ public record Measured(Cell cell, String metric, List<Double> ms, List<String> d
    * Of a run.
    *
    * @param plan whose rules decide what disturbs a percentile
-   * @param findings what it showed
-   * @param cell which cell
-   * @param metric the percentile's name
-   * @param which the percentile
    */
   public static Measured of(
       Plan plan,

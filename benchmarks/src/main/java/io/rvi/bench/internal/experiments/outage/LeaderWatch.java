@@ -21,8 +21,6 @@ final class LeaderWatch implements AutoCloseable {
   /**
    * Starts to look.
    *
-   * @param cluster whose
-   * @param topic of one partition
    * @param epochBefore the epoch that is not to be waited for
    * @param clockNs the load's clock
    */

@@ -72,16 +72,12 @@ public final class OutageCluster implements AutoCloseable {
    * Starts a cluster and its load.
    *
    * @param lab where; the cluster is closed if this does not come to an end
-   * @param cell what
    * @param tuning what is to be changed of the cluster besides its settings
    * @param ratePerSecond of the load; an outage is resolved to its spacing
    * @param resumeMax how long writes may take to resume before an event is undone
-   * @param historyFile where every append is recorded
-   * @param seed picks among equals
    * @throws StartException when the cluster does not start
    * @throws TrialException when the topic can't be created
    * @throws IOException when the history can't be written
-   * @throws InterruptedException when the thread is interrupted
    */
   public static OutageCluster start(
       Lab lab,
@@ -116,12 +112,10 @@ public final class OutageCluster implements AutoCloseable {
   /**
    * Lets one event happen, measures it and undoes it.
    *
-   * @param event which
    * @return what it showed; void when it did not land or could not be done
    * @throws TrialException when the cluster is not level before or afterwards, or writes do not go
    *     on: no further trial would show anything
    * @throws StartException when a server does not start again
-   * @throws InterruptedException when the thread is interrupted
    */
   public OutageFinding.Trial trial(OutageEvent event)
       throws TrialException, StartException, InterruptedException {
@@ -253,7 +247,6 @@ public final class OutageCluster implements AutoCloseable {
    * @return the verdict and the load
    * @throws StartException when the reader cannot be connected
    * @throws IOException when the history can't be written or read
-   * @throws InterruptedException when the thread is interrupted
    */
   public LoadedCluster.Ended end() throws StartException, IOException, InterruptedException {
     return loaded.end();
@@ -297,7 +290,6 @@ public final class OutageCluster implements AutoCloseable {
   /**
    * Injects an event.
    *
-   * @param scene where
    * @throws LabException when it cannot be done now
    */
   private static Injected inject(OutageEvent event, Scene scene) {

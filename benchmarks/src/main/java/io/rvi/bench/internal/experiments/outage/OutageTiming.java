@@ -22,8 +22,6 @@ final class OutageTiming {
   /**
    * The outage of an event.
    *
-   * @param operations of the load, so far
-   * @param times of the event
    * @return null when no append was acknowledged before the event
    */
   static OutageFinding.@Nullable Gap of(OperationLog operations, OutageFinding.Times times) {

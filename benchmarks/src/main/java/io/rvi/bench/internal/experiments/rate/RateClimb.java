@@ -19,12 +19,7 @@ public final class RateClimb {
   // Grows only. Rates that are not of the ladder are the steps taken so far.
   private final NavigableMap<Integer, RungVerdict> tried = new TreeMap<>();
 
-  /**
-   * A climb before its first rate.
-   *
-   * @param ladder rates, ascending
-   * @param steps further rates after it
-   */
+  /** A climb before its first rate. */
   public RateClimb(List<Integer> ladder, int steps) {
     this.ladder = List.copyOf(ladder);
     this.steps = steps;
@@ -52,11 +47,7 @@ public final class RateClimb {
     return tried.keySet().stream().filter(this::isStep).count();
   }
 
-  /**
-   * Whether a rate is a step between two others.
-   *
-   * @param rate one that was offered
-   */
+  /** Whether a rate is a step between two others. */
   public boolean isStep(int rate) {
     return !ladder.contains(rate);
   }
@@ -65,7 +56,6 @@ public final class RateClimb {
    * Notes what became of a rate.
    *
    * @param rate which {@link #next} gave
-   * @param verdict on it
    */
   public void took(int rate, RungVerdict verdict) {
     if (tried.put(rate, verdict) != null) {
@@ -77,7 +67,6 @@ public final class RateClimb {
    * The highest rate that held, whatever became of lower ones: one of these that did not is chance,
    * as the cluster was offered more later and bore it.
    *
-   * @param verdicts by rate
    * @return null where none held
    */
   static @Nullable Integer highestHeld(NavigableMap<Integer, RungVerdict> verdicts) {

@@ -14,8 +14,6 @@ final class SlowTiming {
    * The appends of a time.
    *
    * @param operations of the load, which has ended
-   * @param fromNs its begin
-   * @param untilNs its end, not of it
    */
   static SlowFinding.Window window(OperationLog operations, long fromNs, long untilNs) {
     long[] responsesNs = new long[operations.size()];

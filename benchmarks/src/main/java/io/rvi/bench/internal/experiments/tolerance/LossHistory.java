@@ -39,8 +39,6 @@ record LossHistory(Cluster cluster, String topic, Path directory) {
   /**
    * Appends records and returns when all are acknowledged.
    *
-   * @param client appends them
-   * @param records how many
    * @param recordBytes of each
    * @throws TrialException when one is not acknowledged
    */
@@ -70,7 +68,6 @@ record LossHistory(Cluster cluster, String topic, Path directory) {
   /**
    * Reads what the directories of stopped replicas hold.
    *
-   * @param name of the reading
    * @param replicas whose; those that are left
    * @return acked records that none of them has
    */
@@ -95,9 +92,6 @@ record LossHistory(Cluster cluster, String topic, Path directory) {
   /**
    * Reads what the cluster serves.
    *
-   * @param name of the reading
-   * @param replicas those that run
-   * @param client reads
    * @param patience how long it may take
    * @return the verdict; {@code unavailable} is above 0 when the log was not served to its end
    */

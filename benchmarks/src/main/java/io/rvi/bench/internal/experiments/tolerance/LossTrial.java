@@ -59,11 +59,8 @@ public final class LossTrial {
    * Prepares a trial.
    *
    * @param cluster on which; all its nodes are up, and none will be afterwards
-   * @param cell which cell it is of
-   * @param shape how it is measured
    * @param variant in which order, and how, replicas are taken
    * @param directory where histories are written, existing
-   * @param seed of every choice
    */
   public LossTrial(
       Cluster cluster, Cell cell, Shape shape, LossVariant variant, Path directory, long seed) {
