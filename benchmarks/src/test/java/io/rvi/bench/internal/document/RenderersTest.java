@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/** Escaping in all three formats. */
 final class RenderersTest {
   private static final CitedFigure FIGURE = CitedFigure.of(FigureId.parse("x/cell/p50"), 2, "ms");
 

@@ -10,6 +10,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
+/** The outputs of one column declaration. */
 final class ColumnsTest {
   private record Trial(String cell, Figure time, @Nullable Integer lost) {}
 
