@@ -22,10 +22,12 @@ public final class SlowFindings {
 
   private SlowFindings() {}
 
+  /** A cell of a backend. */
   public static SlowLevel delay(long millis, int followers) {
     return new SlowLevel(SlowLevel.Kind.DELAY, millis, followers);
   }
 
+  /** A level that delays some followers. */
   public static Cell cell(String backend, int replicas) {
     return new Cell(backend, replicas, Flush.NONE, 64, Topology.PROCESSES, Map.of(), false);
   }
@@ -71,6 +73,7 @@ public final class SlowFindings {
     return Collections.nCopies(3, one(cell, level, addedMs, during, lastedS));
   }
 
+  /** Findings that hold only these clusters. */
   public static List<SlowFinding> three(Cell cell, SlowLevel level, long addedMs) {
     return three(cell, level, addedMs, QUIET, 10);
   }

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param scope which cells are loaded, and how often; null for all of them, as often as usual
  */
 public record Repetitions(int usual, Shape shape, @Nullable LoadScope scope) {
+  /** The repetitions of a plan. */
   public static Repetitions of(Plan plan) {
     return new Repetitions(plan.repetitions(), plan.shape(), plan.load());
   }
