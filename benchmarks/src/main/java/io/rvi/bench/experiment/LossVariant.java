@@ -1,10 +1,6 @@
 package io.rvi.bench.experiment;
 
-/**
- * How replicas are lost in a trial; repetitions go through these in turn.
- *
- * @see LossTrial
- */
+/** How replicas are lost in a trial; repetitions go through these in turn. */
 public enum LossVariant {
   /**
    * The acknowledging set dies at once; the leader's disk is lost first. Nobody is brought back.

@@ -22,12 +22,12 @@ public final class SlowFindings {
 
   private SlowFindings() {}
 
-  /** A cell of a backend. */
+  /** A level that delays some followers. */
   public static SlowLevel delay(long millis, int followers) {
     return new SlowLevel(SlowLevel.Kind.DELAY, millis, followers);
   }
 
-  /** A level that delays some followers. */
+  /** A cell of a backend. */
   public static Cell cell(String backend, int replicas) {
     return new Cell(backend, replicas, Flush.NONE, 64, Topology.PROCESSES, Map.of(), false);
   }
@@ -73,7 +73,7 @@ public final class SlowFindings {
     return Collections.nCopies(3, one(cell, level, addedMs, during, lastedS));
   }
 
-  /** Findings that hold only these clusters. */
+  /** Three clusters on which a level raised the median by the same time. */
   public static List<SlowFinding> three(Cell cell, SlowLevel level, long addedMs) {
     return three(cell, level, addedMs, QUIET, 10);
   }

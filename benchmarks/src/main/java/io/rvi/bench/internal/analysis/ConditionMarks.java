@@ -27,7 +27,7 @@ public final class ConditionMarks {
    * The warnings of some loads.
    *
    * @param what the loads are, in the plural
-   * @param marksFigures {@link Plan#marksFigures}; if false, the caller reports drift
+   * @param marksFigures {@code Plan.marksFigures}; if false, the caller reports drift
    */
   public static List<Warning> of(List<LoadFinding> loads, String what, boolean marksFigures) {
     Map<Mark, List<String>> details = new LinkedHashMap<>();

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 
 /**
  * Trials that could each have contradicted a claim of what always or never happens, and the verdict
- * that they carry by the rule of {@link Claims}. Those of all cells of a protocol count together,
+ * that they carry by the rule of {@code Claims}. Those of all cells of a protocol count together,
  * as such a claim is about each of them; those of one protocol say nothing of the other.
  */
 public final class Tally {

@@ -44,7 +44,7 @@ public final class PlanDraft {
     this.config = config;
   }
 
-  /** Plans a run, or throws a {@link ConfigException}. */
+  /** Plans a run, or throws a {@code ConfigException}. */
   public static PlannedRun plan(RunConfig config) {
     PlanDraft draft = new PlanDraft(config);
     for (Experiment one : Experiments.all()) {
