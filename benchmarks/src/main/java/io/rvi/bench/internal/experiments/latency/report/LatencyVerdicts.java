@@ -136,14 +136,15 @@ public final class LatencyVerdicts {
 
   /** One reason per cell and percentile whose repetitions differ among themselves. */
   public List<String> doubts() {
-    String form = "%s: NOISE: half of its repetitions are %s than the others at %s";
+
     return ratios.stream()
         .filter(Ratio::isNoise)
         // A noisy tail is left unjudged, but does not degrade the bundle.
         .filter(ratio -> !plan.marksFigures() || ratio.percentile().equals("p50"))
         .map(
             ratio ->
-                String.format(Locale.ROOT, form, ratio.cell(), verdict(ratio), ratio.percentile()))
+                (ratio.cell() + ": NOISE: half of its repetitions are " + verdict(ratio))
+                    + (" than the others at " + ratio.percentile()))
         .toList();
   }
 
