@@ -146,8 +146,12 @@ final class OutageClaims {
   }
 
   private static String words(Interval ratio) {
-    String format = "ratio of medians %.2f, 95 %% %.2f to %.2f";
-    return String.format(Locale.ROOT, format, ratio.estimate(), ratio.low(), ratio.high());
+    return String.format(
+        Locale.ROOT,
+        "ratio of medians %.2f, 95 %% %.2f to %.2f",
+        ratio.estimate(),
+        ratio.low(),
+        ratio.high());
   }
 
   private Claim equalDetection() {
