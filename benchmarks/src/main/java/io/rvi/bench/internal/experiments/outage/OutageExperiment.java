@@ -218,11 +218,11 @@ public final class OutageExperiment implements Experiment {
     return EVENT_S
         + (event.takesTheLeader() ? 0 : Estimates.UNNOTICED_S)
         + (event == OutageEvent.LEADER_STOP ? orderlyStop(cell) : 0)
-        + heal(cell, event)
+        + heal(event)
         + (resumes ? 0 : Estimates.seconds(shape.resumeMax()));
   }
 
-  private static double heal(Cell cell, OutageEvent event) {
+  private static double heal(OutageEvent event) {
     if (event == OutageEvent.ZOOKEEPER_QUORUM_LOST) {
       return ENSEMBLE_RESTART_S;
     }
