@@ -84,13 +84,6 @@ public record ExperimentChoice(
       followers = List.copyOf(followers);
       replicas = List.copyOf(replicas);
     }
-
-    /** How long all levels last on one cluster, with what each is compared with. */
-    Duration length() {
-      int levels = delays.size() * followers.size() + (pause.isZero() ? 0 : 1);
-      Duration before = time.dividedBy(2);
-      return time.plus(before).multipliedBy(levels).plus(linkCut).plus(before);
-    }
   }
 
   /**
@@ -108,11 +101,6 @@ public record ExperimentChoice(
     public Rate {
       rates = List.copyOf(rates);
       replicas = List.copyOf(replicas);
-    }
-
-    /** Appends of the longest load: at the highest of the rates. */
-    double appendsMax() {
-      return rates.get(rates.size() - 1) * (time.toMillis() / 1_000.0);
     }
   }
 
@@ -133,11 +121,7 @@ public record ExperimentChoice(
       return replicas.isEmpty() && repetitions == 0;
     }
 
-    /**
-     * Whether cells of a count are loaded.
-     *
-     * @param count of replicas
-     */
+    /** Whether cells of a count are loaded. */
     public boolean has(int count) {
       return replicas.isEmpty() || replicas.contains(count);
     }
@@ -152,11 +136,7 @@ public record ExperimentChoice(
     outageEventsElsewhere = outageEventsElsewhere.stream().map(String::strip).toList();
   }
 
-  /**
-   * Whether an experiment is made.
-   *
-   * @param kind which
-   */
+  /** Whether an experiment is made. */
   public boolean has(ExperimentKind kind) {
     return kinds.contains(kind);
   }
@@ -164,8 +144,6 @@ public record ExperimentChoice(
   /**
    * The values of {@code min.insync.replicas} at a replica count, ascending, each once; those above
    * the count are left out.
-   *
-   * @param replicas the count
    */
   public List<Integer> minInSyncAt(int replicas) {
     TreeSet<Integer> values = new TreeSet<>();

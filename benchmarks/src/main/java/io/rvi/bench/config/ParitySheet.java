@@ -1,5 +1,6 @@
 package io.rvi.bench.config;
 
+import io.rvi.bench.internal.backend.BackendPath;
 import io.rvi.bench.lab.JvmSpec;
 import io.rvi.bench.lab.Topology;
 import io.rvi.spi.CommonSettings;
@@ -62,13 +63,12 @@ public record ParitySheet(List<Row> rows) {
   /**
    * The sheet of a run.
    *
-   * @param config the run
    * @param backends those that it names, at least
    * @throws ConfigException when settings of a backend contradict each other
    */
   public static ParitySheet of(RunConfig config, Collection<LogBackend> backends) {
     Map<String, Map<ParityItem, String>> stated = new TreeMap<>();
-    for (LogBackend backend : backends) {
+    for (LogBackend backend : BackendPath.addTo(backends)) {
       if (config.grid().backends().contains(backend.name())) {
         stated.put(backend.name(), stated(config, backend));
       }
@@ -141,7 +141,6 @@ public record ParitySheet(List<Row> rows) {
   /**
    * The gate.
    *
-   * @param allowed items that may differ
    * @throws ConfigException naming each item that differs and is not allowed, its values, and what
    *     to do
    */

@@ -1,5 +1,6 @@
 package io.rvi.bench.experiment;
 
+import io.rvi.bench.internal.analysis.LoadFigures;
 import java.util.List;
 import java.util.Objects;
 
@@ -26,14 +27,9 @@ public record BytesTable(List<Row> rows) {
    */
   public record Row(String cell, int replicas, Figure stored, Figure sent) {}
 
-  /**
-   * The table.
-   *
-   * @param plan of the run
-   * @param findings of the run
-   */
+  /** The table. */
   public static BytesTable of(Plan plan, Findings findings) {
-    LoadFigures figures = new LoadFigures(plan.seed());
+    LoadFigures figures = new LoadFigures(plan);
     return new BytesTable(
         plan.cells().stream()
             .filter(cell -> !counts(findings, cell).isEmpty())
@@ -42,10 +38,7 @@ public record BytesTable(List<Row> rows) {
   }
 
   private static List<LoadBytes> counts(Findings findings, Cell cell) {
-    return findings.cells().stream()
-        .filter(finding -> finding.cell().equals(cell.name()))
-        .map(CellFinding::load)
-        .filter(Objects::nonNull)
+    return findings.of(cell, CellFinding::load).stream()
         .map(LoadFinding::bytes)
         .filter(Objects::nonNull)
         .toList();

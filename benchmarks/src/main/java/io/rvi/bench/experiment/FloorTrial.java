@@ -2,6 +2,9 @@ package io.rvi.bench.experiment;
 
 import io.rvi.api.LogClient;
 import io.rvi.api.ReplicatedLog;
+import io.rvi.bench.internal.analysis.Floors;
+import io.rvi.bench.internal.trial.ClusterWarmUp;
+import io.rvi.bench.internal.trial.Waiting;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.load.floor.Floor;
@@ -40,9 +43,7 @@ public final class FloorTrial {
   /**
    * Prepares a trial.
    *
-   * @param lab where the cluster runs
    * @param base an existing directory for the floor's files, on the file system of the lab
-   * @param cell which cell
    */
   public FloorTrial(Lab lab, Path base, Cell cell) {
     this.lab = lab;
@@ -58,7 +59,6 @@ public final class FloorTrial {
    * @throws StartException when the cluster does not start
    * @throws TrialException when an append failed
    * @throws IOException when a floor failed
-   * @throws InterruptedException when the thread is interrupted
    */
   public Result run(Duration warmUp, Duration measured)
       throws StartException, TrialException, IOException, InterruptedException {

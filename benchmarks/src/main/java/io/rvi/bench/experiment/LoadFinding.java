@@ -1,5 +1,6 @@
 package io.rvi.bench.experiment;
 
+import io.rvi.bench.internal.analysis.ConditionMarks;
 import io.rvi.bench.load.LoadResult;
 import io.rvi.bench.load.Outcome;
 import io.rvi.bench.load.OutcomeCounts;
@@ -138,26 +139,22 @@ public record LoadFinding(
    *
    * @param counted null when it was not
    */
-  LoadFinding with(@Nullable LoadBytes counted) {
+  public LoadFinding with(@Nullable LoadBytes counted) {
     return with(counted, ownNs, warmUp, throughputWarmUp);
   }
 
-  /**
-   * The same with the implementation's own time.
-   *
-   * @param quantilesNs as above
-   */
-  LoadFinding withOwn(@Nullable List<Long> quantilesNs) {
+  /** The same with the implementation's own time. */
+  public LoadFinding withOwn(@Nullable List<Long> quantilesNs) {
     return with(bytes, quantilesNs, warmUp, throughputWarmUp);
   }
 
   /** This finding with the warm-ups that preceded its loads. */
-  LoadFinding withWarmUp(WarmUpCurve latency, @Nullable WarmUpCurve throughput) {
+  public LoadFinding withWarmUp(WarmUpCurve latency, @Nullable WarmUpCurve throughput) {
     return with(bytes, ownNs, latency, throughput);
   }
 
   /** This finding with a rate that was judged round by round. */
-  LoadFinding withRate(double achieved, boolean missed) {
+  public LoadFinding withRate(double achieved, boolean missed) {
     return new LoadFinding(
         targetPerSecond,
         achieved,
@@ -205,15 +202,8 @@ public record LoadFinding(
         throughput);
   }
 
-  /**
-   * Of an open loop and what went before it.
-   *
-   * @param load the open loop
-   * @param throughputPerSecond as above
-   * @param throughputCounts as above
-   * @param conditions as above
-   */
-  static LoadFinding of(
+  /** Of an open loop and what went before it. */
+  public static LoadFinding of(
       LoadResult load,
       double throughputPerSecond,
       OutcomeCounts throughputCounts,

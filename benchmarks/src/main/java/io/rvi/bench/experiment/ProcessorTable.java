@@ -1,8 +1,8 @@
 package io.rvi.bench.experiment;
 
+import io.rvi.bench.internal.analysis.LoadFigures;
 import io.rvi.bench.load.Outcome;
 import java.util.List;
-import java.util.Objects;
 
 /**
  * What each cell took of the processors for an operation of its open loop.
@@ -31,14 +31,9 @@ public record ProcessorTable(List<Row> rows) {
    */
   public record Row(String cell, double perSecond, Figure nodes, Figure client, Figure waited) {}
 
-  /**
-   * The table.
-   *
-   * @param plan of the run
-   * @param findings of the run
-   */
+  /** The table. */
   public static ProcessorTable of(Plan plan, Findings findings) {
-    LoadFigures figures = new LoadFigures(plan.seed());
+    LoadFigures figures = new LoadFigures(plan);
     return new ProcessorTable(
         plan.cells().stream()
             .filter(cell -> !counted(findings, cell).isEmpty())
@@ -47,10 +42,7 @@ public record ProcessorTable(List<Row> rows) {
   }
 
   private static List<Load> counted(Findings findings, Cell cell) {
-    return findings.cells().stream()
-        .filter(finding -> finding.cell().equals(cell.name()))
-        .map(CellFinding::load)
-        .filter(Objects::nonNull)
+    return findings.of(cell, CellFinding::load).stream()
         .map(Load::of)
         .filter(load -> load.operations > 0 && load.nodesRanNs > 0)
         .toList();

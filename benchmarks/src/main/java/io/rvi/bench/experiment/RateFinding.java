@@ -1,5 +1,6 @@
 package io.rvi.bench.experiment;
 
+import io.rvi.bench.internal.experiments.rate.RateClimb;
 import java.util.List;
 import java.util.Locale;
 import java.util.NavigableMap;
@@ -44,7 +45,7 @@ public record RateFinding(String cell, int fork, List<Rung> rungs, @Nullable Str
    *
    * @param plan says the bound on the p99
    */
-  NavigableMap<Integer, RungVerdict> verdicts(RatePlan plan) {
+  public NavigableMap<Integer, RungVerdict> verdicts(RatePlan plan) {
     NavigableMap<Integer, RungVerdict> verdicts = new TreeMap<>();
     rungs.forEach(rung -> verdicts.put(rung.rate(), RungVerdict.of(rung.load(), plan)));
     return verdicts;
@@ -53,8 +54,6 @@ public record RateFinding(String cell, int fork, List<Rung> rungs, @Nullable Str
   /**
    * Whether these rates are a climb: each the one that the verdicts before it ask for and, where
    * nothing failed, up to its end. A rate left out could make a higher one look sustained.
-   *
-   * @param plan of the climb
    */
   public boolean isClimbOf(RatePlan plan) {
     RateClimb climb = new RateClimb(plan.ladder(), plan.steps());

@@ -1,5 +1,9 @@
 package io.rvi.bench.experiment;
 
+import io.rvi.bench.internal.analysis.CellWarnings;
+import io.rvi.bench.internal.analysis.ConditionMarks;
+import io.rvi.bench.internal.analysis.LoadFigures;
+import io.rvi.bench.internal.analysis.Warning;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.Outcome;
 import io.rvi.bench.load.Percentile;
@@ -106,7 +110,6 @@ public record RateTable(double latencyMaxMs, List<Row> rows, List<Sustained> sus
   /**
    * The table of a run.
    *
-   * @param plan what was to be run
    * @param findings what it showed, possibly of a part
    */
   public static RateTable of(Plan plan, Findings findings) {

@@ -3,6 +3,7 @@ package io.rvi.bench.experiment;
 import io.rvi.api.Flush;
 import io.rvi.api.LogClient;
 import io.rvi.api.ReplicatedLog;
+import io.rvi.bench.internal.trial.ClusterWarmUp;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.load.ClosedLoop;
@@ -47,10 +48,8 @@ public final class SaturationTrial {
   /**
    * Prepares a trial.
    *
-   * @param lab where the cluster runs
    * @param base an existing directory for the floor's files, on the file system of the lab
    * @param cell which cell; of flush class {@code none}
-   * @param underWay appends under way
    */
   public SaturationTrial(Lab lab, Path base, Cell cell, int underWay) {
     if (cell.flush() != Flush.NONE) {
@@ -70,7 +69,6 @@ public final class SaturationTrial {
    * @throws StartException when the cluster does not start
    * @throws TrialException when an append failed
    * @throws IOException when a floor failed
-   * @throws InterruptedException when the thread is interrupted
    */
   public Result run(Duration warmUp, Duration measured)
       throws StartException, TrialException, IOException, InterruptedException {

@@ -46,7 +46,8 @@ public sealed interface Step {
       cells = List.copyOf(cells);
     }
 
-    static LoadStep of(List<Cell> cells, int fork) {
+    /** The step for cells that share a cluster. */
+    public static LoadStep of(List<Cell> cells, int fork) {
       List<Cell> sorted =
           cells.stream().sorted(Comparator.comparingInt(Cell::replicas).reversed()).toList();
       return new LoadStep(sorted.get(0), fork, sorted);
@@ -105,12 +106,7 @@ public sealed interface Step {
       return name(cell.name(), event);
     }
 
-    /**
-     * The name of a cell's trials of an event.
-     *
-     * @param cell the cell's name
-     * @param event the event
-     */
+    /** The name of a cell's trials of an event. */
     static String name(String cell, DurabilityEvent event) {
       return "durability-" + cell + "-" + event.label();
     }
@@ -139,11 +135,7 @@ public sealed interface Step {
       return name(cell.name());
     }
 
-    /**
-     * The name of a cell's steps.
-     *
-     * @param cell the cell's name
-     */
+    /** The name of a cell's steps. */
     static String name(String cell) {
       return "slow-" + cell;
     }
@@ -166,11 +158,7 @@ public sealed interface Step {
       return name(cell.name());
     }
 
-    /**
-     * The name of a cell's steps.
-     *
-     * @param cell the cell's name
-     */
+    /** The name of a cell's steps. */
     static String name(String cell) {
       return "rate-" + cell;
     }

@@ -1,5 +1,6 @@
 package io.rvi.bench.experiment;
 
+import io.rvi.bench.internal.analysis.Predictions;
 import io.rvi.bench.model.Tolerance;
 import io.rvi.bench.stats.ZeroEvents;
 import java.util.List;
@@ -67,7 +68,6 @@ public record ToleranceTable(List<Row> rows) {
   /**
    * The table of a run.
    *
-   * @param plan what was to be run
    * @param findings what it showed, possibly of a part
    */
   public static ToleranceTable of(Plan plan, Findings findings) {
@@ -80,12 +80,9 @@ public record ToleranceTable(List<Row> rows) {
   }
 
   private static Row row(Cell cell, Findings findings, DecisionTable decision) {
-    List<CellFinding> own =
-        findings.cells().stream().filter(found -> found.cell().equals(cell.name())).toList();
-    List<CrashFinding> crashes =
-        own.stream().map(CellFinding::crash).filter(Objects::nonNull).toList();
-    List<LossFinding> losses =
-        own.stream().map(CellFinding::loss).filter(Objects::nonNull).toList();
+
+    List<CrashFinding> crashes = findings.of(cell, CellFinding::crash);
+    List<LossFinding> losses = findings.of(cell, CellFinding::loss);
     DecisionTable.Faults faults =
         decision.rows().stream()
             .filter(row -> row.cell().equals(cell.name()))

@@ -2,6 +2,7 @@ package io.rvi.bench.experiment;
 
 import io.rvi.api.LogClient;
 import io.rvi.api.NodeId;
+import io.rvi.bench.internal.trial.Waiting;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.spi.Capability;
 import java.time.Duration;
@@ -23,11 +24,7 @@ public final class TopicCreation {
   /**
    * Creates a topic and returns when it has a leader.
    *
-   * @param client asks for it
-   * @param topic its name
-   * @param replicas of its partition
    * @throws TrialException with the last failure, when it did not come about in time
-   * @throws InterruptedException when the thread is interrupted
    */
   public static void await(LogClient client, String topic, int replicas)
       throws TrialException, InterruptedException {
@@ -38,7 +35,7 @@ public final class TopicCreation {
    * Creates a topic on the first replicas of another and gives both the same leader, so that
    * warming one warms the other. A backend without reassignment keeps its own placement.
    */
-  static void awaitBeside(
+  public static void awaitBeside(
       Cluster cluster, LogClient client, String topic, int replicas, String other)
       throws TrialException, InterruptedException {
     await(client, topic, replicas);

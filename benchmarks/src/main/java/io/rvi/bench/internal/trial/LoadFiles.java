@@ -1,0 +1,25 @@
+package io.rvi.bench.internal.trial;
+
+import io.rvi.bench.experiment.RawFiles;
+import io.rvi.bench.experiment.Step;
+import io.rvi.bench.load.IntervalLog;
+import io.rvi.bench.load.LoadResult;
+import io.rvi.bench.load.OperationsFile;
+import java.io.IOException;
+import java.util.List;
+
+/**
+ * Writes the operations of an open loop into raw files: as an interval log, and one by one.
+ *
+ * @param load what became of them
+ * @param startEpochMs when the load began, wall clock
+ */
+public record LoadFiles(LoadResult load, long startEpochMs) {
+
+  /** Writes both files; {@code eventsNs} are the times of faults since the start of the load. */
+  public void write(RawFiles raw, Step step, String name, List<Long> eventsNs) throws IOException {
+    new IntervalLog(load.operations(), "write", startEpochMs, eventsNs)
+        .write(raw.file(step, name + ".hlog"));
+    OperationsFile.write(load.operations(), raw.file(step, name + ".csv.gz"));
+  }
+}

@@ -1,0 +1,187 @@
+package io.rvi.bench.internal.trial;
+
+import io.rvi.api.LogClient;
+import io.rvi.api.NodeId;
+import io.rvi.bench.check.Checker;
+import io.rvi.bench.check.HistoryClock;
+import io.rvi.bench.check.HistoryEvent;
+import io.rvi.bench.check.HistoryWriter;
+import io.rvi.bench.check.LogScan;
+import io.rvi.bench.check.RecordedProducer;
+import io.rvi.bench.experiment.AckAudit;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.CellCluster;
+import io.rvi.bench.experiment.TopicCreation;
+import io.rvi.bench.experiment.TrialException;
+import io.rvi.bench.lab.Cluster;
+import io.rvi.bench.lab.fault.Scene;
+import io.rvi.bench.load.Arrivals;
+import io.rvi.bench.load.LoadResult;
+import io.rvi.bench.load.OpenLoop;
+import io.rvi.bench.load.OpenLoopPlan;
+import io.rvi.bench.load.RunningLoad;
+import io.rvi.spi.StartException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.SplittableRandom;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A cluster under one open loop on one partition, for trials that come one after the other. Every
+ * append is in a history that is judged at the end.
+ */
+public final class LoadedCluster implements AutoCloseable {
+  /** The one partition. */
+  public static final int PARTITION = 0;
+
+  /** From the begin of the load to its first ack, and from restart to the first ack after it. */
+  public static final Duration SERVING_MAX = Duration.ofSeconds(30);
+
+  private static final int IN_FLIGHT_MAX = 100_000;
+
+  /** For the cluster to be level again after an event. */
+  public static final Duration LEVEL_MAX = Duration.ofSeconds(60);
+
+  private static final Duration READ_BACK_MAX = Duration.ofSeconds(60);
+
+  private final Cluster cluster;
+  private final String topic;
+  private final HistoryWriter history;
+  private final Path historyFile;
+  private final RecordedProducer producer;
+  private final RunningLoad load;
+  private final long startEpochMs;
+
+  /**
+   * An open loop.
+   *
+   * @param ratePerSecond appends a second
+   * @param max how long it goes on at the most: a session ends before or is at fault
+   */
+  public record Load(double ratePerSecond, Duration max) {}
+
+  /** Starts the load on a running cluster, which the caller closes. */
+  public LoadedCluster(
+      Cluster cluster, LogClient client, Cell cell, String topic, Load planned, Path historyFile)
+      throws TrialException, IOException, InterruptedException {
+    this.cluster = cluster;
+    this.topic = topic;
+    this.historyFile = historyFile;
+
+    TopicCreation.await(client, topic, cell.replicas());
+    List<String> replicas = cluster.nodes().stream().map(NodeId::toString).toList();
+    this.history =
+        new HistoryWriter(historyFile, new HistoryEvent.Begun(topic + "-" + PARTITION, replicas));
+    this.producer =
+        new RecordedProducer(
+            client.open(topic, PARTITION), 0, cell.recordBytes(), history, HistoryClock::nowNs);
+    OpenLoopPlan plan =
+        new OpenLoopPlan(
+            new Arrivals.Constant(planned.ratePerSecond()),
+            Duration.ZERO,
+            planned.max(),
+            IN_FLIGHT_MAX,
+            CellCluster.deadline(cell));
+    this.startEpochMs = System.currentTimeMillis();
+    this.load = RunningLoad.start(plan, index -> producer.append(HistoryClock.nowNs()));
+  }
+
+  /** The cluster under load. */
+  public Cluster cluster() {
+    return cluster;
+  }
+
+  /** The running load, whose clock times all events. */
+  public OpenLoop loop() {
+    return load.loop();
+  }
+
+  /** Where faults happen to it. */
+  public Scene scene(long seed) {
+    return new Scene(cluster, topic, PARTITION, new SplittableRandom(seed));
+  }
+
+  /**
+   * Waits until all replicas are in sync.
+   *
+   * @throws TrialException when they are not in time
+   */
+  public void awaitLevel(String when) throws TrialException {
+    awaitLevel(cluster, topic, when);
+  }
+
+  /**
+   * Waits until all replicas of a topic are in sync.
+   *
+   * @throws TrialException when they are not in time
+   */
+  public static void awaitLevel(Cluster cluster, String topic, String when) throws TrialException {
+    Clusters.awaitCaughtUp(cluster, topic, LEVEL_MAX, when);
+  }
+
+  /**
+   * Ends the load, reads everything back and judges it.
+   *
+   * @return the verdict and the load
+   * @throws StartException when the reader cannot be connected
+   * @throws IOException when the history can't be written or read
+   */
+  public Ended end() throws StartException, IOException, InterruptedException {
+    LoadResult result = load.stop();
+    producer.close();
+
+    try (history;
+        LogClient reader = cluster.connect("reader", Map.of())) {
+      // A scan that does not reach the end is in the history; what it lacks is then unavailable.
+      String unused =
+          new LogScan(history, HistoryClock::nowNs)
+              .live(
+                  reader.open(topic, PARTITION),
+                  "reader",
+                  Clusters.strongestRead(cluster),
+                  READ_BACK_MAX);
+    }
+    return new Ended(
+        AckAudit.of(Checker.check(historyFile)), result, new LoadFiles(result, startEpochMs));
+  }
+
+  /** A load that has ended, with the verdict on its history. */
+  public record Ended(AckAudit audit, LoadResult load, LoadFiles files) {}
+
+  /**
+   * Ends the load and its history.
+   *
+   * @throws IOException when the history could not be written to its end
+   */
+  @Override
+  public void close() throws IOException {
+    load.close();
+    producer.close();
+    history.close();
+  }
+
+  /** The progress line of a cluster that went through several events. */
+  public static String progress(
+      String events, long voids, @Nullable AckAudit audit, @Nullable String failure) {
+    return String.format(
+        Locale.ROOT,
+        "%s, %d of them void; %d of %d acked records lost%s",
+        events,
+        voids,
+        audit == null ? 0 : audit.lost(),
+        audit == null ? 0 : audit.acked(),
+        failure == null ? "" : "; FAILED: " + failure);
+  }
+
+  /** Waits until an append sent after {@code sinceNs} is acknowledged. */
+  public static void awaitAck(OpenLoop loop, long sinceNs, String otherwise)
+      throws TrialException, InterruptedException {
+    if (!Waiting.until(() -> loop.committedSince(sinceNs), SERVING_MAX)) {
+      throw new TrialException(otherwise + " within " + SERVING_MAX.toSeconds() + " s", null);
+    }
+  }
+}
