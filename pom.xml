@@ -64,13 +64,16 @@
     <gjf.version>1.28.0</gjf.version>
     <checkstyle.version>12.3.1</checkstyle.version>
 
-    <!-- Tests tagged "clusters" run whole clusters of processes for many minutes: profile clusters.
+    <!-- Tests tagged "slow" are fault suites and campaigns of up to a few minutes: profile slow.
+         Tests tagged "clusters" run whole clusters of processes for many minutes: profile clusters.
          Those tagged "nightly" take longer still: profile nightly. -->
     <tests.groups/>
     <!-- After so long a JVM of tests is taken to hang. -->
     <tests.seconds>1500</tests.seconds>
     <tests.forks>2</tests.forks>
-    <tests.excludedGroups>clusters,nightly</tests.excludedGroups>
+    <!-- C2 would take the cores from short tests without paying off. -->
+    <argLine>-XX:TieredStopAtLevel=1</argLine>
+    <tests.excludedGroups>slow,clusters,nightly</tests.excludedGroups>
   </properties>
 
   <dependencyManagement>
@@ -302,6 +305,13 @@
 
   <profiles>
     <profile>
+      <id>slow</id>
+      <properties>
+        <tests.groups>slow</tests.groups>
+        <tests.excludedGroups>clusters,nightly</tests.excludedGroups>
+      </properties>
+    </profile>
+    <profile>
       <id>clusters</id>
       <properties>
         <tests.groups>clusters</tests.groups>
@@ -315,6 +325,7 @@
         <tests.groups>nightly</tests.groups>
         <tests.forks>1</tests.forks>
         <tests.seconds>36000</tests.seconds>
+        <argLine/>
         <tests.excludedGroups/>
       </properties>
     </profile>

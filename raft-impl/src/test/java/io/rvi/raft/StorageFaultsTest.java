@@ -44,6 +44,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What becomes of a node whose disk was harmed while it was down, or hangs while it leads. */
+@Tag("slow")
 final class StorageFaultsTest {
   private static final String TOPIC = "t";
   private static final int RECORDS = 20;
@@ -121,7 +122,6 @@ final class StorageFaultsTest {
   /** The former leader loses the most and starts first. With 1, every replica loses a record. */
   @ParameterizedTest
   @ValueSource(ints = {0, 1})
-  @Tag("slow")
   void shouldRecoverTheLogOfTheMajorityAfterAllNodesCrash(int lostByFollowers) throws Exception {
     // given
     NodeId leader = leader();

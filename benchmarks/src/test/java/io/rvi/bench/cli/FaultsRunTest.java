@@ -26,12 +26,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.ServiceLoader;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs with a list of faults, small, of the in-memory backend and of a broken one. */
+@Tag("slow")
 final class FaultsRunTest {
   private static final String KILL =
       "faults: [{fault: kill, at: 400ms, for: 300ms, aim: leader}]\n";

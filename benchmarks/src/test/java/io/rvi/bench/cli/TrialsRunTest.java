@@ -18,11 +18,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.ServiceLoader;
 import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** A run of failures tolerated, outages and slow followers, small, of the in-memory backend. */
+@Tag("slow")
 final class TrialsRunTest {
   private final ByteArrayOutputStream err = new ByteArrayOutputStream();
 

@@ -16,12 +16,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 @SuppressWarnings("deprecation") // Also covers the released facade.
+@Tag("slow")
 class RunnerTest {
   private static final Shape SHORT =
       new Shape(

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,7 @@ import org.openqa.selenium.logging.LogType;
 import tools.jackson.databind.JsonNode;
 
 /** The page as people meet it: in a browser, wide and narrow, light, dark and on paper. */
+@Tag("slow")
 final class ReportInBrowserTest {
   private static final int WIDE = 1280;
   private static final int DRAWINGS = 9;

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Timeout;
  * acknowledged, by its flush class, is missing without a report; no damaged record is served; no
  * start fails without naming file and offset. Then the log goes on, and keeps what it has.
  */
+@Tag("slow")
 class DiskFaultCampaignTest {
   private static final Path DIRECTORY = Path.of("/data/p");
 

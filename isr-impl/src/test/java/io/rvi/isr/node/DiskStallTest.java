@@ -45,6 +45,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * The disk of a leader hangs while its network and its session are fine: reported of many systems.
  */
 @Timeout(150)
+@Tag("slow")
 class DiskStallTest {
   /** No machine that still gets anywhere is so busy that a session expires by itself. */
   private static final int SESSION_MS = 30_000;

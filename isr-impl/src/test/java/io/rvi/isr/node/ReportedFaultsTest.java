@@ -38,11 +38,13 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Faults that people reported of systems of this kind, against real nodes and a real ZooKeeper. */
+@Tag("slow")
 class ReportedFaultsTest {
   /** Short, as most tests wait for one to expire; a busy machine may expire some by itself. */
   private static final int SESSION_MS = 2_000;

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * That the tests of the protocol would notice if a rule were missing: each rule that was shown to
  * be needed is taken out of the source, and the result must be found to violate an invariant.
  */
+@Tag("slow")
 final class MutationTest {
   private static final Mutation NONE =
       Mutation.of(

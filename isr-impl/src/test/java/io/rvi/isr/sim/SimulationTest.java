@@ -8,10 +8,12 @@ import io.rvi.isr.protocol.TruncationStrategy;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("slow")
 final class SimulationTest {
   @ParameterizedTest(name = "{1} walks of {2} replicas from seed {0}")
   @CsvSource({"1, 1500, 3", "1000001, 1500, 5", "2000001, 400, 2", "3000001, 100, 1"})

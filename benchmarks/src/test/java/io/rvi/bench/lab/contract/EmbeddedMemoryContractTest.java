@@ -5,9 +5,11 @@ import io.rvi.contract.ContractClusters;
 import io.rvi.contract.LogContract;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The contract of backend memory in topology embedded: its nodes share this JVM's memory. */
+@Tag("slow")
 final class EmbeddedMemoryContractTest extends LogContract {
   @TempDir static Path base;
 

@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,6 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Replica counts that share one warm cluster. */
 @SuppressWarnings("deprecation") // Also covers the released facade.
+@Tag("slow")
 final class LatencyRunTest {
   private static final Duration SHORT = Duration.ofMillis(300);
   private static final Shape SHAPE =
