@@ -1,0 +1,23 @@
+package io.rvi.bench.overlap;
+
+import io.rvi.api.NodeId;
+import io.rvi.bench.lab.Party;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** The shape of the cluster and its clients, shared by the schedule and the load. */
+final class Layout {
+  static final String TOPIC = "overlap";
+  static final int PARTITIONS = 4;
+  static final int REPLICAS = 3;
+
+  /** One more than the replicas, so that a reassignment has somewhere to go. */
+  static final List<NodeId> NODES =
+      IntStream.rangeClosed(1, REPLICAS + 1).mapToObj(NodeId::new).toList();
+
+  static final List<Party> PRODUCERS =
+      List.of(Party.client("producer-0"), Party.client("producer-1"));
+  static final List<Party> READERS = List.of(Party.client("reader-0"), Party.client("reader-1"));
+
+  private Layout() {}
+}

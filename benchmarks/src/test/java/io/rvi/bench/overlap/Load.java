@@ -1,0 +1,115 @@
+package io.rvi.bench.overlap;
+
+import io.rvi.api.LogClient;
+import io.rvi.bench.check.Verdict;
+import io.rvi.bench.lab.Cluster;
+import io.rvi.bench.lab.Party;
+import io.rvi.bench.lab.Waits;
+import io.rvi.spi.StartException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+/** Drives the clients of all partitions at a fixed pace, whatever the cluster does. */
+final class Load implements AutoCloseable {
+  private static final long TICK_MS = 250;
+
+  /** Shorter than the longer outages, so that some appends end with an unknown outcome. */
+  private static final Map<String, String> SETTINGS = Map.of("request.deadline", "3s");
+
+  private final List<PartitionLoad> partitions = new ArrayList<>();
+  private final List<Client> clients = new ArrayList<>();
+  private final List<Future<?>> ticks = new ArrayList<>();
+  private final Map<String, Long> successesDuringFaults = new TreeMap<>();
+  private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+
+  Load(Cluster cluster, Path directory) throws IOException, StartException {
+    List<LogClient> producers = connect(cluster, Layout.PRODUCERS);
+    List<LogClient> readers = connect(cluster, Layout.READERS);
+    for (int partition = 0; partition < Layout.PARTITIONS; partition++) {
+      PartitionLoad load = new PartitionLoad(partition, directory, producers, readers);
+      partitions.add(load);
+      clients.addAll(load.clients());
+      ticks.add(
+          timer.scheduleWithFixedDelay(
+              load::tick, partition * TICK_MS / Layout.PARTITIONS, TICK_MS, TimeUnit.MILLISECONDS));
+    }
+  }
+
+  private static List<LogClient> connect(Cluster cluster, List<Party> parties)
+      throws StartException {
+    List<LogClient> connected = new ArrayList<>();
+    for (Party party : parties) {
+      connected.add(cluster.connect(party.name(), SETTINGS));
+    }
+    return connected;
+  }
+
+  void faultsBegan() {
+    clients.forEach(Client::startPhase);
+  }
+
+  void faultsEnding() {
+    clients.forEach(
+        client -> successesDuringFaults.merge(client.name(), client.successesInPhase(), Long::sum));
+  }
+
+  Map<String, Long> successesDuringFaults() {
+    return new TreeMap<>(successesDuringFaults);
+  }
+
+  /** Waits until a new request of every client has succeeded. */
+  void awaitProgress() throws Exception {
+    clients.forEach(Client::startPhase);
+    for (Client client : clients) {
+      Waits.until(
+          "progress of " + client.name(),
+          () -> {
+            requireNoUnexpectedFailure();
+            return client.successesInPhase() > 0;
+          });
+    }
+  }
+
+  private void requireNoUnexpectedFailure() throws Exception {
+    clients.forEach(Client::requireNoUnexpectedFailure);
+    for (Future<?> tick : ticks) {
+      if (tick.isDone() && !tick.isCancelled()) {
+        tick.get(); // Throws what ended the periodic task.
+      }
+    }
+  }
+
+  /** Stops sending and waits for the requests in flight. */
+  void stop() throws Exception {
+    timer.shutdown();
+    Waits.until("the load to stop", timer::isTerminated);
+    for (Client client : clients) {
+      Waits.until("the last request of " + client.name(), client::isIdle);
+    }
+    requireNoUnexpectedFailure();
+  }
+
+  List<Verdict> check(LogClient scanner) throws IOException, InterruptedException {
+    List<Verdict> verdicts = new ArrayList<>();
+    for (PartitionLoad partition : partitions) {
+      verdicts.add(partition.check(scanner));
+    }
+    return verdicts;
+  }
+
+  @Override
+  public void close() throws IOException {
+    timer.shutdownNow();
+    for (PartitionLoad partition : partitions) {
+      partition.close();
+    }
+  }
+}

@@ -1,0 +1,79 @@
+package io.rvi.bench.overlap;
+
+import io.rvi.bench.lab.ClusterSpec;
+import io.rvi.bench.lab.Lab;
+import io.rvi.bench.lab.Topology;
+import io.rvi.bench.lab.Wiring;
+import io.rvi.spi.Service;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The campaign on real processes. System properties select the backend, seed and length. */
+final class OverlappingFaultsTest {
+  static List<String> backends() {
+    return List.of(System.getProperty("campaign.backend", "isr,raft").split(",", -1));
+  }
+
+  @ParameterizedTest
+  @MethodSource("backends")
+  @Tag("clusters")
+  @Timeout(value = 1, unit = TimeUnit.HOURS)
+  void shouldSurviveAShortCampaign(String backend) throws IOException {
+    assertSurvives(backend, 40);
+  }
+
+  @ParameterizedTest
+  @MethodSource("backends")
+  @Tag("nightly")
+  @Timeout(value = 4, unit = TimeUnit.HOURS)
+  void shouldSurviveALongCampaign(String backend) throws IOException {
+    assertSurvives(backend, 200);
+  }
+
+  private static void assertSurvives(String backend, int defaultFaults) throws IOException {
+    int seed = property("campaign.seed", 1);
+    int faults = property("campaign.faults", defaultFaults);
+    boolean zooKeeper = Lab.backend(backend).services().contains(Service.ZOOKEEPER);
+    List<List<Step>> rounds = Schedule.generate(seed, faults, zooKeeper);
+    Path directory =
+        Files.createTempDirectory(
+            Files.createDirectories(Path.of("target", "campaign").toAbsolutePath()),
+            backend + "-seed" + seed + "-");
+    System.out.printf(
+        "-Dcampaign.backend=%s -Dcampaign.seed=%d -Dcampaign.faults=%d%n", backend, seed, faults);
+
+    Campaign.run(cluster(backend), rounds, directory).forEach(System.out::println);
+  }
+
+  private static ClusterSpec cluster(String backend) {
+    Map<String, String> settings =
+        new HashMap<>(Map.of("flush", "group", "leader.imbalance.check.interval", "10s"));
+    if (backend.equals("isr")) {
+      // With the default of 1, a wipe may destroy the only copy of an acknowledged record.
+      settings.put("min.insync.replicas", "2");
+    }
+    return ClusterSpec.of(backend, Layout.NODES.size(), Topology.PROCESSES)
+        .withWiring(Wiring.PROXIED)
+        .withSettings(settings)
+        .startingOften();
+  }
+
+  private static int property(String key, int fallback) {
+    String text = System.getProperty(key, Integer.toString(fallback));
+    try {
+      return Integer.parseInt(text);
+    } catch (NumberFormatException e) {
+      throw new IllegalArgumentException(
+          key + " must be a 32-bit integer, not \"" + text + "\"", e);
+    }
+  }
+}

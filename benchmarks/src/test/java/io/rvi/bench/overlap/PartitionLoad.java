@@ -1,0 +1,98 @@
+package io.rvi.bench.overlap;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rvi.api.Consistency;
+import io.rvi.api.LogClient;
+import io.rvi.bench.check.Checker;
+import io.rvi.bench.check.HistoryClock;
+import io.rvi.bench.check.HistoryEvent;
+import io.rvi.bench.check.HistoryWriter;
+import io.rvi.bench.check.LogScan;
+import io.rvi.bench.check.RecordedProducer;
+import io.rvi.bench.check.RecordedReader;
+import io.rvi.bench.check.Verdict;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+
+/** The producers, linearizable readers and history of one partition. */
+final class PartitionLoad implements AutoCloseable {
+  private static final int RECORD_BYTES = 128;
+  private static final int READ_BYTES = 64 << 10;
+
+  private final int partition;
+  private final Path file;
+  private final HistoryWriter history;
+  private final List<Client> producers = new ArrayList<>();
+  private final List<Client> readers = new ArrayList<>();
+
+  PartitionLoad(int partition, Path directory, List<LogClient> producing, List<LogClient> reading)
+      throws IOException {
+    String name = Layout.TOPIC + "-" + partition;
+    this.partition = partition;
+    this.file = directory.resolve(name + ".history");
+    // The final replicas are not known yet; Replication compares their disks instead.
+    this.history = new HistoryWriter(file, new HistoryEvent.Begun(name, List.of()));
+    for (LogClient client : producing) {
+      RecordedProducer producer =
+          new RecordedProducer(
+              client.open(Layout.TOPIC, partition),
+              producers.size(),
+              RECORD_BYTES,
+              history,
+              HistoryClock::nowNs);
+      producers.add(
+          new Client(
+              "producer " + producers.size() + " of " + name,
+              () -> producer.append(HistoryClock.nowNs())));
+    }
+    for (LogClient client : reading) {
+      RecordedReader reader =
+          new RecordedReader(
+              client.open(Layout.TOPIC, partition), readers.size(), history, HistoryClock::nowNs);
+      AtomicLong next = new AtomicLong();
+      readers.add(
+          new Client(
+              "reader " + readers.size() + " of " + name,
+              () ->
+                  reader
+                      .read(next.get(), READ_BYTES, Consistency.LINEARIZABLE)
+                      .thenAccept(batch -> next.set(batch.nextOffset()))));
+    }
+  }
+
+  /** Each producer appends twice, so that requests are pipelined, and each idle reader reads. */
+  void tick() {
+    producers.forEach(Client::send);
+    producers.forEach(Client::send);
+    readers.stream().filter(Client::isIdle).forEach(Client::send);
+  }
+
+  List<Client> clients() {
+    return Stream.concat(producers.stream(), readers.stream()).toList();
+  }
+
+  /** Adds the served log to the history and checks it. The clients must be idle. */
+  Verdict check(LogClient scanner) throws IOException, InterruptedException {
+    String problem =
+        new LogScan(history, HistoryClock::nowNs)
+            .live(
+                scanner.open(Layout.TOPIC, partition),
+                "scanner",
+                Consistency.LINEARIZABLE,
+                Duration.ofMinutes(1));
+    assertThat(problem).as("final scan of partition %d", partition).isEmpty();
+    history.close();
+    return Checker.check(file);
+  }
+
+  @Override
+  public void close() throws IOException {
+    history.close();
+  }
+}

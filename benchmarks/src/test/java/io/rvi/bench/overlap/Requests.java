@@ -1,0 +1,33 @@
+package io.rvi.bench.overlap;
+
+import io.rvi.api.ErrorCode;
+import io.rvi.api.LogException;
+import java.util.Set;
+import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
+
+/** Separates the failures that a fault explains from those that indicate a bug. */
+final class Requests {
+  /** No fault here damages a disk, deletes the topic or may take back an offset that was read. */
+  private static final Set<ErrorCode> UNEXPECTED =
+      Set.of(
+          ErrorCode.INTERNAL,
+          ErrorCode.STORAGE,
+          ErrorCode.UNKNOWN_TOPIC,
+          ErrorCode.UNKNOWN_PARTITION,
+          ErrorCode.OFFSET_OUT_OF_RANGE);
+
+  private Requests() {}
+
+  /** Returns false for an expected failure and throws for any other. */
+  static boolean succeeded(@Nullable Throwable failure) {
+    if (failure == null) {
+      return true;
+    }
+    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    if (cause instanceof LogException typed && !UNEXPECTED.contains(typed.code())) {
+      return false;
+    }
+    throw new AssertionError("no injected fault explains " + cause, failure);
+  }
+}
