@@ -7,12 +7,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
 import org.apache.ratis.util.CodeInjectionForTesting;
@@ -106,6 +113,42 @@ final class InterruptedVoterChangeTest {
 
     await(
         "an election, which recreates the appenders", () -> leader.getInfo().getCurrentTerm() > 2);
+  }
+
+  @Test
+  void shouldGiveUpOnAnUnresponsiveNewVoterUnderLoad() throws Exception {
+    RaftServer.Division leader = electDuringRemovalOfNode3();
+    ScheduledExecutorService load = Executors.newSingleThreadScheduledExecutor();
+    group.start(4, 1, 2).close();
+    try {
+      var writes = load.scheduleWithFixedDelay(() -> write(leader), 0, 50, TimeUnit.MILLISECONDS);
+
+      assertThatExceptionOfType(ExecutionException.class)
+          .isThrownBy(() -> group.configure(1, 1, 2, 4))
+          .withMessageContaining("NOPROGRESS");
+
+      group.start(3, 1, 2);
+      assertThat(group.configure(1, 1, 2, 3)).isTrue();
+      assertThat(writes.isDone()).as("a write failed").isFalse();
+    } finally {
+      load.shutdownNow();
+    }
+  }
+
+  private static void write(RaftServer.Division leader) {
+    RaftClientRequest request =
+        RaftClientRequest.newBuilder()
+            .setClientId(ClientId.randomId())
+            .setServerId(leader.getId())
+            .setGroupId(leader.getMemberId().getGroupId())
+            .setMessage(Message.valueOf("record"))
+            .setType(RaftClientRequest.writeRequestType())
+            .build();
+    try {
+      assertThat(leader.getRaftServer().submitClientRequest(request).isSuccess()).isTrue();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private RaftServer.Division electDuringRemovalOfNode3() throws Exception {

@@ -7,10 +7,12 @@ import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftGroupMemberId;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.TimeDuration;
+import org.apache.ratis.util.TimeoutExecutor;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -55,6 +57,37 @@ final class PacedAppender extends GrpcLogAppender {
     if (!isRunning()) {
       checks.rounds(this).ended(this); // It was stopped before it was noted.
     }
+    scheduleStagingCheck();
+  }
+
+  /**
+   * Ratis times out a new voter only while the group is idle, so under load an unresponsive one
+   * blocks every later voter change. This uses a timer because sending to it can block the
+   * appender.
+   */
+  private void scheduleStagingCheck() {
+    if (isStaging()) {
+      TimeoutExecutor.getInstance()
+          .onTimeout(
+              RaftServerConfigKeys.stagingTimeout(getServer().getRaftServer().getProperties()),
+              this::checkStaging,
+              LoggerFactory.getLogger(PacedAppender.class),
+              () -> this + ": can't check the progress of a new voter");
+    }
+  }
+
+  private void checkStaging() {
+    if (isStaging()) {
+      // Despite its name, this acknowledges nothing: it queues Ratis's check of the progress.
+      getLeaderState().onFollowerSuccessAppendEntries(getFollower());
+      scheduleStagingCheck();
+    }
+  }
+
+  private boolean isStaging() {
+    return isRunning()
+        && getLeaderState().isFollowerBootstrapping(getFollower())
+        && !followerIsVoter();
   }
 
   @Override
