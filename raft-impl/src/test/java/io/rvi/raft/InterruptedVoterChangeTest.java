@@ -90,6 +90,22 @@ final class InterruptedVoterChangeTest {
   }
 
   @Test
+  void shouldNotLetAPartlyRefilledReplicaElectAStaleCandidate() throws Exception {
+    RaftServer.Division joining = group.start(2, 1, 3);
+    var refill = configuration(List.of(), group.peers(1, 2, 3)).setInitializing(true);
+    refill
+        .addCommitInfosBuilder()
+        .setServer(group.peers(3).get(0).getRaftPeerProto())
+        .setCommitIndex(50);
+    assertThat(group.send(2, refill).get()).isZero();
+
+    assertThatExceptionOfType(StatusRuntimeException.class)
+        .isThrownBy(() -> group.requestVote(1, 2))
+        .withMessageContaining("STARTING");
+    assertThat(joining.getInfo().getCurrentTerm()).isEqualTo(1);
+  }
+
+  @Test
   void shouldNotKeepLeadingWithoutAnAppenderForAVoter() throws Exception {
     RaftServer.Division leader = group.start(1, 1, 2, 3);
     group.start(2, 1, 2, 3);

@@ -295,7 +295,11 @@ final class GroupCarrier {
    * be added again, and an unfinished removal may need its vote.
    */
   boolean endedAsNonVoter(GroupEntry entry) {
-    return hasEnded(entry) && !isGivenUp(entry) && !isVoter(entry);
+    // Ratis does this only to candidates and leaders. A closed follower has crashed.
+    return hasEnded(entry)
+        && !isGivenUp(entry)
+        && !isVoter(entry)
+        && division(entry).filter(replica -> !replica.getInfo().isFollower()).isPresent();
   }
 
   /** Whether this node is a voter according to its own log, which may be out of date. */

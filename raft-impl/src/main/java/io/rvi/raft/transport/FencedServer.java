@@ -5,12 +5,14 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.util.Collections;
 import java.util.Map;
 import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
@@ -35,6 +37,10 @@ final class FencedServer implements InvocationHandler {
 
   /** By instance, because the appends of a closed replica may never complete. */
   private final Map<RaftServer.Division, AppendFence> fences = new WeakHashMap<>();
+
+  /** The leader's term and the commit index that each joining replica heard of first. */
+  private final Map<RaftServer.Division, TermIndex> joinedAt =
+      Collections.synchronizedMap(new WeakHashMap<>());
 
   private FencedServer(RaftServer server) {
     this.server = server;
@@ -68,6 +74,16 @@ final class FencedServer implements InvocationHandler {
   private CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request) {
     try {
       RaftServer.Division replica = replica(request.getServerRequest());
+      if (request.getInitializing()) {
+        // Not getLeaderCommit(), which the leader clamps to the end of the batch.
+        request.getCommitInfosList().stream()
+            .mapToLong(CommitInfoProto::getCommitIndex)
+            .max()
+            .ifPresent(
+                index ->
+                    joinedAt.putIfAbsent(
+                        replica, TermIndex.valueOf(request.getLeaderTerm(), index)));
+      }
       return fence(replica).append(replica, request);
     } catch (IOException | IllegalStateException e) { // The latter: its log is not open.
       return CompletableFuture.failedFuture(e);
@@ -91,12 +107,19 @@ final class FencedServer implements InvocationHandler {
   /**
    * A replica that is joining or leaving refuses to vote until a leader contacts it, although the
    * election of that leader may need its vote. A heartbeat in its current term, which carries and
-   * commits nothing, ends that state. An empty replica may be a wiped one, and keeps refusing.
+   * commits nothing, ends that state. An empty replica may be a wiped one, and keeps refusing. One
+   * that is partly refilled may also have forgotten entries, so it votes only for a candidate that
+   * has everything committed before the refill.
    */
   private void enableVoting(RaftServer.Division replica, RequestVoteRequestProto request)
       throws IOException {
     TermIndex last = replica.getRaftLog().getLastEntryTermIndex();
-    if (last == null || last.compareTo(TermIndex.valueOf(request.getCandidateLastEntry())) > 0) {
+    TermIndex candidate = TermIndex.valueOf(request.getCandidateLastEntry());
+    if (last == null || last.compareTo(candidate) > 0) {
+      return;
+    }
+    TermIndex joined = joinedAt.getOrDefault(replica, last);
+    if (last.getIndex() < joined.getIndex() && candidate.compareTo(joined) < 0) {
       return;
     }
     RaftRpcRequestProto.Builder sender = request.getServerRequest().toBuilder();
