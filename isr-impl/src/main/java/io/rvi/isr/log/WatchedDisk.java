@@ -134,7 +134,8 @@ public final class WatchedDisk implements Disk {
       work.run();
     } catch (IOException e) {
       // Truncation and retention may close a segment during its fsync; the disk is not at fault.
-      if (!(e instanceof ClosedChannelException)) {
+      // A failed delete loses no data.
+      if (!(e instanceof ClosedChannelException) && !what.equals("delete")) {
         writeError = what + " " + where + " failed: " + e.getMessage();
       }
       throw e;

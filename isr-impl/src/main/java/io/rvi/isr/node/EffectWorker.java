@@ -302,7 +302,7 @@ final class EffectWorker {
           compared.ends());
     } else if (Set.copyOf(compared.ends().values()).size() > 1) {
       LOG.warn(
-          "{}: logs end at (offset@epoch) {}; {} leads with the most complete one",
+          "{}: logs end at (offset@epoch) {}; {} leads with the most complete one that is safe",
           partition,
           compared.ends(),
           compared.leader());

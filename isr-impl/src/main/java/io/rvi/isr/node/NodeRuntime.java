@@ -214,8 +214,9 @@ final class NodeRuntime {
    * effect; and a fetch is answered in its epoch (R1, R3).
    */
   private void diskHangs(String reason) {
-    disk.fail(reason);
+    // In this order, or an operation refused by the failed disk could pass for the cause.
     boolean first = noteFailed(reason);
+    disk.fail(reason);
     transport.beginClose();
     Membership leaving = membership;
     if (leaving != null) {
