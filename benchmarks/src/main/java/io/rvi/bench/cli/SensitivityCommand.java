@@ -2,8 +2,10 @@ package io.rvi.bench.cli;
 
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.report.RunJson;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
@@ -85,6 +87,9 @@ final class SensitivityCommand implements Callable<Integer> {
     if (variation.strip().startsWith("backendPath")) {
       throw new ConfigException(
           variation + ": cannot vary in one process; use rvi run and rvi compare");
+    }
+    if (PlanDraft.plan(config).plan().cells().stream().map(Cell::backend).distinct().count() == 1) {
+      throw new ConfigException(variation + ": one backend skips this experiment; see rvi plan");
     }
     return config;
   }

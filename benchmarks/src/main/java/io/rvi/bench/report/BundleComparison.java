@@ -90,9 +90,14 @@ public record BundleComparison(List<String> differences, List<Row> rows) {
   }
 
   private static Map<FigureId, double[]> forks(Bundle bundle) throws BundleException {
-    return bundle.has(RunJson.FINDINGS_PATH)
-        ? ForkLatencies.of(RunReport.parse(bundle, RunJson.FINDINGS_PATH, RunJson::findings))
-        : Map.of();
+    try {
+      return bundle.has(RunJson.FINDINGS_PATH)
+          ? ForkLatencies.of(RunJson.findings(bundle.read(RunJson.FINDINGS_PATH)))
+          : Map.of();
+    } catch (IllegalArgumentException e) {
+      throw new BundleException(
+          "bundle " + bundle.directory() + ": " + RunJson.FINDINGS_PATH + ": " + e.getMessage(), e);
+    }
   }
 
   private static @Nullable Comparison comparison(
@@ -136,6 +141,12 @@ public record BundleComparison(List<String> differences, List<Row> rows) {
       conditions.put(path, env.at("/" + path).asString("unknown"));
     }
 
+    String backends = "config/backends.json";
+    if (bundle.has(backends)) {
+      for (JsonNode jar : RunReport.parse(bundle, backends, Json::parse).path("backendPath")) {
+        conditions.put("backendPath/" + jar.path("name").asString(), jar.path("sha256").asString());
+      }
+    }
     return conditions;
   }
 }

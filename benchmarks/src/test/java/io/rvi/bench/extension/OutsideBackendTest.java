@@ -82,6 +82,8 @@ final class OutsideBackendTest {
         .contains(Sha256.of(jar), "IN_SYNC_SET", "UNDECLARED", "its client is throttled")
         .doesNotContain(temp.toString());
 
+    assertThat(bundle.read("report/report.html")).contains("backendPath=outside.jar");
+
     Files.delete(jar);
     rvi.run(0, "verify " + bundle.id());
     assertThat(rvi.run(0, "show " + bundle.id())).contains("undeclared");

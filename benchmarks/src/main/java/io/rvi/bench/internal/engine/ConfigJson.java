@@ -2,7 +2,9 @@ package io.rvi.bench.internal.engine;
 
 import io.rvi.bench.config.Assignment;
 import io.rvi.bench.config.RunKeys;
+import io.rvi.bench.internal.backend.BackendPath;
 import io.rvi.bench.result.Json;
+import java.util.ArrayList;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -27,6 +29,17 @@ public final class ConfigJson {
    * nothing of the figures; the file system is part of the environment.
    */
   static String writePublic(List<Assignment> assignments) {
-    return write(assignments.stream().filter(a -> !RunKeys.isPath(a.key())).toList());
+    List<Assignment> kept = new ArrayList<>();
+    for (Assignment a : assignments) {
+      if (!RunKeys.isPath(a.key())) {
+        kept.add(a);
+      } else if (a.key().equals("backendPath") && !BackendPath.entries().isEmpty()) {
+        // The command that repeats the run needs the jars' names.
+        List<String> names =
+            BackendPath.entries().stream().map(jar -> "" + jar.getFileName()).toList();
+        kept.add(new Assignment(a.key(), String.join(", ", names), a.origin(), a.meaning()));
+      }
+    }
+    return write(kept);
   }
 }

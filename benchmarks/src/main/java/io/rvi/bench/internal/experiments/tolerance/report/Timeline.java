@@ -116,6 +116,6 @@ record Timeline(ReportData data) {
     if (outage.value() != null) {
       return outage.shortText();
     }
-    return outage.note().startsWith("not asked") ? "not asked" : "no resume";
+    return outage.note().startsWith(ToleranceFigures.NOT_ASKED) ? "not asked" : "no resume";
   }
 }

@@ -14,6 +14,8 @@ import java.util.Locale;
 
 /** The figures of crash and loss trials. */
 public final class ToleranceFigures {
+  static final String NOT_ASKED = "not asked: writes had stopped before";
+
   private ToleranceFigures() {}
 
   /** Those of a row of the decision table. */
@@ -69,8 +71,6 @@ public final class ToleranceFigures {
   }
 
   private static String noOutage(CrashFinding.Kill kill) {
-    return kill.resumed() == null
-        ? "not asked: writes had stopped before"
-        : "writes did not resume by themselves";
+    return kill.resumed() == null ? NOT_ASKED : "writes did not resume by themselves";
   }
 }
