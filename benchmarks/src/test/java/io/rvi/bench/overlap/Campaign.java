@@ -81,14 +81,19 @@ final class Campaign {
     try (Load load = new Load(cluster, directory);
         Outages outages = new Outages(cluster, journal)) {
       awaitRecovery(load);
-      for (int round = 0; round < rounds.size(); round++) {
+      for (int round = 0; round < rounds.size() || needsAnother(round); round++) {
         journal.note("round " + (round + 1) + " of " + rounds.size());
-        play(rounds.get(round), outages, load);
+        play(rounds.get(round % rounds.size()), outages, load);
         outages.awaitRestarts();
         awaitRecovery(load);
       }
       return judge(load);
     }
+  }
+
+  /** In a short campaign, outages can defeat every transfer. Its rounds then repeat, once. */
+  private boolean needsAnother(int played) {
+    return played < 2 * rounds.size() && moves.awaitTransfers() == 0;
   }
 
   /** An outage is active from the first step of a round to its last. */
