@@ -28,6 +28,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real Ratis servers in the states that a failure during a voter change leaves behind. */
 @Tag("slow")
@@ -89,15 +91,18 @@ final class InterruptedVoterChangeTest {
         .withMessageContaining("STARTING");
   }
 
-  @Test
-  void shouldNotLetAPartlyRefilledReplicaElectAStaleCandidate() throws Exception {
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void shouldNotLetAPartlyRefilledReplicaElectAStaleCandidate(boolean addressedAsJoining)
+      throws Exception {
     RaftServer.Division joining = group.start(2, 1, 3);
-    var refill = configuration(List.of(), group.peers(1, 2, 3)).setInitializing(true);
+    var refill = configuration(List.of(), group.peers(1, 2, 3)).setInitializing(addressedAsJoining);
     refill
         .addCommitInfosBuilder()
         .setServer(group.peers(3).get(0).getRaftPeerProto())
         .setCommitIndex(50);
-    assertThat(group.send(2, refill).get()).isZero();
+    assertThat(group.send(2, refill).get()).as("acknowledged index").isEqualTo(-1);
+    assertThat(joining.getRaftLog().getNextIndex()).isOne();
 
     assertThatExceptionOfType(StatusRuntimeException.class)
         .isThrownBy(() -> group.requestVote(1, 2))

@@ -5,6 +5,7 @@ import static io.rvi.raft.node.GroupRecovery.unopened;
 import io.rvi.api.NodeId;
 import io.rvi.raft.config.RatisProperties;
 import io.rvi.raft.storage.LogDamage;
+import io.rvi.raft.storage.RefillMarker;
 import io.rvi.raft.wire.Names;
 import io.rvi.spi.Endpoint;
 import io.rvi.spi.NodeSpec;
@@ -183,6 +184,7 @@ final class GroupCarrier {
               + " lists it; restore it, or empty the node's data directory to replicate it again",
           null);
     }
+    discardUnfinishedRefill(entry, home);
     requireNewestSegment(entry, home);
     GroupRecovery.mendLog(entry, home);
     int partitions = Math.max(1, registry.entries().size() - 1); // One is the catalog.
@@ -193,6 +195,20 @@ final class GroupCarrier {
         GroupManagementRequest.newAdd(ClientId.randomId(), server.getId(), 0, group, false);
     manage(entry, request);
     note(entry.as(GroupEntry.State.CREATED));
+  }
+
+  private void discardUnfinishedRefill(GroupEntry entry, Path home) throws StartException {
+    RefillMarker marker = new RefillMarker(home);
+    if (marker.exists()) {
+      LOG.info("{}: group {} was only partly copied and starts again", spec.id(), entry.name());
+      try {
+        deleteTree(home.resolve("current"));
+        newest.forget(entry.id(spec.cluster()));
+        marker.delete();
+      } catch (IOException e) {
+        throw unopened(entry, home, e);
+      }
+    }
   }
 
   private void manage(GroupEntry entry, GroupManagementRequest request) throws StartException {

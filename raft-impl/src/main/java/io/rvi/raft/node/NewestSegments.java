@@ -3,6 +3,7 @@ package io.rvi.raft.node;
 import io.rvi.raft.storage.LogDamage;
 import io.rvi.raft.storage.SegmentFile;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -92,7 +93,11 @@ final class NewestSegments {
   /** A group was deleted; a look that comes later finds no file of it, and notes none. */
   synchronized void forget(RaftGroupId id) throws IOException {
     looked.remove(id);
-    Files.deleteIfExists(file(id));
+    if (Files.deleteIfExists(file(id))) {
+      try (FileChannel directory = FileChannel.open(marks)) {
+        directory.force(true);
+      }
+    }
   }
 
   private Path file(RaftGroupId id) {

@@ -5,14 +5,12 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
-import java.util.Collections;
 import java.util.Map;
 import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
-import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
@@ -36,11 +34,9 @@ final class FencedServer implements InvocationHandler {
   private final long timeoutNanos;
 
   /** By instance, because the appends of a closed replica may never complete. */
-  private final Map<RaftServer.Division, AppendFence> fences = new WeakHashMap<>();
+  private final Map<RaftServer.Division, Guards> guards = new WeakHashMap<>();
 
-  /** The leader's term and the commit index that each joining replica heard of first. */
-  private final Map<RaftServer.Division, TermIndex> joinedAt =
-      Collections.synchronizedMap(new WeakHashMap<>());
+  private record Guards(AppendFence fence, Refill refill) {}
 
   private FencedServer(RaftServer server) {
     this.server = server;
@@ -74,17 +70,8 @@ final class FencedServer implements InvocationHandler {
   private CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request) {
     try {
       RaftServer.Division replica = replica(request.getServerRequest());
-      if (request.getInitializing()) {
-        // Not getLeaderCommit(), which the leader clamps to the end of the batch.
-        request.getCommitInfosList().stream()
-            .mapToLong(CommitInfoProto::getCommitIndex)
-            .max()
-            .ifPresent(
-                index ->
-                    joinedAt.putIfAbsent(
-                        replica, TermIndex.valueOf(request.getLeaderTerm(), index)));
-      }
-      return fence(replica).append(replica, request);
+      Guards own = guards(replica);
+      return own.refill().append(replica, own.fence(), request);
     } catch (IOException | IllegalStateException e) { // The latter: its log is not open.
       return CompletableFuture.failedFuture(e);
     }
@@ -98,7 +85,7 @@ final class FencedServer implements InvocationHandler {
     RequestVoteReplyProto reply =
         request.getPreVote()
             ? server.requestVote(request)
-            : fence(replica).exclusively(() -> server.requestVote(request));
+            : guards(replica).fence().exclusively(() -> server.requestVote(request));
     // Ratis shuts down a candidate that is not a voter, even one that is waiting to be added.
     // Only the catalog decides when a replica is no longer needed.
     return reply.toBuilder().setShouldShutdown(false).build();
@@ -107,19 +94,14 @@ final class FencedServer implements InvocationHandler {
   /**
    * A replica that is joining or leaving refuses to vote until a leader contacts it, although the
    * election of that leader may need its vote. A heartbeat in its current term, which carries and
-   * commits nothing, ends that state. An empty replica may be a wiped one, and keeps refusing. One
-   * that is partly refilled may also have forgotten entries, so it votes only for a candidate that
-   * has everything committed before the refill.
+   * commits nothing, ends that state. An empty or partly refilled replica has forgotten any earlier
+   * promises, and keeps refusing.
    */
   private void enableVoting(RaftServer.Division replica, RequestVoteRequestProto request)
       throws IOException {
     TermIndex last = replica.getRaftLog().getLastEntryTermIndex();
     TermIndex candidate = TermIndex.valueOf(request.getCandidateLastEntry());
-    if (last == null || last.compareTo(candidate) > 0) {
-      return;
-    }
-    TermIndex joined = joinedAt.getOrDefault(replica, last);
-    if (last.getIndex() < joined.getIndex() && candidate.compareTo(joined) < 0) {
+    if (last == null || last.compareTo(candidate) > 0 || guards(replica).refill().isActive()) {
       return;
     }
     RaftRpcRequestProto.Builder sender = request.getServerRequest().toBuilder();
@@ -138,7 +120,8 @@ final class FencedServer implements InvocationHandler {
 
   private StartLeaderElectionReplyProto campaign(StartLeaderElectionRequestProto request)
       throws IOException {
-    return fence(replica(request.getServerRequest()))
+    return guards(replica(request.getServerRequest()))
+        .fence()
         .exclusively(() -> server.startLeaderElection(request));
   }
 
@@ -146,7 +129,8 @@ final class FencedServer implements InvocationHandler {
     return server.getDivision(ProtoUtils.toRaftGroupId(request.getRaftGroupId()));
   }
 
-  private synchronized AppendFence fence(RaftServer.Division replica) {
-    return fences.computeIfAbsent(replica, opened -> new AppendFence(timeoutNanos));
+  private synchronized Guards guards(RaftServer.Division replica) {
+    return guards.computeIfAbsent(
+        replica, opened -> new Guards(new AppendFence(timeoutNanos), new Refill()));
   }
 }

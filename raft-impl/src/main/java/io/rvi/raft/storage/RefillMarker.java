@@ -1,0 +1,49 @@
+package io.rvi.raft.storage;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * An empty file that exists while a joining replica has neither voted nor acknowledged an entry.
+ * Changes are durable on return.
+ *
+ * @param home the directory of the replica's group
+ */
+public record RefillMarker(Path home) {
+  /** Whether the log beside the marker is incomplete and must be discarded before it is opened. */
+  public boolean exists() {
+    return Files.exists(file());
+  }
+
+  /** Must precede the first write to the log. */
+  public void create() throws IOException {
+    Files.write(file(), new byte[0]);
+    force(home);
+  }
+
+  /** Must precede the first acknowledgement. The log is fsynced first, whatever the flush class. */
+  public void delete() throws IOException {
+    Path current = home.resolve("current");
+    if (Files.exists(current)) {
+      for (SegmentFile segment : SegmentFile.of(home)) {
+        force(segment.path());
+      }
+      force(current);
+    }
+    force(home);
+    Files.deleteIfExists(file());
+    force(home);
+  }
+
+  private Path file() {
+    return home.resolve("refilling-1");
+  }
+
+  private static void force(Path path) throws IOException {
+    try (FileChannel channel = FileChannel.open(path)) {
+      channel.force(true);
+    }
+  }
+}

@@ -1,0 +1,86 @@
+package io.rvi.raft.transport;
+
+import io.rvi.raft.storage.RefillMarker;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.concurrent.CompletableFuture;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.util.LifeCycle;
+
+/**
+ * Keeps a joining replica out of all quorums until it has the entries committed before it joined.
+ *
+ * <p>If its node was a voter before, a prefix of the log ends in a configuration that still says
+ * so. Under that configuration the replica could elect a stale leader, or itself. So during the
+ * refill it acknowledges nothing, does not vote and runs no election timer. It has then promised
+ * nothing, and a restart can safely discard the prefix. Thread-safe.
+ */
+final class Refill {
+  private volatile boolean active;
+  private long leaderTerm;
+  private long requiredIndex;
+
+  boolean isActive() {
+    return active;
+  }
+
+  CompletableFuture<AppendEntriesReplyProto> append(
+      RaftServer.Division replica, AppendFence fence, AppendEntriesRequestProto request)
+      throws IOException {
+    if (replica.getInfo().getLifeCycleState() == LifeCycle.State.STARTING) {
+      beginIfEmpty(replica);
+    }
+    if (!active) {
+      return fence.append(replica, request);
+    }
+    long required = requiredIndex(request);
+    return fence
+        .append(replica, request.toBuilder().setInitializing(true).build())
+        .thenApply(reply -> acknowledge(replica, reply, required));
+  }
+
+  private synchronized void beginIfEmpty(RaftServer.Division replica) throws IOException {
+    if (!active
+        && replica.getRaftConf().getPeer(replica.getId()) == null
+        && replica.getRaftLog().getLastEntryTermIndex() == null) {
+      marker(replica).create();
+      active = true;
+    }
+  }
+
+  /** Fixed for each leader, so that the refill also ends under load. */
+  private synchronized long requiredIndex(AppendEntriesRequestProto request) {
+    if (request.getLeaderTerm() > leaderTerm) {
+      leaderTerm = request.getLeaderTerm();
+      // The leader lists itself first. getLeaderCommit() is clamped to the end of the batch.
+      requiredIndex =
+          request.getCommitInfosCount() == 0 ? 0 : request.getCommitInfos(0).getCommitIndex();
+    }
+    return Math.max(0, requiredIndex);
+  }
+
+  private synchronized AppendEntriesReplyProto acknowledge(
+      RaftServer.Division replica, AppendEntriesReplyProto reply, long required) {
+    if (!active || reply.getResult() != AppendResult.SUCCESS) {
+      return reply;
+    }
+    if (reply.getMatchIndex() < required || !replica.getInfo().isAlive()) {
+      return reply.toBuilder().setMatchIndex(RaftLog.INVALID_LOG_INDEX).build();
+    }
+    try {
+      marker(replica).delete();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    active = false;
+    return reply;
+  }
+
+  private static RefillMarker marker(RaftServer.Division replica) {
+    return new RefillMarker(replica.getRaftStorage().getStorageDir().getRoot().toPath());
+  }
+}
