@@ -59,7 +59,7 @@ final class NodeRuntime {
   private final DiskWatch watch;
   private final Runnable stalled;
   private final CompletableFuture<Boolean> released = new CompletableFuture<>();
-  private @Nullable NodeStorage storage;
+  private volatile @Nullable NodeStorage storage;
   private volatile @Nullable Membership membership;
   private @Nullable ScheduledFuture<?> ticks;
   private volatile NodeStatus status = new NodeStatus(NodeStatus.State.RUNNING, "");
@@ -98,8 +98,13 @@ final class NodeRuntime {
       // The port first: it is cheap to find taken, and peers may dial as soon as we are known.
       transport.listen(spec.listen(), spec.cluster(), spec.id().value(), desk);
       NodeStorage opened =
-          onLoop(OPEN_MS_MAX, () -> NodeStorage.open(disk, spec, settings, bootToken, loop, pool));
-      storage = opened;
+          onLoop(
+              OPEN_MS_MAX,
+              () -> {
+                // Assigned on the loop, so that its lock is also released after a timeout.
+                storage = NodeStorage.open(disk, spec, settings, bootToken, loop, pool);
+                return storage();
+              });
       Membership joining =
           onLoop(
               STOP_MS_MAX,

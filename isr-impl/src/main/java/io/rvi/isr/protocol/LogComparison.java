@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -136,10 +137,20 @@ final class LogComparison {
         >= HighWatermark.required(config.minInsyncReplicas(), metadata.replicas().size());
   }
 
-  /** A replica that is not electable qualifies only if its log provably extends this one. */
+  /**
+   * A replica that is not electable qualifies only if it provably extends the best electable log.
+   */
   private boolean isMoreComplete(FetchRequest fetch) {
-    return COMPLETENESS.compare(end(fetch), ownEnd()) > 0
-        && (state.isElectable(fetch.follower()) || fetch.lastFetchedEpoch() == log.lastEpoch());
+    OffsetAndEpoch trusted =
+        fetches.values().stream()
+            .filter(other -> state.isElectable(other.follower()))
+            .map(LogComparison::end)
+            .reduce(ownEnd(), BinaryOperator.maxBy(COMPLETENESS));
+    if (state.isElectable(fetch.follower())) {
+      return COMPLETENESS.compare(end(fetch), ownEnd()) > 0;
+    }
+    return fetch.fetchOffset() > trusted.offset()
+        && (trusted.offset() == 0 || fetch.lastFetchedEpoch() == trusted.epoch());
   }
 
   private OffsetAndEpoch ownEnd() {

@@ -25,6 +25,11 @@ final class LogComparisonTest {
   private static Driver elected(int minInsync, PartitionState state, Member... live) {
     EpochHistory epochs = EpochHistory.recover(List.of(new OffsetAndEpoch(0, 2)), List.of(), 50);
     RecoveredLog log = new RecoveredLog(0, 50, 50, 0, epochs, new ProducerState(1, 1), 2);
+    return elected(log, minInsync, state, live);
+  }
+
+  private static Driver elected(
+      RecoveredLog log, int minInsync, PartitionState state, Member... live) {
     return new Driver(M1, log, config(minInsync, Flush.GROUP))
         .turn(
             new ReplicaEvent.Restarted(),
@@ -99,5 +104,26 @@ final class LogComparisonTest {
 
     assertThat(proposed(replica.pass(WAIT_MS)).leader()).isEqualTo(N2);
     assertThat(leads(replica)).isFalse();
+  }
+
+  @Test
+  void shouldYieldToAnyReplicaWithRecordsIfNoElectableLogHasAny() {
+    Driver replica = elected(emptyLog(), 1, state(N1, 4, M1), M1, M2).fetchedBy(M2, 1, 70, 2);
+
+    assertThat(proposed(replica).leader()).isEqualTo(N2);
+  }
+
+  @Test
+  void shouldPreferAnElectableLogToADivergentOneWithALaterEpoch() {
+    Driver replica = elected(emptyLog(), 1, state(N1, 4, M1, M2), M1, M2, M3);
+
+    replica.fetchedBy(M3, 1, 80, 3).fetchedBy(M2, 1, 70, 2);
+
+    assertThat(proposed(replica).leader()).isEqualTo(N2);
+  }
+
+  private static RecoveredLog emptyLog() {
+    EpochHistory none = EpochHistory.recover(List.of(), List.of(), 0);
+    return new RecoveredLog(0, 0, 0, 0, none, new ProducerState(1, 1), 2);
   }
 }
