@@ -32,7 +32,7 @@ public final class CommonSettings {
           SettingType.DURATION,
           "5000ms",
           "How long a disk operation may stall before the node gives up leadership. An"
-              + " ISR node then needs a restart.",
+              + " ISR node rejoins when the disk responds.",
           value -> value.toMillis() < 100 || value.toHours() > 1 ? "must be 100ms to 1h" : "");
 
   /** {@code record.bytes.max}. */

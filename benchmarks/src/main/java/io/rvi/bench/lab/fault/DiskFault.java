@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -38,6 +39,7 @@ record DiskFault(Kind kind, Aim aim) implements Fault {
   }
 
   private static final String PROBE = "disk-probe";
+  private static final Duration RECOVERY_MAX = Duration.ofSeconds(10);
 
   private static final String POWER_LOSS_NAME = "power-loss";
 
@@ -140,6 +142,7 @@ record DiskFault(Kind kind, Aim aim) implements Fault {
       switch (kind) {
         case STALL -> {
           disk.thaw();
+          awaitRecovery(node);
           restartIfFailed(node);
         }
         case FULL -> {
@@ -155,6 +158,15 @@ record DiskFault(Kind kind, Aim aim) implements Fault {
           cluster.start(node);
         }
         case POWER_LOSS -> throw new IllegalStateException("a power loss takes the node too");
+      }
+    }
+
+    /** A restart would hide a node's own recovery from a stall. */
+    private void awaitRecovery(NodeId node) {
+      long deadline = System.nanoTime() + RECOVERY_MAX.toNanos();
+      while (cluster.status(node).state() == NodeStatus.State.FAILED
+          && deadline - System.nanoTime() > 0) {
+        Pause.millis(50);
       }
     }
 
