@@ -45,7 +45,7 @@ public enum Preset {
           "warmup",
           "1s",
           "warmupMax",
-          "8min",
+          "12min",
           "duration",
           "12s",
           "saturation",
@@ -64,7 +64,7 @@ public enum Preset {
           // Intervals of percentiles need ten fresh clusters; crashes are counted.
           Map.entry("latencyReplicas", "3"),
           Map.entry("latencyRepetitions", "10"),
-          Map.entry("warmupMax", "8min"),
+          Map.entry("warmupMax", "12min"),
           // Three nodes of the majority log and the load generator leave half of two cores idle.
           Map.entry("ratePerSecond", "250"),
           Map.entry("warmup", "2500ms"),
@@ -90,7 +90,7 @@ public enum Preset {
           Map.entry("minInSync", "1, 2, majority"),
           Map.entry("repetitions", "5"),
           Map.entry("latencyRepetitions", "10"),
-          Map.entry("warmupMax", "8min"),
+          Map.entry("warmupMax", "12min"),
           Map.entry("ratePerSecond", "200"),
           Map.entry("warmup", "5s"),
           Map.entry("duration", "20s"),
@@ -165,7 +165,7 @@ public enum Preset {
               // At 250/s, five Raft nodes and the client can fill two cores.
               Map.entry("ratePerSecond", "150"),
               Map.entry("warmup", "600ms"),
-              Map.entry("warmupMax", "8min"),
+              Map.entry("warmupMax", "12min"),
               // The 3,000 appends that a p99 needs.
               Map.entry("duration", "20s"),
               Map.entry("saturation", "2250ms"),
