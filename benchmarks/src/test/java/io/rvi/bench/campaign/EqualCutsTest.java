@@ -67,7 +67,8 @@ class EqualCutsTest {
 
   private FaultTrialFinding run(String backend, Wiring wiring, FaultSchedule cuts)
       throws Exception {
-    ClusterSpec cluster = ClusterSpec.of(backend, 3, Topology.PROCESSES).withWiring(wiring);
+    ClusterSpec cluster =
+        ClusterSpec.of(backend, 3, Topology.PROCESSES).startingOften().withWiring(wiring);
     FaultTrialPlan plan = new FaultTrialPlan(cluster, cuts, LENGTH, 100, 64);
     try (Lab lab = Lab.open(directory.resolve("labs"))) {
       return new FaultTrial(plan, directory.resolve(wiring + ".history")).run(lab);

@@ -72,7 +72,8 @@ class ClientHangTest {
   void shouldNotKeepAProcessorBusyWhileThereIsNoLeader(String backend) throws Exception {
     // given processes, so that what this JVM uses is the client's
     try (Lab lab = Lab.open(directory);
-        Cluster cluster = lab.start(ClusterSpec.of(backend, 3, Topology.PROCESSES))) {
+        Cluster cluster =
+            lab.start(ClusterSpec.of(backend, 3, Topology.PROCESSES).startingOften())) {
       ReplicatedLog log = openTopic(cluster.connect("client", Map.of()), 3);
       assertThat(log.append(new byte[1]).get(60, TimeUnit.SECONDS).offset()).isZero();
       cluster.nodes().forEach(cluster::kill);

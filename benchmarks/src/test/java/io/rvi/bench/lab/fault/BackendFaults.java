@@ -62,6 +62,7 @@ abstract class BackendFaults {
     cluster =
         lab.start(
             ClusterSpec.of(backend, 3, Topology.PROCESSES)
+                .startingOften()
                 .withSettings(Map.of("leader.imbalance.check.interval", "0ms"))
                 .withWiring(Wiring.PROXIED)
                 .withVolumes(volumes ? Volumes.LOOP_MOUNTS : Volumes.DIRECTORIES));

@@ -44,6 +44,7 @@ class StubFaultsTest {
     cluster =
         lab.start(
             ClusterSpec.of("stub", 4, Topology.PROCESSES)
+                .startingOften()
                 .withWiring(Wiring.PROXIED)
                 .withVolumes(volumes ? Volumes.LOOP_MOUNTS : Volumes.DIRECTORIES));
     traffic = StubTraffic.start(cluster);
