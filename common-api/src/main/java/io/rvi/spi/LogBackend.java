@@ -45,6 +45,20 @@ public interface LogBackend {
     return ParityItem.ofCommon(settings);
   }
 
+  /** As {@link #effective(Settings)}, for a backend whose items depend on the cluster's size. */
+  default Map<ParityItem, String> effective(Settings settings, int nodes) {
+    return effective(settings);
+  }
+
+  /**
+   * The value in effect of each key that it can derive from other settings, as text by key.
+   *
+   * @throws SettingException when two settings contradict each other
+   */
+  default Map<String, String> derivedSettings(Settings settings, int nodes) {
+    return Map.of();
+  }
+
   /** The outside services that a cluster of it needs. */
   Set<Service> services();
 

@@ -1,6 +1,7 @@
 package io.rvi.isr;
 
 import io.rvi.api.Flush;
+import io.rvi.isr.node.NodeSettings;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.ParityItem;
 import io.rvi.spi.Settings;
@@ -16,9 +17,7 @@ final class IsrParity {
     if (settings.get(CommonSettings.FLUSH) == Flush.NONE) {
       stated.put(ParityItem.UNAWAITED_FSYNC, "left to the system until a segment is full");
     }
-    stated.put(
-        ParityItem.FAILURE_DETECTION,
-        CommonSettings.FAILURE_DETECTION.type().writer().apply(detection(settings)));
+    stated.put(ParityItem.FAILURE_DETECTION, detection(settings));
     stated.put(ParityItem.RETRIES, "until request.deadline");
     stated.put(ParityItem.LEADER_PLACEMENT, "the preferred leaders, spread evenly over nodes");
     stated.put(ParityItem.RETRY_PAUSE, "2 ms, doubling up to 100 ms");
@@ -28,10 +27,23 @@ final class IsrParity {
   }
 
   /** The mean detection that a session timeout T gives: 5/6 T and half a tick of ZooKeeper. */
-  private static Duration detection(Settings settings) {
+  private static String detection(Settings settings) {
     Duration tick = settings.get(IsrSettings.ZOOKEEPER_TICK);
     Duration session = IsrSettings.sessionTimeout(settings);
     long millis = Math.round(session.toNanos() / 1e6 * 5 / 6 + tick.toNanos() / 1e6 / 2);
-    return Duration.ofMillis(millis);
+    // A shorter lag limit evicts a dead follower before its session expires.
+    long lag = settings.get(IsrSettings.LAG_TIME_MAX).toMillis();
+    return millis + "ms" + (lag > 0 && lag < millis ? " but " + lag + "ms for followers" : "");
+  }
+
+  static Map<String, String> derived(Settings settings, int nodes) {
+    NodeSettings node = IsrSettings.ofNode(settings, nodes);
+    return Map.of(
+        IsrSettings.SESSION_TIMEOUT.key(),
+        node.sessionTimeout().toMillis() + "ms",
+        IsrSettings.LAG_TIME_MAX.key(),
+        node.replica().times().lagTimeMaxMs() + "ms",
+        IsrSettings.FETCH_WAIT_MAX.key(),
+        node.replica().times().fetchWaitMaxMs() + "ms");
   }
 }

@@ -61,6 +61,16 @@ public final class RaftBackend implements LogBackend {
   }
 
   @Override
+  public Map<ParityItem, String> effective(Settings settings, int nodes) {
+    return RaftParity.effective(settings, nodes);
+  }
+
+  @Override
+  public Map<String, String> derivedSettings(Settings settings, int nodes) {
+    return RaftParity.derived(settings, nodes);
+  }
+
+  @Override
   public Set<Service> services() {
     return Set.of();
   }

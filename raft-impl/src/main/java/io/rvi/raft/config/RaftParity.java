@@ -2,14 +2,19 @@ package io.rvi.raft.config;
 
 import io.rvi.api.Flush;
 import io.rvi.spi.CommonSettings;
+import io.rvi.spi.Endpoint;
 import io.rvi.spi.ParityItem;
+import io.rvi.spi.Setting;
+import io.rvi.spi.SettingType;
 import io.rvi.spi.Settings;
 import java.time.Duration;
 import java.util.Map;
+import java.util.TreeMap;
+import org.apache.ratis.conf.RaftProperties;
 
 /** What the settings of this backend come to, in the words that all backends share. */
 public final class RaftParity {
-  /** A cluster for which native timeouts are turned back into a detection time. */
+  /** The cluster size to assume when none is given. */
   private static final int NODES = 3;
 
   private RaftParity() {}
@@ -21,6 +26,11 @@ public final class RaftParity {
    * @return text by item
    */
   public static Map<ParityItem, String> effective(Settings settings) {
+    return effective(settings, NODES);
+  }
+
+  /** The items for a cluster size: more followers notice a dead leader sooner. */
+  public static Map<ParityItem, String> effective(Settings settings, int nodes) {
     Map<ParityItem, String> stated = ParityItem.ofCommon(settings);
     int entries = settings.get(RaftSettings.FORCE_SYNC_NUM);
     boolean isForced = !RaftSettings.FORCE_SYNC_NUM.defaultText().equals(Integer.toString(entries));
@@ -30,7 +40,7 @@ public final class RaftParity {
     if (settings.get(CommonSettings.FLUSH) == Flush.NONE) {
       stated.put(ParityItem.UNAWAITED_FSYNC, "queued after each write");
     }
-    stated.put(ParityItem.FAILURE_DETECTION, detection(settings));
+    stated.put(ParityItem.FAILURE_DETECTION, detection(settings, nodes));
     stated.put(ParityItem.RETRIES, "until request.deadline");
     stated.put(ParityItem.LEADER_PLACEMENT, "the preferred leaders, spread evenly over nodes");
     stated.put(
@@ -44,9 +54,9 @@ public final class RaftParity {
   }
 
   /** As the common setting has it, unless native timeouts say otherwise. */
-  private static String detection(Settings settings) {
+  private static String detection(Settings settings, int nodes) {
     Duration asked = settings.get(CommonSettings.FAILURE_DETECTION);
-    ElectionTimeouts derived = ElectionTimeouts.forDetection(asked, NODES);
+    ElectionTimeouts derived = ElectionTimeouts.forDetection(asked, nodes);
     Duration min = RatisProperties.orDerived(settings, RaftSettings.TIMEOUT_MIN, derived.min());
     Duration max = RatisProperties.orDerived(settings, RaftSettings.TIMEOUT_MAX, derived.max());
     if (min.equals(derived.min()) && max.equals(derived.max())) {
@@ -55,7 +65,31 @@ public final class RaftParity {
     if (!max.equals(min.multipliedBy(2))) {
       return "election timeouts of " + min.toMillis() + " to " + max.toMillis() + " ms";
     }
-    Duration found = Duration.ofMillis(Math.round(min.toMillis() * ElectionTimeouts.factor(NODES)));
+    Duration found = Duration.ofMillis(Math.round(min.toMillis() * ElectionTimeouts.factor(nodes)));
     return CommonSettings.FAILURE_DETECTION.type().writer().apply(found);
+  }
+
+  /** Reads the derived keys back from the properties that Ratis is given. */
+  public static Map<String, String> derived(Settings settings, int nodes) {
+    RaftProperties server = RatisProperties.server(settings, nodes, new Endpoint("localhost", 1));
+    RaftProperties client = RatisProperties.client(settings);
+    Map<String, String> values = new TreeMap<>();
+    for (Setting<?> setting : RaftSettings.all()) {
+      String text = server.get(setting.key(), client.get(setting.key()));
+      if (text != null && !RaftSettings.plain().contains(setting)) {
+        values.put(setting.key(), normalized(setting, text));
+      }
+    }
+    // Each node chooses this anew for every partition that it opens.
+    String segment = RaftSettings.SEGMENT_BYTES.key();
+    values.put(segment, settings.given().getOrDefault(segment, "derived per partition"));
+    return values;
+  }
+
+  private static <T> String normalized(Setting<T> setting, String ratis) {
+    T value = setting.parse(setting.type().equals(SettingType.BYTES) ? ratis + "B" : ratis);
+    return value.equals(setting.parse(setting.defaultText()))
+        ? setting.defaultText()
+        : setting.type().writer().apply(value);
   }
 }
