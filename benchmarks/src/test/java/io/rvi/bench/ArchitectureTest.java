@@ -2,13 +2,24 @@ package io.rvi.bench;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaField;
+import com.tngtech.archunit.core.domain.JavaMember;
+import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 @AnalyzeClasses(packages = "io.rvi.bench", importOptions = ImportOption.DoNotIncludeTests.class)
 final class ArchitectureTest {
@@ -198,4 +209,76 @@ final class ArchitectureTest {
           .should()
           .dependOnClassesThat()
           .resideInAPackage("org.jsoup..");
+
+  @ArchTest
+  static final ArchRule RELEASED_DATA_RUNS_AND_ANALYSES_NOTHING =
+      noClasses()
+          .that()
+          .resideInAPackage("..bench.experiment")
+          .should()
+          .dependOnClassesThat()
+          .haveNameMatching(
+              "java.util.concurrent.*|.*[.](Files|Cluster|ReplicatedLog|Floor|Bootstrap|ZeroEvents|LoadFigures)");
+
+  @ArchTest
+  static void onlyDeprecatedFacadesCallTrialsAndExperiments(JavaClasses all) {
+    assertThat(
+            released(all)
+                .flatMap(type -> type.getMethods().stream())
+                .filter(
+                    method ->
+                        method.getAccessesFromSelf().stream()
+                            .map(access -> access.getTargetOwner().getPackageName())
+                            .anyMatch(name -> name.matches(".*internal.(trial|experiments).*"))))
+        .isNotEmpty()
+        .allMatch(
+            method ->
+                method.isAnnotatedWith(Deprecated.class)
+                    || method.getOwner().isAnnotatedWith(Deprecated.class));
+  }
+
+  @ArchTest
+  static void releasedSignaturesNameNoInternalType(JavaClasses all) {
+    assertThat(
+            released(all)
+                .flatMap(ArchitectureTest::publicMembers)
+                .flatMap(member -> member.getAllInvolvedRawTypes().stream()))
+        .noneMatch(type -> type.getPackageName().contains(".internal"));
+  }
+
+  /** A public member cannot be withdrawn after a release, so adding one has to be deliberate. */
+  @ArchTest
+  static void releasedTypesExposeOnlyTheListedMembers(JavaClasses all) throws IOException {
+    assertThat(released(all).map(ArchitectureTest::api).filter(line -> line.contains(" ")))
+        .as("move new behaviour to an internal package, or list it in experiment-api.txt")
+        .containsExactlyInAnyOrderElementsOf(
+            Files.readAllLines(Path.of("src/test/resources/experiment-api.txt")));
+  }
+
+  /** A type and its public members, apart from record components and enum constants. */
+  private static String api(JavaClass type) {
+    return type.getName().substring(type.getPackageName().length() + 1)
+        + publicMembers(type)
+            .filter(member -> !(type.isEnum() && member instanceof JavaField))
+            .filter(
+                member ->
+                    !(type.isRecord()
+                        && member instanceof JavaMethod method
+                        && method.getParameters().isEmpty()
+                        && type.tryGetField(method.getName()).isPresent()))
+            .map(member -> " " + member.getName())
+            .filter(name -> !name.matches(" (equals|hashCode|toString|values|valueOf)"))
+            .sorted()
+            .collect(Collectors.joining());
+  }
+
+  private static Stream<JavaClass> released(JavaClasses all) {
+    return all.getPackage("io.rvi.bench.experiment").getClasses().stream()
+        .filter(type -> type.getModifiers().contains(JavaModifier.PUBLIC));
+  }
+
+  private static Stream<JavaMember> publicMembers(JavaClass type) {
+    return type.getMembers().stream()
+        .filter(member -> member.getModifiers().contains(JavaModifier.PUBLIC));
+  }
 }

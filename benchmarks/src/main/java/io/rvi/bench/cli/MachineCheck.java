@@ -2,7 +2,7 @@ package io.rvi.bench.cli;
 
 import io.rvi.bench.config.Preset;
 import io.rvi.bench.config.RunConfig;
-import io.rvi.bench.experiment.NoiseFloor;
+import io.rvi.bench.internal.engine.HarnessNoise;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.load.Calibration;
 import io.rvi.bench.load.Calibrator;
@@ -35,7 +35,7 @@ final class MachineCheck {
     Calibration found = new Calibrator(config.work(), bytes, each()).measure();
     Path scratch = Files.createTempDirectory("rvi-noise");
     try (Lab lab = Lab.open(config.work())) {
-      return found.withNoise(NoiseFloor.measure(lab, scratch, bytes).orElse(null));
+      return found.withNoise(HarnessNoise.measure(lab, scratch, bytes).orElse(null));
     } finally {
       delete(scratch);
     }

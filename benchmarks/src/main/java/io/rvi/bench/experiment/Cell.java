@@ -103,11 +103,6 @@ public record Cell(
     return declaration.protocol() != ReplicationProtocol.UNDECLARED;
   }
 
-  /** The same cell with or without replicas that are killed. */
-  public Cell withCrashes(boolean killed) {
-    return new Cell(backend, replicas, flush, recordBytes, topology, settings, killed, declaration);
-  }
-
   /** How many replicas must be in sync for an append, 1 where the backend has no such setting. */
   public int minInSync() {
     return Integer.parseInt(settings.getOrDefault(MIN_IN_SYNC, "1"));

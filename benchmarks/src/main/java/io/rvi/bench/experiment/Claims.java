@@ -2,7 +2,6 @@ package io.rvi.bench.experiment;
 
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.engine.ClaimJudge;
-import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 
@@ -47,16 +46,6 @@ public record Claims(List<Claim> claims) {
     public String words() {
       return name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
-
-    /** What parts that all have to hold make of a whole. */
-    public static Status ofAll(Collection<Status> parts) {
-      if (parts.contains(REFUTED)) {
-        return REFUTED;
-      }
-      return !parts.isEmpty() && parts.stream().allMatch(part -> part == CONFIRMED)
-          ? CONFIRMED
-          : INCONCLUSIVE;
-    }
   }
 
   /**
@@ -82,18 +71,9 @@ public record Claims(List<Claim> claims) {
     public Claim {
       data = List.copyOf(data);
     }
-
-    /** A claim on which the run has no data. */
-    public static Claim notRun(String id, String claim, String why) {
-      return new Claim(id, claim, Status.NOT_RUN, "", why, 0, List.of());
-    }
   }
 
-  /**
-   * Judges the claims of a run.
-   *
-   * @param findings what it showed, possibly of a part
-   */
+  /** Judges the claims of a run. */
   public static Claims of(Plan plan, Findings findings) {
     return ClaimJudge.of(new RunData(plan, findings, null));
   }

@@ -3,7 +3,6 @@ package io.rvi.bench.experiment;
 import io.rvi.api.NodeId;
 import io.rvi.bench.load.OutcomeCounts;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,14 +46,6 @@ public record CrashFinding(
       resumed++;
     }
     return resumed;
-  }
-
-  /** When replicas were killed, nanoseconds after the begin of the load. */
-  public List<Long> killsNs() {
-    Stream<Long> together = crowds == null ? Stream.of() : crowds.stream().map(Crowd::atMs);
-    return Stream.concat(kills.stream().map(Kill::atMs), together)
-        .map(atMs -> atMs * 1_000_000)
-        .toList();
   }
 
   private static int crowdsThatResumed(List<Crowd> crowds) {

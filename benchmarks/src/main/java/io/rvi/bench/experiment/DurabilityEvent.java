@@ -2,7 +2,6 @@ package io.rvi.bench.experiment;
 
 import io.rvi.api.Flush;
 import java.util.Locale;
-import java.util.Map;
 
 /** What happens to replicas after they have acknowledged records, and what may be lost by it. */
 public enum DurabilityEvent {
@@ -58,15 +57,6 @@ public enum DurabilityEvent {
     return this != UNCLEAN_ELECTION && this != TRUNCATION;
   }
 
-  /** The settings that the event is about, over those of its cell. */
-  public Map<String, String> settings() {
-    return switch (this) {
-      case UNCLEAN_ELECTION -> Map.of("unclean.leader.election.enable", "true");
-      case TRUNCATION -> Map.of("truncation", "high-watermark");
-      default -> Map.of();
-    };
-  }
-
   /**
    * Whether it says something of a cell. A leader alone acknowledges in an in-sync set only; what a
    * setting shows that has nothing to do with disks is shown without an fsync.
@@ -81,18 +71,6 @@ public enum DurabilityEvent {
               inSync && cell.minInSync() == 1 && cell.flush() == Flush.NONE;
         };
     return isMet && cell.replicas() >= replicasMin;
-  }
-
-  /**
-   * How many replicas acknowledge the records that count, the leader among them; the others are
-   * down meanwhile.
-   */
-  public int acknowledging(Cell cell) {
-    return switch (this) {
-      case FOLLOWER, LEADER, ALL, TRUNCATION -> cell.replicas();
-      case ACK_SET, ACKER_WITH_LAGGARDS -> cell.replicas() / 2 + 1;
-      case LAST_STANDING, UNCLEAN_ELECTION -> 1;
-    };
   }
 
   /**

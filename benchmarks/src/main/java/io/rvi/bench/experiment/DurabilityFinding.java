@@ -3,7 +3,6 @@ package io.rvi.bench.experiment;
 import io.rvi.api.NodeId;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,7 +67,6 @@ public record DurabilityFinding(
       @Nullable Long nodesCountLost,
       @Nullable Long nodesCountCut,
       List<String> remarks) {
-    private static final Set<String> OF_LOSS = Set.of("LOST", "DIVERGED");
 
     /** Copies the collections. */
     public Trial {
@@ -86,14 +84,6 @@ public record DurabilityFinding(
               || nodesCountCut == null
               || (nodesCountLost <= countedLost && countedLost <= nodesCountCut);
       return audit.lost() == countedLost && nodesAgree;
-    }
-
-    /**
-     * Whether the checker found anything broken that a loss does not bring about: a log that lost
-     * its end uses the lost records' offsets again, so that acknowledgements disagree on them.
-     */
-    boolean isBrokenBeyondLoss() {
-      return audit.violations().keySet().stream().anyMatch(kind -> !OF_LOSS.contains(kind));
     }
   }
 }

@@ -1,14 +1,8 @@
 package io.rvi.bench.experiment;
 
 import io.rvi.bench.experiment.DurabilityEvent.Promise;
-import io.rvi.bench.stats.ZeroEvents;
-import java.util.ArrayList;
+import io.rvi.bench.internal.experiments.durability.DurabilityTables;
 import java.util.List;
-import java.util.Locale;
-import java.util.Objects;
-import java.util.OptionalDouble;
-import java.util.function.Function;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,96 +78,10 @@ public record DurabilityTable(List<Row> rows) {
   /**
    * The table of a run.
    *
-   * @param plan what was to be run
-   * @param findings what it showed, possibly of a part
+   * @deprecated use {@code Derived.of}
    */
+  @Deprecated
   public static DurabilityTable of(Plan plan, Findings findings) {
-    DurabilityPlan durability = plan.durability();
-    List<Row> rows = new ArrayList<>();
-    if (durability != null) {
-      for (Cell cell : durability.cells()) {
-        for (DurabilityEvent event : durability.events()) {
-          List<DurabilityFinding> own =
-              findings.durability().stream()
-                  .filter(found -> found.cell().equals(cell.name()) && found.event() == event)
-                  .toList();
-          if (!own.isEmpty()) {
-            rows.add(row(cell, event, own));
-          }
-        }
-      }
-    }
-    return new DurabilityTable(rows);
-  }
-
-  /**
-   * Whether a trial broke what is promised: anything at all where records were to be kept, else
-   * anything beyond a loss.
-   *
-   * @param promise of it
-   * @param trial what it showed
-   */
-  static boolean isBroken(Promise promise, DurabilityFinding.Trial trial) {
-    return promise == Promise.KEPT
-        ? !trial.audit().violations().isEmpty()
-        : trial.isBrokenBeyondLoss();
-  }
-
-  private static Row row(Cell cell, DurabilityEvent event, List<DurabilityFinding> own) {
-    List<DurabilityFinding.Trial> trials =
-        own.stream().map(DurabilityFinding::trial).filter(Objects::nonNull).toList();
-    Promise promise = event.promise(cell);
-    int losing = count(trials, trial -> trial.audit().lost() > 0);
-    return new Row(
-        cell.name(),
-        cell.backend(),
-        cell.flush().name().toLowerCase(Locale.ROOT),
-        event,
-        promise,
-        trials.size(),
-        own.size() - trials.size(),
-        trials.stream().mapToLong(trial -> trial.audit().acked()).sum(),
-        trials.stream().mapToLong(trial -> trial.audit().lost()).sum(),
-        trials.stream().mapToLong(trial -> trial.audit().lost()).max().orElse(0),
-        losing,
-        trials.stream().mapToLong(DurabilityFinding.Trial::countedLost).sum(),
-        sumOfSaid(trials, DurabilityFinding.Trial::nodesCountLost),
-        sumOfSaid(trials, DurabilityFinding.Trial::nodesCountCut),
-        count(trials, trial -> !trial.countsAgree()),
-        trials.stream().mapToLong(trial -> trial.audit().unavailable()).sum(),
-        count(trials, DurabilityFinding.Trial::served),
-        count(trials, trial -> trial.outageMs() != null),
-        count(trials, trial -> Boolean.TRUE.equals(trial.servedWithoutRest())),
-        count(trials, trial -> trial.servedWithoutRest() != null),
-        medianOutageMs(trials),
-        count(trials, trial -> isBroken(promise, trial)),
-        trials.isEmpty() || losing > 0 ? null : ZeroEvents.upperBound95(trials.size()));
-  }
-
-  private static int count(
-      List<DurabilityFinding.Trial> trials, Predicate<DurabilityFinding.Trial> which) {
-    return (int) trials.stream().filter(which).count();
-  }
-
-  private static @Nullable Long sumOfSaid(
-      List<DurabilityFinding.Trial> trials,
-      Function<DurabilityFinding.Trial, @Nullable Long> count) {
-    List<Long> said = trials.stream().map(count).filter(Objects::nonNull).toList();
-    return said.isEmpty() ? null : (Long) said.stream().mapToLong(Long::longValue).sum();
-  }
-
-  private static @Nullable Double medianOutageMs(List<DurabilityFinding.Trial> trials) {
-    double[] sorted =
-        trials.stream()
-            .map(DurabilityFinding.Trial::outageMs)
-            .filter(Objects::nonNull)
-            .mapToDouble(Long::doubleValue)
-            .sorted()
-            .toArray();
-    OptionalDouble median =
-        sorted.length == 0
-            ? OptionalDouble.empty()
-            : OptionalDouble.of((sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2);
-    return median.isPresent() ? median.getAsDouble() : null;
+    return DurabilityTables.of(plan, findings);
   }
 }

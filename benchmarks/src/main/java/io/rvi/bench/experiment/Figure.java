@@ -1,9 +1,6 @@
 package io.rvi.bench.experiment;
 
-import io.rvi.bench.stats.Bootstrap;
-import io.rvi.bench.stats.Interval;
 import io.rvi.bench.stats.Mark;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -33,11 +30,6 @@ public record Figure(
     int forks,
     String remark,
     List<Mark> marks) {
-  /** Fewer trials than this carry no interval. */
-  private static final int TRIALS_FOR_INTERVAL = 5;
-
-  /** Nor do trials on fewer clusters: what these differ by would not be in it. */
-  private static final int CLUSTERS_FOR_INTERVAL = 2;
 
   /** Checks that every number is finite. */
   public Figure {
@@ -59,55 +51,12 @@ public record Figure(
     this(value, unit, low, high, atLeast, forks, remark, List.of());
   }
 
-  /**
-   * A value without an interval.
-   *
-   * @param forks the fresh clusters it was measured on
-   */
+  /** A value without an interval. */
   public static Figure of(double value, String unit, int forks) {
     return new Figure(value, unit, null, null, false, forks, "");
   }
 
-  /**
-   * The median of trials, with an interval where there are enough of them.
-   *
-   * @param values one for each trial, finite, in any order
-   */
-  public static Figure median(double[] values, long seed, String unit) {
-    if (values.length == 0) {
-      return missing(unit, "not seen in any trial");
-    }
-    double[] sorted = values.clone();
-    Arrays.sort(sorted);
-    Interval interval = new Bootstrap(seed).median(sorted);
-    return values.length < TRIALS_FOR_INTERVAL
-        ? of(interval.estimate(), unit, values.length)
-        : new Figure(
-            interval.estimate(), unit, interval.low(), interval.high(), false, values.length, "");
-  }
-
-  /**
-   * The median of trials that share clusters, with an interval where there are enough of both.
-   *
-   * @param clusters the trials of each cluster, finite, in any order; none empty
-   */
-  static Figure medianOfTrials(double[][] clusters, long seed, String unit) {
-    int trials = Arrays.stream(clusters).mapToInt(cluster -> cluster.length).sum();
-    if (trials == 0) {
-      return missing(unit, "not seen in any trial");
-    }
-    Interval interval = new Bootstrap(seed).medianOfTrials(clusters);
-    return trials < TRIALS_FOR_INTERVAL || clusters.length < CLUSTERS_FOR_INTERVAL
-        ? of(interval.estimate(), unit, trials)
-        : new Figure(interval.estimate(), unit, interval.low(), interval.high(), false, trials, "");
-  }
-
-  /**
-   * A lower bound.
-   *
-   * @param value finite; the true value is this or more
-   * @param forks the fresh clusters it was measured on
-   */
+  /** A lower bound. */
   public static Figure atLeast(double value, String unit, int forks) {
     return new Figure(value, unit, null, null, true, forks, "");
   }

@@ -1,9 +1,6 @@
 package io.rvi.bench.experiment;
 
 import java.util.List;
-import java.util.Objects;
-import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What a run showed, in the order of its steps; plain data that serialises to JSON.
@@ -42,15 +39,5 @@ public record Findings(
       List<OutageFinding> outages,
       boolean complete) {
     this(cells, floors, outages, List.of(), List.of(), List.of(), complete);
-  }
-
-  /** One part, such as the load, of each repetition of a cell that has that part. */
-  public <T> List<T> of(Cell cell, Function<CellFinding, @Nullable T> part) {
-    return of(cell).stream().map(part).filter(Objects::nonNull).toList();
-  }
-
-  /** The repetitions of a cell. */
-  public List<CellFinding> of(Cell cell) {
-    return cells.stream().filter(found -> found.cell().equals(cell.name())).toList();
   }
 }

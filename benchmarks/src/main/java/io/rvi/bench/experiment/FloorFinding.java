@@ -38,9 +38,4 @@ public record FloorFinding(
       @Nullable String failure) {
     this(floor, fork, closedP50Ns, closedP99Ns, pacedP50Ns, operations, failure, null, null);
   }
-
-  /** A baseline that could not be measured. */
-  public static FloorFinding failed(String floor, int fork, String why) {
-    return new FloorFinding(floor, fork, 0, 0, 0, 0, "floor: " + why, 0L, 0L);
-  }
 }

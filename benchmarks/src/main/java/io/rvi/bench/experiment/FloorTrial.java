@@ -1,22 +1,12 @@
 package io.rvi.bench.experiment;
 
-import io.rvi.api.LogClient;
-import io.rvi.api.ReplicatedLog;
-import io.rvi.bench.internal.analysis.Floors;
-import io.rvi.bench.internal.trial.ClusterWarmUp;
-import io.rvi.bench.internal.trial.Waiting;
-import io.rvi.bench.lab.Cluster;
+import io.rvi.bench.internal.trial.BaselineTrials;
 import io.rvi.bench.lab.Lab;
-import io.rvi.bench.load.floor.Floor;
-import io.rvi.bench.load.warmup.WarmUpCurve;
 import io.rvi.bench.load.warmup.WarmUpLimits;
-import io.rvi.bench.load.warmup.WarmUpLoad;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Map;
-import java.util.function.Consumer;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -25,16 +15,6 @@ import org.HdrHistogram.Histogram;
  * both.
  */
 public final class FloorTrial {
-  private static final int DIGITS = 3;
-  private static final String TOPIC = "floor";
-
-  /** How long a floor is warmed at the most: by then its few lines are compiled. */
-  private static final Duration FLOOR_WARM = Duration.ofSeconds(15);
-
-  /** The paced part of a floor is not used here; it takes this little. */
-  private static final Duration PACED = Duration.ofMillis(100);
-
-  private static final double PACED_PER_SECOND = 100;
 
   private final Lab lab;
   private final Path base;
@@ -52,65 +32,15 @@ public final class FloorTrial {
   }
 
   /**
-   * Runs it.
+   * Measures the baseline, the cell and the baseline again.
    *
-   * @param warmUp of the cell; of each floor too, up to 15 s
-   * @param measured of the cell and of each floor
-   * @throws StartException when the cluster does not start
-   * @throws TrialException when an append failed
-   * @throws IOException when a floor failed
+   * @deprecated use the JMH benchmark {@code AgainstFloor}
    */
+  @Deprecated
   public Result run(Duration warmUp, Duration measured)
       throws StartException, TrialException, IOException, InterruptedException {
-    return run(WarmUpLimits.fixed(warmUp), measured, curve -> {});
-  }
-
-  /**
-   * Runs it with a warm-up that may wait for a steady state.
-   *
-   * @param warmed receives the curve of the cell's warm-up
-   */
-  public Result run(WarmUpLimits limits, Duration measured, Consumer<WarmUpCurve> warmed)
-      throws StartException, TrialException, IOException, InterruptedException {
-    Histogram before = floor(limits.max(), measured);
-    Histogram own = appends(limits, measured, warmed);
-    return new Result(before, own, floor(limits.max(), measured));
-  }
-
-  private Histogram floor(Duration warmUp, Duration measured)
-      throws IOException, InterruptedException {
-    Duration enough = warmUp.compareTo(FLOOR_WARM) < 0 ? warmUp : FLOOR_WARM;
-    Floor.Timing timing = new Floor.Timing(enough, measured, PACED, PACED_PER_SECOND);
-    return Floor.measure(Floors.under(cell), base, timing).closed();
-  }
-
-  private Histogram appends(WarmUpLimits limits, Duration measured, Consumer<WarmUpCurve> warmed)
-      throws StartException, TrialException, InterruptedException {
-    Duration deadline = CellCluster.deadline(cell).plusSeconds(1);
-    try (Cluster cluster = lab.start(CellCluster.spec(cell));
-        LogClient client = cluster.connect("floor", Map.of())) {
-      TopicCreation.await(client, TOPIC, cell.replicas());
-      ReplicatedLog log = client.open(TOPIC, 0);
-      byte[] payload = new byte[cell.recordBytes()];
-      warmed.accept(
-          ClusterWarmUp.of(cluster, limits)
-              .apply(WarmUpLoad.closedLoop(index -> log.append(payload), deadline)));
-      Histogram latencies = oneAfterTheOther(log, measured, deadline);
-      ClusterWarmUp.requireAllNodes(cluster);
-      return latencies;
-    }
-  }
-
-  private Histogram oneAfterTheOther(ReplicatedLog log, Duration length, Duration deadline)
-      throws TrialException, InterruptedException {
-    Histogram histogram = new Histogram(DIGITS);
-    byte[] payload = new byte[cell.recordBytes()];
-    long endNs = System.nanoTime() + length.toNanos();
-    for (long startNs = System.nanoTime(); startNs < endNs; startNs = System.nanoTime()) {
-      Waiting.result(log.append(payload), deadline, "an append");
-      histogram.recordValue(System.nanoTime() - startNs);
-    }
-    return histogram;
+    return new BaselineTrials(lab, base, cell, WarmUpLimits.fixed(warmUp), curve -> {})
+        .latency(measured);
   }
 
   /**

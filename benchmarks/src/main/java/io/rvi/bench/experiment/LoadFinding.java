@@ -1,13 +1,10 @@
 package io.rvi.bench.experiment;
 
 import io.rvi.bench.internal.analysis.ConditionMarks;
-import io.rvi.bench.load.LoadResult;
-import io.rvi.bench.load.Outcome;
 import io.rvi.bench.load.OutcomeCounts;
 import io.rvi.bench.load.Percentile;
 import io.rvi.bench.load.warmup.WarmUpCurve;
 import io.rvi.bench.stats.Mark;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -134,110 +131,9 @@ public record LoadFinding(
         null);
   }
 
-  /**
-   * The same with what was stored and sent.
-   *
-   * @param counted null when it was not
-   */
-  public LoadFinding with(@Nullable LoadBytes counted) {
-    return with(counted, ownNs, warmUp, throughputWarmUp);
-  }
-
-  /** The same with the implementation's own time. */
-  public LoadFinding withOwn(@Nullable List<Long> quantilesNs) {
-    return with(bytes, quantilesNs, warmUp, throughputWarmUp);
-  }
-
-  /** This finding with the warm-ups that preceded its loads. */
-  public LoadFinding withWarmUp(WarmUpCurve latency, @Nullable WarmUpCurve throughput) {
-    return with(bytes, ownNs, latency, throughput);
-  }
-
-  /** This finding with a rate that was judged round by round. */
-  public LoadFinding withRate(double achieved, boolean missed) {
-    return new LoadFinding(
-        targetPerSecond,
-        achieved,
-        p50,
-        p99,
-        p999,
-        serviceP50Ns,
-        latenessP99Ns,
-        counts,
-        missed,
-        senderLate,
-        unsteady,
-        throughputPerSecond,
-        throughputCounts,
-        conditions,
-        bytes,
-        ownNs,
-        warmUp,
-        throughputWarmUp);
-  }
-
-  private LoadFinding with(
-      @Nullable LoadBytes counted,
-      @Nullable List<Long> quantilesNs,
-      @Nullable WarmUpCurve latency,
-      @Nullable WarmUpCurve throughput) {
-    return new LoadFinding(
-        targetPerSecond,
-        achievedPerSecond,
-        p50,
-        p99,
-        p999,
-        serviceP50Ns,
-        latenessP99Ns,
-        counts,
-        saturated,
-        senderLate,
-        unsteady,
-        throughputPerSecond,
-        throughputCounts,
-        conditions,
-        counted,
-        quantilesNs,
-        latency,
-        throughput);
-  }
-
-  /** Of an open loop and what went before it. */
-  public static LoadFinding of(
-      LoadResult load,
-      double throughputPerSecond,
-      OutcomeCounts throughputCounts,
-      @Nullable LoadConditions conditions) {
-    return new LoadFinding(
-        load.plan().arrivals().ratePerSecond(),
-        load.achievedPerSecond(),
-        load.percentile(0.5),
-        load.percentile(0.99),
-        load.percentile(0.999),
-        load.service(Outcome.COMMITTED).getValueAtPercentile(50),
-        load.latenessNs(0.99),
-        load.counts(),
-        load.saturated(),
-        load.senderLate(),
-        !load.steady(),
-        throughputPerSecond,
-        throughputCounts,
-        conditions);
-  }
-
   /** The marks of one of this load's percentiles, such as {@code marks(p99())}. */
   public List<Mark> marks(Percentile percentile) {
-    List<Mark> marks = new ArrayList<>(ConditionMarks.ofWarmUp(warmUp));
-    if (saturated) {
-      marks.add(Mark.SATURATED);
-    } else if (unsteady) {
-      marks.add(Mark.NOT_STEADY);
-    }
-    if (percentile.senderLate()) {
-      marks.add(Mark.SENDER_LATE);
-    }
-    return Mark.union(
-        marks, conditions == null ? List.of() : conditions.marks(percentile.quantile()));
+    return ConditionMarks.ofPercentile(this, percentile);
   }
 
   /** The marks of the throughput. Full CPUs are expected at saturation and are not marked. */

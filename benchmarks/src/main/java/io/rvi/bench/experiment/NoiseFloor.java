@@ -1,52 +1,23 @@
 package io.rvi.bench.experiment;
 
-import io.rvi.api.Flush;
-import io.rvi.bench.internal.engine.StepRunner;
+import io.rvi.bench.internal.engine.HarnessNoise;
 import io.rvi.bench.lab.Lab;
-import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.Calibration.Noise;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 
-/** What the harness itself adds: the open loop of every cell, on the backend that does nothing. */
+/**
+ * The latency that the harness itself adds.
+ *
+ * @deprecated read the calibration in a bundle's {@code env/environment.json}
+ */
+@Deprecated
 public final class NoiseFloor {
-  private static final String BACKEND = "memory";
-
-  /** So that half a second carries a p99. */
-  private static final double RATE = 6_000;
-
-  private static final Duration WARM_UP = Duration.ofMillis(200);
-  private static final Duration MEASURED = Duration.ofMillis(500);
-
   private NoiseFloor() {}
 
-  /**
-   * Measures it; about 1 s.
-   *
-   * @param lab where the node runs, within this JVM
-   * @param scratch an existing directory for raw files, which nobody keeps
-   * @return empty where the backend is not there or the load went wrong
-   */
+  /** Measures it in about a second; empty if the load failed. */
   public static Optional<Noise> measure(Lab lab, Path scratch, int recordBytes)
       throws InterruptedException {
-    Cell cell = new Cell(BACKEND, 1, Flush.NONE, recordBytes, Topology.EMBEDDED, Map.of(), false);
-    Shape shape = new Shape(RATE, WARM_UP, MEASURED, Duration.ZERO, Duration.ofSeconds(1), null);
-    Step.CellStep step = new Step.CellStep(cell, 0);
-    RawFiles raw = (part, name) -> Files.createDirectories(scratch).resolve(name);
-    CellFinding finding =
-        new StepRunner(lab, scratch, UnaryOperator.identity(), raw).run(shape, step, 1);
-    LoadFinding load = finding.load();
-    return finding.failure() != null || load == null || load.p50().atLeast()
-        ? Optional.empty()
-        : Optional.of(
-            new Noise(
-                RATE,
-                load.p50().valueNs() / 1e3,
-                load.p99().valueNs() / 1e3,
-                load.latenessP99Ns() / 1e3));
+    return HarnessNoise.measure(lab, scratch, recordBytes);
   }
 }

@@ -23,13 +23,6 @@ public record OutagePlan(
     this(cells, ratePerSecond, null);
   }
 
-  /** Whether a class of events happens to a cell's clusters. */
-  public boolean has(Scope scope, OutageEvent event) {
-    return (events == null || events.contains(event))
-        && (scope.events == null || scope.events.contains(event))
-        && event.appliesTo(scope.cell);
-  }
-
   /**
    * The trials of a cell.
    *
@@ -52,15 +45,6 @@ public record OutagePlan(
     /** Trials of every class of the plan's. */
     public Scope(Cell cell, int clusters, int trials) {
       this(cell, clusters, trials, null);
-    }
-
-    /**
-     * Trials of a class on one of the clusters.
-     *
-     * @param fork which cluster, from 0
-     */
-    public int trialsOn(int fork) {
-      return trials / clusters + (fork < trials % clusters ? 1 : 0);
     }
   }
 }

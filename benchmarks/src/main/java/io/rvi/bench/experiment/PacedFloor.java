@@ -1,9 +1,8 @@
 package io.rvi.bench.experiment;
 
-import io.rvi.bench.internal.analysis.Floors;
+import io.rvi.bench.internal.trial.BaselineTrials;
 import io.rvi.bench.load.LoadResult;
 import io.rvi.bench.load.Percentile;
-import io.rvi.bench.load.floor.Floor;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,25 +19,16 @@ import java.time.Duration;
  * @param after as measured right after it
  */
 public record PacedFloor(LoadResult before, LoadResult after) {
-  /** A floor is a few loops, which are compiled at once. */
-  private static final Duration WARM_UP = Duration.ofSeconds(3);
-
-  private static final Duration CLOSED = Duration.ofMillis(100);
 
   /**
-   * Measures the floor once; nothing else should run.
+   * Measures the baseline once, in an existing directory on the cell's file system.
    *
-   * @param cell what it is the floor of
-   * @param base an existing directory on the file system that the cell's data lies on
-   * @param ratePerSecond the cell's rate, above 0
-   * @param measured how long, above 0
-   * @throws IOException when the floor failed; nothing is left running
-   * @throws InterruptedException when the thread is interrupted; nothing is left running
+   * @deprecated use the JMH benchmark {@code OpenLoopLatency}
    */
+  @Deprecated
   public static LoadResult measure(Cell cell, Path base, double ratePerSecond, Duration measured)
       throws IOException, InterruptedException {
-    Floor.Timing timing = new Floor.Timing(WARM_UP, CLOSED, measured, ratePerSecond);
-    return Floor.measure(Floors.under(cell), base, timing).paced();
+    return BaselineTrials.paced(cell, base, ratePerSecond, measured);
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.rvi.bench.experiment;
 
+import io.rvi.bench.internal.analysis.CellFilter;
 import io.rvi.bench.internal.analysis.Predictions;
 import io.rvi.bench.internal.analysis.Repetitions;
 import io.rvi.bench.internal.engine.Experiments;
@@ -8,7 +9,6 @@ import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.Calibration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -113,9 +113,6 @@ public record Plan(
    * together with their floors; groups, and the cells of a group, come in an order drawn from the
    * seed.
    *
-   * @param repetitions fresh clusters per cell, 1 or more
-   * @param shape how each cell is measured
-   * @param cells what to measure, each once
    * @param outages outages to measure after the cells; null for none
    */
   public static Plan of(
@@ -151,20 +148,9 @@ public record Plan(
         @Nullable RatePlan rate) {
       this(outages, durability, slow, rate, null);
     }
-
-    /** The same trials after another selection of loaded cells. */
-    public Trials withLoad(@Nullable LoadScope scope) {
-      return new Trials(outages, durability, slow, rate, scope);
-    }
   }
 
-  /**
-   * Plans a run with all that a run can have.
-   *
-   * @param repetitions fresh clusters per cell, 1 or more
-   * @param shape how each cell is measured
-   * @param cells what to measure, each once
-   */
+  /** Plans a run with all that a run can have. */
   public static Plan ofAll(
       String name, long seed, int repetitions, Shape shape, List<Cell> cells, Trials trials) {
     if (repetitions < 1) {
@@ -195,8 +181,7 @@ public record Plan(
    */
   public List<String> circumstances() {
     boolean inOneJvm =
-        Stream.concat(cells.stream(), trialCells())
-            .anyMatch(cell -> cell.topology() == Topology.EMBEDDED);
+        CellFilter.cells(this).anyMatch(cell -> cell.topology() == Topology.EMBEDDED);
     if (inOneJvm) {
       return List.of("all nodes in one JVM");
     }
@@ -208,30 +193,7 @@ public record Plan(
             : "links over loopback, delayed by " + delay + " each way under load");
   }
 
-  /** The cells of all trials that come after the cells, in their order; a cell may come twice. */
-  public Stream<Cell> trialCells() {
-    Stream.Builder<List<Cell>> cells = Stream.builder();
-    if (outages != null) {
-      cells.add(outages.cells().stream().map(OutagePlan.Scope::cell).toList());
-    }
-    if (slow != null) {
-      cells.add(slow.cells());
-    }
-    if (rate != null) {
-      cells.add(rate.cells());
-    }
-    if (durability != null) {
-      cells.add(durability.cells());
-    }
-    cells.add(extras.stream().map(Extra::cell).toList());
-    return cells.build().flatMap(List::stream);
-  }
-
-  /**
-   * The same plan, with what theory expects of each cell's latency on this machine.
-   *
-   * @param found what was measured of the machine
-   */
+  /** The same plan, with what theory expects of each cell's latency on this machine. */
   public Plan withCalibration(Calibration found) {
     List<Prediction> all = new ArrayList<>(predictions);
     Repetitions repeated = Repetitions.of(this);

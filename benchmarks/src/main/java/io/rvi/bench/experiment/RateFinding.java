@@ -3,9 +3,6 @@ package io.rvi.bench.experiment;
 import io.rvi.bench.internal.experiments.rate.RateClimb;
 import java.util.List;
 import java.util.Locale;
-import java.util.NavigableMap;
-import java.util.OptionalInt;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,43 +27,20 @@ public record RateFinding(String cell, int fork, List<Rung> rungs, @Nullable Str
    * @param load what the cluster made of it; without a part at full speed
    */
   public record Rung(int rate, boolean step, LoadFinding load) {
-    /**
-     * How the names of the raw files of a rate begin.
-     *
-     * @param rate appends a second
-     */
+    /** How the names of the raw files of a rate begin. */
     public static String raw(int rate) {
       return "rung-" + rate;
     }
   }
 
   /**
-   * Whether each rate was sustained.
+   * Whether no rate that the plan asks for was left out.
    *
-   * @param plan says the bound on the p99
+   * @deprecated use {@code rvi verify}
    */
-  public NavigableMap<Integer, RungVerdict> verdicts(RatePlan plan) {
-    NavigableMap<Integer, RungVerdict> verdicts = new TreeMap<>();
-    rungs.forEach(rung -> verdicts.put(rung.rate(), RungVerdict.of(rung.load(), plan)));
-    return verdicts;
-  }
-
-  /**
-   * Whether these rates are a climb: each the one that the verdicts before it ask for and, where
-   * nothing failed, up to its end. A rate left out could make a higher one look sustained.
-   */
+  @Deprecated
   public boolean isClimbOf(RatePlan plan) {
-    RateClimb climb = new RateClimb(plan.ladder(), plan.steps());
-    for (Rung rung : rungs) {
-      OptionalInt next = climb.next();
-      if (next.isEmpty()
-          || next.getAsInt() != rung.rate()
-          || climb.isStep(rung.rate()) != rung.step()) {
-        return false;
-      }
-      climb.took(rung.rate(), RungVerdict.of(rung.load(), plan));
-    }
-    return failure != null || climb.next().isEmpty();
+    return RateClimb.isClimb(this, plan);
   }
 
   /** The directory of its raw files, with a slash at the end. */

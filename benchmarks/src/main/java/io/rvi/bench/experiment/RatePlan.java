@@ -59,26 +59,13 @@ public record RatePlan(
     return length.minus(uncounted());
   }
 
-  /**
-   * Whether a load at some rate carries the percentile that decides.
-   *
-   * @param rate appends a second
-   */
+  /** Whether a load at some rate carries the percentile that decides. */
   public boolean carries(int rate) {
     return SampleSize.carries(BOUND_QUANTILE, rate * counted().toMillis() / 1_000);
   }
 
-  /**
-   * Appends that the percentile that decides takes, in each load.
-   *
-   * @return a number of appends
-   */
+  /** Appends that the percentile that decides takes, in each load. */
   public static long appendsMin() {
     return SampleSize.carriedFrom(BOUND_QUANTILE);
-  }
-
-  /** A load at some rate, and nothing else. */
-  public Shape shape(int rate) {
-    return new Shape(rate, uncounted(), counted(), Duration.ZERO, Duration.ZERO, 0);
   }
 }

@@ -3,7 +3,6 @@ package io.rvi.bench.experiment;
 import io.rvi.bench.lab.link.Delay;
 import io.rvi.bench.load.warmup.WarmUpLimits;
 import java.time.Duration;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,16 +34,6 @@ public record Shape(
     @Nullable Duration warmUpMax,
     @Nullable Workload workload,
     @Nullable Integer rounds) {
-  /** From so many appends a round trip on, one waits for another often enough to show. */
-  public static final double APART_BELOW = 0.2;
-
-  /** The implementation's own time is taken for such a part of the measured time. */
-  private static final int OWN_PART = 6;
-
-  /** How long the implementation's own time is taken before links are delayed. */
-  public Duration ownTime() {
-    return measured.dividedBy(OWN_PART);
-  }
 
   /** With a cluster for each cell. */
   public Shape(
@@ -81,21 +70,6 @@ public record Shape(
     this(ratePerSecond, warmUp, measured, saturation, resumeMax, lossRecords, null);
   }
 
-  /** The same with another length of what is counted of the load; zero for no load. */
-  public Shape withMeasured(Duration length) {
-    return new Shape(
-        ratePerSecond,
-        warmUp,
-        length,
-        saturation,
-        resumeMax,
-        lossRecords,
-        linkDelay,
-        warmUpMax,
-        workload,
-        rounds);
-  }
-
   /** Evenly spaced appends after the warm-up alone. */
   public Shape(
       double ratePerSecond,
@@ -109,11 +83,7 @@ public record Shape(
         ratePerSecond, warmUp, measured, saturation, resumeMax, lossRecords, linkDelay, null, null);
   }
 
-  /**
-   * The same with other operations.
-   *
-   * @param other what the open loop asks for
-   */
+  /** The same with other operations. */
   public Shape with(Workload other) {
     return new Shape(
         ratePerSecond,
@@ -147,11 +117,6 @@ public record Shape(
         rounds);
   }
 
-  /** What the open loop asks for. */
-  public Workload workloadOrAppends() {
-    return workload == null ? Workload.APPENDS : workload;
-  }
-
   /** How long the warm-up may last. */
   public WarmUpLimits warmUpLimits() {
     return warmUpLimits(warmUp);
@@ -161,38 +126,5 @@ public record Shape(
   public WarmUpLimits warmUpLimits(Duration min) {
     return new WarmUpLimits(
         min, warmUpMax == null || warmUpMax.compareTo(min) < 0 ? min : warmUpMax);
-  }
-
-  /** The number of interleaved rounds. */
-  public int roundsOrOne() {
-    return rounds == null ? 1 : rounds;
-  }
-
-  /** Records of each topic of a loss trial; 0 when permanent loss is not tried. */
-  public int lossRecordsOrZero() {
-    return lossRecords == null ? 0 : lossRecords;
-  }
-
-  /** The delay of every link between nodes, each way; empty for links as they are. */
-  public Optional<Delay> delay() {
-    return Optional.ofNullable(linkDelay).map(Delay::parse);
-  }
-
-  /** The same of a cell's links; empty for a single replica, which has none. */
-  public Optional<Delay> delay(Cell cell) {
-    return cell.replicas() > 1 ? delay() : Optional.empty();
-  }
-
-  /**
-   * Appends in a mean round trip over delayed links; 0 for links as they are. Theory of single
-   * appends holds below {@link #APART_BELOW}.
-   */
-  public double appendsARoundTrip() {
-    return delay().map(delay -> ratePerSecond * 2 * delay.meanNs() / 1e9).orElse(0.0);
-  }
-
-  /** Whether there is a part under load. */
-  public boolean hasLoad() {
-    return !measured.isZero();
   }
 }

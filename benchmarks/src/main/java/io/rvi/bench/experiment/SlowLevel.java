@@ -1,6 +1,6 @@
 package io.rvi.bench.experiment;
 
-import io.rvi.bench.lab.Topology;
+import io.rvi.bench.internal.analysis.SlowLevels;
 
 /**
  * What is wrong with a cluster for a while though no server is down.
@@ -10,11 +10,6 @@ import io.rvi.bench.lab.Topology;
  * @param followers how many followers are slow, 1 or more; of a cut link 1
  */
 public record SlowLevel(Kind kind, long millis, int followers) {
-  /** From the begin of a pause to that of the next. */
-  public static final long PAUSE_EVERY_NS = 1_000_000_000;
-
-  /** A cut link leaves both of its ends a way to somebody else. */
-  private static final int CUT_REPLICAS_MIN = 3;
 
   /** What is wrong. */
   public enum Kind {
@@ -32,7 +27,7 @@ public record SlowLevel(Kind kind, long millis, int followers) {
       throw new IllegalArgumentException(
           "time and followers are 1 or more, not " + millis + " and " + followers);
     }
-    if (kind == Kind.PAUSES && millis * 1_000_000 >= PAUSE_EVERY_NS) {
+    if (kind == Kind.PAUSES && millis * 1_000_000 >= SlowLevels.PAUSE_EVERY_NS) {
       throw new IllegalArgumentException(
           "a pause ends before the next begins, after a second, not after " + millis + " ms");
     }
@@ -47,17 +42,5 @@ public record SlowLevel(Kind kind, long millis, int followers) {
           case LINK_CUT -> "link-cut";
         };
     return followers > 1 ? name + "-x" + followers : name;
-  }
-
-  /** Milliseconds that a round trip between a slow follower and another node gets longer by. */
-  public long addedRoundTripMs() {
-    return kind == Kind.DELAY ? 2 * millis : 0;
-  }
-
-  /** Whether it can happen to a cell's cluster. */
-  public boolean appliesTo(Cell cell) {
-    return cell.replicas() > followers
-        && (kind != Kind.PAUSES || cell.topology() == Topology.PROCESSES)
-        && (kind != Kind.LINK_CUT || cell.replicas() >= CUT_REPLICAS_MIN);
   }
 }

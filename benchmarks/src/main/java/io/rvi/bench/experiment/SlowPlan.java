@@ -1,6 +1,5 @@
 package io.rvi.bench.experiment;
 
-import io.rvi.bench.internal.trial.LoadedCluster;
 import java.time.Duration;
 import java.util.List;
 
@@ -25,24 +24,5 @@ public record SlowPlan(
       throw new IllegalArgumentException(
           "clusters and length are 1 or more, not " + clusters + " and " + length);
     }
-  }
-
-  /** How long a level lasts. */
-  public Duration lengthOf(SlowLevel level) {
-    return level.kind() == SlowLevel.Kind.LINK_CUT ? Duration.ofMillis(level.millis()) : length;
-  }
-
-  /** How long the cluster is watched before a level. */
-  public Duration before() {
-    return length.dividedBy(2);
-  }
-
-  /** How long some levels take at the most, one after the other on one cluster. */
-  public Duration lengthMax(List<SlowLevel> some) {
-    // A cluster is waited for before each level and after it, and for an acknowledgement.
-    Duration waits = LoadedCluster.LEVEL_MAX.multipliedBy(2).plus(LoadedCluster.SERVING_MAX);
-    return some.stream()
-        .map(level -> before().plus(lengthOf(level)).plus(waits))
-        .reduce(Duration.ZERO, Duration::plus);
   }
 }

@@ -1,7 +1,6 @@
 package io.rvi.bench.experiment;
 
 import io.rvi.bench.load.floor.FloorSpec;
-import java.util.Comparator;
 import java.util.List;
 
 /** One thing to do in a plan. */
@@ -44,13 +43,6 @@ public sealed interface Step {
     /** Copies the list. */
     public LoadStep {
       cells = List.copyOf(cells);
-    }
-
-    /** The step for cells that share a cluster. */
-    public static LoadStep of(List<Cell> cells, int fork) {
-      List<Cell> sorted =
-          cells.stream().sorted(Comparator.comparingInt(Cell::replicas).reversed()).toList();
-      return new LoadStep(sorted.get(0), fork, sorted);
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.rvi.bench.experiment;
 
-import io.rvi.bench.load.Arrivals;
 
 /**
  * What an open loop asks of a log, and in which rhythm.
@@ -11,9 +10,6 @@ import io.rvi.bench.load.Arrivals;
 public record Workload(Kind kind, Rhythm rhythm) {
   /** Evenly spaced appends. */
   public static final Workload APPENDS = new Workload(Kind.APPEND, Rhythm.CONSTANT);
-
-  /** Operations that start at once in {@link Rhythm#BURSTS}. */
-  private static final int BURST = 10;
 
   /** Operations. */
   public enum Kind {
@@ -33,23 +29,5 @@ public record Workload(Kind kind, Rhythm rhythm) {
     POISSON,
     /** Ten at once, evenly spaced. */
     BURSTS
-  }
-
-  /** What an even load of appends is not, such as {@code , bursts of 10}; else nothing. */
-  public String inWords() {
-    return switch (rhythm) {
-      case CONSTANT -> "";
-      case POISSON -> ", at random (Poisson),";
-      case BURSTS -> ", in bursts of " + BURST + ",";
-    };
-  }
-
-  /** Its arrivals. */
-  public Arrivals arrivals(double ratePerSecond, long seed) {
-    return switch (rhythm) {
-      case CONSTANT -> new Arrivals.Constant(ratePerSecond);
-      case POISSON -> new Arrivals.Poisson(ratePerSecond, seed);
-      case BURSTS -> new Arrivals.Bursts(ratePerSecond, BURST);
-    };
   }
 }

@@ -1,6 +1,6 @@
 /**
- * The experiments: which cells run in which order, what they are predicted to show, how a cell is
- * measured on a cluster, and the table of what was found.
+ * Plans, findings and tables as data, and facades for the released entry points. The code that runs
+ * and analyses experiments is in {@code io.rvi.bench.internal}.
  */
 @NullMarked
 package io.rvi.bench.experiment;

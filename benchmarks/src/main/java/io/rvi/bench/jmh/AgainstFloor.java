@@ -1,6 +1,7 @@
 package io.rvi.bench.jmh;
 
 import io.rvi.bench.experiment.FloorTrial;
+import io.rvi.bench.internal.trial.BaselineTrials;
 import io.rvi.bench.lab.Lab;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -54,11 +55,13 @@ public class AgainstFloor {
   public FloorTrial.Result trial(ClusterParams params, Length length) throws Exception {
     try (Lab lab = Lab.open(params.base())) {
       FloorTrial.Result result =
-          new FloorTrial(lab, params.base(), params.cell(false))
-              .run(
+          new BaselineTrials(
+                  lab,
+                  params.base(),
+                  params.cell(false),
                   JmhWarmUp.limits(length.warmUpSeconds),
-                  Duration.ofSeconds(length.seconds),
-                  JmhWarmUp::report);
+                  JmhWarmUp::report)
+              .latency(Duration.ofSeconds(length.seconds));
       TrialFigures.report("p50", result.cellNs(P50) / NS_PER_US, "us");
       TrialFigures.report("p99", result.cellNs(P99) / NS_PER_US, "us");
       TrialFigures.report("floor.p50", result.floorNs(P50) / NS_PER_US, "us");

@@ -4,8 +4,9 @@ import io.rvi.api.LogClient;
 import io.rvi.api.ReplicatedLog;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellCluster;
-import io.rvi.bench.experiment.TopicCreation;
+import io.rvi.bench.internal.trial.CellSettings;
 import io.rvi.bench.internal.trial.ClusterWarmUp;
+import io.rvi.bench.internal.trial.Topics;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.CompilationWatch;
 import io.rvi.bench.lab.Lab;
@@ -67,9 +68,9 @@ public class LogUnderTest {
     lab = Lab.open(params.base());
     try {
       cluster = lab.start(CellCluster.spec(cell));
-      deadline = CellCluster.deadline(cell);
+      deadline = CellSettings.deadline(cell);
       LogClient client = cluster.connect("jmh", Map.of());
-      TopicCreation.await(client, TOPIC, cell.replicas());
+      Topics.create(client, TOPIC, cell.replicas());
       log = client.open(TOPIC, 0);
       payload = new byte[cell.recordBytes()];
       new SplittableRandom(1).nextBytes(payload);

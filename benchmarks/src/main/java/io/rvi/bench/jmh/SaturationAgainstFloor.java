@@ -1,6 +1,7 @@
 package io.rvi.bench.jmh;
 
 import io.rvi.bench.experiment.SaturationTrial;
+import io.rvi.bench.internal.trial.BaselineTrials;
 import io.rvi.bench.lab.Lab;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -55,11 +56,13 @@ public class SaturationAgainstFloor {
   public SaturationTrial.Result trial(ClusterParams params, Load load) throws Exception {
     try (Lab lab = Lab.open(params.base())) {
       SaturationTrial.Result result =
-          new SaturationTrial(lab, params.base(), params.cell(false), load.depth)
-              .run(
+          new BaselineTrials(
+                  lab,
+                  params.base(),
+                  params.cell(false),
                   JmhWarmUp.limits(load.warmUpSeconds),
-                  Duration.ofSeconds(load.seconds),
-                  JmhWarmUp::report);
+                  JmhWarmUp::report)
+              .saturation(load.depth, Duration.ofSeconds(load.seconds));
       TrialFigures.report("rate", result.cell(), "records/s");
       TrialFigures.report("floor.rate", result.floor(), "records/s");
       TrialFigures.report("rate.ratio", result.ratio(), "x");

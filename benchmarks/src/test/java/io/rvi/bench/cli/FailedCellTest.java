@@ -11,7 +11,7 @@ import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
-import io.rvi.bench.experiment.Tables;
+import io.rvi.bench.internal.analysis.DecisionTables;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.engine.Verdict;
 import io.rvi.bench.lab.Topology;
@@ -47,7 +47,7 @@ final class FailedCellTest {
             .map(c -> new CellFinding(c.name(), 0, null, null, null, "node 1: port in use"))
             .toList();
     Findings findings = new Findings(found, List.of(), List.of(), true);
-    DecisionTable table = Tables.of(plan, RunJson.findings(RunJson.write(findings)));
+    DecisionTable table = DecisionTables.of(plan, RunJson.findings(RunJson.write(findings)));
     RunConfig config = config("flush=none");
 
     Verdict verdict = Verdict.of(new RunData(plan, findings, null), config, false);

@@ -3,6 +3,8 @@ package io.rvi.bench.experiment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.internal.analysis.BaselineTable;
+import io.rvi.bench.internal.analysis.DecisionTables;
+import io.rvi.bench.internal.trial.Baselines;
 import io.rvi.bench.load.OutcomeCounts;
 import io.rvi.bench.load.Percentile;
 import io.rvi.bench.load.warmup.WarmUpCurve;
@@ -39,7 +41,7 @@ final class BaselineTableTest {
 
     assertThat(table(DELAYED, findings).rows())
         .containsExactly(List.of(ISR.name(), "delay 10ms", "p50", "25.0 ms", "20.0 ms", "5.00 ms"));
-    assertThat(Tables.of(DELAYED, findings).rows().get(0).load().floorRatio().value())
+    assertThat(DecisionTables.of(DELAYED, findings).rows().get(0).load().floorRatio().value())
         .isEqualTo(1.25);
   }
 
@@ -47,7 +49,7 @@ final class BaselineTableTest {
   void shouldNotCompareDelayedLinksWithTheUndelayedBaselineOfAnOlderBundle() {
     Findings findings =
         latency(new FloorFinding("floor-n3-a2-none-64", 0, 1, 1, 1_000_000, 1, null));
-    DecisionTable.Load load = Tables.of(DELAYED, findings).rows().get(0).load();
+    DecisionTable.Load load = DecisionTables.of(DELAYED, findings).rows().get(0).load();
 
     assertThat(BaselineTable.of(DELAYED, findings).rows()).isEmpty();
     assertThat(load.floorP50().value()).isEqualTo(1);
@@ -57,7 +59,7 @@ final class BaselineTableTest {
   @Test
   void shouldReportAFailedBaselineInsteadOfSubtractingZero() {
     SideTable table =
-        table(DELAYED, latency(FloorFinding.failed("floor-n3-a2-none-64-delayed", 0, "disk full")));
+        table(DELAYED, latency(Baselines.failed("floor-n3-a2-none-64-delayed", 0, "disk full")));
 
     assertThat(table.rows().get(0)).endsWith("25.0 ms", "n/a", "n/a");
     assertThat(table.notes().get(0)).contains("FAILED", "disk full");

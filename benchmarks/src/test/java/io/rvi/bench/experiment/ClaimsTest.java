@@ -6,6 +6,7 @@ import io.rvi.api.Flush;
 import io.rvi.api.NodeId;
 import io.rvi.bench.experiment.Claims.Claim;
 import io.rvi.bench.experiment.Claims.Status;
+import io.rvi.bench.internal.experiments.outage.OutageTables;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.OutcomeCounts;
 import io.rvi.spi.ReplicationProtocol;
@@ -404,7 +405,7 @@ class ClaimsTest {
     OutageFinding none = new OutageFinding(cell.name(), 0, 1, 600, open, CLEAN, COUNTS, null);
 
     OutageTable table =
-        OutageTable.of(plan(cell), new Findings(List.of(), List.of(), List.of(none), true));
+        OutageTables.of(plan(cell), new Findings(List.of(), List.of(), List.of(none), true));
 
     OutageTable.Row row = table.rows().get(0);
     assertThat(row.resumed()).isZero();

@@ -3,6 +3,7 @@ package io.rvi.bench.experiment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.api.Flush;
+import io.rvi.bench.internal.analysis.DecisionTables;
 import io.rvi.bench.internal.engine.StepRunner;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
@@ -47,7 +48,7 @@ class DelayedLinksTest {
     LoadFinding load = Objects.requireNonNull(finding.load());
     assertThat(load.p50().valueNs()).isGreaterThanOrEqualTo(leastMs * 1_000_000L);
     DecisionTable.Row row =
-        Tables.of(
+        DecisionTables.of(
                 Plan.of("test", 1, 1, shape, List.of(cell), null),
                 new Findings(List.of(finding), List.of(), List.of(), true))
             .rows()

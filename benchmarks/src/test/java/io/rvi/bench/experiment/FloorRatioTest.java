@@ -3,6 +3,7 @@ package io.rvi.bench.experiment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.api.Flush;
+import io.rvi.bench.internal.analysis.DecisionTables;
 import io.rvi.bench.internal.analysis.Floors;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.OutcomeCounts;
@@ -35,7 +36,7 @@ final class FloorRatioTest {
     Duration second = Duration.ofSeconds(1);
     Shape shape = new Shape(500, second, second, Duration.ZERO, second, null, null);
     Plan plan = Plan.of("test", 7, forks, shape, List.of(CELL), null);
-    DecisionTable table = Tables.of(plan, new Findings(cells, floors, List.of(), true));
+    DecisionTable table = DecisionTables.of(plan, new Findings(cells, floors, List.of(), true));
     return table.rows().get(0).load().floorRatio();
   }
 

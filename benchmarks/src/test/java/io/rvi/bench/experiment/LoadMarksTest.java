@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rvi.api.Flush;
 import io.rvi.bench.internal.analysis.LoadFigures;
 import io.rvi.bench.internal.experiments.latency.Measured;
+import io.rvi.bench.internal.experiments.rate.RateTables;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.LoadResult;
 import io.rvi.bench.stats.Mark;
@@ -106,7 +107,8 @@ final class LoadMarksTest {
 
     assertThat(median(warm, cold)).isEqualTo("1.00 ms [NOT STEADY]");
     assertThat(median(warm, warm, cold)).isEqualTo("1.00 ms");
-    assertThat(median(warm, warm, warm.withRate(100, true))).isEqualTo("n/a [SATURATED]");
+    assertThat(median(warm, warm, SampleLoads.with(warm, Map.of("saturated", true))))
+        .isEqualTo("n/a [SATURATED]");
   }
 
   @ParameterizedTest
@@ -127,7 +129,7 @@ final class LoadMarksTest {
     List<RateFinding> found = List.of(new RateFinding(cell.name(), 0, List.of(rung), null));
 
     RateTable table =
-        RateTable.of(
+        RateTables.of(
             plan, new Findings(List.of(), List.of(), List.of(), List.of(), List.of(), found, true));
 
     assertThat(table.rows().get(0).p99().marks()).isEqualTo(only(Mark.NOT_STEADY, !steady));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.rvi.api.Flush;
+import io.rvi.bench.internal.analysis.Loads;
 import io.rvi.bench.internal.analysis.Repetitions;
 import io.rvi.bench.lab.Topology;
 import java.time.Duration;
@@ -86,7 +87,7 @@ class PlanTest {
           boolean chosen = cell.equals("isr-n3-none-1024");
           assertThat(own).hasSize(chosen ? 6 : 2);
           assertThat(own.stream().filter(step -> repeated.step(step).cell().crashes())).hasSize(2);
-          assertThat(own.stream().filter(step -> repeated.shape(step).hasLoad()))
+          assertThat(own.stream().filter(step -> Loads.hasLoad(repeated.shape(step))))
               .hasSize(chosen ? 6 : 0);
         });
     assertThat(plan.steps().stream().filter(step -> step instanceof Step.FloorStep))

@@ -3,6 +3,7 @@ package io.rvi.bench.experiment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.api.Flush;
+import io.rvi.bench.internal.experiments.latency.ResourceTables;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.Outcome;
 import io.rvi.bench.load.OutcomeCounts;
@@ -33,7 +34,7 @@ final class ProcessorTableTest {
     Duration second = Duration.ofSeconds(1);
     Shape shape = new Shape(250, second, second, Duration.ZERO, second, null, null);
     Plan plan = Plan.of("test", 1, findings.length, shape, List.of(CELL), null);
-    return ProcessorTable.of(plan, new Findings(List.of(findings), List.of(), List.of(), true));
+    return ResourceTables.cpu(plan, new Findings(List.of(findings), List.of(), List.of(), true));
   }
 
   private static ProcessorUse node(String name, long ranNs, long waitedNs) {

@@ -10,6 +10,7 @@ import io.rvi.bench.internal.experiments.outage.OutageCluster;
 import io.rvi.bench.internal.experiments.slow.SlowRun;
 import io.rvi.bench.internal.experiments.tolerance.CrashTrial;
 import io.rvi.bench.internal.experiments.tolerance.LossTrial;
+import io.rvi.bench.internal.experiments.tolerance.Variants;
 import io.rvi.bench.internal.trial.FindingsLog;
 import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.lab.Cluster;
@@ -100,13 +101,13 @@ class RealTrialsTest {
 
     assertThat(finding.promiseBroken()).as("%s", finding).isFalse();
     assertThat(finding.permanentLoss()).as("%s", finding).isEqualTo(theory.permanentLoss());
-    if (variant.revives()) {
+    if (Variants.revives(variant)) {
       LossFinding.Revival revived = Objects.requireNonNull(finding.revived());
       assertThat(revived.served()).as("%s", revived).isTrue();
     } else {
       assertThat(finding.permanentLossFull()).isEqualTo(theory.permanentLossFull());
     }
-    if (variant.triesLeftBehind()) {
+    if (Variants.triesLeftBehind(variant)) {
       LossFinding.Revival behind = Objects.requireNonNull(finding.leftBehind());
       assertThat(behind.served()).as("%s", behind).isFalse();
     }

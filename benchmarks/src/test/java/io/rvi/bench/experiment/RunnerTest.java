@@ -3,6 +3,7 @@ package io.rvi.bench.experiment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.api.Flush;
+import io.rvi.bench.internal.analysis.DecisionTables;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.Outcome;
@@ -103,7 +104,7 @@ class RunnerTest {
     assertThat(crash.writesResume()).isEqualTo(1);
     assertThat(crash.audit().clean()).isTrue();
     assertThat(crash.audit().acked()).isPositive();
-    DecisionTable.Row row = row(Tables.of(plan, findings), cell);
+    DecisionTable.Row row = row(DecisionTables.of(plan, findings), cell);
     assertThat(row.faults().writesResume()).isEqualTo(new DecisionTable.Tolerance(1, 1, 1, ""));
     assertThat(row.faults().permanentLoss()).isEqualTo(new DecisionTable.Tolerance(1, 1, 1, ""));
     assertThat(row.faults().permanentLossFull())
@@ -119,7 +120,7 @@ class RunnerTest {
     Cell cell = memory("memory", 3, "in-sync");
     Plan plan = Plan.of("test", 2, 1, SHORT, List.of(cell), null);
 
-    DecisionTable.Row row = row(Tables.of(plan, run(plan)), cell);
+    DecisionTable.Row row = row(DecisionTables.of(plan, run(plan)), cell);
 
     assertThat(row.faults().writesResume()).isEqualTo(new DecisionTable.Tolerance(2, 2, 1, ""));
     assertThat(row.faults().lost()).isZero();
@@ -137,7 +138,7 @@ class RunnerTest {
     // then
     CrashFinding crash = Objects.requireNonNull(of(findings, cell).crash());
     assertThat(crash.audit().lost()).isBetween(3L, 9L);
-    DecisionTable.Row row = row(Tables.of(plan, findings), cell);
+    DecisionTable.Row row = row(DecisionTables.of(plan, findings), cell);
     assertThat(row.faults().lost()).isEqualTo(crash.audit().lost());
     assertThat(row.faults().lostShareMax95()).isNull();
     assertThat(row.marks()).contains("PROMISE BROKEN");
@@ -162,7 +163,7 @@ class RunnerTest {
         .isPositive()
         .isBetween(appends / 11 - 1 - failed, appends / 11 + 1 + failed);
     assertThat(crash.audit().lost()).isZero();
-    assertThat(row(Tables.of(plan, findings), cell).faults().duplicated())
+    assertThat(row(DecisionTables.of(plan, findings), cell).faults().duplicated())
         .isEqualTo(crash.audit().duplicated());
   }
 
@@ -179,7 +180,7 @@ class RunnerTest {
     // then
     assertThat(of(findings, absent).failure()).contains("absent");
     assertThat(of(findings, good).failure()).isNull();
-    DecisionTable table = Tables.of(plan, findings);
+    DecisionTable table = DecisionTables.of(plan, findings);
     assertThat(row(table, absent).marks()).anyMatch(mark -> mark.startsWith("FAILED: "));
     assertThat(row(table, absent).load().p50().value()).isNull();
     assertThat(row(table, good).load().p50().value()).isPositive();
@@ -195,7 +196,7 @@ class RunnerTest {
     JsonMapper json = JsonMapper.builder().build();
     String text =
         json.writeValueAsString(
-            Map.of("plan", plan, "findings", findings, "table", Tables.of(plan, findings)));
+            Map.of("plan", plan, "findings", findings, "table", DecisionTables.of(plan, findings)));
 
     JsonNode back = json.readTree(text);
     assertThat(text).doesNotContain("NaN", "Infinity");

@@ -1,5 +1,6 @@
 package io.rvi.bench.experiment;
 
+import io.rvi.bench.load.LoadResult;
 import io.rvi.bench.load.Outcome;
 import io.rvi.bench.load.OutcomeCounts;
 import io.rvi.bench.load.Percentile;
@@ -7,6 +8,8 @@ import io.rvi.bench.load.warmup.WarmUpCurve;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Load findings with one defect at a time. */
 public final class SampleLoads {
@@ -21,7 +24,8 @@ public final class SampleLoads {
 
   /** A punctual load after warm-ups with the given outcomes. */
   public static LoadFinding warmed(boolean latency, boolean throughput) {
-    return late(0, 0).withWarmUp(curve(latency), curve(throughput));
+    return with(
+        late(0, 0), Map.of("warmUp", curve(latency), "throughputWarmUp", curve(throughput)));
   }
 
   static LoadFinding load(
@@ -32,25 +36,54 @@ public final class SampleLoads {
     Percentile p999 = new Percentile(0.999, 20 * MEDIAN_NS, false, false, 3_000, 10 * MEDIAN_NS);
     OutcomeCounts counts = new OutcomeCounts(Map.of(Outcome.COMMITTED, 3_000L));
     return new LoadFinding(
-            500,
-            500,
-            p50,
-            p99,
-            p999,
-            MEDIAN_NS,
-            p99LateNs,
-            counts,
-            false,
-            p50.senderLate() || p99.senderLate(),
-            drifted,
-            12_345,
-            counts,
-            conditions)
-        .withWarmUp(curve(true), curve(true));
+        500,
+        500,
+        p50,
+        p99,
+        p999,
+        MEDIAN_NS,
+        p99LateNs,
+        counts,
+        false,
+        p50.senderLate() || p99.senderLate(),
+        drifted,
+        12_345,
+        counts,
+        conditions,
+        null,
+        null,
+        curve(true),
+        curve(true));
   }
 
   private static WarmUpCurve curve(boolean steady) {
     return new WarmUpCurve(
         List.of(new WarmUpCurve.Window("open loop", 40_000, 20_000, MEDIAN_NS, 0)), steady);
+  }
+
+  /** The finding of an open loop alone. */
+  public static LoadFinding of(LoadResult load) {
+    return new LoadFinding(
+        load.plan().arrivals().ratePerSecond(),
+        load.achievedPerSecond(),
+        load.percentile(0.5),
+        load.percentile(0.99),
+        load.percentile(0.999),
+        load.service(Outcome.COMMITTED).getValueAtPercentile(50),
+        load.latenessNs(0.99),
+        load.counts(),
+        load.saturated(),
+        load.senderLate(),
+        !load.steady(),
+        0,
+        new OutcomeCounts(Map.of()),
+        null);
+  }
+
+  /** A copy with some components replaced, by name. */
+  public static LoadFinding with(LoadFinding load, Map<String, ?> changes) {
+    ObjectNode tree = JsonMapper.shared().valueToTree(load);
+    tree.setAll(JsonMapper.shared().<ObjectNode>valueToTree(changes));
+    return JsonMapper.shared().treeToValue(tree, LoadFinding.class);
   }
 }

@@ -3,6 +3,7 @@ package io.rvi.bench.experiment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.api.Flush;
+import io.rvi.bench.internal.analysis.DecisionTables;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.report.DecisionText;
 import java.time.Duration;
@@ -28,7 +29,7 @@ final class TrialsAloneTest {
           List.of(),
           new OutagePlan(List.of(new OutagePlan.Scope(CELL, 1, 1, null)), 100));
   private final DecisionTable table =
-      Tables.of(plan, new Findings(List.of(), List.of(), List.of(), true));
+      DecisionTables.of(plan, new Findings(List.of(), List.of(), List.of(), true));
 
   @Test
   void shouldHaveARowForEachCell() {

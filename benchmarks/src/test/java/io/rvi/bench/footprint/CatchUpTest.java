@@ -6,7 +6,7 @@ import io.rvi.api.LogClient;
 import io.rvi.api.NodeId;
 import io.rvi.api.ReplicatedLog;
 import io.rvi.api.TopicDescription;
-import io.rvi.bench.experiment.TopicCreation;
+import io.rvi.bench.internal.trial.Topics;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.Lab;
@@ -136,7 +136,7 @@ class CatchUpTest {
     try (Lab lab = Lab.open(base);
         Cluster cluster = lab.start(spec)) {
       LogClient client = cluster.connect("producer", Map.of());
-      TopicCreation.await(client, TOPIC, 3);
+      Topics.create(client, TOPIC, 3);
       ReplicatedLog log = client.open(TOPIC, 0);
       double saturated = saturate(log, Duration.ofSeconds(20), Duration.ofSeconds(5));
       NodeId leader = cluster.leader(TOPIC, 0).orElseThrow();

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rvi.api.Consistency;
 import io.rvi.api.LogClient;
 import io.rvi.api.NodeId;
-import io.rvi.bench.experiment.TopicCreation;
+import io.rvi.bench.internal.trial.Topics;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.Lab;
@@ -40,7 +40,7 @@ class IdleClusterTest {
   void shouldUseLessThanAFiftiethOfACorePerNode() throws Exception {
     try (Lab lab = Lab.open(directory);
         Cluster cluster = lab.start(ClusterSpec.of("isr", 3, Topology.PROCESSES))) {
-      TopicCreation.await(cluster.connect("creator", Map.of()), TOPIC, 3);
+      Topics.create(cluster.connect("creator", Map.of()), TOPIC, 3);
       Waits.pace(System.nanoTime() + SETTLING.toNanos());
 
       Map<NodeId, Duration> before = new LinkedHashMap<>();
@@ -62,7 +62,7 @@ class IdleClusterTest {
   void shouldHoldAThousandIdleClientsInLessThan100MiB() throws Exception {
     try (Lab lab = Lab.open(directory);
         Cluster cluster = lab.start(ClusterSpec.of("isr", 3, Topology.PROCESSES))) {
-      TopicCreation.await(cluster.connect("creator", Map.of()), TOPIC, 3);
+      Topics.create(cluster.connect("creator", Map.of()), TOPIC, 3);
       NodeProcess leader = NodeProcess.of(cluster, cluster.leader(TOPIC, 0).orElseThrow());
       long socketsBefore = leader.sockets();
       long before = leader.residentMiB();

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rvi.api.LogClient;
 import io.rvi.api.NodeId;
 import io.rvi.api.ReplicatedLog;
-import io.rvi.bench.experiment.TopicCreation;
+import io.rvi.bench.internal.trial.Topics;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.JvmSpec;
@@ -84,7 +84,7 @@ class SlowFollowerTest {
     try (Lab lab = Lab.open(base);
         Cluster cluster = lab.start(spec)) {
       LogClient client = cluster.connect("producer", Map.of());
-      TopicCreation.await(client, TOPIC, 3);
+      Topics.create(client, TOPIC, 3);
       NodeId leader = cluster.leader(TOPIC, 0).orElseThrow();
       NodeId slow =
           cluster.nodes().stream().filter(node -> !node.equals(leader)).findFirst().orElseThrow();

@@ -9,7 +9,7 @@ import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
-import io.rvi.bench.experiment.Tables;
+import io.rvi.bench.internal.analysis.DecisionTables;
 import io.rvi.bench.internal.experiments.latency.report.LatencyVerdicts;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.OutcomeCounts;
@@ -66,7 +66,7 @@ final class LatencyVerdictsTest {
 
   private static String verdict(Findings findings, String id) {
     return new LatencyVerdicts(PLAN, findings)
-        .figures(Tables.of(PLAN, findings)).stream()
+        .figures(DecisionTables.of(PLAN, findings)).stream()
             .filter(figure -> figure.id().toString().equals(id))
             .map(CitedFigure::note)
             .findFirst()

@@ -9,7 +9,6 @@ import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.SlowLevel;
 import io.rvi.bench.experiment.SlowTable;
-import io.rvi.bench.experiment.Tables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -48,14 +47,14 @@ public record BaselineTable(List<Row> rows, List<String> failures) {
   /** The table of a run, which may be incomplete. */
   public static BaselineTable of(Plan plan, Findings findings) {
     List<Row> rows = new ArrayList<>();
-    for (DecisionTable.Row row : Tables.of(plan, findings).rows()) {
+    for (DecisionTable.Row row : DecisionTables.of(plan, findings).rows()) {
       plan.cells().stream()
           .filter(cell -> cell.name().equals(row.cell()) && Repetitions.of(plan).loads(cell))
           .filter(Cell::declaresProtocol)
           .findFirst()
           .ifPresent(cell -> addLatency(plan.shape(), findings, cell, row.load(), rows));
     }
-    for (SlowTable.Row row : SlowTable.of(plan, findings).rows()) {
+    for (SlowTable.Row row : SlowTables.of(plan, findings).rows()) {
       Objects.requireNonNull(plan.slow()).cells().stream()
           .filter(cell -> cell.name().equals(row.cell()) && row.trials() > 0)
           .filter(Cell::declaresProtocol)
@@ -73,7 +72,8 @@ public record BaselineTable(List<Row> rows, List<String> failures) {
   private static void addLatency(
       Shape shape, Findings findings, Cell cell, DecisionTable.Load load, List<Row> rows) {
     if (!runs(findings, Floors.name(Floors.under(cell), shape)).isEmpty()) {
-      String links = shape.delay(cell).isPresent() ? "delay " + shape.linkDelay() : "no delay";
+      String links =
+          Loads.delay(shape, cell).isPresent() ? "delay " + shape.linkDelay() : "no delay";
       Figure overhead = overhead(load.p50(), load.floorP50());
       rows.add(new Row(cell.name(), null, links, "p50", load.p50(), load.floorP50(), overhead));
     }
@@ -114,7 +114,7 @@ public record BaselineTable(List<Row> rows, List<String> failures) {
             .filter(Objects::nonNull)
             .mapToDouble(ns -> ns / 1e6)
             .toArray();
-    return Figure.median(millis, seed, "ms");
+    return LoadFigures.medianOf(millis, seed, "ms");
   }
 
   private static Figure overhead(Figure latency, Figure baseline) {

@@ -1,6 +1,7 @@
 package io.rvi.bench.internal.analysis;
 
 import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.CellFinding;
 import io.rvi.bench.experiment.DurabilityPlan;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.OutagePlan;
@@ -8,11 +9,14 @@ import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.RatePlan;
 import io.rvi.bench.experiment.SlowPlan;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Restricts a run's data to some of its cells, for analysis only: the steps are dropped. */
 public final class CellFilter {
@@ -20,7 +24,7 @@ public final class CellFilter {
 
   /** The cells of all experiments; one may appear several times. */
   public static Stream<Cell> cells(Plan plan) {
-    return Stream.concat(plan.cells().stream(), plan.trialCells());
+    return Stream.concat(plan.cells().stream(), trialCells(plan));
   }
 
   /** The plan of the cells to keep. */
@@ -80,5 +84,35 @@ public final class CellFilter {
 
   private static <T> List<T> only(List<T> items, Predicate<T> keep) {
     return items.stream().filter(keep).toList();
+  }
+
+  /** One part, such as the load, of each repetition of a cell that has that part. */
+  public static <T> List<T> found(
+      Findings all, Cell cell, Function<CellFinding, @Nullable T> part) {
+    return found(all, cell).stream().map(part).filter(Objects::nonNull).toList();
+  }
+
+  /** The repetitions of a cell. */
+  public static List<CellFinding> found(Findings all, Cell cell) {
+    return all.cells().stream().filter(found -> found.cell().equals(cell.name())).toList();
+  }
+
+  /** The cells of all trials that come after the cells, in their order; a cell may come twice. */
+  public static Stream<Cell> trialCells(Plan plan) {
+    Stream.Builder<List<Cell>> cells = Stream.builder();
+    if (plan.outages() != null) {
+      cells.add(plan.outages().cells().stream().map(OutagePlan.Scope::cell).toList());
+    }
+    if (plan.slow() != null) {
+      cells.add(plan.slow().cells());
+    }
+    if (plan.rate() != null) {
+      cells.add(plan.rate().cells());
+    }
+    if (plan.durability() != null) {
+      cells.add(plan.durability().cells());
+    }
+    cells.add(plan.extras().stream().map(Plan.Extra::cell).toList());
+    return cells.build().flatMap(List::stream);
   }
 }

@@ -5,7 +5,6 @@ import io.rvi.bench.experiment.CellFinding;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.experiment.Tables;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
@@ -24,19 +23,19 @@ public final class CellWarnings {
 
   /** The warnings of each row of the decision table, by cell name. */
   public static Map<String, List<Warning>> of(Plan plan, Findings findings) {
-    return Tables.tabled(plan).stream()
+    return DecisionTables.tabled(plan).stream()
         .collect(Collectors.toMap(Cell::name, cell -> of(plan, findings, cell)));
   }
 
   /** The warnings of one cell. */
   public static List<Warning> of(Plan plan, Findings findings, Cell cell) {
-    List<CellFinding> own = findings.of(cell);
+    List<CellFinding> own = CellFilter.found(findings, cell);
     List<Warning> warnings = new ArrayList<>();
-    if (plan.shape().delay(cell).isPresent()) {
+    if (Loads.delay(plan.shape(), cell).isPresent()) {
       warnings.add(
           new Warning(Mark.LINKS_DELAYED, plan.shape().linkDelay() + " each way, under load"));
     }
-    if (own.isEmpty() && Tables.isMeasured(plan, cell)) {
+    if (own.isEmpty() && DecisionTables.isMeasured(plan, cell)) {
       warnings.add(new Warning(Mark.NOT_RUN));
     }
     for (CellFinding finding : own) {
@@ -44,7 +43,7 @@ public final class CellWarnings {
         warnings.add(new Warning(Mark.FAILED, finding.failure()));
       }
     }
-    List<LoadFinding> loads = findings.of(cell, CellFinding::load);
+    List<LoadFinding> loads = CellFilter.found(findings, cell, CellFinding::load);
     if (loads.stream().anyMatch(LoadFinding::saturated)) {
       warnings.add(new Warning(Mark.SATURATED));
     }

@@ -1,8 +1,12 @@
 package io.rvi.bench.internal.analysis;
 
+import io.rvi.bench.experiment.JvmPauses;
+import io.rvi.bench.experiment.LoadConditions;
 import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.experiment.ProcessorUse;
 import io.rvi.bench.load.LoadResult;
 import io.rvi.bench.load.Percentile;
+import io.rvi.bench.load.SenderCost;
 import io.rvi.bench.load.warmup.WarmUpCurve;
 import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
@@ -10,10 +14,22 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Explains the marks of a group of loads: one warning per mark, with a count and an example. */
 public final class ConditionMarks {
+  private static final double PERCENT = 100;
+
+  /** Above this CPU utilization, queueing for a CPU dominates latency. */
+  private static final double UTILIZATION_MAX = 0.75;
+
+  /** Mean runnable threads waiting per CPU; this also catches CPUs taken by other programs. */
+  private static final double WAITING_MAX = 1;
+
+  /** Pauses below this share of the time affect only the tail. */
+  private static final double MEDIAN_PAUSES_MAX = 0.10;
+
   private static final double NS_PER_MS = 1e6;
 
   private ConditionMarks() {}
@@ -34,7 +50,7 @@ public final class ConditionMarks {
     for (LoadFinding load : loads) {
       List<Warning> warnings = new ArrayList<>(marksFigures ? ofFigures(load) : ofWholeLoad(load));
       if (load.conditions() != null) {
-        warnings.addAll(load.conditions().warnings());
+        warnings.addAll(warnings(load.conditions()));
       }
       Map<Mark, String> joined = new LinkedHashMap<>();
       warnings.forEach(one -> joined.merge(one.mark(), one.detail(), (a, b) -> a + "; " + b));
@@ -95,5 +111,90 @@ public final class ConditionMarks {
             LoadResult.LATE_ABOVE * load.p50().valueNs() / NS_PER_MS,
             100 * LoadResult.LATE_ABOVE);
     return List.of(new Warning(Mark.SENDER_LATE, load.conditions() == null ? "" : detail));
+  }
+
+  /** The conditions that exceeded their limits. */
+  public static List<Warning> warnings(LoadConditions seen) {
+    List<Warning> warnings = new ArrayList<>();
+    starvation(seen).ifPresent(warnings::add);
+    if (seen.senderCores() != null && seen.senderCores() > SenderCost.CORES_MAX) {
+      String detail =
+          String.format(
+              Locale.ROOT,
+              "its thread took %.1f %% of a core; %.0f %% are allowed",
+              PERCENT * seen.senderCores(),
+              PERCENT * SenderCost.CORES_MAX);
+      warnings.add(new Warning(Mark.SENDER_BUSY, detail));
+    }
+    if (seen.leaderMoves() == null) {
+      warnings.add(
+          new Warning(
+              Mark.LEADER_NOT_SEEN, "the cluster did not say who led before and after the load"));
+    } else if (seen.leaderMoves() != 0) {
+      warnings.add(
+          new Warning(
+              Mark.LEADER_MOVED, "the epoch grew by " + seen.leaderMoves() + " during the load"));
+    }
+    seen.jvms().stream()
+        .filter(jvm -> jvm.stoppedNs() > JvmPauses.SHARE_MAX * seen.measuredNs())
+        .forEach(jvm -> warnings.add(new Warning(Mark.JVM_PAUSES, pauses(seen, jvm))));
+    return warnings;
+  }
+
+  /** The marks of those conditions that affect the latency at a quantile. */
+  private static List<Mark> marks(LoadConditions seen, double quantile) {
+    boolean pausesShow =
+        quantile > 0.5
+            || seen.jvms().stream()
+                .anyMatch(jvm -> jvm.stoppedNs() > MEDIAN_PAUSES_MAX * seen.measuredNs());
+    return warnings(seen).stream()
+        .map(Warning::mark)
+        .filter(mark -> mark != Mark.JVM_PAUSES || pausesShow)
+        .toList();
+  }
+
+  private static Optional<Warning> starvation(LoadConditions seen) {
+    if (seen.processors() == null || seen.cores() == null) {
+      return Optional.empty();
+    }
+    double running =
+        seen.processors().stream().mapToDouble(ProcessorUse::ranNs).sum() / seen.measuredNs();
+    double waiting =
+        seen.processors().stream().mapToDouble(ProcessorUse::waitedNs).sum() / seen.measuredNs();
+    String detail =
+        String.format(
+            Locale.ROOT,
+            "%.2f of %d CPUs busy and %.1f threads waiting on average",
+            running,
+            seen.cores(),
+            waiting);
+    return running > UTILIZATION_MAX * seen.cores() || waiting > WAITING_MAX * seen.cores()
+        ? Optional.of(new Warning(Mark.CPU_STARVED, detail))
+        : Optional.empty();
+  }
+
+  private static String pauses(LoadConditions seen, JvmPauses jvm) {
+    return String.format(
+        Locale.ROOT,
+        "%s stood still for %.1f %% of the time, %.1f ms of it for its collector",
+        jvm.process(),
+        PERCENT * jvm.stoppedNs() / seen.measuredNs(),
+        jvm.collectorNs() / NS_PER_MS);
+  }
+
+  /** The marks of one of a load's percentiles. */
+  public static List<Mark> ofPercentile(LoadFinding load, Percentile percentile) {
+    List<Mark> marks = new ArrayList<>(ofWarmUp(load.warmUp()));
+    if (load.saturated()) {
+      marks.add(Mark.SATURATED);
+    } else if (load.unsteady()) {
+      marks.add(Mark.NOT_STEADY);
+    }
+    if (percentile.senderLate()) {
+      marks.add(Mark.SENDER_LATE);
+    }
+    return Mark.union(
+        marks,
+        load.conditions() == null ? List.of() : marks(load.conditions(), percentile.quantile()));
   }
 }

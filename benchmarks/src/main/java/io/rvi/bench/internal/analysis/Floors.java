@@ -23,7 +23,7 @@ public final class Floors {
 
   /** The delay between a baseline's nodes; a single node has no links. */
   public static Optional<Delay> delay(FloorSpec spec, Shape shape) {
-    return spec.replicas() > 1 ? shape.delay() : Optional.empty();
+    return spec.replicas() > 1 ? Loads.delay(shape) : Optional.empty();
   }
 
   /** The name of a baseline's findings in the latency experiment. */
@@ -39,7 +39,7 @@ public final class Floors {
   /** Whether the baseline ran over the cell's links; older bundles never delayed it. */
   public static boolean sameLinks(Cell cell, Shape shape, Findings findings) {
     String name = name(under(cell), shape);
-    return shape.delay(cell).isEmpty()
+    return Loads.delay(shape, cell).isEmpty()
         || findings.floors().stream().anyMatch(found -> found.floor().equals(name));
   }
 

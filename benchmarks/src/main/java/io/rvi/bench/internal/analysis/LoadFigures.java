@@ -8,6 +8,7 @@ import io.rvi.bench.load.Percentile;
 import io.rvi.bench.stats.Bootstrap;
 import io.rvi.bench.stats.Interval;
 import io.rvi.bench.stats.Mark;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -21,6 +22,12 @@ import java.util.function.ToDoubleFunction;
  * @param marksFigures {@link Plan#marksFigures}
  */
 public record LoadFigures(long seed, boolean marksFigures) {
+  /** Fewer trials than this carry no interval. */
+  private static final int TRIALS_FOR_INTERVAL = 5;
+
+  /** Nor do trials on fewer clusters: what these differ by would not be in it. */
+  private static final int CLUSTERS_FOR_INTERVAL = 2;
+
   /** Records in flight at full speed: several full requests, far below the client's bound. */
   public static final int PIPELINE_DEPTH = 256;
 
@@ -47,12 +54,7 @@ public record LoadFigures(long seed, boolean marksFigures) {
         LoadFinding::throughputMarks);
   }
 
-  /**
-   * A percentile in milliseconds.
-   *
-   * @param loads one for each repetition
-   * @param which of each
-   */
+  /** A percentile in milliseconds. */
   public Figure percentile(List<LoadFinding> loads, Function<LoadFinding, Percentile> which) {
     if (loads.stream().anyMatch(LoadFinding::saturated)) {
       return Figure.missing("ms", "the rate was missed: the figure would be of a growing queue")
@@ -74,11 +76,7 @@ public record LoadFigures(long seed, boolean marksFigures) {
         load -> load.marks(which.apply(load)));
   }
 
-  /**
-   * The median over forks, with a bootstrap interval where there are forks enough.
-   *
-   * @param forks what each showed
-   */
+  /** The median over forks, with a bootstrap interval where there are forks enough. */
   public <T> Figure median(List<T> forks, ToDoubleFunction<T> value, String unit) {
     if (forks.isEmpty()) {
       return Figure.missing(unit, "no repetition succeeded");
@@ -89,5 +87,35 @@ public record LoadFigures(long seed, boolean marksFigures) {
         ? Figure.of(interval.estimate(), unit, forks.size())
         : new Figure(
             interval.estimate(), unit, interval.low(), interval.high(), false, forks.size(), "");
+  }
+
+  /** The median of trials, with an interval where there are enough of them. */
+  public static Figure medianOf(double[] values, long seed, String unit) {
+    if (values.length == 0) {
+      return Figure.missing(unit, "not seen in any trial");
+    }
+    double[] sorted = values.clone();
+    Arrays.sort(sorted);
+    Interval interval = new Bootstrap(seed).median(sorted);
+    return values.length < TRIALS_FOR_INTERVAL
+        ? Figure.of(interval.estimate(), unit, values.length)
+        : new Figure(
+            interval.estimate(), unit, interval.low(), interval.high(), false, values.length, "");
+  }
+
+  /**
+   * The median of trials that share clusters, with an interval where there are enough of both.
+   *
+   * @param clusters the trials of each cluster, finite, in any order; none empty
+   */
+  public static Figure medianOfTrials(double[][] clusters, long seed, String unit) {
+    int trials = Arrays.stream(clusters).mapToInt(cluster -> cluster.length).sum();
+    if (trials == 0) {
+      return Figure.missing(unit, "not seen in any trial");
+    }
+    Interval interval = new Bootstrap(seed).medianOfTrials(clusters);
+    return trials < TRIALS_FOR_INTERVAL || clusters.length < CLUSTERS_FOR_INTERVAL
+        ? Figure.of(interval.estimate(), unit, trials)
+        : new Figure(interval.estimate(), unit, interval.low(), interval.high(), false, trials, "");
   }
 }

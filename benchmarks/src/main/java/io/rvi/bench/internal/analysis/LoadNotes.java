@@ -27,13 +27,13 @@ public final class LoadNotes {
             Locale.ROOT,
             "Latency: open loop at %.0f records/s%s for %s, timed from the intended start of every append.",
             shape.ratePerSecond(),
-            shape.workloadOrAppends().inWords(),
+            Loads.rhythmInWords(shape),
             seconds(shape.measured())));
     if (!shape.saturation().isZero()) {
       notes.add(
           "Throughput: closed loop with " + LoadFigures.PIPELINE_DEPTH + " appends in flight.");
     }
-    if (shape.delay().isPresent()) {
+    if (Loads.delay(shape).isPresent()) {
       notes.add("Delayed links apply to latency and throughput, not to crash trials.");
     }
     if (plan.rules() == 1) {

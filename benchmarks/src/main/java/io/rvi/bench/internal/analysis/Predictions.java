@@ -54,15 +54,15 @@ public final class Predictions {
    * independent.
    */
   public static List<Prediction> latency(Cell cell, Shape shape, Calibration found) {
-    boolean isDelayed = shape.delay(cell).isPresent();
-    Workload workload = shape.workloadOrAppends();
+    boolean isDelayed = Loads.delay(shape, cell).isPresent();
+    Workload workload = Loads.workload(shape);
     boolean isEven = workload.rhythm() == Workload.Rhythm.CONSTANT;
-    if (!shape.hasLoad()
+    if (!Loads.hasLoad(shape)
         || !cell.declaresProtocol()
         || workload.kind() != Workload.Kind.APPEND
         || (isDelayed && !isEven)
         || cell.topology() != Topology.PROCESSES
-        || (isDelayed && shape.appendsARoundTrip() >= Shape.APART_BELOW)) {
+        || (isDelayed && Loads.appendsPerRoundTrip(shape) >= Loads.APART_BELOW)) {
       return List.of();
     }
     Protocol protocol =
@@ -98,7 +98,7 @@ public final class Predictions {
   /** A round trip between nodes, in seconds: as calibrated, and the delay of each way on top. */
   private static Delay delayedTrip(Shape shape, Calibration found) {
     Delay loopback = found.loopback().delay();
-    var oneWay = shape.delay().orElseThrow();
+    var oneWay = Loads.delay(shape).orElseThrow();
     SplittableRandom random = new SplittableRandom(SAMPLES_SEED);
     return Delay.ofSamples(
         random

@@ -33,7 +33,7 @@ public record Repetitions(int usual, Shape shape, @Nullable LoadScope scope) {
 
   /** Whether a cell has a part under load at all. */
   public boolean loads(Cell cell) {
-    return shape.hasLoad() && (scope == null || scope.cells().contains(cell.name()));
+    return Loads.hasLoad(shape) && (scope == null || scope.cells().contains(cell.name()));
   }
 
   /** Whether a cell has this repetition. */
@@ -59,7 +59,7 @@ public record Repetitions(int usual, Shape shape, @Nullable LoadScope scope) {
   /** A step with only the crashes that this repetition has. */
   public Step.CellStep step(Step.CellStep step) {
     Cell cell = step.cell();
-    return new Step.CellStep(cell.withCrashes(crashes(cell, step.fork())), step.fork());
+    return new Step.CellStep(withCrashes(cell, crashes(cell, step.fork())), step.fork());
   }
 
   /**
@@ -68,6 +68,19 @@ public record Repetitions(int usual, Shape shape, @Nullable LoadScope scope) {
   public Shape shape(Step.CellStep step) {
     return loads(step.cell(), step.fork()) && !sharesClusters()
         ? shape
-        : shape.withMeasured(Duration.ZERO);
+        : Loads.withMeasured(shape, Duration.ZERO);
+  }
+
+  /** The same cell with or without replicas that are killed. */
+  public static Cell withCrashes(Cell c, boolean killed) {
+    return new Cell(
+        c.backend(),
+        c.replicas(),
+        c.flush(),
+        c.recordBytes(),
+        c.topology(),
+        c.settings(),
+        killed,
+        c.declaration());
   }
 }

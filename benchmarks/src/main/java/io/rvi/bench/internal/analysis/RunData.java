@@ -3,7 +3,6 @@ package io.rvi.bench.internal.analysis;
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.experiment.Tables;
 import io.rvi.bench.report.RunJson;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,7 +36,7 @@ public record RunData(
 
   /** The decision table. */
   public DecisionTable table() {
-    return derived(DecisionTable.class, Tables::of);
+    return derived(DecisionTable.class, DecisionTables::of);
   }
 
   /** Whether the bundle has a file, such as {@code config/faults.json}. */

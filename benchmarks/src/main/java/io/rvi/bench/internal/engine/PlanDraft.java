@@ -160,7 +160,8 @@ public final class PlanDraft {
                 config.repetitions(),
                 shape(),
                 grid(),
-                trials.withLoad(loaded))
+                new Plan.Trials(
+                    trials.outages(), trials.durability(), trials.slow(), trials.rate(), loaded))
             .withExtras(List.copyOf(extras.keySet()));
     if (plan.steps().isEmpty() && extras.isEmpty() && !notes.isEmpty()) {
       throw config.refusal(Experiments.KEY, "nothing to run; " + String.join("; ", notes));

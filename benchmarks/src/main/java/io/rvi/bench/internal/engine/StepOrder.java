@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -76,7 +77,7 @@ public final class StepOrder {
       }
       addFloors(floors, fork, steps);
       for (List<Cell> together : clusters.values()) {
-        steps.add(Step.LoadStep.of(together, fork));
+        steps.add(loadStep(together, fork));
       }
       addFloors(floors, fork, steps);
       steps.addAll(crashes);
@@ -145,5 +146,12 @@ public final class StepOrder {
     FloorSpec floor(Replication replication) {
       return Floors.of(replication, replicas, flush, recordBytes);
     }
+  }
+
+  /** The step for cells that share a cluster. */
+  public static Step.LoadStep loadStep(List<Cell> cells, int fork) {
+    List<Cell> sorted =
+        cells.stream().sorted(Comparator.comparingInt(Cell::replicas).reversed()).toList();
+    return new Step.LoadStep(sorted.get(0), fork, sorted);
   }
 }

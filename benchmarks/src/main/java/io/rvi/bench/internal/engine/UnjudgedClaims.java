@@ -1,64 +1,65 @@
 package io.rvi.bench.internal.engine;
 
 import io.rvi.bench.experiment.Claims.Claim;
+import io.rvi.bench.internal.analysis.Verdicts;
 import java.util.List;
 
 /** Claims that no run is judged for, each with what would show it. */
 final class UnjudgedClaims {
   static final List<Claim> ALL =
       List.of(
-          Claim.notRun(
+          Verdicts.notRun(
               "C17",
               "replication latency grows with n for ISR but not for a majority",
               "not judged; experiment=latency with replicas=2,3,5,7 and linkDelay measures"
                   + " the latencies"),
-          Claim.notRun(
+          Verdicts.notRun(
               "C22",
               "with three replicas, independent stalls for 1 % of the time appear at p98.01"
                   + " for ISR and p99.99 for a majority",
               "no experiment stalls followers independently at random"),
-          Claim.notRun(
+          Verdicts.notRun(
               "C23",
               "stalls shared by all replicas affect both protocols equally",
               "no experiment stalls all replicas at once"),
-          Claim.notRun(
+          Verdicts.notRun(
               "C24",
               "a slow leader disk slows both protocols equally",
               "no experiment makes the fsyncs of one replica slower"),
-          Claim.notRun(
+          Verdicts.notRun(
               "C25",
               "waiting for every replica's fsync amplifies the tail of fsync latency",
               "no experiment replays measured fsync times; rvi predict models them from a"
                   + " disk's quantiles"),
-          Claim.notRun(
+          Verdicts.notRun(
               "C26",
               "an fsync costs two to three orders of magnitude of throughput",
               "no experiment varies the appends in flight from 1 to 1024; flush.yaml compares"
                   + " flush classes at one depth"),
-          Claim.notRun(
+          Verdicts.notRun(
               "C27",
               "batching and pipelining matter more than the choice of protocol",
               "no experiment varies the number of appends in flight"),
-          Claim.notRun(
+          Verdicts.notRun(
               "C29",
               "going from three replicas to five costs 30 to 35 % of throughput, mostly in CPU time",
               "needs a host per replica; on one host, followers take CPU time from the leader"),
-          Claim.notRun(
+          Verdicts.notRun(
               "C30",
               "at equal crash tolerance, ISR with f + 1 replicas has up to twice the network"
                   + " headroom of a majority with 2f + 1",
               "no experiment limits link bandwidth"),
-          Claim.notRun(
+          Verdicts.notRun(
               "C31",
               "Ratis's minimum wait between appends to a follower affects results more than"
                   + " the protocol does",
               "not judged; measure it with rvi sensitivity --vary"
                   + " raft.raft.server.log.appender.wait-time.min=10ms"),
-          Claim.notRun(
+          Verdicts.notRun(
               "C32",
               "a closed loop hides stalls that an open loop shows",
               "no run applies both loops to one stall; docs/methodology.md has a simulated example"),
-          Claim.notRun(
+          Verdicts.notRun(
               "C39",
               "a shorter lag limit shortens stalls but makes ISR membership flap",
               "no run compares lag limits; experiment=slow with slowPause and"

@@ -6,6 +6,8 @@ import io.rvi.bench.experiment.SlowLevel;
 import io.rvi.bench.experiment.SlowPlan;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.internal.analysis.Floors;
+import io.rvi.bench.internal.analysis.Loads;
+import io.rvi.bench.internal.analysis.SlowLevels;
 import io.rvi.bench.lab.BaselineFaults;
 import io.rvi.bench.lab.LabException;
 import io.rvi.bench.lab.link.Delay;
@@ -57,7 +59,7 @@ public final class Baselines {
       throws InterruptedException {
     FloorSpec spec = step.spec();
     String name = Floors.name(spec, shape);
-    Arrivals arrivals = shape.workloadOrAppends().arrivals(shape.ratePerSecond(), seed);
+    Arrivals arrivals = Loads.arrivals(shape, seed);
     Delay delay = Floors.delay(spec, shape).orElse(Delay.NONE);
     boolean proxied = Floors.delay(spec, shape).isPresent();
     int delayedLinks = proxied ? spec.replicas() - 1 : 0;
@@ -69,7 +71,7 @@ public final class Baselines {
       LoadResult paced = floor.paced(arrivals, length(shape, arrivals, delay), () -> {});
       return finding(name, step.fork(), closed, paced, 2 * delay.meanNs());
     } catch (IOException | LabException e) {
-      return FloorFinding.failed(name, step.fork(), String.valueOf(e.getMessage()));
+      return failed(name, step.fork(), String.valueOf(e.getMessage()));
     }
   }
 
@@ -93,7 +95,7 @@ public final class Baselines {
     } catch (IOException | LabException e) {
       for (SlowLevel level : levels.subList(found.size(), levels.size())) {
         String why = String.valueOf(e.getMessage());
-        found.add(FloorFinding.failed(Floors.name(spec, level), step.fork(), why));
+        found.add(failed(Floors.name(spec, level), step.fork(), why));
       }
     }
     return found;
@@ -110,7 +112,7 @@ public final class Baselines {
   public static double seconds(Step.SlowStep step, SlowPlan plan) {
     long millis =
         levels(step).stream()
-            .mapToLong(level -> length(plan).toMillis() + level.addedRoundTripMs())
+            .mapToLong(level -> length(plan).toMillis() + SlowLevels.addedRoundTripMs(level))
             .sum();
     return millis == 0 ? 0 : PROXIED_SETUP_S + millis / 1e3;
   }
@@ -143,14 +145,14 @@ public final class Baselines {
     LoadResult paced = floor.paced(arrivals, length, () -> {});
     faults.delay(level.followers(), Delay.NONE);
     // A majority did not wait for the delayed bytes, and they must not hold up the next level.
-    Thread.sleep(level.addedRoundTripMs());
+    Thread.sleep(SlowLevels.addedRoundTripMs(level));
     return paced;
   }
 
   private static void pauseRepeatedly(List<ProcessHandle> victims, long millis, Duration length)
       throws InterruptedException {
     long startNs = System.nanoTime();
-    for (long atNs = 0; atNs < length.toNanos(); atNs += SlowLevel.PAUSE_EVERY_NS) {
+    for (long atNs = 0; atNs < length.toNanos(); atNs += SlowLevels.PAUSE_EVERY_NS) {
       TimeUnit.NANOSECONDS.sleep(startNs + atNs - System.nanoTime());
       BaselineFaults.pause(victims, millis);
     }
@@ -179,14 +181,14 @@ public final class Baselines {
   private static FloorFinding finding(
       String name, int fork, Histogram closed, LoadResult paced, double injectedNs) {
     if (paced.intended() == 0) {
-      return FloorFinding.failed(name, fork, "no append was due; raise the rate or the duration");
+      return failed(name, fork, "no append was due; raise the rate or the duration");
     }
     long p50Ns = paced.percentile(0.5).valueNs();
     // A short load also looks saturated when it merely ends with a round trip in flight. A real
     // shortfall builds a queue, and the median append waits for half of it.
     double queueNs = (1 - LoadResult.SATURATED_BELOW) * paced.plan().measured().toNanos() / 2;
     if (paced.saturated() && p50Ns > 2 * injectedNs + queueNs) {
-      return FloorFinding.failed(name, fork, "could not sustain the rate; lower it");
+      return failed(name, fork, "could not sustain the rate; lower it");
     }
     return new FloorFinding(
         name,
@@ -198,5 +200,10 @@ public final class Baselines {
         null,
         paced.percentile(0.99).valueNs(),
         paced.intended());
+  }
+
+  /** A baseline that could not be measured. */
+  public static FloorFinding failed(String floor, int fork, String why) {
+    return new FloorFinding(floor, fork, 0, 0, 0, 0, "floor: " + why, 0L, 0L);
   }
 }

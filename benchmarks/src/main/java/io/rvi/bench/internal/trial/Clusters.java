@@ -2,14 +2,12 @@ package io.rvi.bench.internal.trial;
 
 import io.rvi.api.Consistency;
 import io.rvi.api.NodeId;
-import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.TrialException;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.fault.Health;
 import io.rvi.bench.lab.fault.Injected;
 import io.rvi.bench.lab.fault.Proof;
 import io.rvi.spi.Capability;
-import io.rvi.spi.SettingType;
 import io.rvi.spi.StartException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -55,19 +53,6 @@ public final class Clusters {
       throw new TrialException(fault.what() + " did not take effect: " + proof.evidence(), null);
     }
     return proof.evidence();
-  }
-
-  /**
-   * How long a restarted replica waits for absent peers before it leads; zero for most backends.
-   */
-  public static Duration recoveryWait(Cluster cluster, Cell cell) {
-    String key = "replica.recovery.wait.max";
-    return cluster.backend().settings().stream()
-        .filter(setting -> setting.key().equals(key))
-        .map(setting -> cell.settings().getOrDefault(key, setting.defaultText()))
-        .map(SettingType.DURATION::parse)
-        .findAny()
-        .orElse(Duration.ZERO);
   }
 
   /** The strongest read that the backend offers. */

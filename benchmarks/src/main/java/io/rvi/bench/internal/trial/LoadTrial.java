@@ -2,7 +2,7 @@ package io.rvi.bench.internal.trial;
 
 import io.rvi.api.ReplicatedLog;
 import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.experiment.CellCluster;
+import io.rvi.bench.experiment.LoadBytes;
 import io.rvi.bench.experiment.LoadConditions;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.RawFiles;
@@ -10,6 +10,7 @@ import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.TrialException;
 import io.rvi.bench.internal.analysis.LoadFigures;
+import io.rvi.bench.internal.analysis.Loads;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.load.Arrivals;
 import io.rvi.bench.load.ClosedLoop;
@@ -24,6 +25,7 @@ import io.rvi.bench.load.Outcome;
 import io.rvi.bench.load.OutcomeCounts;
 import io.rvi.bench.load.Rounds;
 import io.rvi.bench.load.RunningLoad;
+import io.rvi.bench.load.warmup.WarmUpCurve;
 import io.rvi.bench.load.warmup.WarmUpLoad;
 import io.rvi.spi.StartException;
 import java.io.IOException;
@@ -36,6 +38,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The loads of one shape on one partition: an open loop for latency and a full pipeline for
@@ -73,6 +76,7 @@ public final class LoadTrial implements AutoCloseable {
   private final List<LoadResult> rounds = new ArrayList<>();
   private final List<ClosedLoop.Result> saturations = new ArrayList<>();
   private long startEpochMs;
+  private @Nullable List<Long> ownNs;
 
   /** Prepares loads on an existing topic. */
   public LoadTrial(Cluster cluster, ReplicatedLog log, Cell cell, Shape shape, long seed)
@@ -81,13 +85,14 @@ public final class LoadTrial implements AutoCloseable {
     new SplittableRandom(seed).nextBytes(payload);
     this.cluster = cluster;
     this.shape = shape;
-    this.deadline = CellCluster.deadline(cell);
+    this.deadline = CellSettings.deadline(cell);
     this.roundTrip =
-        Duration.ofNanos(shape.delay(cell).map(delay -> Math.round(2 * delay.meanNs())).orElse(0L));
+        Duration.ofNanos(
+            Loads.delay(shape, cell).map(delay -> Math.round(2 * delay.meanNs())).orElse(0L));
     this.seed = seed;
     this.append = index -> log.append(payload);
     this.watch = new LoadWatch(cluster, log.topic());
-    this.asked = Asked.of(shape.workloadOrAppends().kind(), cluster, log, payload);
+    this.asked = Asked.of(Loads.workload(shape).kind(), cluster, log, payload);
   }
 
   /** A warm-up load with one operation in flight. */
@@ -109,17 +114,16 @@ public final class LoadTrial implements AutoCloseable {
   /**
    * Append latency before links are delayed: the implementation's own time, which a prediction from
    * the links alone lacks.
-   *
-   * @return evenly spaced quantiles, in nanoseconds
    */
-  public List<Long> ownTimes() throws InterruptedException {
+  public void measureOwnTime() throws InterruptedException {
     Histogram response =
-        new OpenLoop(plan(shape.warmUp(), shape.ownTime()), append, LoadClock.system())
+        new OpenLoop(plan(shape.warmUp(), Loads.ownTime(shape)), append, LoadClock.system())
             .run()
             .response(Outcome.COMMITTED);
-    return IntStream.range(0, OWN_QUANTILES)
-        .mapToObj(i -> response.getValueAtPercentile(PERCENT * (i + 0.5) / OWN_QUANTILES))
-        .toList();
+    ownNs =
+        IntStream.range(0, OWN_QUANTILES)
+            .mapToObj(i -> response.getValueAtPercentile(PERCENT * (i + 0.5) / OWN_QUANTILES))
+            .toList();
   }
 
   /** Runs one round of the open loop and returns its operations. */
@@ -161,7 +165,14 @@ public final class LoadTrial implements AutoCloseable {
    * @param pauseLogs where the JVMs' pause logs go
    * @throws TrialException when a load committed nothing
    */
-  public LoadFinding finish(RawFiles raw, Step step, String name, LoadWatch.Place pauseLogs)
+  public LoadFinding finish(
+      RawFiles raw,
+      Step step,
+      String name,
+      LoadWatch.Place pauseLogs,
+      WarmUpCurve warmUp,
+      @Nullable WarmUpCurve throughputWarmUp,
+      @Nullable LoadBytes bytes)
       throws TrialException, IOException {
     Rounds all = new Rounds(rounds);
     LoadResult load = all.joined(plan(shape.warmUp(), shape.measured()));
@@ -179,8 +190,25 @@ public final class LoadTrial implements AutoCloseable {
       throw nothingCommitted("the load at full speed", new OutcomeCounts(counts));
     }
     LoadConditions conditions = watch.conditions(load.sender(), pauseLogs);
-    return LoadFinding.of(load, throughput, new OutcomeCounts(counts), conditions)
-        .withRate(all.achievedPerSecond(), all.saturated());
+    return new LoadFinding(
+        load.plan().arrivals().ratePerSecond(),
+        all.achievedPerSecond(),
+        load.percentile(0.5),
+        load.percentile(0.99),
+        load.percentile(0.999),
+        load.service(Outcome.COMMITTED).getValueAtPercentile(50),
+        load.latenessNs(0.99),
+        load.counts(),
+        all.saturated(),
+        load.senderLate(),
+        !load.steady(),
+        throughput,
+        new OutcomeCounts(counts),
+        conditions,
+        bytes,
+        ownNs,
+        warmUp,
+        throughputWarmUp);
   }
 
   private static TrialException nothingCommitted(String load, OutcomeCounts counts) {
@@ -194,12 +222,12 @@ public final class LoadTrial implements AutoCloseable {
   }
 
   private Duration perRound(Duration whole) {
-    return whole.dividedBy(shape.roundsOrOne());
+    return whole.dividedBy(Loads.rounds(shape));
   }
 
   /** Random arrivals differ from round to round. */
   private Arrivals arrivals() {
-    return shape.workloadOrAppends().arrivals(shape.ratePerSecond(), seed + rounds.size());
+    return Loads.arrivals(shape, seed + rounds.size());
   }
 
   private OpenLoopPlan plan(Duration uncounted, Duration counted) {

@@ -10,8 +10,6 @@ import io.rvi.bench.check.LogScan;
 import io.rvi.bench.check.RecordedProducer;
 import io.rvi.bench.experiment.AckAudit;
 import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.experiment.CellCluster;
-import io.rvi.bench.experiment.TopicCreation;
 import io.rvi.bench.experiment.TrialException;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.fault.Scene;
@@ -72,7 +70,7 @@ public final class LoadedCluster implements AutoCloseable {
     this.topic = topic;
     this.historyFile = historyFile;
 
-    TopicCreation.await(client, topic, cell.replicas());
+    Topics.create(client, topic, cell.replicas());
     List<String> replicas = cluster.nodes().stream().map(NodeId::toString).toList();
     this.history =
         new HistoryWriter(historyFile, new HistoryEvent.Begun(topic + "-" + PARTITION, replicas));
@@ -85,7 +83,7 @@ public final class LoadedCluster implements AutoCloseable {
             Duration.ZERO,
             planned.max(),
             IN_FLIGHT_MAX,
-            CellCluster.deadline(cell));
+            CellSettings.deadline(cell));
     this.startEpochMs = System.currentTimeMillis();
     this.load = RunningLoad.start(plan, index -> producer.append(HistoryClock.nowNs()));
   }

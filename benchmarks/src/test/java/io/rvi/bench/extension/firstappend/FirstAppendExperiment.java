@@ -6,7 +6,6 @@ import io.rvi.bench.config.Grid;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Prediction;
-import io.rvi.bench.experiment.TopicCreation;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.document.Section;
 import io.rvi.bench.internal.document.Table;
@@ -17,6 +16,7 @@ import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.internal.engine.Verdict;
 import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.trial.StepWork;
+import io.rvi.bench.internal.trial.Topics;
 import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.result.CitedFigure;
@@ -69,7 +69,7 @@ public final class FirstAppendExperiment implements Experiment, ExperimentReport
             () -> {
               try (Cluster cluster = trial.lab().start(trial.spec(cell));
                   LogClient client = cluster.connect("first", Map.of())) {
-                TopicCreation.await(client, "first", cell.replicas());
+                Topics.create(client, "first", cell.replicas());
                 ReplicatedLog log = client.open("first", 0);
                 for (int i = 0; i < appends; i++) {
                   records.set(log.append(new byte[cell.recordBytes()]).join().offset() + 1);

@@ -9,6 +9,7 @@ import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Replication;
 import io.rvi.bench.internal.analysis.Tally;
+import io.rvi.bench.internal.analysis.Verdicts;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
@@ -26,7 +27,7 @@ final class DurabilityClaims {
 
   DurabilityClaims(Plan plan, Findings findings) {
     this.plan = plan;
-    this.rows = DurabilityTable.of(plan, findings).rows();
+    this.rows = DurabilityTables.of(plan, findings).rows();
   }
 
   List<Claim> judge() {
@@ -108,7 +109,7 @@ final class DurabilityClaims {
     String claim = "unclean election trades durability for availability";
     List<DurabilityTable.Row> seen = rows(this::isInSync, DurabilityEvent.UNCLEAN_ELECTION);
     if (seen.isEmpty()) {
-      return Claim.notRun(id, claim, "no trial of an unclean election");
+      return Verdicts.notRun(id, claim, "no trial of an unclean election");
     }
     boolean served =
         seen.stream().allMatch(row -> row.servedWithoutRest() == row.triedWithoutRest());
@@ -148,7 +149,7 @@ final class DurabilityClaims {
         seen.stream().filter(DurabilityClaims::isUnflushed).toList();
     List<DurabilityTable.Row> with = seen.stream().filter(row -> !isUnflushed(row)).toList();
     if (without.isEmpty() || with.isEmpty()) {
-      return Claim.notRun(id, claim, "not tried both with and without an fsync");
+      return Verdicts.notRun(id, claim, "not tried both with and without an fsync");
     }
     boolean isLostWith = with.stream().anyMatch(DurabilityClaims::isLost);
     boolean isLostWithout = without.stream().allMatch(DurabilityClaims::isLost);
@@ -193,7 +194,8 @@ final class DurabilityClaims {
             DurabilityEvent.FOLLOWER,
             DurabilityEvent.LEADER);
     if (seen.stream().map(DurabilityTable.Row::event).distinct().count() < 2) {
-      return Claim.notRun(id, claim, "power loss of one follower and of the leader not both tried");
+      return Verdicts.notRun(
+          id, claim, "power loss of one follower and of the leader not both tried");
     }
     Tally tally = new Tally(Replication.IN_SYNC_SET);
     seen.forEach(
@@ -219,7 +221,7 @@ final class DurabilityClaims {
             .distinct()
             .count();
     return backends < 2
-        ? Claim.notRun(id, claim, "not tried without an fsync on both backends")
+        ? Verdicts.notRun(id, claim, "not tried without an fsync on both backends")
         : losesWithoutFsync(
             id, claim, "records lost in class none by both, none with an fsync", seen);
   }

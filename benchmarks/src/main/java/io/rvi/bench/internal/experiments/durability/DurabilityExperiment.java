@@ -22,6 +22,7 @@ import io.rvi.bench.internal.engine.Verdict;
 import io.rvi.bench.internal.engine.Verdict.Severity;
 import io.rvi.bench.internal.experiments.durability.report.DurabilityReporter;
 import io.rvi.bench.internal.report.ExperimentReport;
+import io.rvi.bench.internal.trial.CellSettings;
 import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingType;
@@ -140,11 +141,16 @@ public final class DurabilityExperiment implements Experiment {
   }
 
   private static double seconds(Shape shape, Cell cell, DurabilityEvent event) {
-    boolean shrinks = event.acknowledging(cell) < cell.replicas();
+    boolean shrinks = DurabilityTrial.acknowledging(event, cell) < cell.replicas();
     boolean mayEnd =
         event.promise(cell) == DurabilityEvent.Promise.MAY_BE_LOST
             && Replication.of(cell) == Replication.IN_SYNC_SET;
+    // In these two events, some replicas restart while an electable one is still down.
+    boolean isPartial =
+        event == DurabilityEvent.UNCLEAN_ELECTION || event == DurabilityEvent.ACKER_WITH_LAGGARDS;
+    int recoveryWaits = mayEnd && event.takesPower() ? 2 : isPartial ? 1 : 0;
     return Estimates.start(cell, 1)
+        + recoveryWaits * Estimates.seconds(CellSettings.recoveryWait(cell))
         + (event.takesPower() ? VOLUME_S * cell.replicas() : 0)
         + (shrinks ? Estimates.UNNOTICED_S : 0)
         + Estimates.RESTART_S
@@ -181,7 +187,7 @@ public final class DurabilityExperiment implements Experiment {
       String reason = found.directory() + ": void trial: " + found.failure();
       verdict.addIf(found.failure() != null, Severity.DEGRADED, reason);
     }
-    for (DurabilityTable.Row row : DurabilityTable.of(run.plan(), run.findings()).rows()) {
+    for (DurabilityTable.Row row : DurabilityTables.of(run.plan(), run.findings()).rows()) {
       String where = row.cell() + ": " + row.event().label() + ": ";
       String broken = "PROMISE BROKEN in " + row.broken() + " of " + row.trials() + " trials";
       verdict.addIf(

@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.experiments.durability;
 
+import io.rvi.bench.experiment.DurabilityEvent;
 import io.rvi.bench.experiment.DurabilityFinding;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.TrialException;
@@ -46,7 +47,7 @@ public final class DurabilityRun {
       throws StartException, TrialException, IOException, InterruptedException {
     ClusterSpec spec = context.spec(step.cell()).startingOften();
     Map<String, String> settings = new TreeMap<>(spec.settings());
-    settings.putAll(step.event().settings());
+    settings.putAll(settings(step.event()));
     spec = spec.withSettings(settings);
     if (step.event().takesPower()) {
       spec = spec.withVolumes(Volumes.LOOP_MOUNTS);
@@ -61,5 +62,14 @@ public final class DurabilityRun {
       return new DurabilityTrial(cluster, step, records, resumeMax, directory, context.seed())
           .run();
     }
+  }
+
+  /** The settings that the event is about, over those of its cell. */
+  private static Map<String, String> settings(DurabilityEvent event) {
+    return switch (event) {
+      case UNCLEAN_ELECTION -> Map.of("unclean.leader.election.enable", "true");
+      case TRUNCATION -> Map.of("truncation", "high-watermark");
+      default -> Map.of();
+    };
   }
 }

@@ -12,14 +12,14 @@ import io.rvi.bench.check.HistoryWriter;
 import io.rvi.bench.check.LogScan;
 import io.rvi.bench.check.RecordedProducer;
 import io.rvi.bench.experiment.AckAudit;
-import io.rvi.bench.experiment.AckCount;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.DurabilityEvent;
 import io.rvi.bench.experiment.DurabilityFinding;
 import io.rvi.bench.experiment.Step;
-import io.rvi.bench.experiment.TopicCreation;
 import io.rvi.bench.experiment.TrialException;
+import io.rvi.bench.internal.trial.CellSettings;
 import io.rvi.bench.internal.trial.Clusters;
+import io.rvi.bench.internal.trial.Topics;
 import io.rvi.bench.internal.trial.Waiting;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.fault.Harm;
@@ -68,7 +68,7 @@ final class DurabilityTrial {
   private final Duration resumeMax;
   private final Path directory;
   private final Random random;
-  private final AckCount count = new AckCount();
+  private final AckLedger count = new AckLedger();
   private final List<String> proofs = new ArrayList<>();
   private final List<String> remarks = new ArrayList<>();
   private boolean isServed;
@@ -92,7 +92,7 @@ final class DurabilityTrial {
     this.cell = step.cell();
     this.event = step.event();
     this.records = records;
-    this.resumeMax = resumeMax.plus(Clusters.recoveryWait(cluster, cell));
+    this.resumeMax = resumeMax.plus(CellSettings.recoveryWait(cell));
     this.directory = directory;
     this.random = new Random(seed);
   }
@@ -111,7 +111,7 @@ final class DurabilityTrial {
     try (HistoryWriter history =
             new HistoryWriter(file, new HistoryEvent.Begun(TOPIC + "-0", names));
         LogClient client = cluster.connect("durability", Map.of())) {
-      TopicCreation.await(client, TOPIC, cell.replicas());
+      Topics.create(client, TOPIC, cell.replicas());
       requireLevel();
       seen = harm(client, history);
       LogScan scan = new LogScan(history, HistoryClock::nowNs);
@@ -157,7 +157,7 @@ final class DurabilityTrial {
       append(producer, records);
       requireLevel();
       List<NodeId> order = Clusters.leaderFirst(cluster, TOPIC, random);
-      List<NodeId> acknowledging = order.subList(0, event.acknowledging(cell));
+      List<NodeId> acknowledging = order.subList(0, acknowledging(event, cell));
       List<NodeId> others = order.subList(acknowledging.size(), order.size());
       if (!others.isEmpty()) {
         prove(Harm.kill(cluster, others));
@@ -350,5 +350,17 @@ final class DurabilityTrial {
     if (!words.isEmpty()) {
       remarks.add(words);
     }
+  }
+
+  /**
+   * How many replicas acknowledge the records that count, the leader among them; the others are
+   * down meanwhile.
+   */
+  static int acknowledging(DurabilityEvent event, Cell cell) {
+    return switch (event) {
+      case FOLLOWER, LEADER, ALL, TRUNCATION -> cell.replicas();
+      case ACK_SET, ACKER_WITH_LAGGARDS -> cell.replicas() / 2 + 1;
+      case LAST_STANDING, UNCLEAN_ELECTION -> 1;
+    };
   }
 }

@@ -30,9 +30,6 @@ final class NodeLosses {
   private final Set<Long> lost = new HashSet<>();
   private final Set<Long> cut = new HashSet<>();
 
-  /** Nothing said yet. */
-  NodeLosses() {}
-
   /**
    * Reads what nodes said.
    *

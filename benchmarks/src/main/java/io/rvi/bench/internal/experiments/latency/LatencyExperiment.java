@@ -12,11 +12,13 @@ import io.rvi.bench.experiment.LoadScope;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
+import io.rvi.bench.internal.analysis.Loads;
 import io.rvi.bench.internal.analysis.Repetitions;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.KeyChecks;
 import io.rvi.bench.internal.engine.PlanDraft;
+import io.rvi.bench.internal.engine.StepOrder;
 import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.internal.engine.Verdict;
 import io.rvi.bench.internal.engine.Verdict.Severity;
@@ -193,8 +195,8 @@ public final class LatencyExperiment implements Experiment {
       return Optional.of(
           new Task("", Baselines.seconds(own, shape), trial -> baseline(trial, shape, own)));
     }
-    if (step instanceof Step.CellStep own && Repetitions.of(plan).shape(own).hasLoad()) {
-      return task(plan, Step.LoadStep.of(List.of(own.cell()), own.fork()));
+    if (step instanceof Step.CellStep own && Loads.hasLoad(Repetitions.of(plan).shape(own))) {
+      return task(plan, StepOrder.loadStep(List.of(own.cell()), own.fork()));
     }
     return step instanceof Step.LoadStep own
         ? Optional.of(new Task("", seconds(shape, own), trial -> run(trial, shape, own)))
@@ -238,8 +240,8 @@ public final class LatencyExperiment implements Experiment {
           Estimates.READ_BACK_S
               + Estimates.seconds(shape.warmUp().plus(shape.measured()).plus(shape.saturation()));
       seconds +=
-          shape.delay(cell).isPresent()
-              ? Estimates.seconds(shape.warmUp().plus(shape.ownTime()))
+          Loads.delay(shape, cell).isPresent()
+              ? Estimates.seconds(shape.warmUp().plus(Loads.ownTime(shape)))
               : 0;
     }
     return seconds;

@@ -4,16 +4,19 @@ import io.rvi.api.LogClient;
 import io.rvi.api.ReplicatedLog;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellFinding;
+import io.rvi.bench.experiment.LoadBytes;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
-import io.rvi.bench.experiment.TopicCreation;
 import io.rvi.bench.experiment.TrialException;
+import io.rvi.bench.internal.analysis.Loads;
 import io.rvi.bench.internal.trial.ClusterWarmUp;
 import io.rvi.bench.internal.trial.Clusters;
 import io.rvi.bench.internal.trial.LoadTrial;
+
 import io.rvi.bench.internal.trial.LoadedCluster;
 import io.rvi.bench.internal.trial.StepWork;
+import io.rvi.bench.internal.trial.Topics;
 import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.ClusterSpec;
@@ -37,7 +40,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Latency and throughput of several replica counts on one fresh cluster, which is warmed once.
@@ -76,7 +78,7 @@ final class LatencyRun {
   private void startAndMeasure()
       throws StartException, TrialException, IOException, InterruptedException {
     ClusterSpec spec = context.spec(step.cell());
-    Optional<Delay> delay = shape.delay(step.cell());
+    Optional<Delay> delay = Loads.delay(shape, step.cell());
     try (Cluster cluster =
             context.lab().start(delay.isPresent() ? spec.withWiring(Wiring.PROXIED) : spec);
         LogClient client = cluster.connect("load", Map.of())) {
@@ -103,9 +105,9 @@ final class LatencyRun {
     for (Cell cell : step.cells()) {
       String name = topics.isEmpty() ? LoadTrial.TOPIC : LoadTrial.TOPIC + "-" + topics.size();
       if (topics.isEmpty()) {
-        TopicCreation.await(client, name, cell.replicas());
+        Topics.create(client, name, cell.replicas());
       } else {
-        TopicCreation.awaitBeside(cluster, client, name, cell.replicas(), LoadTrial.TOPIC);
+        Topics.createBeside(cluster, client, name, cell.replicas(), LoadTrial.TOPIC);
       }
       ReplicatedLog log = client.open(name, 0);
       topics.add(new Topic(cell, log, new LoadTrial(cluster, log, cell, shape, context.seed())));
@@ -126,7 +128,9 @@ final class LatencyRun {
   private void measureOverDelayedLinks(Cluster cluster, WarmUp warmUp, Delay delay)
       throws StartException, TrialException, IOException, InterruptedException {
     for (Topic topic : topics) {
-      topic.ownNs = shape.delay(topic.cell).isPresent() ? topic.trial.ownTimes() : null;
+      if (Loads.delay(shape, topic.cell).isPresent()) {
+        topic.trial.measureOwnTime();
+      }
     }
     Injected delayed = Harm.delayLinks(cluster, delay);
     measure(cluster, warmUp);
@@ -144,14 +148,11 @@ final class LatencyRun {
     }
     for (Topic topic : topics) {
       Step place = new Step.CellStep(topic.cell, step.fork());
-      LoadFinding load =
-          topic.trial.finish(
-              context.raw(), place, "latency", name -> context.raw().file(place, name));
+      LoadBytes bytes = topic.bytes.asLoadBytes(topic.cell.recordBytes());
       loads.put(
           topic.cell,
-          load.withWarmUp(latencyCurve, throughputCurve)
-              .withOwn(topic.ownNs)
-              .with(topic.bytes.asLoadBytes(topic.cell.recordBytes())));
+          topic.trial.finish(
+              context.raw(), place, "latency", name -> context.raw().file(place, name), latencyCurve, throughputCurve, bytes));
     }
   }
 
@@ -161,7 +162,7 @@ final class LatencyRun {
     for (Topic topic : topics) {
       LoadedCluster.awaitLevel(cluster, topic.log.topic(), "after the warm-up");
     }
-    for (int i = 0; i < shape.roundsOrOne(); i++) {
+    for (int i = 0; i < Loads.rounds(shape); i++) {
       Collections.shuffle(shuffled, order);
       for (Topic topic : shuffled) {
         DirtyPages.writeBack(cluster);
@@ -180,7 +181,6 @@ final class LatencyRun {
     private final ReplicatedLog log;
     private final LoadTrial trial;
     private ByteCount bytes = ByteCount.ZERO;
-    private @Nullable List<Long> ownNs;
 
     Topic(Cell cell, ReplicatedLog log, LoadTrial trial) {
       this.cell = cell;

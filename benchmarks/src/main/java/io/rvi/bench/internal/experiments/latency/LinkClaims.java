@@ -10,8 +10,10 @@ import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Prediction;
 import io.rvi.bench.experiment.Replication;
-import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Workload;
+import io.rvi.bench.internal.analysis.CellFilter;
+import io.rvi.bench.internal.analysis.Loads;
+import io.rvi.bench.internal.analysis.Verdicts;
 import io.rvi.bench.lab.link.Delay;
 import io.rvi.bench.load.Percentile;
 import io.rvi.bench.stats.Comparison;
@@ -71,14 +73,14 @@ record LinkClaims(Plan plan, Findings findings) {
 
   /** Why nothing can be said of single appends; empty when something can. */
   private Optional<String> unfit() {
-    if (plan.shape().delay().isEmpty()) {
+    if (Loads.delay(plan.shape()).isEmpty()) {
       return Optional.of("links were not delayed (linkDelay)");
     }
-    if (!plan.shape().workloadOrAppends().equals(Workload.APPENDS)) {
+    if (!Loads.workload(plan.shape()).equals(Workload.APPENDS)) {
       return Optional.of("the load was not of evenly spaced appends");
     }
-    double load = plan.shape().appendsARoundTrip();
-    return load < Shape.APART_BELOW
+    double load = Loads.appendsPerRoundTrip(plan.shape());
+    return load < Loads.APART_BELOW
         ? Optional.empty()
         : Optional.of(
             String.format(
@@ -86,7 +88,7 @@ record LinkClaims(Plan plan, Findings findings) {
                 "%.2f appends in a mean round trip: they wait for each other; below %.1f they do"
                     + " not",
                 load,
-                Shape.APART_BELOW));
+                Loads.APART_BELOW));
   }
 
   private static String noFigure(List<String> disturbed) {
@@ -104,14 +106,14 @@ record LinkClaims(Plan plan, Findings findings) {
       unfit = Optional.of("no cell of two replicas, flush none, of each protocol (replicas=2)");
     }
     if (unfit.isPresent()) {
-      return Claim.notRun(id, claim, unfit.get());
+      return Verdicts.notRun(id, claim, unfit.get());
     }
     List<Measured> p50 = measured(two, "p50", LoadFinding::p50);
     List<Measured> p99 = measured(two, "p99", LoadFinding::p99);
     List<Measured> all = Stream.of(p50, p99).flatMap(List::stream).toList();
     List<String> disturbed = all.stream().flatMap(one -> one.disturbed().stream()).toList();
     if (!all.stream().allMatch(Measured::isSeen)) {
-      return Claim.notRun(id, claim, noFigure(disturbed));
+      return Verdicts.notRun(id, claim, noFigure(disturbed));
     }
     int repetitions = all.stream().mapToInt(one -> one.ms().size()).min().orElseThrow();
     // Here both protocols do the same: a difference is their implementations', and refutes nothing.
@@ -144,7 +146,7 @@ record LinkClaims(Plan plan, Findings findings) {
         "with three replicas, a majority's p99 is one follower's p90, and ISR's p99 is"
             + " its p99.5";
     Optional<String> unfit = unfit();
-    if (unfit.isEmpty() && !(plan.shape().delay().orElseThrow() instanceof Delay.Lognormal)) {
+    if (unfit.isEmpty() && !(Loads.delay(plan.shape()).orElseThrow() instanceof Delay.Lognormal)) {
       unfit = Optional.of("links were not delayed lognormally (linkDelay)");
     }
     boolean isOfBoth = cells(3).size() == Replication.values().length;
@@ -152,7 +154,7 @@ record LinkClaims(Plan plan, Findings findings) {
       unfit = Optional.of(NOT_BOTH);
     }
     if (unfit.isPresent()) {
-      return Claim.notRun(id, claim, unfit.get());
+      return Verdicts.notRun(id, claim, unfit.get());
     }
     List<String> seen = new ArrayList<>();
     List<String> expected = new ArrayList<>();
@@ -162,12 +164,12 @@ record LinkClaims(Plan plan, Findings findings) {
     for (Cell cell : cells(3)) {
       Optional<Double> theory = predicted(cell, "p99");
       if (theory.isEmpty()) {
-        return Claim.notRun(id, claim, "nothing is predicted of " + cell.name());
+        return Verdicts.notRun(id, claim, "nothing is predicted of " + cell.name());
       }
       Measured found = Measured.of(plan, findings, cell, "p99", LoadFinding::p99);
       disturbed.addAll(found.disturbed());
       if (!found.isSeen()) {
-        return Claim.notRun(
+        return Verdicts.notRun(
             id, claim, (isOfBoth ? "" : NOT_BOTH + "; ") + noFigure(found.disturbed()));
       }
       double predicted = theory.get() + ownTime(cell);
@@ -189,7 +191,7 @@ record LinkClaims(Plan plan, Findings findings) {
     return new Claim(
         id,
         claim,
-        decided(repetitions, disturbed, Status.ofAll(each)),
+        decided(repetitions, disturbed, Verdicts.ofAll(each)),
         "within 15 % of "
             + String.join(", ", expected)
             + ": what the protocol waits for of the links, and the median that the same"
@@ -207,7 +209,7 @@ record LinkClaims(Plan plan, Findings findings) {
    */
   private double ownTime(Cell cell) {
     long[] ownNs =
-        findings.of(cell, CellFinding::load).stream()
+        CellFilter.found(findings, cell, CellFinding::load).stream()
             .map(LoadFinding::ownNs)
             .filter(Objects::nonNull)
             .flatMapToLong(quantiles -> quantiles.stream().mapToLong(Long::longValue))
@@ -238,19 +240,19 @@ record LinkClaims(Plan plan, Findings findings) {
     String claim = "a majority quorum is slower with four replicas than with three";
     Optional<String> unfit = unfit();
     if (unfit.isPresent()) {
-      return Claim.notRun(id, claim, unfit.get());
+      return Verdicts.notRun(id, claim, unfit.get());
     }
     Optional<Cell> small = cell(Replication.MAJORITY, 3);
     Optional<Cell> large = cell(Replication.MAJORITY, 4);
     if (small.isEmpty() || large.isEmpty()) {
-      return Claim.notRun(id, claim, "no cells of three and of four replicas, flush none");
+      return Verdicts.notRun(id, claim, "no cells of three and of four replicas, flush none");
     }
     Measured three = Measured.of(plan, findings, small.get(), "p50", LoadFinding::p50);
     Measured four = Measured.of(plan, findings, large.get(), "p50", LoadFinding::p50);
     List<String> disturbed = new ArrayList<>(three.disturbed());
     disturbed.addAll(four.disturbed());
     if (!three.isSeen() || !four.isSeen()) {
-      return Claim.notRun(id, claim, noFigure(disturbed));
+      return Verdicts.notRun(id, claim, noFigure(disturbed));
     }
     int repetitions = Math.min(three.ms().size(), four.ms().size());
     return new Claim(

@@ -6,6 +6,7 @@ import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.LoadConditions;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.analysis.ConditionMarks;
 import io.rvi.bench.internal.analysis.Warning;
 import io.rvi.bench.load.Percentile;
 import io.rvi.bench.stats.Mark;
@@ -83,7 +84,7 @@ public record Measured(Cell cell, String metric, List<Double> ms, List<String> d
     LoadConditions conditions = load.conditions();
     return conditions == null
         ? ""
-        : conditions.warnings().stream()
+        : ConditionMarks.warnings(conditions).stream()
             .filter(warning -> warning.mark() != Mark.SENDER_BUSY)
             .filter(warning -> !plan.marksFigures() || marks.contains(warning.mark()))
             .map(Warning::text)

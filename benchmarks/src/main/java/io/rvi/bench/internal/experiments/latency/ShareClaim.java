@@ -2,12 +2,14 @@ package io.rvi.bench.internal.experiments.latency;
 
 import io.rvi.api.Flush;
 import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.experiment.CellCluster;
 import io.rvi.bench.experiment.Claims.Claim;
 import io.rvi.bench.experiment.Claims.Status;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.analysis.Loads;
+import io.rvi.bench.internal.analysis.Verdicts;
+import io.rvi.bench.internal.trial.CellSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -30,9 +32,9 @@ record ShareClaim(Plan plan, Findings findings) {
   private static final double PERCENT = 100;
 
   Claim judge() {
-    double tripNs = plan.shape().delay().map(delay -> 2 * delay.meanNs()).orElse(0.0);
+    double tripNs = Loads.delay(plan.shape()).map(delay -> 2 * delay.meanNs()).orElse(0.0);
     if (tripNs == 0 || tripNs > TRIP_MAX_NS) {
-      return Claim.notRun(
+      return Verdicts.notRun(
           ID, CLAIM, "links were not delayed as within one data centre (linkDelay)");
     }
     List<Added> added = added();
@@ -45,13 +47,13 @@ record ShareClaim(Plan plan, Findings findings) {
             .toList();
     String leftOut = disturbed.isEmpty() ? "" : ". Left out: " + String.join("; ", disturbed);
     if (seen.isEmpty()) {
-      return Claim.notRun(
+      return Verdicts.notRun(
           ID,
           CLAIM,
           "no backend has undisturbed cells of one and of three replicas, flush none" + leftOut);
     }
     int repetitions = seen.stream().mapToInt(Added::repetitions).min().orElseThrow();
-    boolean lingers = plan.cells().stream().anyMatch(cell -> !CellCluster.linger(cell).isZero());
+    boolean lingers = plan.cells().stream().anyMatch(cell -> !CellSettings.linger(cell).isZero());
     return new Claim(
         ID,
         CLAIM,

@@ -10,7 +10,9 @@ import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Replication;
+import io.rvi.bench.internal.analysis.CellFilter;
 import io.rvi.bench.internal.analysis.LoadFigures;
+import io.rvi.bench.internal.analysis.Verdicts;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -49,7 +51,7 @@ record ThroughputClaim(Plan plan, Findings findings) {
       }
     }
     return seen.isEmpty()
-        ? Claim.notRun(
+        ? Verdicts.notRun(
             ID,
             CLAIM,
             "no cells of equal replica count, flush none, of each protocol at full speed"
@@ -71,7 +73,7 @@ record ThroughputClaim(Plan plan, Findings findings) {
             .filter(cell -> Replication.of(cell) == protocol && cell.replicas() == replicas)
             .filter(cell -> cell.flush() == Flush.NONE)
             .limit(1)
-            .flatMap(cell -> findings.of(cell, CellFinding::load).stream())
+            .flatMap(cell -> CellFilter.found(findings, cell, CellFinding::load).stream())
             .filter(load -> load.throughputPerSecond() > 0)
             .toList();
     return new LoadFigures(plan).throughput(loads);

@@ -11,6 +11,7 @@ import io.rvi.bench.experiment.OutagePlan;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Replication;
 import io.rvi.bench.internal.analysis.Tally;
+import io.rvi.bench.internal.analysis.Verdicts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -102,7 +103,7 @@ record OldLeaderClaims(Plan plan, Findings findings) {
     String claim = "a paused old leader cannot acknowledge after failover";
     List<Hurt> hurt = hurtBy(OutageEvent.LEADER_PAUSED);
     if (hurt.isEmpty()) {
-      return Claim.notRun(id, claim, "no trial of " + OutageEvent.LEADER_PAUSED.label());
+      return Verdicts.notRun(id, claim, "no trial of " + OutageEvent.LEADER_PAUSED.label());
     }
     int trials = hurt.stream().mapToInt(Hurt::trials).sum();
     return new Claim(
@@ -125,7 +126,7 @@ record OldLeaderClaims(Plan plan, Findings findings) {
     String claim = "an isolated leader never acknowledges what is not replicated";
     List<Hurt> hurt = hurtBy(OutageEvent.LEADER_CUT_OFF);
     if (hurt.isEmpty()) {
-      return Claim.notRun(id, claim, "no trial of " + OutageEvent.LEADER_CUT_OFF.label());
+      return Verdicts.notRun(id, claim, "no trial of " + OutageEvent.LEADER_CUT_OFF.label());
     }
     Tally tally = new Tally(Replication.values());
     hurt.stream()

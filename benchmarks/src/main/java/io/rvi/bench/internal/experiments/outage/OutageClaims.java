@@ -12,6 +12,7 @@ import io.rvi.bench.experiment.OutageTable;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Replication;
 import io.rvi.bench.internal.analysis.Tally;
+import io.rvi.bench.internal.analysis.Verdicts;
 import io.rvi.bench.stats.Bootstrap;
 import io.rvi.bench.stats.Interval;
 import java.util.ArrayList;
@@ -49,7 +50,7 @@ final class OutageClaims {
   OutageClaims(Plan plan, Findings findings) {
     this.plan = plan;
     this.findings = findings;
-    this.table = OutageTable.of(plan, findings);
+    this.table = OutageTables.of(plan, findings);
   }
 
   List<Claim> judge() {
@@ -66,7 +67,8 @@ final class OutageClaims {
   private Claim ofDetection(Claim claim) {
     return plan.differences().stream().noneMatch(one -> one.startsWith("failureDetection "))
         ? claim
-        : Claim.notRun(claim.id(), claim.claim(), "the backends detect failures in unequal times");
+        : Verdicts.notRun(
+            claim.id(), claim.claim(), "the backends detect failures in unequal times");
   }
 
   private List<Cell> cells(Predicate<Cell> which) {
@@ -111,10 +113,10 @@ final class OutageClaims {
     for (boolean inSync : new boolean[] {true, false}) {
       OutageTable.Row row = row(inSync, event);
       if (row == null) {
-        return Claim.notRun(
+        return Verdicts.notRun(
             id, claim, "fewer than " + TRIALS_MIN + " of " + event.label() + " for each backend");
       }
-      status = Status.ofAll(List.of(status, judge.apply(row)));
+      status = Verdicts.ofAll(List.of(status, judge.apply(row)));
       trials += row.trials();
       seen.add(words(row));
     }
@@ -162,7 +164,7 @@ final class OutageClaims {
     double[][] inSync = killsMs(true, trial -> true);
     double[][] majority = killsMs(false, trial -> true);
     if (trials(inSync) < TRIALS_MIN || trials(majority) < TRIALS_MIN) {
-      return Claim.notRun(id, claim, "fewer than " + TRIALS_MIN + " kills for each backend");
+      return Verdicts.notRun(id, claim, "fewer than " + TRIALS_MIN + " kills for each backend");
     }
     Interval ratio = new Bootstrap(plan.seed()).ratioOfTrials(inSync, majority);
     boolean inside = ratio.low() >= 1 && ratio.high() <= 3;
@@ -212,7 +214,7 @@ final class OutageClaims {
     OutageTable.Row majority = row(false, OutageEvent.FOLLOWER_KILL);
     OutageTable.Row control = row(false, OutageEvent.NONE);
     if (set == null || majority == null || control == null) {
-      return Claim.notRun(id, claim, "fewer than " + TRIALS_MIN + " kills for each backend");
+      return Verdicts.notRun(id, claim, "fewer than " + TRIALS_MIN + " kills for each backend");
     }
     double stall = Objects.requireNonNull(set.detections().value());
     Status ofSet = stall >= 0.5 && stall <= FAILOVER_DETECTIONS ? Status.CONFIRMED : Status.REFUTED;
@@ -220,7 +222,7 @@ final class OutageClaims {
     return new Claim(
         id,
         claim,
-        Status.ofAll(List.of(ofSet, within(majority.outage(), bound))),
+        Verdicts.ofAll(List.of(ofSet, within(majority.outage(), bound))),
         "the set stalls for half to twice the detection; the majority's median gap is at most twice"
             + " the longest gap without any event",
         words(set)
@@ -247,7 +249,7 @@ final class OutageClaims {
     double[][] both = killsMs(true, trial -> ended(trial) && trial.victimControlled());
     double[][] apart = killsMs(true, trial -> ended(trial) && !trial.victimControlled());
     if (both.length == 0 || apart.length == 0) {
-      return Claim.notRun(id, claim, "no kills of both kinds");
+      return Verdicts.notRun(id, claim, "no kills of both kinds");
     }
     Interval ratio = new Bootstrap(plan.seed()).ratioOfTrials(both, apart);
     boolean areFew = Math.min(trials(both), trials(apart)) < TRIALS_MIN;
@@ -286,7 +288,7 @@ final class OutageClaims {
       }
     }
     if (goesOn.trials() == 0 || stops.trials() == 0) {
-      return Claim.notRun(
+      return Verdicts.notRun(
           id,
           claim,
           "no trial of "
@@ -297,7 +299,7 @@ final class OutageClaims {
     return new Claim(
         id,
         claim,
-        Status.ofAll(List.of(goesOn.status(), stops.status())),
+        Verdicts.ofAll(List.of(goesOn.status(), stops.status())),
         "without the quorum no gap as long as the failure detection; with a follower killed too no"
             + " append until the quorum is back. A majority has no ZooKeeper",
         "goes on: " + goesOn.words() + "; stops with a follower killed: " + stops.words(),

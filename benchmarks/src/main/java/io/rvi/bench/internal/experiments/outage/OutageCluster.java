@@ -8,6 +8,7 @@ import io.rvi.bench.experiment.CellCluster;
 import io.rvi.bench.experiment.OutageEvent;
 import io.rvi.bench.experiment.OutageFinding;
 import io.rvi.bench.experiment.TrialException;
+import io.rvi.bench.internal.trial.CellSettings;
 import io.rvi.bench.internal.trial.LoadedCluster;
 import io.rvi.bench.internal.trial.Waiting;
 import io.rvi.bench.lab.Cluster;
@@ -64,7 +65,7 @@ public final class OutageCluster implements AutoCloseable {
     this.cluster = loaded.cluster();
     this.cell = cell;
     this.resumeMax = resumeMax;
-    this.detection = CellCluster.failureDetection(cell);
+    this.detection = CellSettings.failureDetection(cell);
     this.scene = loaded.scene(seed);
   }
 

@@ -4,7 +4,6 @@ import io.rvi.bench.config.ExperimentChoice;
 import io.rvi.bench.config.Grid;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.experiment.CellCluster;
 import io.rvi.bench.experiment.Claims.Claim;
 import io.rvi.bench.experiment.OutageEvent;
 import io.rvi.bench.experiment.OutageFinding;
@@ -24,9 +23,11 @@ import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.internal.engine.Verdict;
 import io.rvi.bench.internal.experiments.outage.report.OutageReporter;
 import io.rvi.bench.internal.report.ExperimentReport;
+import io.rvi.bench.internal.trial.CellSettings;
 import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.bench.internal.trial.LoadedCluster;
 import io.rvi.bench.internal.trial.TrialContext;
+import io.rvi.bench.lab.Topology;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingType;
 import java.util.ArrayList;
@@ -99,6 +100,9 @@ public final class OutageExperiment implements Experiment {
 
   private static final double MAJORITY_ORDERLY_STOP_S = 1.2;
 
+  /** Trials of what stops writes until it is undone: each takes all the time there is. */
+  private static final int OF_WHAT_DOES_NOT_RESUME = 3;
+
   @Override
   public String name() {
     return "outage";
@@ -147,7 +151,7 @@ public final class OutageExperiment implements Experiment {
     return own == null
         ? List.of()
         : own.cells().stream()
-            .filter(scope -> own.has(scope, OutageEvent.LEADER_KILL))
+            .filter(scope -> has(own, scope, OutageEvent.LEADER_KILL))
             .map(OutagePlan.Scope::cell)
             .filter(cell -> Predictions.tolerance(cell).writesResume() > 0)
             .map(OutageExperiment::failover)
@@ -158,7 +162,7 @@ public final class OutageExperiment implements Experiment {
     return new Prediction(
         cell.name(),
         OutageEvent.LEADER_KILL.label() + ".p50",
-        CellCluster.failureDetection(cell).toMillis(),
+        CellSettings.failureDetection(cell).toMillis(),
         "ms",
         "mean failure detection, as set; an election and the client's search come on top");
   }
@@ -174,10 +178,13 @@ public final class OutageExperiment implements Experiment {
         forks,
         own.cells(),
         (scope, fork) -> {
+          int trials =
+              scope.trials() / scope.clusters()
+                  + (fork < scope.trials() % scope.clusters() ? 1 : 0);
           List<OutageEvent> events = new ArrayList<>();
           for (OutageEvent event : OutageEvent.values()) {
-            if (own.has(scope, event)) {
-              events.addAll(Collections.nCopies(event.trialsOf(scope.trialsOn(fork)), event));
+            if (has(own, scope, event)) {
+              events.addAll(Collections.nCopies(trialsOf(event, trials), event));
             }
           }
           return fork < scope.clusters()
@@ -223,13 +230,12 @@ public final class OutageExperiment implements Experiment {
   }
 
   private static double heal(OutageEvent event) {
-    if (event == OutageEvent.ZOOKEEPER_QUORUM_LOST) {
-      return ENSEMBLE_RESTART_S;
-    }
-    if (event == OutageEvent.QUORUM_AND_FOLLOWER_LOST) {
-      return ENSEMBLE_RESTART_S + Estimates.RESTART_S;
-    }
-    return event.killsAServer() ? Estimates.RESTART_S : Estimates.HEAL_S;
+    return switch (event) {
+      case ZOOKEEPER_QUORUM_LOST -> ENSEMBLE_RESTART_S;
+      case QUORUM_AND_FOLLOWER_LOST -> ENSEMBLE_RESTART_S + Estimates.RESTART_S;
+      case NONE, LEADER_ISOLATED, LEADER_CUT_OFF, LEADER_PAUSED -> Estimates.HEAL_S;
+      default -> Estimates.RESTART_S;
+    };
   }
 
   private static double orderlyStop(Cell cell) {
@@ -254,5 +260,34 @@ public final class OutageExperiment implements Experiment {
   @Override
   public ExperimentReport report() {
     return new OutageReporter();
+  }
+
+  /**
+   * How many trials of it there are where there are so many of most classes: the control, and what
+   * is made for its verdict more than for its time, need fewer (one ZooKeeper server of three is
+   * not missed); a rolling restart is one stop of each replica.
+   */
+  private static int trialsOf(OutageEvent event, int trials) {
+    return switch (event) {
+      case NONE, LEADER_CUT_OFF, ZOOKEEPER_SERVER_LOST, ROLLING_RESTART -> (trials + 2) / 3;
+      case QUORUM_AND_FOLLOWER_LOST -> Math.min(trials, OF_WHAT_DOES_NOT_RESUME);
+      default -> trials;
+    };
+  }
+
+  /** Whether an event is selected for a cell and can happen to its cluster. */
+  private static boolean has(OutagePlan plan, OutagePlan.Scope scope, OutageEvent event) {
+    Cell cell = scope.cell();
+    boolean zooKeeper = cell.declaration().zooKeeper();
+    return (plan.events() == null || plan.events().contains(event))
+        && (scope.events() == null || scope.events().contains(event))
+        && switch (event) {
+          case NONE, LEADER_KILL, LEADER_STOP -> true;
+          case FOLLOWER_KILL, LEADER_ISOLATED, LEADER_CUT_OFF, ROLLING_RESTART ->
+              cell.replicas() > 1;
+          case CONTROLLER_KILL, ZOOKEEPER_SERVER_LOST, ZOOKEEPER_QUORUM_LOST -> zooKeeper;
+          case QUORUM_AND_FOLLOWER_LOST -> zooKeeper && cell.replicas() > 1;
+          case LEADER_PAUSED -> cell.topology() == Topology.PROCESSES;
+        };
   }
 }

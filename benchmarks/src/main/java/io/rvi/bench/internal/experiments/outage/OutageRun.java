@@ -1,12 +1,12 @@
 package io.rvi.bench.internal.experiments.outage;
 
 import io.rvi.bench.experiment.AckAudit;
-import io.rvi.bench.experiment.CellCluster;
 import io.rvi.bench.experiment.OutageEvent;
 import io.rvi.bench.experiment.OutageFinding;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.TrialException;
+import io.rvi.bench.internal.trial.CellSettings;
 import io.rvi.bench.internal.trial.LoadedCluster;
 import io.rvi.bench.internal.trial.StepWork;
 import io.rvi.bench.internal.trial.TrialContext;
@@ -40,7 +40,7 @@ final class OutageRun {
         step.cell().name(),
         step.fork(),
         context.seed(),
-        CellCluster.failureDetection(step.cell()).toMillis(),
+        CellSettings.failureDetection(step.cell()).toMillis(),
         trials,
         audit,
         counts,

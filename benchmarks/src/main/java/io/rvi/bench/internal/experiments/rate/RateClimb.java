@@ -1,5 +1,7 @@
 package io.rvi.bench.internal.experiments.rate;
 
+import io.rvi.bench.experiment.RateFinding;
+import io.rvi.bench.experiment.RatePlan;
 import io.rvi.bench.experiment.RungVerdict;
 import java.util.List;
 import java.util.Map;
@@ -52,11 +54,7 @@ public final class RateClimb {
     return !ladder.contains(rate);
   }
 
-  /**
-   * Notes what became of a rate.
-   *
-   * @param rate which {@link #next} gave
-   */
+  /** Notes what became of a rate. */
   public void took(int rate, RungVerdict verdict) {
     if (tried.put(rate, verdict) != null) {
       throw new IllegalStateException(rate + "/s was offered twice");
@@ -75,5 +73,30 @@ public final class RateClimb {
         .map(Map.Entry::getKey)
         .findFirst()
         .orElse(null);
+  }
+
+  /** Whether each rate was sustained. */
+  static NavigableMap<Integer, RungVerdict> verdicts(RateFinding found, RatePlan plan) {
+    NavigableMap<Integer, RungVerdict> verdicts = new TreeMap<>();
+    found.rungs().forEach(rung -> verdicts.put(rung.rate(), RungVerdict.of(rung.load(), plan)));
+    return verdicts;
+  }
+
+  /**
+   * Whether these rates are a climb: each the one that the verdicts before it ask for and, where
+   * nothing failed, up to its end. A rate left out could make a higher one look sustained.
+   */
+  public static boolean isClimb(RateFinding found, RatePlan plan) {
+    RateClimb climb = new RateClimb(plan.ladder(), plan.steps());
+    for (RateFinding.Rung rung : found.rungs()) {
+      OptionalInt next = climb.next();
+      if (next.isEmpty()
+          || next.getAsInt() != rung.rate()
+          || climb.isStep(rung.rate()) != rung.step()) {
+        return false;
+      }
+      climb.took(rung.rate(), RungVerdict.of(rung.load(), plan));
+    }
+    return found.failure() != null || climb.next().isEmpty();
   }
 }

@@ -172,7 +172,7 @@ public final class RateExperiment implements Experiment {
   }
 
   static String progress(RateFinding finding, RatePlan plan) {
-    NavigableMap<Integer, RungVerdict> verdicts = finding.verdicts(plan);
+    NavigableMap<Integer, RungVerdict> verdicts = RateClimb.verdicts(finding, plan);
     Integer held = RateClimb.highestHeld(verdicts);
     return String.format(
         Locale.ROOT,
@@ -191,7 +191,7 @@ public final class RateExperiment implements Experiment {
       String where = "rate, " + found.cell() + ", cluster " + (found.fork() + 1) + ": ";
       verdict.addTrial(where, found.failure(), null);
     }
-    for (RateTable.Sustained one : RateTable.of(run.plan(), run.findings()).sustained()) {
+    for (RateTable.Sustained one : RateTables.of(run.plan(), run.findings()).sustained()) {
       for (Mark mark : one.rate().marks()) {
         verdict.add(Severity.DEGRADED, "rate, " + one.cell() + ": " + mark.label());
       }

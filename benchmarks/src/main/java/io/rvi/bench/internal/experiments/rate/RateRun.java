@@ -6,13 +6,15 @@ import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.RateFinding;
 import io.rvi.bench.experiment.RatePlan;
 import io.rvi.bench.experiment.RungVerdict;
+import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
-import io.rvi.bench.experiment.TopicCreation;
 import io.rvi.bench.experiment.TrialException;
 import io.rvi.bench.internal.trial.ClusterWarmUp;
 import io.rvi.bench.internal.trial.LoadTrial;
+
 import io.rvi.bench.internal.trial.LoadedCluster;
 import io.rvi.bench.internal.trial.StepWork;
+import io.rvi.bench.internal.trial.Topics;
 import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.internal.trial.Waiting;
 import io.rvi.bench.lab.Cluster;
@@ -64,7 +66,7 @@ final class RateRun {
     ClusterSpec spec = context.spec(step.cell());
     try (Cluster cluster = context.lab().start(spec);
         LogClient client = cluster.connect("load", Map.of())) {
-      TopicCreation.await(client, LoadTrial.TOPIC, step.cell().replicas());
+      Topics.create(client, LoadTrial.TOPIC, step.cell().replicas());
       ReplicatedLog log = client.open(LoadTrial.TOPIC, 0);
       WarmUp warmUp = ClusterWarmUp.of(cluster, limits, List.of(log));
       RateClimb climb = new RateClimb(plan.ladder(), plan.steps());
@@ -81,8 +83,9 @@ final class RateRun {
       Cluster cluster, ReplicatedLog log, WarmUp warmUp, int rate, boolean isStep)
       throws StartException, TrialException, IOException, InterruptedException {
     String prefix = RateFinding.Rung.raw(rate);
-    try (LoadTrial trial =
-        new LoadTrial(cluster, log, step.cell(), plan.shape(rate), context.seed())) {
+    Shape shape =
+        new Shape(rate, plan.uncounted(), plan.counted(), Duration.ZERO, Duration.ZERO, 0);
+    try (LoadTrial trial = new LoadTrial(cluster, log, step.cell(), shape, context.seed())) {
       if (rungs.isEmpty()) {
         warmUp.prime(trial.openLoop(), trial.closedLoop());
       }
@@ -94,14 +97,7 @@ final class RateRun {
       OperationLog operations = trial.latencyRound();
       // What ends late is counted as it ended, in findings and raw files alike.
       boolean ended = Waiting.until(() -> haveEnded(operations), END_MAX);
-      LoadFinding load =
-          trial
-              .finish(
-                  context.raw(),
-                  step,
-                  prefix,
-                  name -> context.raw().file(step, prefix + "." + name))
-              .withWarmUp(curve, null);
+      LoadFinding load = trial.finish(context.raw(), step, prefix, name -> context.raw().file(step, prefix + "." + name), curve, null, null);
       rungs.add(new RateFinding.Rung(rate, isStep, load));
       if (!ended) {
         throw new TrialException("appends at " + rate + "/s never ended", null);

@@ -11,6 +11,9 @@ import io.rvi.bench.experiment.SlowFinding;
 import io.rvi.bench.experiment.SlowLevel;
 import io.rvi.bench.experiment.SlowPlan;
 import io.rvi.bench.experiment.SlowTable;
+import io.rvi.bench.internal.analysis.LoadFigures;
+import io.rvi.bench.internal.analysis.SlowTables;
+import io.rvi.bench.internal.analysis.Verdicts;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -65,7 +68,7 @@ final class SlowClaims {
   SlowClaims(Plan plan, Findings findings) {
     this.seed = plan.seed();
     this.slow = plan.slow();
-    this.rows = SlowTable.of(plan, findings).rows();
+    this.rows = SlowTables.of(plan, findings).rows();
     this.findings = findings.slow();
   }
 
@@ -125,7 +128,7 @@ final class SlowClaims {
 
   /** The median over repetitions, with its interval or, where they are few, all of them. */
   private Figure median(double[] added) {
-    Figure median = Figure.median(added, seed, "x");
+    Figure median = LoadFigures.medianOf(added, seed, "x");
     return median.value() == null || median.low() != null
         ? median
         : new Figure(
@@ -140,7 +143,7 @@ final class SlowClaims {
 
   /** Every delay has to keep to the bounds by itself, as a long one would outweigh all others. */
   private Status judge(List<SlowTable.Row> rows, Bounds bounds) {
-    return Status.ofAll(rows.stream().map(row -> judge(row, bounds)).toList());
+    return Verdicts.ofAll(rows.stream().map(row -> judge(row, bounds)).toList());
   }
 
   private Status judge(SlowTable.Row row, Bounds bounds) {
@@ -192,7 +195,7 @@ final class SlowClaims {
     List<SlowTable.Row> set = delays(true, 3, slowFollowers(1).and(row -> row.evictions() == 0));
     List<SlowTable.Row> majority = delays(false, 3, slowFollowers(1));
     if (set.size() < DELAYS_MIN || majority.size() < DELAYS_MIN) {
-      return Claim.notRun(
+      return Verdicts.notRun(
           id,
           claim,
           "fewer than two delays of one follower of three, each with a round trip of five medians"
@@ -201,7 +204,7 @@ final class SlowClaims {
     return new Claim(
         id,
         claim,
-        Status.ofAll(List.of(judge(set, WHOLE), judge(majority, HIDDEN))),
+        Verdicts.ofAll(List.of(judge(set, WHOLE), judge(majority, HIDDEN))),
         "at every delay, ISR's median grows by 1 to 1.5 added round trips, as a record"
             + " may wait for a fetch in flight, and the majority's by less than 0.05",
         words(set) + "; " + words(majority),
@@ -220,7 +223,7 @@ final class SlowClaims {
     List<SlowTable.Row> within =
         delays(true, 3, row -> 2 * row.addedRoundTripMs() <= detectionMs());
     if (within.isEmpty()) {
-      return Claim.notRun(id, claim, "no delay within the lag limit");
+      return Verdicts.notRun(id, claim, "no delay within the lag limit");
     }
     double seconds =
         within.stream()
@@ -259,7 +262,7 @@ final class SlowClaims {
     List<SlowTable.Row> two = delays(false, 5, slowFollowers(2));
     List<SlowTable.Row> three = delays(false, 5, slowFollowers(3));
     if (Stream.of(set, one, two, three).anyMatch(List::isEmpty)) {
-      return Claim.notRun(
+      return Verdicts.notRun(
           id,
           claim,
           "one, two and three slow followers of five not all tried with a round trip of five"
@@ -269,7 +272,7 @@ final class SlowClaims {
     return new Claim(
         id,
         claim,
-        Status.ofAll(
+        Verdicts.ofAll(
             List.of(
                 judge(set, WAITS), judge(one, HIDDEN), judge(two, HIDDEN), judge(three, WAITS))),
         "at every delay the median gets longer by more than 0.5 added round trips for the in-sync"

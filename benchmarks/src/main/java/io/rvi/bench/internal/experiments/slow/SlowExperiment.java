@@ -10,6 +10,7 @@ import io.rvi.bench.experiment.SlowLevel;
 import io.rvi.bench.experiment.SlowPlan;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.internal.analysis.RunData;
+import io.rvi.bench.internal.analysis.SlowLevels;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.KeyChecks;
 import io.rvi.bench.internal.engine.PlanDraft;
@@ -153,7 +154,10 @@ public final class SlowExperiment implements Experiment {
             own.cells(),
             (cell, fork) -> {
               List<SlowLevel> levels =
-                  order.shuffled(own.levels().stream().filter(one -> one.appliesTo(cell)).toList());
+                  order.shuffled(
+                      own.levels().stream()
+                          .filter(one -> SlowLevels.appliesTo(one, cell))
+                          .toList());
               return levels.isEmpty() ? List.of() : List.of(new Step.SlowStep(cell, fork, levels));
             });
   }
@@ -171,7 +175,9 @@ public final class SlowExperiment implements Experiment {
             + Estimates.seconds(plan.shape().warmUp())
             + Baselines.seconds(own, slow);
     for (SlowLevel level : own.levels()) {
-      seconds += Estimates.seconds(slow.before().plus(slow.lengthOf(level))) + Estimates.HEAL_S;
+      seconds +=
+          Estimates.seconds(SlowLevels.before(slow).plus(SlowLevels.length(slow, level)))
+              + Estimates.HEAL_S;
     }
     return Optional.of(
         new Task(own.levels().size() + " levels", seconds, trial -> run(trial, plan, own)));

@@ -5,18 +5,19 @@ import io.rvi.api.NodeId;
 import io.rvi.api.ReplicatedLog;
 import io.rvi.bench.experiment.AckAudit;
 import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.experiment.CellCluster;
 import io.rvi.bench.experiment.SlowFinding;
 import io.rvi.bench.experiment.SlowLevel;
 import io.rvi.bench.experiment.SlowPlan;
 import io.rvi.bench.experiment.Step;
-import io.rvi.bench.experiment.TopicCreation;
 import io.rvi.bench.experiment.TrialException;
+import io.rvi.bench.internal.analysis.SlowLevels;
+import io.rvi.bench.internal.trial.CellSettings;
 import io.rvi.bench.internal.trial.ClusterWarmUp;
 import io.rvi.bench.internal.trial.LoadTrial;
 import io.rvi.bench.internal.trial.LoadedCluster;
 import io.rvi.bench.internal.trial.Looks;
 import io.rvi.bench.internal.trial.StepWork;
+import io.rvi.bench.internal.trial.Topics;
 import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.ClusterSpec;
@@ -68,7 +69,7 @@ public final class SlowRun {
     this.step = step;
     this.plan = plan;
     this.limits = limits;
-    this.detection = CellCluster.failureDetection(step.cell());
+    this.detection = CellSettings.failureDetection(step.cell());
   }
 
   /** A level that was made; its appends are read off the load when that has ended. */
@@ -132,18 +133,18 @@ public final class SlowRun {
     Cell cell = step.cell();
     // One client for both loads: a new connection would deoptimize the nodes' network code.
     LogClient client = cluster.connect("load", Map.of());
-    TopicCreation.await(client, TOPIC, cell.replicas());
-    TopicCreation.awaitBeside(cluster, client, LoadTrial.TOPIC, cell.replicas(), TOPIC);
+    Topics.create(client, TOPIC, cell.replicas());
+    Topics.createBeside(cluster, client, LoadTrial.TOPIC, cell.replicas(), TOPIC);
     ReplicatedLog log = client.open(LoadTrial.TOPIC, 0);
     byte[] payload = new byte[cell.recordBytes()];
     Operation append = index -> log.append(payload);
-    Duration deadline = CellCluster.deadline(cell);
+    Duration deadline = CellSettings.deadline(cell);
     WarmUpLoad paced =
         WarmUpLoad.openLoop(append, new Arrivals.Constant(plan.ratePerSecond()), deadline);
     curve =
         ClusterWarmUp.of(cluster, limits, List.of(log))
             .primeAndApply(paced, WarmUpLoad.closedLoop(append, deadline));
-    Duration length = limits.min().plus(plan.lengthMax(step.levels()));
+    Duration length = limits.min().plus(lengthMax(step.levels()));
     return new LoadedCluster(
         cluster,
         client,
@@ -172,7 +173,7 @@ public final class SlowRun {
               return true;
             })) {
       long fromNs = loop.elapsedNs();
-      Thread.sleep(plan.before().toMillis());
+      Thread.sleep(SlowLevels.before(plan).toMillis());
       LoadedCluster.awaitAck(loop, fromNs, "no append was acknowledged before " + level.label());
       SlowFinding.Roles before = roles.take(looks.lookEveryMaxNs());
       long injectedNs = loop.elapsedNs();
@@ -192,7 +193,7 @@ public final class SlowRun {
   private Done hold(SlowLevel level, LoadedCluster loaded, Scene scene, long injectedNs)
       throws StartException, InterruptedException {
     OpenLoop loop = loaded.loop();
-    long untilNs = injectedNs + plan.lengthOf(level).toNanos();
+    long untilNs = injectedNs + SlowLevels.length(plan, level).toNanos();
     try {
       if (level.kind() == SlowLevel.Kind.PAUSES) {
         return pauseAgainAndAgain(level, loaded, scene, untilNs);
@@ -226,7 +227,7 @@ public final class SlowRun {
       landed &= pause.landed().landed();
       pause.heal();
       pauses++;
-      sleepUntil(loop, Math.min(untilNs, beganNs + pauses * SlowLevel.PAUSE_EVERY_NS));
+      sleepUntil(loop, Math.min(untilNs, beganNs + pauses * SlowLevels.PAUSE_EVERY_NS));
     } while (loop.elapsedNs() < untilNs);
     Proof proof =
         new Proof(landed, pauses + " times in the stopped state" + (landed ? "" : ", or not"));
@@ -254,7 +255,6 @@ public final class SlowRun {
   /**
    * Lets a level begin that lasts until it is healed, which pauses are not.
    *
-   * @param scene where; its chance picks the followers
    * @throws LabException when it cannot be done now
    */
   private static Injected inject(SlowLevel level, Scene scene) {
@@ -273,7 +273,6 @@ public final class SlowRun {
   /**
    * Followers to freeze.
    *
-   * @param scene where; its chance picks them
    * @throws LabException when there is no leader, or there are not so many
    */
   private static List<NodeId> pickFollowers(int followers, Scene scene) {
@@ -291,5 +290,14 @@ public final class SlowRun {
       picked.remove(scene.random().nextInt(picked.size()));
     }
     return picked;
+  }
+
+  /** How long some levels take at the most, one after the other on one cluster. */
+  private Duration lengthMax(List<SlowLevel> some) {
+    // A cluster is waited for before each level and after it, and for an acknowledgement.
+    Duration waits = LoadedCluster.LEVEL_MAX.multipliedBy(2).plus(LoadedCluster.SERVING_MAX);
+    return some.stream()
+        .map(level -> SlowLevels.before(plan).plus(SlowLevels.length(plan, level)).plus(waits))
+        .reduce(Duration.ZERO, Duration::plus);
   }
 }

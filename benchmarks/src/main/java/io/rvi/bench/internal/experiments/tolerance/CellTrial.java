@@ -3,12 +3,11 @@ package io.rvi.bench.internal.experiments.tolerance;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellFinding;
 import io.rvi.bench.experiment.CrashFinding;
-import io.rvi.bench.experiment.CrashVariant;
 import io.rvi.bench.experiment.LossFinding;
-import io.rvi.bench.experiment.LossVariant;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.TrialException;
+import io.rvi.bench.internal.analysis.Loads;
 import io.rvi.bench.internal.trial.StepWork;
 import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.lab.Cluster;
@@ -17,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One repetition of a cell: crashes and then disk losses, on a fresh cluster. */
@@ -36,13 +36,13 @@ final class CellTrial {
 
   /** Disk losses start from the smallest acknowledging set, which only the protocol tells. */
   static boolean triesLosses(Shape shape, Cell cell) {
-    return shape.lossRecordsOrZero() > 0 && cell.declaresProtocol();
+    return Loads.lossRecords(shape) > 0 && cell.declaresProtocol();
   }
 
   /** Runs the trial, unless a load in the same step has just failed, and records the finding. */
   CellFinding run() throws InterruptedException {
     List<CellFinding> earlier = context.found().cells;
-    boolean loadFailed = shape.hasLoad() && earlier.get(earlier.size() - 1).failure() != null;
+    boolean loadFailed = Loads.hasLoad(shape) && earlier.get(earlier.size() - 1).failure() != null;
     String failure =
         step.cell().crashes() && !loadFailed ? StepWork.failure(this::injectFailures) : null;
     CellFinding found = new CellFinding(step.name(), step.fork(), null, crash, loss, failure);
@@ -59,20 +59,31 @@ final class CellTrial {
                   cluster,
                   cell,
                   shape,
-                  CrashVariant.of(step.fork(), cell.replicas()),
+                  Variants.crash(step.fork(), cell.replicas()),
                   context.raw().file(step, "crash.history"),
                   context.seed())
               .run();
       crash = crashed.finding();
-      crashed.load().files().write(context.raw(), step, "crash", crashed.finding().killsNs());
+      crashed.load().files().write(context.raw(), step, "crash", killsNs(crashed.finding()));
       if (triesLosses(shape, cell)) {
         Path directory =
             Objects.requireNonNull(context.raw().file(step, "loss-appends.history").getParent());
         loss =
             new LossTrial(
-                    cluster, cell, shape, LossVariant.of(step.fork()), directory, context.seed())
+                    cluster, cell, shape, Variants.loss(step.fork()), directory, context.seed())
                 .run();
       }
     }
+  }
+
+  /** When replicas were killed, nanoseconds after the begin of the load. */
+  private static List<Long> killsNs(CrashFinding found) {
+    Stream<Long> together =
+        found.crowds() == null
+            ? Stream.of()
+            : found.crowds().stream().map(CrashFinding.Crowd::atMs);
+    return Stream.concat(found.kills().stream().map(CrashFinding.Kill::atMs), together)
+        .map(atMs -> atMs * 1_000_000)
+        .toList();
   }
 }

@@ -43,7 +43,7 @@ public record CrashTrial(
       OpenLoop loop = loaded.loop();
       LoadedCluster.awaitAck(loop, 0, "writes did not begin");
       scene.settle();
-      if (variant.atOnce()) {
+      if (Variants.atOnce(variant)) {
         crowds.run(loop);
       } else {
         sequence.run(loop);

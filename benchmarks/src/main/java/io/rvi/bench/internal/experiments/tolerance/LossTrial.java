@@ -4,15 +4,16 @@ import io.rvi.api.LogClient;
 import io.rvi.api.NodeId;
 import io.rvi.bench.check.Verdict;
 import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.experiment.CellCluster;
 import io.rvi.bench.experiment.LossFinding;
 import io.rvi.bench.experiment.LossVariant;
 import io.rvi.bench.experiment.Shape;
-import io.rvi.bench.experiment.TopicCreation;
 import io.rvi.bench.experiment.TrialException;
+import io.rvi.bench.internal.analysis.Loads;
 import io.rvi.bench.internal.analysis.Predictions;
+import io.rvi.bench.internal.trial.CellSettings;
 import io.rvi.bench.internal.trial.Clusters;
 import io.rvi.bench.internal.trial.LoadedCluster;
+import io.rvi.bench.internal.trial.Topics;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.fault.Harm;
 import io.rvi.bench.lab.fault.Injected;
@@ -92,10 +93,10 @@ public final class LossTrial {
     List<NodeId> ackSet;
     List<NodeId> cutOff;
     try (LogClient client = cluster.connect("loss", Map.of())) {
-      TopicCreation.await(client, FULL, cell.replicas());
-      TopicCreation.await(client, LEAST, cell.replicas());
+      Topics.create(client, FULL, cell.replicas());
+      Topics.create(client, LEAST, cell.replicas());
       LoadedCluster.awaitLevel(cluster, LEAST, "before the disk losses");
-      full.append(client, shape.lossRecordsOrZero(), cell.recordBytes());
+      full.append(client, Loads.lossRecords(shape), cell.recordBytes());
       LoadedCluster.awaitLevel(cluster, FULL, "before the disk losses");
       ackSet =
           Clusters.leaderFirst(cluster, LEAST, random).subList(0, Predictions.smallestAckSet(cell));
@@ -103,27 +104,27 @@ public final class LossTrial {
       if (!cutOff.isEmpty()) {
         prove(Harm.kill(cluster, cutOff));
       }
-      least.append(client, shape.lossRecordsOrZero(), cell.recordBytes());
+      least.append(client, Loads.lossRecords(shape), cell.recordBytes());
       killAckSet(ackSet);
     }
     return lose(ackSet, cutOff);
   }
 
   private void killAckSet(List<NodeId> ackSet) throws TrialException, InterruptedException {
-    if (variant.atOnce()) {
+    if (Variants.atOnce(variant)) {
       prove(Harm.kill(cluster, ackSet));
       return;
     }
     for (NodeId node : inOrder(ackSet)) {
       prove(Harm.kill(cluster, List.of(node)));
-      Thread.sleep(DETECTIONS_BETWEEN * CellCluster.failureDetection(cell).toMillis());
+      Thread.sleep(DETECTIONS_BETWEEN * CellSettings.failureDetection(cell).toMillis());
     }
   }
 
   /** The acknowledging set in the order in which it is lost. */
   private List<NodeId> inOrder(List<NodeId> ackSet) {
     List<NodeId> order = new ArrayList<>(ackSet);
-    if (!variant.leaderFirst()) {
+    if (!Variants.leaderFirst(variant)) {
       Collections.reverse(order);
     }
     return order;
@@ -136,11 +137,14 @@ public final class LossTrial {
   private LossFinding lose(List<NodeId> ackSet, List<NodeId> cutOff)
       throws TrialException, InterruptedException, StartException, IOException {
     LossFinding.Revival leftBehind =
-        variant.triesLeftBehind() && !cutOff.isEmpty() ? revive("left-behind", cutOff, 0) : null;
+        Variants.triesLeftBehind(variant) && !cutOff.isEmpty()
+            ? revive("left-behind", cutOff, 0)
+            : null;
     LossFinding.Revival revived = null;
     List<NodeId> order = inOrder(ackSet);
     order.addAll(cutOff);
-    int limit = variant.revives() ? Predictions.tolerance(cell).permanentLoss() : order.size() - 1;
+    int limit =
+        Variants.revives(variant) ? Predictions.tolerance(cell).permanentLoss() : order.size() - 1;
     List<NodeId> left = new ArrayList<>(order);
     List<LossFinding.Stage> stages = new ArrayList<>();
     stages.add(stage(0, left));
@@ -148,7 +152,7 @@ public final class LossTrial {
       prove(Harm.wipe(cluster, left.remove(0)));
       stages.add(stage(losses, left));
     }
-    if (variant.revives()) {
+    if (Variants.revives(variant)) {
       revived = revive("revived", left, limit);
     }
     return new LossFinding(
@@ -157,8 +161,8 @@ public final class LossTrial {
         ackSet,
         cutOff,
         order,
-        shape.lossRecordsOrZero(),
-        shape.lossRecordsOrZero(),
+        Loads.lossRecords(shape),
+        Loads.lossRecords(shape),
         stages,
         proofs,
         leftBehind,
@@ -177,7 +181,7 @@ public final class LossTrial {
       throws TrialException, InterruptedException, StartException, IOException {
     Clusters.start(cluster, replicas);
 
-    Duration patience = shape.resumeMax().plus(Clusters.recoveryWait(cluster, cell));
+    Duration patience = shape.resumeMax().plus(CellSettings.recoveryWait(cell));
     String deadline = patience.toMillis() + "ms";
     Verdict verdict;
     try (LogClient reader =

@@ -8,7 +8,9 @@ import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.LossFinding;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Replication;
+import io.rvi.bench.internal.analysis.CellFilter;
 import io.rvi.bench.internal.analysis.Tally;
+import io.rvi.bench.internal.analysis.Verdicts;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -89,7 +91,9 @@ record ToleranceClaims(Plan plan, Findings findings) {
     List<String> seen = new ArrayList<>();
     for (Cell cell : cellsOfSeveral(about)) {
       List<Shown> shown =
-          findings.of(cell).stream().flatMap(found -> reading.of(cell, found).stream()).toList();
+          CellFilter.found(findings, cell).stream()
+              .flatMap(found -> reading.of(cell, found).stream())
+              .toList();
       shown.forEach(one -> tally.add(Replication.of(cell), one.holds()));
       if (!shown.isEmpty()) {
         String figures = distinct(shown.stream().map(Shown::figure).toList());
@@ -102,7 +106,7 @@ record ToleranceClaims(Plan plan, Findings findings) {
   private static Claim claim(
       String id, String claim, String expected, Tally tally, List<String> seen) {
     return seen.isEmpty()
-        ? Claim.notRun(id, claim, "no trial of this run could have contradicted it")
+        ? Verdicts.notRun(id, claim, "no trial of this run could have contradicted it")
         : new Claim(
             id,
             claim,
@@ -248,6 +252,8 @@ record ToleranceClaims(Plan plan, Findings findings) {
   }
 
   private List<Survived> survived(Cell cell) {
-    return findings.of(cell).stream().flatMap(found -> Survived.of(found).stream()).toList();
+    return CellFilter.found(findings, cell).stream()
+        .flatMap(found -> Survived.of(found).stream())
+        .toList();
   }
 }

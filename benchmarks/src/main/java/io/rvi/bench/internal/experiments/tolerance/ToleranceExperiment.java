@@ -26,6 +26,7 @@ import io.rvi.bench.internal.engine.Verdict;
 import io.rvi.bench.internal.engine.Verdict.Severity;
 import io.rvi.bench.internal.experiments.tolerance.report.ToleranceReporter;
 import io.rvi.bench.internal.report.ExperimentReport;
+import io.rvi.bench.internal.trial.CellSettings;
 import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.bench.lab.Lab;
 import io.rvi.spi.Setting;
@@ -104,7 +105,7 @@ public final class ToleranceExperiment implements Experiment {
       if (config.load().crashes() && point.flush() == config.grid().mainFlush()) {
         List<Cell> cells =
             variants(config, point).stream()
-                .map(settings -> draft.cell(point, settings).withCrashes(true))
+                .map(settings -> Repetitions.withCrashes(draft.cell(point, settings), true))
                 .toList();
         draft.grid(point, cells);
         if (!cells.get(0).declaresProtocol() && config.experiments().lossRecords() > 0) {
@@ -159,9 +160,15 @@ public final class ToleranceExperiment implements Experiment {
   }
 
   private static double loss(Shape shape, Cell cell, int fork) {
-    LossVariant variant = LossVariant.of(fork);
-    boolean starts = variant.revives() || variant.triesLeftBehind();
+    LossVariant variant = Variants.loss(fork);
+    boolean starts = Variants.revives(variant) || Variants.triesLeftBehind(variant);
+    // Restarted replicas wait for those that acknowledged and are still down.
+    boolean waits =
+        Variants.revives(variant)
+            ? Predictions.tolerance(cell).permanentLoss() > 0
+            : starts && Predictions.smallestAckSet(cell) < cell.replicas();
     return LOSS_S
+        + (waits ? Estimates.seconds(CellSettings.recoveryWait(cell)) : 0)
         + (starts
             ? Estimates.SERVER_S * cell.replicas() + Estimates.seconds(shape.resumeMax()) / 2
             : 0);
@@ -211,7 +218,7 @@ public final class ToleranceExperiment implements Experiment {
 
   @Override
   public void judge(RunData run, Verdict verdict) {
-    for (ToleranceTable.Row row : ToleranceTable.of(run.plan(), run.findings()).rows()) {
+    for (ToleranceTable.Row row : ToleranceTables.of(run.plan(), run.findings()).rows()) {
       verdict.addIf(row.lost() > 0, Severity.UNSAFE, row.cell() + ": PROMISE BROKEN");
       verdict.addIf(
           Stream.of(row.writesResume(), row.permanentLoss(), row.permanentLossFull())

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.rvi.api.Flush;
 import io.rvi.api.NodeId;
 import io.rvi.bench.experiment.AckAudit;
-import io.rvi.bench.experiment.AckCount;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Claims;
 import io.rvi.bench.experiment.Claims.Claim;
@@ -128,7 +127,7 @@ class DurabilityTest {
   void shouldCallALossUnderAnFsyncABrokenPromise() {
     Findings findings = findings(found(cell("raft", Flush.GROUP), DurabilityEvent.ALL, 3, 3));
 
-    DurabilityTable.Row row = DurabilityTable.of(plan(), findings).rows().get(0);
+    DurabilityTable.Row row = DurabilityTables.of(plan(), findings).rows().get(0);
 
     assertThat(row.broken()).isEqualTo(1);
     assertThat(row.losing()).isEqualTo(1);
@@ -142,7 +141,7 @@ class DurabilityTest {
             found(cell("isr", Flush.NONE), DurabilityEvent.ALL, 100, 100),
             found(cell("raft", Flush.NONE), DurabilityEvent.ALL, 0, 0));
 
-    List<DurabilityTable.Row> rows = DurabilityTable.of(plan(), findings).rows();
+    List<DurabilityTable.Row> rows = DurabilityTables.of(plan(), findings).rows();
 
     assertThat(rows).allMatch(row -> row.broken() == 0);
     assertThat(rows.get(1).losingShareMax95()).isNotNull();
@@ -257,7 +256,7 @@ class DurabilityTest {
 
   @Test
   void shouldCountAgainFromItsFileWhatIsNeitherServedNorOnADisk() throws IOException {
-    AckCount count = new AckCount();
+    AckLedger count = new AckLedger();
     count.acknowledged(0);
     count.acknowledged(1);
     Path file = directory.resolve("acked.csv");
@@ -265,10 +264,10 @@ class DurabilityTest {
     count.write(file);
 
     assertThat(count.lost()).isEqualTo(2);
-    assertThat(AckCount.lostOf(file)).isEqualTo(2);
+    assertThat(AckLedger.lostOf(file)).isEqualTo(2);
     Files.writeString(file, "sequence,served,on_disk\n0,true,false\n1,,true\n2,false,true\n");
-    assertThat(AckCount.lostOf(file)).isEqualTo(1);
+    assertThat(AckLedger.lostOf(file)).isEqualTo(1);
     Files.writeString(file, "sequence,served,on_disk\n0,true,false\n0,true,false\n");
-    assertThatThrownBy(() -> AckCount.lostOf(file)).hasMessageContaining("another form");
+    assertThatThrownBy(() -> AckLedger.lostOf(file)).hasMessageContaining("another form");
   }
 }

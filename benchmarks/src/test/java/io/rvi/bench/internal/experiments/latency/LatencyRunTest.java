@@ -15,9 +15,11 @@ import io.rvi.bench.experiment.Progress;
 import io.rvi.bench.experiment.Runner;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
-import io.rvi.bench.experiment.TopicCreation;
+import io.rvi.bench.internal.analysis.Repetitions;
+import io.rvi.bench.internal.engine.StepOrder;
 import io.rvi.bench.internal.trial.ClusterWarmUp;
 import io.rvi.bench.internal.trial.LoadTrial;
+import io.rvi.bench.internal.trial.Topics;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.Heaps;
 import io.rvi.bench.lab.Lab;
@@ -63,9 +65,9 @@ final class LatencyRunTest {
         .filteredOn(Step.LoadStep.class::isInstance)
         .hasSize(6)
         .contains(
-            Step.LoadStep.of(List.of(isr1, isr3), 1),
-            Step.LoadStep.of(List.of(strict), 1),
-            Step.LoadStep.of(List.of(raft), 1));
+            StepOrder.loadStep(List.of(isr1, isr3), 1),
+            StepOrder.loadStep(List.of(strict), 1),
+            StepOrder.loadStep(List.of(raft), 1));
   }
 
   @Test
@@ -88,7 +90,8 @@ final class LatencyRunTest {
 
   @Test
   void shouldFailACellThatCommitsNothing() throws Exception {
-    Cell refusing = cell("memory", 1, Map.of("record.bytes.max", "1KiB")).withCrashes(false);
+    Cell refusing =
+        Repetitions.withCrashes(cell("memory", 1, Map.of("record.bytes.max", "1KiB")), false);
 
     CellFinding finding = run(refusing).get(0);
 
@@ -104,8 +107,8 @@ final class LatencyRunTest {
     try (Lab lab = Lab.open(directory);
         Cluster cluster = lab.start(CellCluster.spec(cell).startingOften());
         LogClient client = cluster.connect("load", Map.of())) {
-      TopicCreation.await(client, "wide", 3);
-      TopicCreation.awaitBeside(cluster, client, "narrow", 1, "wide");
+      Topics.create(client, "wide", 3);
+      Topics.createBeside(cluster, client, "narrow", 1, "wide");
       TopicDescription.Partition wide = client.describe("wide").get().partitions().get(0);
       assertThat(client.describe("narrow").get().partitions().get(0).replicas())
           .containsExactly(wide.replicas().get(0));

@@ -13,6 +13,7 @@ import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.LoadConditions;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.SampleLoads;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.Calibration;
@@ -129,8 +130,10 @@ final class LinkClaimsTest {
       for (Cell cell : List.of(isr, raft)) {
         CellFinding found = finding(cell, fork, 30, predicted(plan, cell) + 11);
         LoadFinding load = Objects.requireNonNull(found.load());
-        List<Long> ownNs = isTaken ? List.of(10_000_000L, 12_000_000L) : null;
-        cells.add(new CellFinding(cell.name(), fork, load.withOwn(ownNs), null, null, null));
+        if (isTaken) {
+          load = SampleLoads.with(load, Map.of("ownNs", List.of(10_000_000L, 12_000_000L)));
+        }
+        cells.add(new CellFinding(cell.name(), fork, load, null, null, null));
       }
     }
 

@@ -16,6 +16,7 @@ import io.rvi.bench.experiment.RateTable;
 import io.rvi.bench.experiment.RateTable.Row;
 import io.rvi.bench.experiment.RateTable.Sustained;
 import io.rvi.bench.experiment.RungVerdict;
+import io.rvi.bench.experiment.SampleLoads;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.internal.trial.StepWork;
@@ -73,7 +74,7 @@ final class RateTest {
   private static RateTable table(RatePlan plan, RateFinding... found) {
     Findings findings =
         new Findings(List.of(), List.of(), List.of(), List.of(), List.of(), List.of(found), true);
-    return RateTable.of(run(plan), findings);
+    return RateTables.of(run(plan), findings);
   }
 
   /** What a log shows, one of its own for each rate. */
@@ -90,7 +91,7 @@ final class RateTest {
               5 * rate,
               Duration.ofSeconds(10));
       LoadResult load = new OpenLoop(open, log.apply(rate), clock).run();
-      LoadFinding finding = LoadFinding.of(load, 0, NONE, null);
+      LoadFinding finding = SampleLoads.of(load);
       rungs.add(new RateFinding.Rung(rate, climb.isStep(rate), finding));
       climb.took(rate, RungVerdict.of(finding, plan));
     }

@@ -14,6 +14,7 @@ import io.rvi.bench.experiment.SlowFindings;
 import io.rvi.bench.experiment.SlowLevel;
 import io.rvi.bench.experiment.SlowTable;
 import io.rvi.bench.experiment.Step;
+import io.rvi.bench.internal.analysis.SlowTables;
 import io.rvi.bench.load.Arrivals;
 import io.rvi.bench.load.OpenLoop;
 import io.rvi.bench.load.OpenLoopPlan;
@@ -163,7 +164,7 @@ class SlowTest {
             null);
 
     SlowTable.Row row =
-        SlowTable.of(plan(), SlowFindings.findings(good, List.of(bad))).rows().get(0);
+        SlowTables.of(plan(), SlowFindings.findings(good, List.of(bad))).rows().get(0);
 
     assertThat(row.trials()).isEqualTo(3);
     assertThat(row.voids()).isEqualTo(1);

@@ -58,7 +58,7 @@ class CrashTrialTest {
     assertThat(finding.variant()).isEqualTo(variant);
     assertThat(finding.writesResume()).isEqualTo(writesResume);
     assertThat(finding.audit().clean()).isTrue();
-    if (variant.atOnce()) {
+    if (Variants.atOnce(variant)) {
       assertThat(Objects.requireNonNull(finding.crowds()))
           .allSatisfy(
               crowd ->

@@ -76,14 +76,14 @@ class LossTrialTest {
     // then
     assertThat(finding.permanentLoss()).isEqualTo(2);
     assertThat(finding.promiseBroken()).isFalse();
-    if (variant.revives()) {
+    if (Variants.revives(variant)) {
       LossFinding.Revival revived = Objects.requireNonNull(finding.revived());
       assertThat(revived.started()).hasSize(2);
       assertThat(revived.served()).isFalse();
       assertThat(revived.lost()).isZero();
       assertThat(finding.decides(2)).isFalse();
     }
-    if (variant.triesLeftBehind()) {
+    if (Variants.triesLeftBehind(variant)) {
       assertThat(Objects.requireNonNull(finding.leftBehind()).served()).isFalse();
     }
   }

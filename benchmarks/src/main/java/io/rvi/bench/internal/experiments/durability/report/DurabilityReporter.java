@@ -1,12 +1,13 @@
 package io.rvi.bench.internal.experiments.durability.report;
 
-import io.rvi.bench.experiment.AckCount;
 import io.rvi.bench.experiment.DurabilityEvent.Promise;
 import io.rvi.bench.experiment.DurabilityFinding;
 import io.rvi.bench.experiment.DurabilityTable;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.document.Block;
 import io.rvi.bench.internal.document.Section;
+import io.rvi.bench.internal.experiments.durability.AckLedger;
+import io.rvi.bench.internal.experiments.durability.DurabilityTables;
 import io.rvi.bench.internal.raw.RawCheck;
 import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.report.Figures;
@@ -38,7 +39,7 @@ public final class DurabilityReporter implements ExperimentReport {
               + " afterwards.");
 
   private static List<DurabilityTable.Row> rows(RunData run) {
-    return run.derived(DurabilityTable.class, DurabilityTable::of).rows();
+    return run.derived(DurabilityTable.class, DurabilityTables::of).rows();
   }
 
   @Override
@@ -120,7 +121,7 @@ public final class DurabilityReporter implements ExperimentReport {
         String raw = RawCheck.directory(finding.directory(), finding.fork());
         check.audit(raw + "durability.history", trial.audit());
         check.file(
-            raw + "acked.csv", file -> RawCheck.lost(AckCount.lostOf(file), trial.countedLost()));
+            raw + "acked.csv", file -> RawCheck.lost(AckLedger.lostOf(file), trial.countedLost()));
       }
     }
   }

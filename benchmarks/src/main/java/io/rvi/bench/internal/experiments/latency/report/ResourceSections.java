@@ -4,6 +4,7 @@ import io.rvi.bench.experiment.BytesTable;
 import io.rvi.bench.experiment.ProcessorTable;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.document.Section;
+import io.rvi.bench.internal.experiments.latency.ResourceTables;
 import io.rvi.bench.internal.report.Columns;
 import io.rvi.bench.result.CitedFigure;
 import java.util.ArrayList;
@@ -52,20 +53,20 @@ final class ResourceSections {
 
   static List<CitedFigure> figures(RunData run) {
     List<CitedFigure> figures = new ArrayList<>();
-    figures.addAll(bytes().figures(run.derived(BytesTable.class, BytesTable::of).rows()));
-    figures.addAll(cpu().figures(run.derived(ProcessorTable.class, ProcessorTable::of).rows()));
+    figures.addAll(bytes().figures(run.derived(BytesTable.class, ResourceTables::bytes).rows()));
+    figures.addAll(cpu().figures(run.derived(ProcessorTable.class, ResourceTables::cpu).rows()));
     return figures;
   }
 
   static List<Section> of(RunData run) {
     List<Section> sections = new ArrayList<>();
-    List<BytesTable.Row> bytes = run.derived(BytesTable.class, BytesTable::of).rows();
+    List<BytesTable.Row> bytes = run.derived(BytesTable.class, ResourceTables::bytes).rows();
     if (!bytes.isEmpty()) {
       StringJoiner finding = new StringJoiner(", ", "Bytes stored for a byte of payload: ", ".");
       bytes.forEach(row -> finding.add(row.cell() + " " + row.stored().text()));
       sections.add(bytes().section("Bytes stored and sent", finding.toString(), bytes, BYTES));
     }
-    List<ProcessorTable.Row> cpu = run.derived(ProcessorTable.class, ProcessorTable::of).rows();
+    List<ProcessorTable.Row> cpu = run.derived(ProcessorTable.class, ResourceTables::cpu).rows();
     if (!cpu.isEmpty()) {
       StringJoiner finding = new StringJoiner(", ", "All nodes took for an operation: ", ".");
       cpu.forEach(row -> finding.add(row.cell() + " " + row.nodes().text()));

@@ -7,6 +7,7 @@ import io.rvi.bench.experiment.Tables;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.document.Block;
 import io.rvi.bench.internal.document.Section;
+import io.rvi.bench.internal.experiments.outage.OutageTables;
 import io.rvi.bench.internal.raw.OperationTimes;
 import io.rvi.bench.internal.raw.RawCheck;
 import io.rvi.bench.internal.report.Columns;
@@ -42,7 +43,7 @@ public final class OutageReporter implements ExperimentReport {
               + " leader; to ack: until the next acknowledgement. Medians, each on its own.");
 
   private static List<OutageTable.Row> rows(RunData run) {
-    return run.derived(OutageTable.class, OutageTable::of).rows();
+    return run.derived(OutageTable.class, OutageTables::of).rows();
   }
 
   @Override

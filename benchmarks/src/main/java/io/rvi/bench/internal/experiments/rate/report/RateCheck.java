@@ -3,6 +3,7 @@ package io.rvi.bench.internal.experiments.rate.report;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.RateFinding;
 import io.rvi.bench.experiment.RatePlan;
+import io.rvi.bench.internal.experiments.rate.RateClimb;
 import io.rvi.bench.internal.raw.OperationTimes;
 import io.rvi.bench.internal.raw.RawCheck;
 import io.rvi.bench.load.LoadResult;
@@ -26,7 +27,7 @@ record RateCheck(RatePlan plan, RawCheck check) {
       check.pauses(prefix, rung.load());
     }
     // The order depends on the results, so it can be judged only if they are right.
-    if (check.complaints().size() == before && !finding.isClimbOf(plan)) {
+    if (check.complaints().size() == before && !RateClimb.isClimb(finding, plan)) {
       check.complain(finding.raw(), "the rates of " + FINDINGS + " are not those of a climb");
     }
   }

@@ -7,6 +7,7 @@ import io.rvi.bench.experiment.RateTable;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.document.Block;
 import io.rvi.bench.internal.document.Section;
+import io.rvi.bench.internal.experiments.rate.RateTables;
 import io.rvi.bench.internal.raw.RawCheck;
 import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.report.Figures;
@@ -50,7 +51,7 @@ public final class RateReporter implements ExperimentReport {
 
   @Override
   public List<CitedFigure> figures(RunData run) {
-    return figures(run.derived(RateTable.class, RateTable::of));
+    return figures(run.derived(RateTable.class, RateTables::of));
   }
 
   /** The figures of a table. */
@@ -72,7 +73,7 @@ public final class RateReporter implements ExperimentReport {
     if (run.findings().rate().isEmpty()) {
       return Map.of();
     }
-    RateTable table = run.derived(RateTable.class, RateTable::of);
+    RateTable table = run.derived(RateTable.class, RateTables::of);
     RatePlan plan = Objects.requireNonNull(run.plan().rate());
     return Map.of(
         DerivedTables.RATES, RateColumns.rates(table).csvText(table.rows()),
@@ -85,7 +86,7 @@ public final class RateReporter implements ExperimentReport {
     if (run.findings().rate().isEmpty()) {
       return List.of();
     }
-    RateTable table = run.derived(RateTable.class, RateTable::of);
+    RateTable table = run.derived(RateTable.class, RateTables::of);
     List<String> notes = new ArrayList<>();
     for (RateFinding one : run.findings().rate()) {
       notes.addAll(Figures.note(one.cell(), one.fork(), "FAILED", one.failure()));

@@ -4,6 +4,7 @@ import io.rvi.bench.experiment.SlowFinding;
 import io.rvi.bench.experiment.SlowLevel;
 import io.rvi.bench.experiment.SlowTable;
 import io.rvi.bench.internal.analysis.RunData;
+import io.rvi.bench.internal.analysis.SlowTables;
 import io.rvi.bench.internal.document.Block;
 import io.rvi.bench.internal.document.Section;
 import io.rvi.bench.internal.raw.OperationLines;
@@ -37,7 +38,7 @@ public final class SlowReporter implements ExperimentReport {
               + " the voters of a majority do not change.");
 
   private static List<SlowTable.Row> rows(RunData run) {
-    return run.derived(SlowTable.class, SlowTable::of).rows();
+    return run.derived(SlowTable.class, SlowTables::of).rows();
   }
 
   @Override

@@ -9,6 +9,7 @@ import io.rvi.bench.experiment.LossFinding;
 import io.rvi.bench.experiment.ToleranceTable;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.document.Block;
+import io.rvi.bench.internal.experiments.tolerance.ToleranceTables;
 import io.rvi.bench.internal.raw.RawCheck;
 import io.rvi.bench.internal.report.Columns;
 import io.rvi.bench.internal.report.DecisionView;
@@ -57,7 +58,7 @@ public final class ToleranceReporter implements ExperimentReport {
     if (run.plan().cells().stream().noneMatch(Cell::crashes)) {
       return Map.of();
     }
-    ToleranceTable table = run.derived(ToleranceTable.class, ToleranceTable::of);
+    ToleranceTable table = run.derived(ToleranceTable.class, ToleranceTables::of);
     return Map.of(
         DerivedTables.TOLERANCE, ToleranceColumns.cells().text(table.rows()),
         DerivedTables.TOLERANCE_TRIALS, ToleranceColumns.trialsCsv(run.findings().cells()));

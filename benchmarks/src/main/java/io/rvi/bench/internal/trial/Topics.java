@@ -1,0 +1,70 @@
+package io.rvi.bench.internal.trial;
+
+import io.rvi.api.LogClient;
+import io.rvi.api.NodeId;
+import io.rvi.bench.experiment.TrialException;
+import io.rvi.bench.lab.Cluster;
+import io.rvi.spi.Capability;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/**
+ * Creates a topic of one partition on a cluster that has just started. Its nodes may still be
+ * finding each other, which on a busy machine takes longer than one request's deadline; asking
+ * again is harmless.
+ */
+public final class Topics {
+  /** Beyond it a cluster has not merely started slowly. */
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+  private Topics() {}
+
+  /**
+   * Creates a topic and returns when it has a leader.
+   *
+   * @throws TrialException with the last failure, when it did not come about in time
+   */
+  public static void create(LogClient client, String topic, int replicas)
+      throws TrialException, InterruptedException {
+    retry(() -> client.createTopic(topic, 1, replicas), "creating topic " + topic);
+  }
+
+  /**
+   * Creates a topic on the first replicas of another and gives both the same leader, so that
+   * warming one warms the other. A backend without reassignment keeps its own placement.
+   */
+  public static void createBeside(
+      Cluster cluster, LogClient client, String topic, int replicas, String other)
+      throws TrialException, InterruptedException {
+    create(client, topic, replicas);
+    if (cluster.backend().capabilities().contains(Capability.REASSIGNMENT)) {
+      List<NodeId> nodes =
+          retry(() -> client.describe(other), "describing topic " + other)
+              .partitions()
+              .get(0)
+              .replicas();
+      retry(() -> client.reassign(topic, 0, nodes.subList(0, replicas)), "placing topic " + topic);
+      for (String name : List.of(other, topic)) {
+        retry(
+            () -> client.transferLeadership(name, 0, nodes.get(0)),
+            "moving the leader of topic " + name);
+      }
+    }
+  }
+
+  private static <T> T retry(Supplier<CompletableFuture<T>> request, String what)
+      throws TrialException, InterruptedException {
+    long endNs = System.nanoTime() + PATIENCE.toNanos();
+    while (true) {
+      try {
+        return Waiting.result(request.get(), PATIENCE, what);
+      } catch (TrialException e) {
+        if (System.nanoTime() >= endNs) {
+          throw e;
+        }
+      }
+    }
+  }
+}
