@@ -1,27 +1,13 @@
 package io.rvi.bench.experiment;
 
+import org.jspecify.annotations.Nullable;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.engine.ClaimJudge;
 import java.util.List;
 import java.util.Locale;
 
 /**
- * What a run says of the claims that people make about the two ways to replicate: a row for each of
- * C01 to C40, with no better a verdict than its trials carry.
- *
- * <ul>
- *   <li>What <em>always or never</em> happens is refuted by one trial that contradicts it. It is
- *       confirmed by 30 trials of each protocol that it is about, of any cells, that could have
- *       contradicted it and did not: they exclude, at 95 % confidence, that more than 9.5 % do.
- *       Fewer are inconclusive, and say what they exclude. Trials that could not have contradicted
- *       it do not count.
- *   <li>What <em>can</em> happen is confirmed by a trial in which it did. Trials without it are
- *       inconclusive, however many there are, unless theory says that it has to happen each time.
- *   <li>How <em>long</em> something takes is decided where all repetitions, or their 95 % interval
- *       where there are enough for one, lie on one side of the bound that is stated.
- *   <li>Where trials come near a claim and do not test it, it is inconclusive, and says what they
- *       lack.
- * </ul>
+ * The verdicts of a run on claims C01 to C40. {@code docs/claims.md} has the rules.
  *
  * @param claims all of them, by id
  */
@@ -58,6 +44,8 @@ public record Claims(List<Claim> claims) {
    * @param seen what was seen, with its numbers; where it was not run, why, or what would run it
    * @param trials how many trials that rests on
    * @param data the derived files that hold them
+   * @param direction whether a predicted effect exists; null if the claim has no separate size
+   * @param size whether it is as large as predicted; null likewise
    */
   public record Claim(
       String id,
@@ -66,12 +54,22 @@ public record Claims(List<Claim> claims) {
       String expected,
       String seen,
       int trials,
-      List<String> data) {
+      List<String> data, @Nullable Part direction, @Nullable Part size) {
     /** Copies the list. */
     public Claim {
-      data = List.copyOf(data);
-    }
-  }
+      data = List.copyOf(data); }
+
+/** A claim with a single verdict. */
+public Claim(String id, String claim, Status status, String expected, String seen, int trials, List<String> data) { this(id, claim, status, expected, seen, trials, data, null, null); }
+
+/** Such as {@code confirmed}, or {@code direction confirmed, size refuted}. */
+public String verdict() {
+return direction == null || size == null || direction.status == size.status ? status.words() : "direction " + direction.status.words() + ", size " + size.status.words();
+}
+}
+
+/** The verdict on an effect's direction or size, and its criterion. */
+public record Part(Status status, String expected) {}
 
   /** Judges the claims of a run. */
   public static Claims of(Plan plan, Findings findings) {

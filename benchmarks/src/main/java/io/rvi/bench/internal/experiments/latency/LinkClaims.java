@@ -47,7 +47,7 @@ record LinkClaims(Plan plan, Findings findings) {
   private static final double NS_PER_MS = 1e6;
 
   List<Claim> judge() {
-    return List.of(twoReplicas(), percentiles(), evenCounts());
+    return List.of(twoReplicas(), withLongerTail(percentiles()), evenCounts());
   }
 
   private Optional<Cell> cell(Replication replication, int replicas) {
@@ -271,4 +271,12 @@ record LinkClaims(Plan plan, Findings findings) {
         ? Status.CONFIRMED
         : one.most() < other.least() ? Status.REFUTED : Status.INCONCLUSIVE;
   }
+
+  private Claim withLongerTail(Claim bySize) {
+if (bySize.status() == Status.NOT_RUN) { return bySize; }
+List<Measured> p99 = measured(cells(3), "p99", LoadFinding::p99);
+List<String> disturbed = p99.stream().flatMap(one -> one.disturbed().stream()).toList();
+Status longer = p99.size() < 2 ? Status.INCONCLUSIVE : isAbove(p99.get(0), p99.get(1));
+return Verdicts.withDirection(plan, bySize, decided(bySize.trials(), disturbed, longer), "ISR's p99 is the higher one");
+}
 }

@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.experiments.outage;
 
+import java.util.stream.Stream;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Claims.Claim;
 import io.rvi.bench.experiment.Claims.Status;
@@ -97,7 +98,7 @@ final class OutageClaims {
         "after a leader crash, writes resume within the detection time plus an election",
         OutageEvent.LEADER_KILL,
         "the median outage, with its interval, at most twice the failure detection",
-        row -> within(row.detections(), FAILOVER_DETECTIONS));
+        row -> within(row.detections(), 0, FAILOVER_DETECTIONS));
   }
 
   /** A claim about each backend's median after one class of events. */
@@ -123,15 +124,12 @@ final class OutageClaims {
     return new Claim(id, claim, status, expected, String.join("; ", seen), trials, DATA);
   }
 
-  /** Whether a figure with its interval is at most a bound. */
-  private static Status within(Figure figure, double bound) {
+  /** Whether a figure with its interval lies within bounds. */
+  private static Status within(Figure figure, double min, double max) {
     double value = Objects.requireNonNull(figure.value());
     double low = Objects.requireNonNullElse(figure.low(), value);
     double high = Objects.requireNonNullElse(figure.high(), value);
-    if (figure.atLeast()) {
-      return value > bound ? Status.REFUTED : Status.INCONCLUSIVE;
-    }
-    return high <= bound ? Status.CONFIRMED : low > bound ? Status.REFUTED : Status.INCONCLUSIVE;
+    return Verdicts.within(low, figure.atLeast() ? Double.POSITIVE_INFINITY : high, min, max);
   }
 
   private static String words(OutageTable.Row row) {
@@ -167,16 +165,16 @@ final class OutageClaims {
       return Verdicts.notRun(id, claim, "fewer than " + TRIALS_MIN + " kills for each backend");
     }
     Interval ratio = new Bootstrap(plan.seed()).ratioOfTrials(inSync, majority);
-    boolean inside = ratio.low() >= 1 && ratio.high() <= 3;
-    boolean outside = ratio.high() < 1 || ratio.low() > 3;
-    return new Claim(
+Claim bySize = new Claim(
         id,
         claim,
-        inside ? Status.CONFIRMED : outside ? Status.REFUTED : Status.INCONCLUSIVE,
+        Verdicts.within(ratio.low(), ratio.high(), 1, 3),
         "outage of the in-sync set 1 to 3 times that of the majority",
         words(ratio),
         trials(inSync) + trials(majority),
         DATA);
+Status longer = Verdicts.within(ratio.low(), ratio.high(), 1, Double.POSITIVE_INFINITY);
+return Verdicts.withDirection(plan, bySize, longer, "ISR's outage is not the shorter one");
   }
 
   /**
@@ -219,10 +217,10 @@ final class OutageClaims {
     double stall = Objects.requireNonNull(set.detections().value());
     Status ofSet = stall >= 0.5 && stall <= FAILOVER_DETECTIONS ? Status.CONFIRMED : Status.REFUTED;
     double bound = 2 * Objects.requireNonNull(control.longest().value());
-    return new Claim(
+Claim bySize = new Claim(
         id,
         claim,
-        Verdicts.ofAll(List.of(ofSet, within(majority.outage(), bound))),
+        Verdicts.ofAll(List.of(ofSet, within(majority.outage(), 0, bound))),
         "the set stalls for half to twice the detection; the majority's median gap is at most twice"
             + " the longest gap without any event",
         words(set)
@@ -232,15 +230,21 @@ final class OutageClaims {
             + control.longest().text(),
         set.trials() + majority.trials(),
         DATA);
+double twice = 2 * Objects.requireNonNull(majority.outage().value());
+Status stalls = within(set.outage(), twice, Double.POSITIVE_INFINITY);
+return Verdicts.withDirection(plan, bySize, Verdicts.ofAll(List.of(stalls, within(majority.detections(), 0, 0.5))), "the majority's median gap is at most half of ISR's and half of the detection time");
   }
 
   private Claim orderlyStop() {
-    return ofBoth(
+Claim bySize = ofBoth(
         "C36",
         "a graceful leader shutdown stalls writes for milliseconds, not for a detection time",
         OutageEvent.LEADER_STOP,
         "median outage below 100 ms for both",
-        row -> within(row.outage(), ORDERLY_MS));
+        row -> within(row.outage(), 0, ORDERLY_MS));
+if (bySize.status() == Status.NOT_RUN) { return bySize; }
+List<Status> shorter = Stream.of(true, false).map(inSync -> Objects.requireNonNull(row(inSync, OutageEvent.LEADER_STOP))).map(row -> within(row.detections(), 0, 1)).toList();
+return Verdicts.withDirection(plan, bySize, Verdicts.ofAll(shorter), "median outage below the detection time for both");
   }
 
   private Claim controllerToo() {

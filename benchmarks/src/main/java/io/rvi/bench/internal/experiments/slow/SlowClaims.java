@@ -42,7 +42,10 @@ final class SlowClaims {
   /** An append waits for the slow ones. */
   private static final Bounds WAITS = new Bounds(0.5, Double.POSITIVE_INFINITY);
 
-  /** It does not. */
+  /** It does not wait, though it may be slower for losing a fast follower. */
+private static final Bounds PROCEEDS = new Bounds(Double.NEGATIVE_INFINITY, WAITS.low());
+
+/** It is not measurably slower. */
   private static final Bounds HIDDEN = new Bounds(Double.NEGATIVE_INFINITY, 0.05);
 
   /**
@@ -60,13 +63,13 @@ final class SlowClaims {
 
   private static final double NS_PER_MS = 1e6;
 
-  private final long seed;
+  private final Plan plan;
   private final @Nullable SlowPlan slow;
   private final List<SlowTable.Row> rows;
   private final List<SlowFinding> findings;
 
   SlowClaims(Plan plan, Findings findings) {
-    this.seed = plan.seed();
+    this.plan = plan;
     this.slow = plan.slow();
     this.rows = SlowTables.of(plan, findings).rows();
     this.findings = findings.slow();
@@ -128,7 +131,7 @@ final class SlowClaims {
 
   /** The median over repetitions, with its interval or, where they are few, all of them. */
   private Figure median(double[] added) {
-    Figure median = LoadFigures.medianOf(added, seed, "x");
+    Figure median = LoadFigures.medianOf(added, plan.seed(), "x");
     return median.value() == null || median.low() != null
         ? median
         : new Figure(
@@ -157,9 +160,7 @@ final class SlowClaims {
     if (added.length < Math.max(TRIALS_MIN, row.trials()) || low == null || high == null) {
       return Status.INCONCLUSIVE;
     }
-    return low >= bounds.low() && high <= bounds.high()
-        ? Status.CONFIRMED
-        : high < bounds.low() || low > bounds.high() ? Status.REFUTED : Status.INCONCLUSIVE;
+    return Verdicts.within(low, high, bounds.low(), bounds.high());
   }
 
   private static int trials(List<SlowTable.Row> rows) {
@@ -201,7 +202,7 @@ final class SlowClaims {
           "fewer than two delays of one follower of three, each with a round trip of five medians"
               + " or more, for each backend");
     }
-    return new Claim(
+Claim bySize = new Claim(
         id,
         claim,
         Verdicts.ofAll(List.of(judge(set, WHOLE), judge(majority, HIDDEN))),
@@ -210,6 +211,7 @@ final class SlowClaims {
         words(set) + "; " + words(majority),
         trials(set) + trials(majority),
         DATA);
+return Verdicts.withDirection(plan, bySize, Verdicts.ofAll(List.of(judge(set, WAITS), judge(majority, PROCEEDS))), "only ISR's median grows by more than half of the added round trip");
   }
 
   private long detectionMs() {
@@ -269,7 +271,7 @@ final class SlowClaims {
               + " medians or more");
     }
     List<SlowTable.Row> all = Stream.of(set, one, two, three).flatMap(List::stream).toList();
-    return new Claim(
+Claim bySize = new Claim(
         id,
         claim,
         Verdicts.ofAll(
@@ -281,5 +283,7 @@ final class SlowClaims {
         words(all),
         trials(all),
         DATA);
+List<Status> parts = List.of(judge(set, WAITS), judge(one, PROCEEDS), judge(two, PROCEEDS), judge(three, WAITS));
+return Verdicts.withDirection(plan, bySize, Verdicts.ofAll(parts), "half a round trip or more is added from one slow follower for ISR, three for a majority");
   }
 }

@@ -96,14 +96,15 @@ final class LinkClaimsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "1.00, 1.00, 3, CONFIRMED",
-    "1.14, 0.87, 3, CONFIRMED",
-    "1.20, 1.00, 3, REFUTED",
-    "1.00, 0.80, 3, REFUTED",
-    "1.00, 1.00, 2, INCONCLUSIVE"
+    "1.00, 1.00, 3, CONFIRMED, confirmed",
+    "1.14, 0.87, 3, CONFIRMED, confirmed",
+    "1.20, 1.00, 3, REFUTED, 'direction confirmed, size refuted'",
+    "1.00, 0.80, 3, REFUTED, 'direction confirmed, size refuted'",
+    "1.00, 1.00, 2, INCONCLUSIVE, inconclusive",
+"0.60, 2.00, 3, REFUTED, refuted"
   })
   void shouldJudgeBothTailsByTheirPredictions(
-      double ofSet, double ofMajority, int repetitions, Status expected) {
+      double ofSet, double ofMajority, int repetitions, Status expected, String verdict) {
     Cell isr = cell("isr", 3);
     Cell raft = cell("raft", 3);
     Plan plan = plan(5, LOGNORMAL, isr, raft);
@@ -113,8 +114,7 @@ final class LinkClaimsTest {
       cells.add(finding(raft, fork, 20, ofMajority * predicted(plan, raft)));
     }
 
-    assertThat(predicted(plan, isr)).isGreaterThan(1.5 * predicted(plan, raft));
-    assertThat(claim("C16", plan, cells).status()).isEqualTo(expected);
+    assertThat(predicted(plan, isr)).isGreaterThan(1.5 * predicted(plan, raft)); assertThat(claim("C16", plan, cells)).returns(expected, Claim::status).returns(verdict, Claim::verdict);
   }
 
   /** Ten milliseconds of the implementation's own are no fault of the theory. */
@@ -298,9 +298,10 @@ final class LinkClaimsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "1.00, 1.00, 3, CONFIRMED",
-    "1.05, 0.95, 3, CONFIRMED",
-    "1.00, 1.20, 3, INCONCLUSIVE",
+    "1.00, 1.00, 3, CONFIRMED, confirmed",
+    "1.05, 0.95, 3, CONFIRMED, confirmed",
+    "1.00, 1.20, 3, INCONCLUSIVE, inconclusive",
+"0.60, 2.00, 3, REFUTED, refuted",
     "1.20, 1.00, 3, INCONCLUSIVE",
     "1.00, 1.00, 2, INCONCLUSIVE"
   })

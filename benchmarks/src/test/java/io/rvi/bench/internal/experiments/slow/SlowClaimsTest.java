@@ -1,5 +1,9 @@
 package io.rvi.bench.internal.experiments.slow;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import io.rvi.bench.experiment.Findings;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.rvi.bench.report.RunJson;
 import static io.rvi.bench.experiment.SlowFindings.QUIET;
 import static io.rvi.bench.experiment.SlowFindings.cell;
 import static io.rvi.bench.experiment.SlowFindings.delay;
@@ -125,8 +129,8 @@ final class SlowClaimsTest {
     List<SlowFinding> few = repeated(2);
     List<SlowFinding> many = repeated(9);
 
-    assertThat(status("C19", few, setMore, majority, majorityMore)).isEqualTo(Status.INCONCLUSIVE);
-    assertThat(status("C19", many, setMore, majority, majorityMore)).isEqualTo(Status.CONFIRMED);
+    assertThat(claim("C19", few, setMore, majority, majorityMore).verdict()).isEqualTo("direction confirmed, size inconclusive");
+    assertThat(claim("C19", many, setMore, majority, majorityMore).verdict()).isEqualTo("confirmed");
   }
 
   /** So many clusters on which 20 ms added what they should, and one on which they added more. */
@@ -163,6 +167,17 @@ final class SlowClaimsTest {
     assertThat(status("C21", set, one, two, three)).isEqualTo(Status.CONFIRMED);
     assertThat(status("C21", set, one, three(majority, delay(100, 2), 200), three))
         .isEqualTo(Status.REFUTED);
-    assertThat(status("C21", set, one, two)).isEqualTo(Status.NOT_RUN);
+    assertThat(claim("C21", set, one, three(majority, delay(100, 2), 20), three).verdict()).isEqualTo("direction confirmed, size refuted");
+assertThat(status("C21", set, one, two)).isEqualTo(Status.NOT_RUN);
   }
+
+@ParameterizedTest
+@CsvSource({"3, REFUTED, refuted", "4, CONFIRMED, 'direction confirmed, size refuted'"})
+void shouldJudgeADelayLargerThanPredictedByThePlansRules(int rules, Status status, String verdict) {
+Findings found = findings(three(SET, delay(20, 1), 80), three(SET, delay(100, 1), 400), three(MAJORITY, delay(20, 1), 0), three(MAJORITY, delay(100, 1), 2));
+
+String stored = RunJson.write(Claims.of(plan(LEVELS).withRules(rules), found));
+
+assertThat(RunJson.read(stored, Claims.class).claims()).filteredOn(claim -> claim.id().equals("C19")).singleElement().returns(status, Claim::status).returns(verdict, Claim::verdict);
+}
 }
