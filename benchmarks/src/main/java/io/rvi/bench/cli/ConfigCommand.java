@@ -1,5 +1,6 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.internal.backend.EffectiveSettings;
 import io.rvi.bench.config.Assignment;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.internal.engine.ConfigJson;
@@ -26,10 +27,10 @@ final class ConfigCommand implements Callable<Integer> {
   public Integer call() {
     RunConfig config = options.read(context);
     if (json) {
-      context.terminal().out().print(ConfigJson.write(config.assignments()));
+      context.terminal().out().print(ConfigJson.write(EffectiveSettings.of(config)));
       return ExitCode.FINE;
     }
-    for (Assignment assignment : config.assignments()) {
+    for (Assignment assignment : EffectiveSettings.of(config)) {
       context.terminal().print(assignment.key() + ": " + assignment.text());
       context.terminal().print("    from: " + assignment.origin());
       context.terminal().print("    " + assignment.meaning());

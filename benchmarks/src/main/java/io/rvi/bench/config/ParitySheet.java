@@ -1,5 +1,8 @@
 package io.rvi.bench.config;
 
+import io.rvi.bench.internal.backend.EffectiveSettings;
+import io.rvi.api.Flush;
+import io.rvi.spi.Settings;
 import io.rvi.bench.internal.backend.BackendPath;
 import io.rvi.bench.lab.JvmSpec;
 import io.rvi.bench.lab.Topology;
@@ -101,26 +104,25 @@ public record ParitySheet(List<Row> rows) {
     return new ParitySheet(rows);
   }
 
-  /** What one backend states; where the flush classes of the cells differ in an item, all of it. */
+  /** What one backend states, with every value of an item that differs between clusters. */
   private static Map<ParityItem, String> stated(RunConfig config, LogBackend backend) {
     Map<ParityItem, Set<String>> texts = new TreeMap<>();
-    config
-        .grid()
-        .flushes()
-        .forEach(
-            flush -> {
-              try {
-                backend
-                    .effective(config.settingsOf(backend.name()).with(CommonSettings.FLUSH, flush))
-                    .forEach(
-                        (item, text) ->
-                            texts.computeIfAbsent(item, any -> new LinkedHashSet<>()).add(text));
-              } catch (SettingException e) {
-                throw new ConfigException(backend.name() + "." + e.key() + ": " + e.complaint());
-              }
-            });
+    // A single node has no failure to detect.
+    List<Integer> all = EffectiveSettings.nodeCounts(config);
+    List<Integer> counts = all.stream().filter(nodes -> nodes > 1 || all.size() == 1).toList();
+    try {
+      EffectiveSettings.derived(config, backend); // Refuses what no node would start with.
+      for (Flush flush : config.grid().flushes()) {
+        Settings settings = config.settingsOf(backend.name()).with(CommonSettings.FLUSH, flush);
+        for (int nodes : counts) {
+          backend.effective(settings, nodes).forEach((item, text) -> texts.computeIfAbsent(item, any -> new LinkedHashSet<>()).add(text));
+        }
+      }
+    } catch (SettingException e) {
+      throw new ConfigException(backend.name() + "." + e.key() + ": " + e.complaint());
+    }
     Map<ParityItem, String> joined = new TreeMap<>();
-    texts.forEach((item, all) -> joined.put(item, String.join(" or ", all)));
+    texts.forEach((item, values) -> joined.put(item, String.join(" or ", values)));
     return joined;
   }
 

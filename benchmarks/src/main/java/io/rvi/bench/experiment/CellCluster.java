@@ -1,5 +1,6 @@
 package io.rvi.bench.experiment;
 
+import io.rvi.bench.internal.backend.EffectiveSettings;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.spi.CommonSettings;
 import java.util.Map;
@@ -14,6 +15,6 @@ public final class CellCluster {
     Map<String, String> settings = new TreeMap<>(cell.settings());
     settings.put(
         CommonSettings.FLUSH.key(), CommonSettings.FLUSH.type().writer().apply(cell.flush()));
-    return ClusterSpec.of(cell.backend(), cell.replicas(), cell.topology()).withSettings(settings);
+    return ClusterSpec.of(cell.backend(), cell.replicas(), cell.topology()).withSettings(settings).withServices(EffectiveSettings.services(cell.settings()));
   }
 }

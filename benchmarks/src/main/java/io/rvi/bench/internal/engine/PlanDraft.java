@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.engine;
 
+import io.rvi.bench.internal.backend.EffectiveSettings;
 import io.rvi.api.Flush;
 import io.rvi.bench.config.Grid;
 import io.rvi.bench.config.LoadShape;
@@ -108,8 +109,10 @@ public final class PlanDraft {
     if (!cell.declaresProtocol()) {
       note(cell.backend() + " declares no protocol: it gets no prediction, baseline or claim");
     }
-    return cell;
-  }
+    if (cell.declaration().zooKeeper() && !config.ownsZooKeeper() && !settings.containsKey(EffectiveSettings.TICK)) {
+note(cell.backend() + ".zookeeper.tick is not set: failure detection will differ from the recorded value" + " unless the external ZooKeeper's tickTime is 100 ms");
+}
+return cell; }
 
   /** Adds a trial that runs after the plan's steps and stores its own finding. */
   public void trial(Cell cell, int fork, Function<Plan.Extra, Task> task) {

@@ -64,7 +64,7 @@ public record PlannedRun(
 
   /** A cluster as this configuration has it, its settings left as they are. */
   public static ClusterSpec tune(RunConfig config, ClusterSpec spec) {
-    ServiceSpec own = ServiceSpec.DEFAULT;
+    ServiceSpec own = spec.services();
     return spec.withJvm(jvm(config))
         .withServices(
             config.ownsZooKeeper()

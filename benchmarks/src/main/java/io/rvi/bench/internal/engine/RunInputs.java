@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.engine;
 
+import io.rvi.bench.internal.backend.EffectiveSettings;
 import io.rvi.bench.config.ParitySheet;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.internal.backend.BackendPath;
@@ -42,7 +43,7 @@ public final class RunInputs {
     if (file != null) {
       writer.add(Section.CONFIG, "input.yaml", Files.readAllBytes(file));
     }
-    writer.add(Section.CONFIG, "resolved.json", ConfigJson.writePublic(config.assignments()));
+    writer.add(Section.CONFIG, "resolved.json", ConfigJson.writePublic(EffectiveSettings.of(config)));
     for (Map.Entry<String, String> own : run.files().entrySet()) {
       writer.add(Section.CONFIG, own.getKey(), own.getValue());
     }

@@ -1,5 +1,7 @@
 package io.rvi.bench.internal.trial;
 
+import io.rvi.bench.experiment.CellCluster;
+import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.api.Flush;
@@ -50,4 +52,12 @@ final class CellSettingsTest {
         Plan.ofAll("test", 1, 4, SHAPE, cells, new Plan.Trials(null, durability, null, null));
     return Objects.requireNonNull(PlannedRun.times(plan, Map.of()).get(kind));
   }
+
+@Test
+void shouldRunZooKeeperAndScaleOutagesByTheBackendsOwnKeys() {
+Cell cell = isr(Map.of("zookeeper.tick", "200ms", "zookeeper.session.timeout", "1200ms"));
+
+assertThat(CellCluster.spec(cell).services().tickMs()).isEqualTo(200);
+assertThat(CellSettings.failureDetection(cell)).hasMillis(1_100);
+}
 }
