@@ -47,7 +47,7 @@ public final class IsrSettings {
           SettingType.DURATION,
           "100ms",
           "The ZooKeeper servers' tickTime, used to derive the session timeout. A run"
- + " also sets it on the servers that it starts.",
+              + " also sets it on the servers that it starts.",
           value -> value.toMillis() < 1 || value.toMillis() > 60_000 ? "must be 1ms to 60s" : "");
 
   /** {@code zookeeper.session.timeout}. */

@@ -1,8 +1,8 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.internal.backend.EffectiveSettings;
 import io.rvi.bench.config.Assignment;
 import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.internal.backend.EffectiveSettings;
 import io.rvi.bench.internal.engine.ConfigJson;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

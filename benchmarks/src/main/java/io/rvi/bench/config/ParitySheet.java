@@ -1,15 +1,15 @@
 package io.rvi.bench.config;
 
-import io.rvi.bench.internal.backend.EffectiveSettings;
 import io.rvi.api.Flush;
-import io.rvi.spi.Settings;
 import io.rvi.bench.internal.backend.BackendPath;
+import io.rvi.bench.internal.backend.EffectiveSettings;
 import io.rvi.bench.lab.JvmSpec;
 import io.rvi.bench.lab.Topology;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.ParityItem;
 import io.rvi.spi.SettingException;
+import io.rvi.spi.Settings;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -115,7 +115,11 @@ public record ParitySheet(List<Row> rows) {
       for (Flush flush : config.grid().flushes()) {
         Settings settings = config.settingsOf(backend.name()).with(CommonSettings.FLUSH, flush);
         for (int nodes : counts) {
-          backend.effective(settings, nodes).forEach((item, text) -> texts.computeIfAbsent(item, any -> new LinkedHashSet<>()).add(text));
+          backend
+              .effective(settings, nodes)
+              .forEach(
+                  (item, text) ->
+                      texts.computeIfAbsent(item, any -> new LinkedHashSet<>()).add(text));
         }
       }
     } catch (SettingException e) {

@@ -15,6 +15,8 @@ public final class CellCluster {
     Map<String, String> settings = new TreeMap<>(cell.settings());
     settings.put(
         CommonSettings.FLUSH.key(), CommonSettings.FLUSH.type().writer().apply(cell.flush()));
-    return ClusterSpec.of(cell.backend(), cell.replicas(), cell.topology()).withSettings(settings).withServices(EffectiveSettings.services(cell.settings()));
+    return ClusterSpec.of(cell.backend(), cell.replicas(), cell.topology())
+        .withSettings(settings)
+        .withServices(EffectiveSettings.services(cell.settings()));
   }
 }

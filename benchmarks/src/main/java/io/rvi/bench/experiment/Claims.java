@@ -1,10 +1,10 @@
 package io.rvi.bench.experiment;
 
-import org.jspecify.annotations.Nullable;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.engine.ClaimJudge;
 import java.util.List;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The verdicts of a run on claims C01 to C40. {@code docs/claims.md} has the rules.
@@ -54,22 +54,36 @@ public record Claims(List<Claim> claims) {
       String expected,
       String seen,
       int trials,
-      List<String> data, @Nullable Part direction, @Nullable Part size) {
+      List<String> data,
+      @Nullable Part direction,
+      @Nullable Part size) {
     /** Copies the list. */
     public Claim {
-      data = List.copyOf(data); }
+      data = List.copyOf(data);
+    }
 
-/** A claim with a single verdict. */
-public Claim(String id, String claim, Status status, String expected, String seen, int trials, List<String> data) { this(id, claim, status, expected, seen, trials, data, null, null); }
+    /** A claim with a single verdict. */
+    public Claim(
+        String id,
+        String claim,
+        Status status,
+        String expected,
+        String seen,
+        int trials,
+        List<String> data) {
+      this(id, claim, status, expected, seen, trials, data, null, null);
+    }
 
-/** Such as {@code confirmed}, or {@code direction confirmed, size refuted}. */
-public String verdict() {
-return direction == null || size == null || direction.status == size.status ? status.words() : "direction " + direction.status.words() + ", size " + size.status.words();
-}
-}
+    /** Such as {@code confirmed}, or {@code direction confirmed, size refuted}. */
+    public String verdict() {
+      return direction == null || size == null || direction.status == size.status
+          ? status.words()
+          : "direction " + direction.status.words() + ", size " + size.status.words();
+    }
+  }
 
-/** The verdict on an effect's direction or size, and its criterion. */
-public record Part(Status status, String expected) {}
+  /** The verdict on an effect's direction or size, and its criterion. */
+  public record Part(Status status, String expected) {}
 
   /** Judges the claims of a run. */
   public static Claims of(Plan plan, Findings findings) {

@@ -51,7 +51,8 @@ public record Plan(
     List<Extra> extras) {
   /**
    * The rules of new runs. Version 1 marks whole cells; version 2 marks individual figures; version
-   * 3 judges claims per backend; version 4 judges direction and size separately. A bundle is always derived under the rules it was recorded with.
+   * 3 judges claims per backend; version 4 judges direction and size separately. A bundle is always
+   * derived under the rules it was recorded with.
    */
   public static final int RULES = 4;
 

@@ -1,6 +1,5 @@
 package io.rvi.bench.experiment;
 
-
 /**
  * What an open loop asks of a log, and in which rhythm.
  *

@@ -1,6 +1,5 @@
 package io.rvi.bench.cli;
 
-import java.nio.file.Files;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,6 +13,7 @@ import io.rvi.bench.result.Validity;
 import io.rvi.spi.LogBackend;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -63,7 +63,7 @@ final class ParityGateTest {
         "raft.storage.stall.max=2s             | storage.stall.max (isr 5000ms, raft 2000ms)",
         "isr.zookeeper.session.timeout=1800ms  | failureDetection (isr 1550ms, raft 600ms)",
         "raft.raft.server.rpc.timeout.max=1s   | election timeouts of 306 to 1000 ms",
-"isr.replica.lag.time.max=200ms        | (isr 600ms but 200ms for followers, raft 600ms)",
+        "isr.replica.lag.time.max=200ms        | (isr 600ms but 200ms for followers, raft 600ms)",
         "raft.raft.server.log.force.sync.num=1 | raft group, forced after 1 entries)",
       })
   void shouldRefuseAPairThatDiffersInOneItem(String property, String difference) {
@@ -162,46 +162,54 @@ final class ParityGateTest {
   }
 
   @Test
-void shouldCompareFixedElectionTimeoutsAtEveryClusterSize() {
-String min = "-Praft.raft.server.rpc.timeout.min=306ms";
-String max = "-Praft.raft.server.rpc.timeout.max=612ms";
+  void shouldCompareFixedElectionTimeoutsAtEveryClusterSize() {
+    String min = "-Praft.raft.server.rpc.timeout.min=306ms";
+    String max = "-Praft.raft.server.rpc.timeout.max=612ms";
 
-assertThat(rvi(Map.of(), "plan", min, max, "-Preplicas=1,3")).isEqualTo(ExitCode.FINE);
-assertThat(rvi(Map.of(), "plan", min, max, "-Preplicas=3,5")).isEqualTo(ExitCode.CONFIGURATION);
-assertThat(err.toString(UTF_8)).contains("(isr 600ms, raft 600ms or 524ms)");
-}
+    assertThat(rvi(Map.of(), "plan", min, max, "-Preplicas=1,3")).isEqualTo(ExitCode.FINE);
+    assertThat(rvi(Map.of(), "plan", min, max, "-Pexperiment=slow")).isEqualTo(ExitCode.FINE);
+    assertThat(rvi(Map.of(), "plan", min, max, "-Preplicas=3,5")).isEqualTo(ExitCode.CONFIGURATION);
+    assertThat(err.toString(UTF_8)).contains("(isr 600ms, raft 600ms or 524ms)");
+  }
 
-@ParameterizedTest
-@CsvSource(delimiter = '|', value = {
-"replicas=3      | raft.raft.server.rpc.timeout.min: 1020ms",
-"replicas=3,5    | rpc.timeout.max: 2040ms at nodes=3; 2338ms at nodes=5",
-"flush=none,each | force.sync.num: 4096 at flush=none; 1 at flush=each",
-"replicas=3,5    | raft.raft.client.rpc.request.timeout: 8000ms",
-"replicas=3,5    | isr.zookeeper.session.timeout: 2340ms",
-"replicas=3,5    | isr.replica.lag.time.max: 2340ms",
-"replicas=3,5    | isr.replica.fetch.wait.max: 500ms",
-})
-void shouldShowDerivedKeysWithTheValueInEffect(String property, String line) throws Exception {
-Path file = Files.writeString(temp.resolve("derived.yaml"), "failureDetection: 2s\n");
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "replicas=3      | raft.raft.server.rpc.timeout.min: 1020ms",
+        "replicas=3,5    | rpc.timeout.max: 2040ms at nodes=3; 2338ms at nodes=5",
+        "flush=none,each | force.sync.num: 4096 at flush=none; 1 at flush=each",
+        "replicas=3,5    | raft.raft.client.rpc.request.timeout: 8000ms",
+        "replicas=3,5    | isr.zookeeper.session.timeout: 2340ms",
+        "replicas=3,5    | isr.replica.lag.time.max: 2340ms",
+        "replicas=3,5    | isr.replica.fetch.wait.max: 500ms",
+      })
+  void shouldShowDerivedKeysWithTheValueInEffect(String property, String line) throws Exception {
+    Path file = Files.writeString(temp.resolve("derived.yaml"), "failureDetection: 2s\n");
 
-assertThat(rvi(Map.of(), "config", "-c", file.toString(), "-P", property)).isEqualTo(ExitCode.FINE);
-assertThat(out.toString(UTF_8)).contains(line + "\n    from: default");
-}
+    assertThat(rvi(Map.of(), "config", "-c", file.toString(), "-P", property))
+        .isEqualTo(ExitCode.FINE);
+    assertThat(out.toString(UTF_8)).contains(line + "\n    from: default");
+  }
 
-@ParameterizedTest
-@CsvSource({"isr.zookeeper.tick, 1s", "isr.zookeeper.tick, 5ms", "isr.replica.fetch.wait.max, 1s"})
-void shouldRefuseSettingsThatCannotTakeEffect(String key, String value) {
-assertThat(rvi(Map.of(), "plan", "-P", key + "=" + value)).isEqualTo(ExitCode.CONFIGURATION);
-assertThat(err.toString(UTF_8)).contains(key + ": ");
-}
+  @ParameterizedTest
+  @CsvSource({
+    "isr.zookeeper.tick, 1s",
+    "isr.zookeeper.tick, 5ms",
+    "isr.replica.fetch.wait.max, 1s"
+  })
+  void shouldRefuseSettingsThatCannotTakeEffect(String key, String value) {
+    assertThat(rvi(Map.of(), "plan", "-P", key + "=" + value)).isEqualTo(ExitCode.CONFIGURATION);
+    assertThat(err.toString(UTF_8)).contains(key + ": ");
+  }
 
-@Test
-void shouldSayWhichTickItAssumesOfAnExternalZooKeeper() {
-assertThat(rvi(Map.of(), "plan", "-Pzookeeper=localhost:1")).isEqualTo(ExitCode.FINE);
-assertThat(out.toString(UTF_8) + err.toString(UTF_8)).contains("isr.zookeeper.tick is not set");
-}
+  @Test
+  void shouldSayWhichTickItAssumesOfAnExternalZooKeeper() {
+    assertThat(rvi(Map.of(), "plan", "-Pzookeeper=localhost:1")).isEqualTo(ExitCode.FINE);
+    assertThat(out.toString(UTF_8) + err.toString(UTF_8)).contains("isr.zookeeper.tick is not set");
+  }
 
-private int rvi(Map<String, String> environment, String... arguments) {
+  private int rvi(Map<String, String> environment, String... arguments) {
     List<LogBackend> backends =
         ServiceLoader.load(LogBackend.class).stream().map(ServiceLoader.Provider::get).toList();
     Terminal terminal =

@@ -1,7 +1,5 @@
 package io.rvi.bench.experiment;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.api.Flush;
@@ -21,6 +19,8 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Verdicts come out for and against theory, by what was found. */
 class ClaimsTest {
@@ -447,24 +447,31 @@ class ClaimsTest {
     return new Cell(backend, 3, Flush.NONE, 64, Topology.EMBEDDED, Map.of(), true, declaration);
   }
 
-@ParameterizedTest
-@CsvSource({
-"C34, LEADER_KILL, 5000, 650, REFUTED, 'direction confirmed, size refuted'",
-"C34, LEADER_KILL, 300, 650, REFUTED, refuted",
-"C35, FOLLOWER_KILL, 600, 10, CONFIRMED, confirmed",
-"C35, FOLLOWER_KILL, 3000, 10, CONFIRMED, 'direction confirmed, size refuted'",
-"C35, FOLLOWER_KILL, 200, 10, CONFIRMED, 'direction confirmed, size refuted'",
-"C35, FOLLOWER_KILL, 10, 10, REFUTED, refuted",
-"C35, FOLLOWER_KILL, 3000, 600, REFUTED, refuted",
-"C36, LEADER_STOP, 20, 20, CONFIRMED, confirmed",
-"C36, LEADER_STOP, 20, 200, REFUTED, 'direction confirmed, size refuted'",
-"C36, LEADER_STOP, 20, 700, REFUTED, refuted"
-})
-void shouldJudgeTheDirectionAndSizeOfAnOutageSeparately(String id, OutageEvent event, long setMs, long majorityMs, Status status, String verdict) {
-Cell set = cell("in-sync");
-Cell majority = cell("majority");
-Findings findings = found(outages(set, event, setMs, CLEAN), outages(majority, event, majorityMs, CLEAN), outages(majority, OutageEvent.NONE, 10, CLEAN));
+  @ParameterizedTest
+  @CsvSource({
+    "C34, LEADER_KILL, 5000, 650, REFUTED, 'direction confirmed, size refuted'",
+    "C34, LEADER_KILL, 300, 650, REFUTED, refuted",
+    "C35, FOLLOWER_KILL, 600, 10, CONFIRMED, confirmed",
+    "C35, FOLLOWER_KILL, 3000, 10, CONFIRMED, 'direction confirmed, size refuted'",
+    "C35, FOLLOWER_KILL, 200, 10, CONFIRMED, 'direction confirmed, size refuted'",
+    "C35, FOLLOWER_KILL, 10, 10, REFUTED, refuted",
+    "C35, FOLLOWER_KILL, 3000, 600, REFUTED, refuted",
+    "C36, LEADER_STOP, 20, 20, CONFIRMED, confirmed",
+    "C36, LEADER_STOP, 20, 200, REFUTED, 'direction confirmed, size refuted'",
+    "C36, LEADER_STOP, 20, 700, REFUTED, refuted"
+  })
+  void shouldJudgeTheDirectionAndSizeOfAnOutageSeparately(
+      String id, OutageEvent event, long setMs, long majorityMs, Status status, String verdict) {
+    Cell set = cell("in-sync");
+    Cell majority = cell("majority");
+    Findings findings =
+        found(
+            outages(set, event, setMs, CLEAN),
+            outages(majority, event, majorityMs, CLEAN),
+            outages(majority, OutageEvent.NONE, 10, CLEAN));
 
-assertThat(claim(Claims.of(plan(set, majority), findings), id)).returns(status, Claim::status).returns(verdict, Claim::verdict);
-}
+    assertThat(claim(Claims.of(plan(set, majority), findings), id))
+        .returns(status, Claim::status)
+        .returns(verdict, Claim::verdict);
+  }
 }

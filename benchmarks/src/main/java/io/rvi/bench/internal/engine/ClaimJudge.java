@@ -62,6 +62,15 @@ public final class ClaimJudge {
   }
 
   private static Claim renamed(Claim c, String id) {
-    return new Claim(id, c.claim(), c.status(), c.expected(), c.seen(), c.trials(), c.data(), c.direction(), c.size());
+    return new Claim(
+        id,
+        c.claim(),
+        c.status(),
+        c.expected(),
+        c.seen(),
+        c.trials(),
+        c.data(),
+        c.direction(),
+        c.size());
   }
 }

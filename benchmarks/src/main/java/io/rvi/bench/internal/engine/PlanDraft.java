@@ -1,6 +1,5 @@
 package io.rvi.bench.internal.engine;
 
-import io.rvi.bench.internal.backend.EffectiveSettings;
 import io.rvi.api.Flush;
 import io.rvi.bench.config.Grid;
 import io.rvi.bench.config.LoadShape;
@@ -10,6 +9,7 @@ import io.rvi.bench.experiment.LoadScope;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Workload;
+import io.rvi.bench.internal.backend.EffectiveSettings;
 import io.rvi.bench.lab.Lab;
 import io.rvi.spi.SettingType;
 import java.time.Duration;
@@ -109,10 +109,16 @@ public final class PlanDraft {
     if (!cell.declaresProtocol()) {
       note(cell.backend() + " declares no protocol: it gets no prediction, baseline or claim");
     }
-    if (cell.declaration().zooKeeper() && !config.ownsZooKeeper() && !settings.containsKey(EffectiveSettings.TICK)) {
-note(cell.backend() + ".zookeeper.tick is not set: failure detection will differ from the recorded value" + " unless the external ZooKeeper's tickTime is 100 ms");
-}
-return cell; }
+    if (cell.declaration().zooKeeper()
+        && !config.ownsZooKeeper()
+        && !settings.containsKey(EffectiveSettings.TICK)) {
+      note(
+          cell.backend()
+              + ".zookeeper.tick is not set: failure detection will differ from the recorded value"
+              + " unless the external ZooKeeper's tickTime is 100 ms");
+    }
+    return cell;
+  }
 
   /** Adds a trial that runs after the plan's steps and stores its own finding. */
   public void trial(Cell cell, int fork, Function<Plan.Extra, Task> task) {

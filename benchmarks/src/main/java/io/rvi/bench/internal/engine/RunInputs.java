@@ -1,9 +1,9 @@
 package io.rvi.bench.internal.engine;
 
-import io.rvi.bench.internal.backend.EffectiveSettings;
 import io.rvi.bench.config.ParitySheet;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.internal.backend.BackendPath;
+import io.rvi.bench.internal.backend.EffectiveSettings;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.load.Calibration;
 import io.rvi.bench.report.RunJson;
@@ -43,7 +43,8 @@ public final class RunInputs {
     if (file != null) {
       writer.add(Section.CONFIG, "input.yaml", Files.readAllBytes(file));
     }
-    writer.add(Section.CONFIG, "resolved.json", ConfigJson.writePublic(EffectiveSettings.of(config)));
+    writer.add(
+        Section.CONFIG, "resolved.json", ConfigJson.writePublic(EffectiveSettings.of(config)));
     for (Map.Entry<String, String> own : run.files().entrySet()) {
       writer.add(Section.CONFIG, own.getKey(), own.getValue());
     }

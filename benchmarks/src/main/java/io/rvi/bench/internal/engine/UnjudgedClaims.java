@@ -62,7 +62,7 @@ final class UnjudgedClaims {
           Verdicts.notRun(
               "C39",
               "a shorter lag limit shortens stalls but makes ISR membership flap",
-              "no run compares lag limits; experiment=slow with slowPause and"
+              "no run compares lag limits; experiment=slow with backend=isr, slowPause and"
                   + " isr.replica.lag.time.max measures one"));
 
   private UnjudgedClaims() {}

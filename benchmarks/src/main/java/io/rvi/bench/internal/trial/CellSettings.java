@@ -1,9 +1,5 @@
 package io.rvi.bench.internal.trial;
 
-import io.rvi.spi.LogBackend;
-import io.rvi.spi.ParityItem;
-import io.rvi.spi.SettingException;
-import io.rvi.spi.Settings;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.lab.Lab;
 import io.rvi.spi.CommonSettings;
@@ -21,16 +17,9 @@ public final class CellSettings {
     return get(cell, CommonSettings.REQUEST_DEADLINE);
   }
 
-  /** The mean time from a crash to its detection, which a backend's own keys may override. */
+  /** The mean time from a crash to its detection that a cell's backend is set to. */
   public static Duration failureDetection(Cell cell) {
-    try {
-      LogBackend backend = Lab.backend(cell.backend());
-      Settings settings = Settings.resolve(backend.settings(), cell.settings());
-      return CommonSettings.FAILURE_DETECTION.parse(backend.effective(settings, cell.replicas()).getOrDefault(ParityItem.FAILURE_DETECTION, ""));
-    } catch (SettingException e) {
-      // The backend of a stored plan is absent, or its keys amount to no single time.
-      return get(cell, CommonSettings.FAILURE_DETECTION);
-    }
+    return get(cell, CommonSettings.FAILURE_DETECTION);
   }
 
   /** How long a cell's client waits for company for an append. */

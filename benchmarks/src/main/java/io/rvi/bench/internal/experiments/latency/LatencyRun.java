@@ -13,7 +13,6 @@ import io.rvi.bench.internal.analysis.Loads;
 import io.rvi.bench.internal.trial.ClusterWarmUp;
 import io.rvi.bench.internal.trial.Clusters;
 import io.rvi.bench.internal.trial.LoadTrial;
-
 import io.rvi.bench.internal.trial.LoadedCluster;
 import io.rvi.bench.internal.trial.StepWork;
 import io.rvi.bench.internal.trial.Topics;
@@ -152,7 +151,13 @@ final class LatencyRun {
       loads.put(
           topic.cell,
           topic.trial.finish(
-              context.raw(), place, "latency", name -> context.raw().file(place, name), latencyCurve, throughputCurve, bytes));
+              context.raw(),
+              place,
+              "latency",
+              name -> context.raw().file(place, name),
+              latencyCurve,
+              throughputCurve,
+              bytes));
     }
   }
 

@@ -273,10 +273,13 @@ record LinkClaims(Plan plan, Findings findings) {
   }
 
   private Claim withLongerTail(Claim bySize) {
-if (bySize.status() == Status.NOT_RUN) { return bySize; }
-List<Measured> p99 = measured(cells(3), "p99", LoadFinding::p99);
-List<String> disturbed = p99.stream().flatMap(one -> one.disturbed().stream()).toList();
-Status longer = p99.size() < 2 ? Status.INCONCLUSIVE : isAbove(p99.get(0), p99.get(1));
-return Verdicts.withDirection(plan, bySize, decided(bySize.trials(), disturbed, longer), "ISR's p99 is the higher one");
-}
+    if (bySize.status() == Status.NOT_RUN) {
+      return bySize;
+    }
+    List<Measured> p99 = measured(cells(3), "p99", LoadFinding::p99);
+    List<String> disturbed = p99.stream().flatMap(one -> one.disturbed().stream()).toList();
+    Status longer = p99.size() < 2 ? Status.INCONCLUSIVE : isAbove(p99.get(0), p99.get(1));
+    return Verdicts.withDirection(
+        plan, bySize, decided(bySize.trials(), disturbed, longer), "ISR's p99 is the higher one");
+  }
 }

@@ -1,6 +1,5 @@
 package io.rvi.bench.internal.experiments.outage;
 
-import java.util.stream.Stream;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Claims.Claim;
 import io.rvi.bench.experiment.Claims.Status;
@@ -23,6 +22,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The claims C33 to C38, from outages. */
@@ -165,16 +165,17 @@ final class OutageClaims {
       return Verdicts.notRun(id, claim, "fewer than " + TRIALS_MIN + " kills for each backend");
     }
     Interval ratio = new Bootstrap(plan.seed()).ratioOfTrials(inSync, majority);
-Claim bySize = new Claim(
-        id,
-        claim,
-        Verdicts.within(ratio.low(), ratio.high(), 1, 3),
-        "outage of the in-sync set 1 to 3 times that of the majority",
-        words(ratio),
-        trials(inSync) + trials(majority),
-        DATA);
-Status longer = Verdicts.within(ratio.low(), ratio.high(), 1, Double.POSITIVE_INFINITY);
-return Verdicts.withDirection(plan, bySize, longer, "ISR's outage is not the shorter one");
+    Claim bySize =
+        new Claim(
+            id,
+            claim,
+            Verdicts.within(ratio.low(), ratio.high(), 1, 3),
+            "outage of the in-sync set 1 to 3 times that of the majority",
+            words(ratio),
+            trials(inSync) + trials(majority),
+            DATA);
+    Status longer = Verdicts.within(ratio.low(), ratio.high(), 1, Double.POSITIVE_INFINITY);
+    return Verdicts.withDirection(plan, bySize, longer, "ISR's outage is not the shorter one");
   }
 
   /**
@@ -217,34 +218,56 @@ return Verdicts.withDirection(plan, bySize, longer, "ISR's outage is not the sho
     double stall = Objects.requireNonNull(set.detections().value());
     Status ofSet = stall >= 0.5 && stall <= FAILOVER_DETECTIONS ? Status.CONFIRMED : Status.REFUTED;
     double bound = 2 * Objects.requireNonNull(control.longest().value());
-Claim bySize = new Claim(
-        id,
-        claim,
-        Verdicts.ofAll(List.of(ofSet, within(majority.outage(), 0, bound))),
-        "the set stalls for half to twice the detection; the majority's median gap is at most twice"
-            + " the longest gap without any event",
-        words(set)
-            + "; "
-            + words(majority)
-            + "; without event: longest "
-            + control.longest().text(),
-        set.trials() + majority.trials(),
-        DATA);
-double twice = 2 * Objects.requireNonNull(majority.outage().value());
-Status stalls = within(set.outage(), twice, Double.POSITIVE_INFINITY);
-return Verdicts.withDirection(plan, bySize, Verdicts.ofAll(List.of(stalls, within(majority.detections(), 0, 0.5))), "the majority's median gap is at most half of ISR's and half of the detection time");
+    Claim bySize =
+        new Claim(
+            id,
+            claim,
+            Verdicts.ofAll(List.of(ofSet, within(majority.outage(), 0, bound))),
+            "the set stalls for half to twice the detection; the majority's median gap is at most twice"
+                + " the longest gap without any event",
+            words(set)
+                + "; "
+                + words(majority)
+                + "; without event: longest "
+                + control.longest().text(),
+            set.trials() + majority.trials(),
+            DATA);
+    // A stall stands out from the majority's gap and from ISR's own without an event.
+    double twice =
+        2
+            * Stream.of(majority, Objects.requireNonNullElse(row(true, OutageEvent.NONE), control))
+                .map(OutageTable.Row::outage)
+                .mapToDouble(
+                    gap -> Objects.requireNonNull(gap.high() == null ? gap.value() : gap.high()))
+                .max()
+                .orElseThrow();
+    Status stalls = within(set.outage(), twice, Double.POSITIVE_INFINITY);
+    return Verdicts.withDirection(
+        plan,
+        bySize,
+        Verdicts.ofAll(List.of(stalls, within(majority.detections(), 0, 0.5))),
+        "ISR's median gap is at least twice its usual one and twice the majority's, which is"
+            + " at most half of the detection time");
   }
 
   private Claim orderlyStop() {
-Claim bySize = ofBoth(
-        "C36",
-        "a graceful leader shutdown stalls writes for milliseconds, not for a detection time",
-        OutageEvent.LEADER_STOP,
-        "median outage below 100 ms for both",
-        row -> within(row.outage(), 0, ORDERLY_MS));
-if (bySize.status() == Status.NOT_RUN) { return bySize; }
-List<Status> shorter = Stream.of(true, false).map(inSync -> Objects.requireNonNull(row(inSync, OutageEvent.LEADER_STOP))).map(row -> within(row.detections(), 0, 1)).toList();
-return Verdicts.withDirection(plan, bySize, Verdicts.ofAll(shorter), "median outage below the detection time for both");
+    Claim bySize =
+        ofBoth(
+            "C36",
+            "a graceful leader shutdown stalls writes for milliseconds, not for a detection time",
+            OutageEvent.LEADER_STOP,
+            "median outage below 100 ms for both",
+            row -> within(row.outage(), 0, ORDERLY_MS));
+    if (bySize.status() == Status.NOT_RUN) {
+      return bySize;
+    }
+    List<Status> shorter =
+        Stream.of(true, false)
+            .map(inSync -> Objects.requireNonNull(row(inSync, OutageEvent.LEADER_STOP)))
+            .map(row -> within(row.detections(), 0, 1))
+            .toList();
+    return Verdicts.withDirection(
+        plan, bySize, Verdicts.ofAll(shorter), "median outage below the detection time for both");
   }
 
   private Claim controllerToo() {

@@ -11,7 +11,6 @@ import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.TrialException;
 import io.rvi.bench.internal.trial.ClusterWarmUp;
 import io.rvi.bench.internal.trial.LoadTrial;
-
 import io.rvi.bench.internal.trial.LoadedCluster;
 import io.rvi.bench.internal.trial.StepWork;
 import io.rvi.bench.internal.trial.Topics;
@@ -97,7 +96,15 @@ final class RateRun {
       OperationLog operations = trial.latencyRound();
       // What ends late is counted as it ended, in findings and raw files alike.
       boolean ended = Waiting.until(() -> haveEnded(operations), END_MAX);
-      LoadFinding load = trial.finish(context.raw(), step, prefix, name -> context.raw().file(step, prefix + "." + name), curve, null, null);
+      LoadFinding load =
+          trial.finish(
+              context.raw(),
+              step,
+              prefix,
+              name -> context.raw().file(step, prefix + "." + name),
+              curve,
+              null,
+              null);
       rungs.add(new RateFinding.Rung(rate, isStep, load));
       if (!ended) {
         throw new TrialException("appends at " + rate + "/s never ended", null);

@@ -11,9 +11,11 @@ import io.rvi.bench.experiment.SlowFinding;
 import io.rvi.bench.experiment.SlowLevel;
 import io.rvi.bench.experiment.SlowPlan;
 import io.rvi.bench.experiment.SlowTable;
+import io.rvi.bench.internal.analysis.CellFilter;
 import io.rvi.bench.internal.analysis.LoadFigures;
 import io.rvi.bench.internal.analysis.SlowTables;
 import io.rvi.bench.internal.analysis.Verdicts;
+import io.rvi.spi.SettingType;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -43,9 +45,9 @@ final class SlowClaims {
   private static final Bounds WAITS = new Bounds(0.5, Double.POSITIVE_INFINITY);
 
   /** It does not wait, though it may be slower for losing a fast follower. */
-private static final Bounds PROCEEDS = new Bounds(Double.NEGATIVE_INFINITY, WAITS.low());
+  private static final Bounds PROCEEDS = new Bounds(Double.NEGATIVE_INFINITY, WAITS.low());
 
-/** It is not measurably slower. */
+  /** It is not measurably slower. */
   private static final Bounds HIDDEN = new Bounds(Double.NEGATIVE_INFINITY, 0.05);
 
   /**
@@ -202,34 +204,48 @@ private static final Bounds PROCEEDS = new Bounds(Double.NEGATIVE_INFINITY, WAIT
           "fewer than two delays of one follower of three, each with a round trip of five medians"
               + " or more, for each backend");
     }
-Claim bySize = new Claim(
-        id,
-        claim,
-        Verdicts.ofAll(List.of(judge(set, WHOLE), judge(majority, HIDDEN))),
-        "at every delay, ISR's median grows by 1 to 1.5 added round trips, as a record"
-            + " may wait for a fetch in flight, and the majority's by less than 0.05",
-        words(set) + "; " + words(majority),
-        trials(set) + trials(majority),
-        DATA);
-return Verdicts.withDirection(plan, bySize, Verdicts.ofAll(List.of(judge(set, WAITS), judge(majority, PROCEEDS))), "only ISR's median grows by more than half of the added round trip");
+    Claim bySize =
+        new Claim(
+            id,
+            claim,
+            Verdicts.ofAll(List.of(judge(set, WHOLE), judge(majority, HIDDEN))),
+            "at every delay, ISR's median grows by 1 to 1.5 added round trips, as a record"
+                + " may wait for a fetch in flight, and the majority's by less than 0.05",
+            words(set) + "; " + words(majority),
+            trials(set) + trials(majority),
+            DATA);
+    return Verdicts.withDirection(
+        plan,
+        bySize,
+        Verdicts.ofAll(List.of(judge(set, WAITS), judge(majority, PROCEEDS))),
+        "only ISR's median grows by more than half of the added round trip");
   }
 
-  private long detectionMs() {
-    return findings.stream().mapToLong(SlowFinding::detectionMs).min().orElse(0);
+  /** Rules before version 4 ignored ISR's own keys. */
+  private long lagLimitMs() {
+    return CellFilter.cells(plan)
+        .filter(cell -> plan.rules() >= 4 && Replication.of(cell) == Replication.IN_SYNC_SET)
+        .flatMap(
+            cell ->
+                Stream.of("replica.lag.time.max", "zookeeper.session.timeout")
+                    .map(key -> cell.settings().getOrDefault(key, "0ms")))
+        .mapToLong(text -> SettingType.DURATION.parse(text).toMillis())
+        .filter(ms -> ms > 0)
+        .findFirst()
+        .orElse(findings.stream().mapToLong(SlowFinding::detectionMs).min().orElse(0));
   }
 
   private Claim neverEvicted() {
     String id = "C20";
     String claim = "a slow follower that stays within the lag limit is never evicted";
     // Twice the round trip may pass until a follower is seen to have caught up.
-    List<SlowTable.Row> within =
-        delays(true, 3, row -> 2 * row.addedRoundTripMs() <= detectionMs());
+    List<SlowTable.Row> within = delays(true, 3, row -> 2 * row.addedRoundTripMs() <= lagLimitMs());
     if (within.isEmpty()) {
       return Verdicts.notRun(id, claim, "no delay within the lag limit");
     }
     double seconds =
         within.stream()
-            .filter(row -> row.addedRoundTripMs() >= NEAR_HALF * detectionMs())
+            .filter(row -> row.addedRoundTripMs() >= NEAR_HALF * lagLimitMs())
             .mapToDouble(SlowTable.Row::watchedS)
             .sum();
     int evictions = within.stream().mapToInt(SlowTable.Row::evictions).sum();
@@ -247,8 +263,8 @@ return Verdicts.withDirection(plan, bySize, Verdicts.ofAll(List.of(judge(set, WA
             evictions,
             seconds,
             NEVER_S,
-            NEAR_HALF * detectionMs(),
-            detectionMs() / 2.0,
+            NEAR_HALF * lagLimitMs(),
+            lagLimitMs() / 2.0,
             words(within)),
         trials(within),
         DATA);
@@ -271,19 +287,28 @@ return Verdicts.withDirection(plan, bySize, Verdicts.ofAll(List.of(judge(set, WA
               + " medians or more");
     }
     List<SlowTable.Row> all = Stream.of(set, one, two, three).flatMap(List::stream).toList();
-Claim bySize = new Claim(
-        id,
-        claim,
-        Verdicts.ofAll(
-            List.of(
-                judge(set, WAITS), judge(one, HIDDEN), judge(two, HIDDEN), judge(three, WAITS))),
-        "at every delay the median gets longer by more than 0.5 added round trips for the in-sync"
-            + " set from one slow follower on, and for the majority by less than 0.05 with two and"
-            + " more than 0.5 with three",
-        words(all),
-        trials(all),
-        DATA);
-List<Status> parts = List.of(judge(set, WAITS), judge(one, PROCEEDS), judge(two, PROCEEDS), judge(three, WAITS));
-return Verdicts.withDirection(plan, bySize, Verdicts.ofAll(parts), "half a round trip or more is added from one slow follower for ISR, three for a majority");
+    Claim bySize =
+        new Claim(
+            id,
+            claim,
+            Verdicts.ofAll(
+                List.of(
+                    judge(set, WAITS),
+                    judge(one, HIDDEN),
+                    judge(two, HIDDEN),
+                    judge(three, WAITS))),
+            "at every delay the median gets longer by more than 0.5 added round trips for the in-sync"
+                + " set from one slow follower on, and for the majority by less than 0.05 with two and"
+                + " more than 0.5 with three",
+            words(all),
+            trials(all),
+            DATA);
+    List<Status> parts =
+        List.of(judge(set, WAITS), judge(one, PROCEEDS), judge(two, PROCEEDS), judge(three, WAITS));
+    return Verdicts.withDirection(
+        plan,
+        bySize,
+        Verdicts.ofAll(parts),
+        "half a round trip or more is added from one slow follower for ISR, three for a majority");
   }
 }

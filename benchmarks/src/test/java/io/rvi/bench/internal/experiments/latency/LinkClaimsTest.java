@@ -101,7 +101,7 @@ final class LinkClaimsTest {
     "1.20, 1.00, 3, REFUTED, 'direction confirmed, size refuted'",
     "1.00, 0.80, 3, REFUTED, 'direction confirmed, size refuted'",
     "1.00, 1.00, 2, INCONCLUSIVE, inconclusive",
-"0.60, 2.00, 3, REFUTED, refuted"
+    "0.60, 2.00, 3, REFUTED, refuted"
   })
   void shouldJudgeBothTailsByTheirPredictions(
       double ofSet, double ofMajority, int repetitions, Status expected, String verdict) {
@@ -114,7 +114,10 @@ final class LinkClaimsTest {
       cells.add(finding(raft, fork, 20, ofMajority * predicted(plan, raft)));
     }
 
-    assertThat(predicted(plan, isr)).isGreaterThan(1.5 * predicted(plan, raft)); assertThat(claim("C16", plan, cells)).returns(expected, Claim::status).returns(verdict, Claim::verdict);
+    assertThat(predicted(plan, isr)).isGreaterThan(1.5 * predicted(plan, raft));
+    assertThat(claim("C16", plan, cells))
+        .returns(expected, Claim::status)
+        .returns(verdict, Claim::verdict);
   }
 
   /** Ten milliseconds of the implementation's own are no fault of the theory. */
@@ -298,10 +301,9 @@ final class LinkClaimsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "1.00, 1.00, 3, CONFIRMED, confirmed",
-    "1.05, 0.95, 3, CONFIRMED, confirmed",
-    "1.00, 1.20, 3, INCONCLUSIVE, inconclusive",
-"0.60, 2.00, 3, REFUTED, refuted",
+    "1.00, 1.00, 3, CONFIRMED",
+    "1.05, 0.95, 3, CONFIRMED",
+    "1.00, 1.20, 3, INCONCLUSIVE",
     "1.20, 1.00, 3, INCONCLUSIVE",
     "1.00, 1.00, 2, INCONCLUSIVE"
   })

@@ -1,9 +1,5 @@
 package io.rvi.bench.internal.experiments.slow;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import io.rvi.bench.experiment.Findings;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.rvi.bench.report.RunJson;
 import static io.rvi.bench.experiment.SlowFindings.QUIET;
 import static io.rvi.bench.experiment.SlowFindings.cell;
 import static io.rvi.bench.experiment.SlowFindings.delay;
@@ -17,14 +13,22 @@ import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Claims;
 import io.rvi.bench.experiment.Claims.Claim;
 import io.rvi.bench.experiment.Claims.Status;
+import io.rvi.bench.experiment.Findings;
+import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.SampleLoads;
 import io.rvi.bench.experiment.SlowFinding;
 import io.rvi.bench.experiment.SlowFinding.Roles;
 import io.rvi.bench.experiment.SlowLevel;
+import io.rvi.bench.experiment.SlowPlan;
+import io.rvi.bench.report.RunJson;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Verdicts on slow followers follow from each delay by itself. */
 final class SlowClaimsTest {
@@ -129,8 +133,10 @@ final class SlowClaimsTest {
     List<SlowFinding> few = repeated(2);
     List<SlowFinding> many = repeated(9);
 
-    assertThat(claim("C19", few, setMore, majority, majorityMore).verdict()).isEqualTo("direction confirmed, size inconclusive");
-    assertThat(claim("C19", many, setMore, majority, majorityMore).verdict()).isEqualTo("confirmed");
+    assertThat(claim("C19", few, setMore, majority, majorityMore).verdict())
+        .isEqualTo("direction confirmed, size inconclusive");
+    assertThat(claim("C19", many, setMore, majority, majorityMore).verdict())
+        .isEqualTo("confirmed");
   }
 
   /** So many clusters on which 20 ms added what they should, and one on which they added more. */
@@ -167,17 +173,52 @@ final class SlowClaimsTest {
     assertThat(status("C21", set, one, two, three)).isEqualTo(Status.CONFIRMED);
     assertThat(status("C21", set, one, three(majority, delay(100, 2), 200), three))
         .isEqualTo(Status.REFUTED);
-    assertThat(claim("C21", set, one, three(majority, delay(100, 2), 20), three).verdict()).isEqualTo("direction confirmed, size refuted");
-assertThat(status("C21", set, one, two)).isEqualTo(Status.NOT_RUN);
+    assertThat(claim("C21", set, one, three(majority, delay(100, 2), 20), three).verdict())
+        .isEqualTo("direction confirmed, size refuted");
+    assertThat(status("C21", set, one, two)).isEqualTo(Status.NOT_RUN);
   }
 
-@ParameterizedTest
-@CsvSource({"3, REFUTED, refuted", "4, CONFIRMED, 'direction confirmed, size refuted'"})
-void shouldJudgeADelayLargerThanPredictedByThePlansRules(int rules, Status status, String verdict) {
-Findings found = findings(three(SET, delay(20, 1), 80), three(SET, delay(100, 1), 400), three(MAJORITY, delay(20, 1), 0), three(MAJORITY, delay(100, 1), 2));
+  @ParameterizedTest
+  @CsvSource({"3, REFUTED, refuted", "4, CONFIRMED, 'direction confirmed, size refuted'"})
+  void shouldJudgeADelayLargerThanPredictedByThePlansRules(
+      int rules, Status status, String verdict) {
+    Findings found =
+        findings(
+            three(SET, delay(20, 1), 80),
+            three(SET, delay(100, 1), 400),
+            three(MAJORITY, delay(20, 1), 0),
+            three(MAJORITY, delay(100, 1), 2));
 
-String stored = RunJson.write(Claims.of(plan(LEVELS).withRules(rules), found));
+    String stored = RunJson.write(Claims.of(plan(LEVELS).withRules(rules), found));
 
-assertThat(RunJson.read(stored, Claims.class).claims()).filteredOn(claim -> claim.id().equals("C19")).singleElement().returns(status, Claim::status).returns(verdict, Claim::verdict);
-}
+    assertThat(RunJson.read(stored, Claims.class).claims())
+        .filteredOn(claim -> claim.id().equals("C19"))
+        .singleElement()
+        .returns(status, Claim::status)
+        .returns(verdict, Claim::verdict);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, REFUTED", "4, NOT_RUN"})
+  void shouldNotCountAnEvictionBeyondTheConfiguredLagLimit(int rules, Status status) {
+    Cell strict =
+        new Cell(
+            "isr",
+            3,
+            SET.flush(),
+            SET.recordBytes(),
+            SET.topology(),
+            Map.of("replica.lag.time.max", "150ms"),
+            false);
+    SlowPlan slow = new SlowPlan(List.of(strict), LEVELS, Duration.ofSeconds(10), 3, 100);
+    Plan plan =
+        Plan.ofAll(
+            "test", 1, 3, plan(LEVELS).shape(), List.of(), new Plan.Trials(null, null, slow, null));
+    Findings evicted = findings(three(strict, delay(100, 1), 0, new Roles(1, 1, 0, 0, 100, 1), 10));
+
+    assertThat(Claims.of(plan.withRules(rules), evicted).claims())
+        .filteredOn(claim -> claim.id().equals("C20"))
+        .singleElement()
+        .returns(status, Claim::status);
+  }
 }
