@@ -31,6 +31,7 @@ public record BytesTable(List<Row> rows) {
    * @deprecated use {@code Derived.of}
    */
   @Deprecated
+  @SuppressWarnings("InlineMeSuggester") // The target is not API.
   public static BytesTable of(Plan plan, Findings findings) {
     return ResourceTables.bytes(plan, findings);
   }

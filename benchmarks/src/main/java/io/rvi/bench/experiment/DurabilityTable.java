@@ -81,6 +81,7 @@ public record DurabilityTable(List<Row> rows) {
    * @deprecated use {@code Derived.of}
    */
   @Deprecated
+  @SuppressWarnings("InlineMeSuggester") // The target is not API.
   public static DurabilityTable of(Plan plan, Findings findings) {
     return DurabilityTables.of(plan, findings);
   }

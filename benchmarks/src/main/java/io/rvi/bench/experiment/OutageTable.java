@@ -61,6 +61,7 @@ public record OutageTable(List<Row> rows) {
    * @deprecated use {@code Derived.of}
    */
   @Deprecated
+  @SuppressWarnings("InlineMeSuggester") // The target is not API.
   public static OutageTable of(Plan plan, Findings findings) {
     return OutageTables.of(plan, findings);
   }

@@ -26,6 +26,7 @@ public record PacedFloor(LoadResult before, LoadResult after) {
    * @deprecated use the JMH benchmark {@code OpenLoopLatency}
    */
   @Deprecated
+  @SuppressWarnings("InlineMeSuggester") // The target is not API.
   public static LoadResult measure(Cell cell, Path base, double ratePerSecond, Duration measured)
       throws IOException, InterruptedException {
     return BaselineTrials.paced(cell, base, ratePerSecond, measured);

@@ -34,6 +34,7 @@ public record ProcessorTable(List<Row> rows) {
    * @deprecated use {@code Derived.of}
    */
   @Deprecated
+  @SuppressWarnings("InlineMeSuggester") // The target is not API.
   public static ProcessorTable of(Plan plan, Findings findings) {
     return ResourceTables.cpu(plan, findings);
   }

@@ -96,6 +96,7 @@ public record RateTable(double latencyMaxMs, List<Row> rows, List<Sustained> sus
    * @deprecated use {@code Derived.of}
    */
   @Deprecated
+  @SuppressWarnings("InlineMeSuggester") // The target is not API.
   public static RateTable of(Plan plan, Findings findings) {
     return RateTables.of(plan, findings);
   }

@@ -68,6 +68,7 @@ public record SlowTable(List<Row> rows) {
    * @deprecated use {@code Derived.of}
    */
   @Deprecated
+  @SuppressWarnings("InlineMeSuggester") // The target is not API.
   public static SlowTable of(Plan plan, Findings findings) {
     return SlowTables.of(plan, findings);
   }

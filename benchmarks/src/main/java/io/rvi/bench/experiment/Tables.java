@@ -18,6 +18,7 @@ public final class Tables {
    * @deprecated use {@code Derived.of}
    */
   @Deprecated
+  @SuppressWarnings("InlineMeSuggester") // The target is not API.
   public static DecisionTable of(Plan plan, Findings findings) {
     return DecisionTables.of(plan, findings);
   }

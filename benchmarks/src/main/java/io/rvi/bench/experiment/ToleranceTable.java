@@ -68,6 +68,7 @@ public record ToleranceTable(List<Row> rows) {
    * @deprecated use {@code Derived.of}
    */
   @Deprecated
+  @SuppressWarnings("InlineMeSuggester") // The target is not API.
   public static ToleranceTable of(Plan plan, Findings findings) {
     return ToleranceTables.of(plan, findings);
   }
