@@ -14,7 +14,8 @@ public final class Variants {
   }
 
   static LossVariant loss(int fork) {
-    return LossVariant.values()[fork % LossVariant.values().length];
+    LossVariant[] all = LossVariant.values();
+    return all[fork % all.length];
   }
 
   static boolean atOnce(CrashVariant variant) {
