@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.apache.zookeeper.common.PathUtils;
 
 /** The keys of a run, beside those of {@link CommonSettings} and of each backend. */
 public final class RunKeys {
@@ -152,7 +153,7 @@ public final class RunKeys {
           "zookeeper",
           SettingType.TEXT,
           OWN_ZOOKEEPER,
-          "ZooKeeper ensemble as host:port[,host:port], or own to start one for the run.",
+          "ZooKeeper ensemble as host:port[,host:port][/chroot], or own to start one for the run.",
           RunKeys::complainOfZooKeeper);
 
   static final Setting<Integer> NODE_HEAP =
@@ -226,7 +227,11 @@ public final class RunKeys {
       return "";
     }
     try {
-      Arrays.stream(text.split(",", -1)).map(String::strip).forEach(Endpoint::parse);
+      String[] parts = text.split("/", 2);
+      Arrays.stream(parts[0].split(",", -1)).map(String::strip).forEach(Endpoint::parse);
+      if (parts.length == 2) {
+        PathUtils.validatePath("/" + parts[1]);
+      }
       return "";
     } catch (IllegalArgumentException e) {
       return e.getMessage() + "; or " + OWN_ZOOKEEPER;

@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * controller.
  */
 public final class ZooKeeperEnsemble {
+  static final String BASE = "/rvi";
+
   private static final String CONTROLLER_LINE = "node=";
 
   private final String root;
@@ -26,7 +28,7 @@ public final class ZooKeeperEnsemble {
 
   private ZooKeeperEnsemble(
       String cluster, List<ZooKeeperSpec> servers, @Nullable String external) {
-    this.root = "/rvi/" + cluster;
+    this.root = BASE + "/" + cluster;
     this.servers = servers;
     this.external = external;
   }
@@ -77,6 +79,10 @@ public final class ZooKeeperEnsemble {
 
   /** Starts all servers and returns when the ensemble serves. */
   void start() throws StartException {
+    if (external != null) {
+      new ExternalZooKeeper(external).prepare();
+      return;
+    }
     Starting.all(slots);
     ZooKeeperProbe.connect(connect()).close();
   }

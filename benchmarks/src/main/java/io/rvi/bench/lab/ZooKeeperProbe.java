@@ -3,21 +3,30 @@ package io.rvi.bench.lab;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.ZKUtil;
+import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.ZKClientConfig;
+import org.apache.zookeeper.data.ACL;
+import org.apache.zookeeper.data.Id;
 import org.apache.zookeeper.data.Stat;
 
 /** A short look at a ZooKeeper ensemble from outside. */
 final class ZooKeeperProbe implements AutoCloseable {
-  private static final int SESSION_MS = 10_000;
+  /** Not List.of, which throws when ZooKeeper asks whether it contains null. */
+  private static final List<ACL> OPEN =
+      Collections.singletonList(new ACL(ZooDefs.Perms.ALL, new Id("world", "anyone")));
+
+  static final int SESSION_MS = 10_000;
   private static final int CLOSE_WAIT_MS = 2_000;
 
   /** Asked for a session only to learn whether there is a quorum. */
@@ -38,11 +47,15 @@ final class ZooKeeperProbe implements AutoCloseable {
    * @throws StartException when it does not within half a minute
    */
   static ZooKeeperProbe connect(String connect) throws StartException {
+    return connect(connect, SESSION_MS, CONNECT_WAIT_MS);
+  }
+
+  static ZooKeeperProbe connect(String connect, int sessionMs, long waitMs) throws StartException {
     CountDownLatch connected = new CountDownLatch(1);
-    ZooKeeperProbe probe = new ZooKeeperProbe(connect, open(connect, connected));
+    ZooKeeperProbe probe = new ZooKeeperProbe(connect, open(connect, sessionMs, connected));
     boolean serves = false;
     try {
-      serves = connected.await(CONNECT_WAIT_MS, TimeUnit.MILLISECONDS);
+      serves = connected.await(waitMs, TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -53,18 +66,19 @@ final class ZooKeeperProbe implements AutoCloseable {
           "no ZooKeeper serves at "
               + connect
               + " (waited "
-              + CONNECT_WAIT_MS / 1_000
+              + waitMs / 1_000
               + " s); start it, or correct the connect string",
           null);
     }
     return probe;
   }
 
-  private static ZooKeeper open(String connect, CountDownLatch connected) throws StartException {
+  private static ZooKeeper open(String connect, int sessionMs, CountDownLatch connected)
+      throws StartException {
     try {
       return new ZooKeeper(
           connect,
-          SESSION_MS,
+          sessionMs,
           event -> {
             if (event.getState() == Watcher.Event.KeeperState.SyncConnected) {
               connected.countDown();
@@ -124,6 +138,27 @@ final class ZooKeeperProbe implements AutoCloseable {
    */
   void deleteTree(String path) {
     ask(path, () -> ZKUtil.deleteRecursive(zooKeeper, path, 1));
+  }
+
+  int grantedSessionMs() {
+    return zooKeeper.getSessionTimeout();
+  }
+
+  boolean exists(String path) {
+    return ask(path, () -> zooKeeper.exists(path, false) != null).orElse(false);
+  }
+
+  /** Creates an empty znode, unless it exists. */
+  void create(String path, CreateMode mode) {
+    ask(
+        path,
+        () -> {
+          try {
+            return zooKeeper.create(path, new byte[0], OPEN, mode);
+          } catch (KeeperException.NodeExistsException e) {
+            return path;
+          }
+        });
   }
 
   private <T> Optional<T> ask(String path, Question<T> question) {

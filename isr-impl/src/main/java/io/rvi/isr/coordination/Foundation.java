@@ -25,7 +25,7 @@ final class Foundation {
     /** The znodes are there. */
     void founded(UUID clusterId);
 
-    /** This is not the cluster that this node's directory belongs to. */
+    /** The ensemble denies access, or does not hold the cluster of this node's directory. */
     void foreign(StartException reason);
   }
 
@@ -94,8 +94,18 @@ final class Foundation {
       } else {
         foreign("holds cluster " + found);
       }
-    } else if (code == Code.NONODE) {
-      foreign(expected == null ? "does not allow creating znodes" : "holds no cluster");
+    } else if (code == Code.NONODE && expected != null) {
+      foreign("holds no cluster");
+    } else if (code == Code.NONODE || code == Code.NOAUTH) {
+      listener.foreign(
+          new StartException(
+              StartException.Kind.SERVICE,
+              "ZooKeeper at "
+                  + connectString
+                  + " does not allow creating or reading "
+                  + paths.root()
+                  + ": check that the chroot, if any, exists and that its ACL allows world:anyone",
+              null));
     }
   }
 

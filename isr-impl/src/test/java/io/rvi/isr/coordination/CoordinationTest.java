@@ -98,6 +98,14 @@ class CoordinationTest {
   }
 
   @Test
+  void shouldNameAMissingChroot() {
+    String connect = zooKeeper.connectString() + "/missing";
+    try (Participant node = new Participant(connect, 1, UUID.randomUUID(), null)) {
+      assertThatThrownBy(node::start).hasMessageContainingAll(connect, "chroot");
+    }
+  }
+
+  @Test
   void shouldRefuseAnIdThatAnotherStorageHolds() {
     // given
     try (Participant holder = Participant.started(zooKeeper.connectString(), 1);
