@@ -1,5 +1,6 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.internal.host.Linux;
 import io.rvi.bench.lab.Lab;
 import java.util.List;
 import java.util.logging.Level;
@@ -17,6 +18,9 @@ public final class Main {
   public static void main(String[] arguments) {
     // Libraries that log by java.util.logging would talk between the lines of a progress display.
     Logger.getLogger("").setLevel(Level.SEVERE);
+    if (Boolean.getBoolean("rvi.portable")) {
+      Linux.disable();
+    }
     Terminal terminal =
         Terminal.ofProcess(
             System.getProperty("rvi.columns", ""), System.getenv().getOrDefault("NO_COLOR", ""));

@@ -1,5 +1,6 @@
 package io.rvi.bench.lab;
 
+import io.rvi.bench.internal.host.ChildJvm;
 import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -38,22 +39,26 @@ final class ClassArchive {
     if (!onlyFiles) {
       return Optional.empty();
     }
+    if (directory.toString().contains(File.pathSeparator)) {
+      // -XX:SharedArchiveFile takes a list of paths, and has no quoting.
+      throw new IOException("a JVM cannot load a class archive from a path with a colon");
+    }
     Path archive = directory.resolve("classes.jsa");
     Path base = Files.createDirectories(directory.resolve("rehearsal"));
     Path log = base.resolve("log");
     Process process =
-        new ProcessBuilder(
-                ProcessHandle.current().info().command().orElse("java"),
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-XX:-UsePerfData",
-                "-XX:ArchiveClassesAtExit=" + archive,
-                "-Djava.io.tmpdir=" + base,
-                "-Dlogback.configurationFile=io/rvi/bench/lab/server-logback.xml",
-                "-cp",
-                classPath,
-                Rehearsal.class.getName(),
-                base.toString())
+        ChildJvm.builder(
+                List.of(
+                    "-XX:+UseSerialGC",
+                    "-XX:TieredStopAtLevel=1",
+                    "-XX:-UsePerfData",
+                    "-XX:ArchiveClassesAtExit=" + archive,
+                    "-Djava.io.tmpdir=" + base,
+                    "-Dlogback.configurationFile=io/rvi/bench/lab/server-logback.xml",
+                    "-cp",
+                    classPath,
+                    Rehearsal.class.getName(),
+                    base.toString()))
             .redirectErrorStream(true)
             .redirectOutput(log.toFile())
             .start();

@@ -127,15 +127,14 @@ public final class Cluster implements AutoCloseable {
         settingsOf(id));
   }
 
-  /** On a volume of its own a node is told when that lost power: the kernel's boot id stays. */
+  /** The lab decides when a node loses power, so no node depends on the host's boot id. */
   private Settings settingsOf(NodeId id) {
-    Optional<LoopVolume> volume = directories.volume(id);
     boolean hasKey = backend.settings().stream().anyMatch(known -> known.key().equals(BOOT_TOKEN));
-    if (volume.isEmpty() || !hasKey) {
+    if (!hasKey) {
       return settings;
     }
     Map<String, String> given = settings.given();
-    given.putIfAbsent(BOOT_TOKEN, volume.get().bootToken().toString());
+    given.putIfAbsent(BOOT_TOKEN, directories.bootToken(id).toString());
     return Settings.resolve(backend.settings(), given);
   }
 

@@ -1,5 +1,6 @@
 package io.rvi.bench.lab;
 
+import io.rvi.bench.internal.host.Linux;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
@@ -67,6 +68,9 @@ public final class LoopVolume {
    * @return empty when it has
    */
   public static Optional<String> unavailable(Path directory) {
+    if (!Linux.isAvailable()) {
+      return Optional.of("loop mounts need Linux");
+    }
     for (String command : new String[] {"mkfs.ext4", "mount", "umount", "fsfreeze", "fallocate"}) {
       if (!Commands.exists(command)) {
         return Optional.of(

@@ -1,5 +1,6 @@
 package io.rvi.bench.lab;
 
+import io.rvi.bench.internal.host.Linux;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -7,10 +8,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 
 /** What is mounted on this host, as the kernel tells. */
 final class Mounts {
-  private static final Path TABLE = Path.of("/proc/self/mountinfo");
+  private static final String TABLE = "/proc/self/mountinfo";
   private static final int MOUNT_POINT_FIELD = 4;
 
   private Mounts() {}
@@ -21,13 +23,14 @@ final class Mounts {
    * @param directory any path to it; the kernel's table has real ones
    */
   static List<Path> under(Path directory) {
-    if (!Files.exists(TABLE)) {
+    Optional<Path> table = Linux.file(TABLE);
+    if (table.isEmpty()) {
       return List.of();
     }
     List<Path> found = new ArrayList<>();
     Path real = real(directory);
     try {
-      for (String line : Files.readAllLines(TABLE, StandardCharsets.UTF_8)) {
+      for (String line : Files.readAllLines(table.get(), StandardCharsets.UTF_8)) {
         String[] fields = line.split(" ", -1);
         // Blanks in paths are escaped; our own paths have none.
         Path point = Path.of(fields[MOUNT_POINT_FIELD].replace("\\040", " "));

@@ -1,5 +1,6 @@
 package io.rvi.bench.lab;
 
+import io.rvi.bench.internal.host.Linux;
 import io.rvi.bench.lab.link.CutStyle;
 import io.rvi.spi.Endpoint;
 import io.rvi.spi.StartException;
@@ -85,6 +86,9 @@ public final class Namespaces implements Connections, AutoCloseable {
    * @return empty when it has
    */
   public static Optional<String> unavailable() {
+    if (!Linux.isAvailable()) {
+      return Optional.of("network namespaces need Linux");
+    }
     for (String command : new String[] {"ip", "nsenter"}) {
       if (!Commands.exists(command)) {
         return Optional.of("the command " + command + " is missing (iproute2 and util-linux)");

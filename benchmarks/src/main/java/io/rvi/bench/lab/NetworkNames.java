@@ -1,5 +1,6 @@
 package io.rvi.bench.lab;
 
+import io.rvi.bench.internal.host.Linux;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
@@ -91,7 +92,7 @@ final class NetworkNames {
   }
 
   private static List<String> matching(Path directory, String pattern) {
-    if (!Files.isDirectory(directory)) {
+    if (Linux.file(directory.toString()).isEmpty()) {
       return List.of();
     }
     Pattern names = Pattern.compile(pattern);

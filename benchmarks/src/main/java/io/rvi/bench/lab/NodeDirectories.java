@@ -73,6 +73,9 @@ final class NodeDirectories implements AutoCloseable {
       if (kind == Volumes.LOOP_MOUNTS) {
         Path mountPoint = directory.resolve(node.toString());
         volumes.put(node, LoopVolume.create(mountPoint, VOLUME_MIB));
+      } else {
+        Files.createDirectories(directory);
+        Files.writeString(bootToken(node), "boot-0\n");
       }
       Files.createDirectories(dataDir(node));
     } catch (LabException e) {
@@ -89,6 +92,11 @@ final class NodeDirectories implements AutoCloseable {
    */
   synchronized Optional<LoopVolume> volume(NodeId node) {
     return Optional.ofNullable(volumes.get(node));
+  }
+
+  /** A file whose content changes when the node's volume loses power; constant without one. */
+  Path bootToken(NodeId node) {
+    return volume(node).map(LoopVolume::bootToken).orElse(directory.resolve(node + ".boot"));
   }
 
   /** Unmounts and deletes all. */

@@ -1,5 +1,6 @@
 package io.rvi.bench.lab;
 
+import io.rvi.bench.internal.host.Linux;
 import io.rvi.spi.Endpoint;
 import io.rvi.spi.StartException;
 import java.io.IOException;
@@ -12,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
@@ -30,7 +32,7 @@ final class PortPool implements AutoCloseable {
   private static final int HIGHEST = 65_535;
   private static final int ATTEMPTS_MAX = 500;
   private static final int RANGE_TEXT_BYTES_MAX = 64;
-  private static final Path EPHEMERAL_RANGE = Path.of("/proc/sys/net/ipv4/ip_local_port_range");
+  private static final String EPHEMERAL_RANGE = "/proc/sys/net/ipv4/ip_local_port_range";
 
   private final RandomGenerator random;
   private final List<ServerSocket> locks = new ArrayList<>();
@@ -107,13 +109,14 @@ final class PortPool implements AutoCloseable {
   }
 
   private static int[] ephemeralRange() throws StartException {
-    if (!Files.exists(EPHEMERAL_RANGE)) {
+    Optional<Path> range = Linux.file(EPHEMERAL_RANGE);
+    if (range.isEmpty()) {
       // Not Linux: the range that IANA recommends and macOS uses.
       return new int[] {49_152, 65_535};
     }
     // In one read: the kernel answers only the first, and Files.readString begins with one byte.
     byte[] text = new byte[RANGE_TEXT_BYTES_MAX];
-    try (InputStream in = Files.newInputStream(EPHEMERAL_RANGE)) {
+    try (InputStream in = Files.newInputStream(range.get())) {
       int length = Math.max(0, in.read(text));
       String[] bounds =
           new String(text, 0, length, StandardCharsets.US_ASCII).strip().split("\\s+", -1);

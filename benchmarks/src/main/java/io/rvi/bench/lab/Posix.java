@@ -3,10 +3,12 @@ package io.rvi.bench.lab;
 import com.sun.jna.LastErrorException;
 import com.sun.jna.Native;
 import com.sun.jna.Platform;
+import io.rvi.bench.internal.host.Linux;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -40,14 +42,24 @@ final class Posix {
    * @param pid which process
    */
   static boolean isStopped(long pid) {
-    Path stat = Path.of("/proc/" + pid + "/stat");
+    return isStopped(pid, Linux.file("/proc/" + pid + "/stat"));
+  }
+
+  /** Asks {@code ps} where the kernel provides no status file. */
+  static boolean isStopped(long pid, Optional<Path> stat) {
     try {
       String state =
-          Files.exists(stat)
-              ? afterName(Files.readString(stat, StandardCharsets.ISO_8859_1))
+          stat.isPresent()
+              ? afterName(Files.readString(stat.get(), StandardCharsets.ISO_8859_1))
               : Commands.run("ps", "-o", "state=", "-p", Long.toString(pid)).strip();
       return state.startsWith("T");
     } catch (IOException gone) {
+      return false;
+    } catch (LabException e) {
+      // ps fails for a process that has ended.
+      if (ProcessHandle.of(pid).isPresent()) {
+        throw e;
+      }
       return false;
     }
   }
@@ -93,7 +105,9 @@ final class Posix {
             () -> {
               int file = Calls.C.open(namespace.toString(), O_RDONLY);
               try {
-                Calls.C.setns(file, CLONE_NEWNET);
+                if (!Linux.call("setns", file, CLONE_NEWNET)) {
+                  throw new LabException("setns failed with errno " + Native.getLastError());
+                }
               } finally {
                 Calls.C.close(file);
               }
@@ -131,7 +145,7 @@ final class Posix {
     }
   }
 
-  /** The C library; loaded at the first call, so that nothing else depends on it. */
+  /** Bound all at once at the first call, so each function must exist on macOS too. */
   private static final class Calls {
     static final Calls C = new Calls();
 
@@ -144,8 +158,6 @@ final class Posix {
     native int open(String path, int flags) throws LastErrorException;
 
     native int ioctl(int file, long request, int[] argument) throws LastErrorException;
-
-    native int setns(int file, int kind) throws LastErrorException;
 
     native int close(int file) throws LastErrorException;
   }

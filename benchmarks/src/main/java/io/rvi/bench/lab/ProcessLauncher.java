@@ -1,5 +1,6 @@
 package io.rvi.bench.lab;
 
+import io.rvi.bench.internal.host.ChildJvm;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.NodeSpec;
 import io.rvi.spi.StartException;
@@ -92,7 +93,7 @@ final class ProcessLauncher implements Launcher {
         throw new StartException(
             StartException.Kind.SERVICE, name + ": the cluster is being closed", null);
       }
-      server = spawn(name, commandLine(name, flags, command), spec);
+      server = spawn(name, arguments(name, flags, command), spec);
       living.add(server);
     }
     try {
@@ -104,17 +105,17 @@ final class ProcessLauncher implements Launcher {
     }
   }
 
-  private ProcessServer spawn(String name, List<String> commandLine, String spec)
+  private ProcessServer spawn(String name, List<String> arguments, String spec)
       throws StartException {
     Path log = directory.resolve(name + ".log");
     try {
       // Also where this cluster has no directory yet: ZooKeeper is the first to come.
       Files.createDirectories(directory.resolve("tmp"));
       Files.writeString(directory.resolve(name + ".json"), spec);
+      ProcessBuilder builder = ChildJvm.builder(arguments);
+      builder.command().addAll(0, entering.apply(name));
       Process process =
-          new ProcessBuilder(commandLine)
-              .redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()))
-              .start();
+          builder.redirectError(ProcessBuilder.Redirect.appendTo(log.toFile())).start();
       return new ProcessServer(
           name, process, log, directory.resolve(name + PID_SUFFIX), this::forget);
     } catch (IOException e) {
@@ -125,10 +126,8 @@ final class ProcessLauncher implements Launcher {
     }
   }
 
-  private List<String> commandLine(String name, JvmSpec flags, String command) {
-    List<String> line = new ArrayList<>(entering.apply(name));
-    line.add(ProcessHandle.current().info().command().orElse("java"));
-    line.addAll(flags(flags));
+  private List<String> arguments(String name, JvmSpec flags, String command) {
+    List<String> line = new ArrayList<>(flags(flags));
     if (classArchive != null) {
       line.add("-XX:SharedArchiveFile=" + classArchive);
     }
@@ -139,8 +138,9 @@ final class ProcessLauncher implements Launcher {
     line.add("-XX:ErrorFile=" + directory.resolve(name + ".crash"));
     line.add("-Xlog:disable");
     line.add("-Xlog:all=warning:stderr");
+    // Quoted, because a colon in the path would end the field.
     line.add(
-        "-Xlog:gc*,safepoint:file=" + directory.resolve(name + GC_LOG_SUFFIX) + ":uptime,tags");
+        "-Xlog:gc*,safepoint:file=\"" + directory.resolve(name + GC_LOG_SUFFIX) + "\":uptime,tags");
     // Native libraries are unpacked there; so they go when the cluster goes.
     line.add("-Djava.io.tmpdir=" + directory.resolve("tmp"));
     line.add("-Dlogback.configurationFile=io/rvi/bench/lab/server-logback.xml");

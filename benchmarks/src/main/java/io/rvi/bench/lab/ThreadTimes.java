@@ -1,5 +1,6 @@
 package io.rvi.bench.lab;
 
+import io.rvi.bench.internal.host.Linux;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -30,7 +31,7 @@ public final class ThreadTimes {
    * @return empty when there is no such process, or the kernel does not count
    */
   public static Optional<ThreadTimes> of(long pid) {
-    return of(Path.of("/proc", Long.toString(pid), "task"));
+    return Linux.file("/proc/" + pid + "/task").flatMap(ThreadTimes::of);
   }
 
   /**
@@ -48,7 +49,7 @@ public final class ThreadTimes {
         }
       }
     } catch (IOException | UncheckedIOException e) {
-      return Optional.empty(); // The process has ended, or this is no Linux.
+      return Optional.empty(); // The process has ended.
     }
     // A kernel that does not count gives zeros.
     boolean isCounted = threads.values().stream().anyMatch(spent -> spent.ranNs() > 0);

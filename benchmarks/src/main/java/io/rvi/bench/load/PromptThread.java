@@ -1,8 +1,6 @@
 package io.rvi.bench.load;
 
-import com.sun.jna.Function;
-import com.sun.jna.NativeLibrary;
-import com.sun.jna.Platform;
+import io.rvi.bench.internal.host.Linux;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,27 +40,16 @@ final class PromptThread implements LoadClock.Promptness {
 
   /** Asks for it, for the calling thread, until that closes what is returned. */
   static PromptThread enter() {
-    if (!Platform.isLinux()) {
-      return new PromptThread(false, false);
-    }
-    try {
-      return new PromptThread(
-          slack(LEAST_SLACK), schedule(SCHED_FIFO | SCHED_RESET_ON_FORK, LOWEST));
-    } catch (UnsatisfiedLinkError e) {
-      LOG.info("the sender is an ordinary thread: {}", e.getMessage());
-      return new PromptThread(false, false);
-    }
+    return new PromptThread(slack(LEAST_SLACK), schedule(SCHED_FIFO | SCHED_RESET_ON_FORK, LOWEST));
   }
 
   private static boolean slack(long ns) {
-    Function prctl = NativeLibrary.getInstance("c").getFunction("prctl");
-    return prctl.invokeInt(new Object[] {PR_SET_TIMERSLACK, ns, 0L, 0L, 0L}) == 0;
+    return Linux.call("prctl", PR_SET_TIMERSLACK, ns, 0L, 0L, 0L);
   }
 
   /** Whether the system has done it. */
   private static boolean schedule(int policy, int priority) {
-    Function call = NativeLibrary.getInstance("c").getFunction("sched_setscheduler");
-    return call.invokeInt(new Object[] {CALLING_THREAD, policy, new int[] {priority}}) == 0;
+    return Linux.call("sched_setscheduler", CALLING_THREAD, policy, new int[] {priority});
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.rvi.bench.result;
 
 import com.sun.management.OperatingSystemMXBean;
+import io.rvi.bench.internal.host.Linux;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.RuntimeMXBean;
@@ -9,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import tools.jackson.databind.node.ObjectNode;
@@ -61,11 +63,11 @@ public final class Environment {
   }
 
   private static String processorModel() throws IOException {
-    Path file = Path.of("/proc/cpuinfo");
-    if (!Files.isReadable(file)) {
+    Optional<Path> file = Linux.file("/proc/cpuinfo");
+    if (file.isEmpty()) {
       return "unknown";
     }
-    return Files.readAllLines(file, StandardCharsets.UTF_8).stream()
+    return Files.readAllLines(file.get(), StandardCharsets.UTF_8).stream()
         .filter(line -> line.startsWith("model name"))
         .map(line -> line.substring(line.indexOf(':') + 1).strip())
         .findFirst()
@@ -113,7 +115,9 @@ public final class Environment {
 
   private static ObjectNode source() {
     ObjectNode node = Json.object();
-    String commit = git("rev-parse", "HEAD");
+    // An unpacked distribution may lie inside an unrelated repository.
+    boolean isOwn = git("rev-parse", "--show-prefix").endsWith("benchmarks/target/");
+    String commit = isOwn ? git("rev-parse", "HEAD") : "";
     if (commit.isEmpty()) {
       node.putNull("commit");
       node.put("note", "not run from a git checkout");

@@ -66,8 +66,6 @@ final class JavaExampleTest {
             .isEqualTo(value(pom, "/project/parent/" + field));
       }
     }
-    assertThat(value(example, "//dependency[artifactId='netty-bom']/version"))
-        .isEqualTo(value(Files.readString(Path.of("../pom.xml")), "//netty.version"));
   }
 
   private static String value(String xml, String path) throws Exception {

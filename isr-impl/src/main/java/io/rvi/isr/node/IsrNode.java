@@ -46,7 +46,7 @@ public final class IsrNode implements LogNode {
     this.settings = settings;
     this.disk = disk;
     this.zooKeeper = zooKeeper;
-    bootToken = NodeStorage.bootToken(settings);
+    bootToken = BootToken.read(settings.bootToken());
     runtime = new NodeRuntime(spec, settings, disk, this::stalled);
   }
 

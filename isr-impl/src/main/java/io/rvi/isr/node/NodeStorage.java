@@ -11,7 +11,6 @@ import io.rvi.isr.log.LogPlace;
 import io.rvi.isr.log.StorageDirectory;
 import io.rvi.spi.NodeSpec;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -43,7 +42,6 @@ import org.slf4j.LoggerFactory;
  */
 final class NodeStorage {
   private static final Logger LOG = LoggerFactory.getLogger(NodeStorage.class);
-  private static final Path KERNEL_BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
 
   static final String LOGS = StorageDirectory.LOGS;
 
@@ -87,7 +85,7 @@ final class NodeStorage {
   static NodeStorage open(
       Disk disk, NodeSpec spec, NodeSettings settings, Executor owner, Executor pool)
       throws LogFailure {
-    return open(disk, spec, settings, bootToken(settings), owner, pool);
+    return open(disk, spec, settings, BootToken.read(settings.bootToken()), owner, pool);
   }
 
   /** Opens the directory with a boot token that was read earlier in this process. */
@@ -109,15 +107,6 @@ final class NodeStorage {
     } catch (LogFailure | RuntimeException e) {
       storage.abandon();
       throw e;
-    }
-  }
-
-  /** A machine that does not say when it booted is taken to have lost its power at each start. */
-  static String bootToken(NodeSettings settings) {
-    try {
-      return Files.readString(settings.bootToken().orElse(KERNEL_BOOT_ID)).strip();
-    } catch (IOException e) {
-      return "unknown-" + UUID.randomUUID();
     }
   }
 

@@ -1,5 +1,6 @@
 package io.rvi.bench.load.floor;
 
+import io.rvi.bench.internal.host.ChildJvm;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -44,21 +45,12 @@ final class FloorProcess implements AutoCloseable {
    * @param arguments of {@link FloorMain}
    */
   static FloorProcess launch(List<String> arguments) throws IOException {
-    List<String> command = new ArrayList<>();
-    command.add(javaCommand());
-    command.addAll(JVM_FLAGS);
+    List<String> command = new ArrayList<>(JVM_FLAGS);
     command.add("-cp");
     command.add(classPath().toString());
     command.add(FloorMain.class.getName());
     command.addAll(arguments);
-    return new FloorProcess(new ProcessBuilder(command).redirectErrorStream(true).start());
-  }
-
-  private static String javaCommand() throws IOException {
-    return ProcessHandle.current()
-        .info()
-        .command()
-        .orElseThrow(() -> new IOException("the system does not tell where this JVM's java is"));
+    return new FloorProcess(ChildJvm.builder(command).redirectErrorStream(true).start());
   }
 
   private static Path classPath() throws IOException {
