@@ -77,6 +77,12 @@ public final class RaftBackend implements LogBackend {
 
   @Override
   public LogNode startNode(NodeSpec spec) throws StartException {
+    if (spec.dataDir().toAbsolutePath().toString().contains(",")) {
+      throw new StartException(
+          StartException.Kind.CONFIGURATION,
+          "Ratis would read " + spec.dataDir() + " as a list; choose a directory without a comma",
+          null);
+    }
     return RaftNode.start(spec);
   }
 

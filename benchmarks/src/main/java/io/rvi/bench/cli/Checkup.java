@@ -2,29 +2,30 @@ package io.rvi.bench.cli;
 
 import com.sun.management.OperatingSystemMXBean;
 import com.sun.management.UnixOperatingSystemMXBean;
-import io.rvi.api.Flush;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.internal.backend.BackendPath;
 import io.rvi.bench.internal.engine.PlanDraft;
+import io.rvi.bench.internal.host.ChildJvm;
+import io.rvi.bench.lab.ExternalZooKeeper;
 import io.rvi.bench.lab.LoopVolume;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.BundleWriter;
-import io.rvi.bench.result.Environment;
-import io.rvi.spi.Endpoint;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.Service;
+import io.rvi.spi.SettingType;
+import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.net.Socket;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 
 /** Looks at what a run needs of a machine; starts nothing and leaves nothing. */
 final class Checkup {
@@ -47,14 +48,12 @@ final class Checkup {
   /** Sockets, segments and libraries of one node; a low limit shows as odd failures later. */
   private static final long OPEN_FILES_MIN = 1_024;
 
-  private static final int CONNECT_WAIT_MS = 2_000;
-
   private final RunConfig config;
-  private final List<LogBackend> backends;
+  private final Context context;
 
-  Checkup(RunConfig config, List<LogBackend> backends) {
+  Checkup(RunConfig config, Context context) {
     this.config = config;
-    this.backends = backends;
+    this.context = context;
   }
 
   List<Result> results() {
@@ -68,10 +67,11 @@ final class Checkup {
       }
     }
     results.add(output());
-    results.add(disk());
+    results.add(new DiskCheck(config).result());
     results.add(volumes());
     results.add(loopback());
     results.add(zooKeeper());
+    results.add(jvmOptions());
     return results;
   }
 
@@ -146,22 +146,19 @@ final class Checkup {
     }
   }
 
-  private Result disk() {
-    try {
-      Path place = BundleWriter.nearestExisting(config.work());
-      boolean isInMemory = Environment.isInMemory(place);
-      boolean flushes = config.grid().flushes().stream().anyMatch(flush -> flush != Flush.NONE);
-      String type = Files.getFileStore(place).type();
-      return new Result(
-          "disk",
-          isInMemory && flushes ? Grade.POOR : Grade.FINE,
-          config.work()
-              + " is on "
-              + type
-              + (isInMemory ? ", in memory: fsync costs nothing" : ""));
-    } catch (IOException e) {
-      return new Result("disk", Grade.UNFIT, config.work() + ": " + e.getMessage());
-    }
+  private Result jvmOptions() {
+    List<String> set =
+        ChildJvm.OPTION_VARIABLES.stream()
+            .filter(name -> !context.environment().getOrDefault(name, "").isBlank())
+            .toList();
+    return set.isEmpty()
+        ? new Result("jvm options", Grade.FINE, "none in the environment")
+        : new Result(
+            "jvm options",
+            Grade.POOR,
+            "those in "
+                + String.join(" and ", set)
+                + " reach only the client and embedded nodes, and are not recorded");
   }
 
   private Result volumes() {
@@ -190,35 +187,35 @@ final class Checkup {
   }
 
   private Result zooKeeper() {
-    boolean isNeeded =
-        BackendPath.addTo(backends).stream()
+    List<LogBackend> users =
+        BackendPath.addTo(context.backends()).stream()
             .filter(backend -> config.grid().backends().contains(backend.name()))
-            .anyMatch(backend -> backend.services().contains(Service.ZOOKEEPER));
-    if (!isNeeded) {
+            .filter(backend -> backend.services().contains(Service.ZOOKEEPER))
+            .toList();
+    if (users.isEmpty()) {
       return new Result("zookeeper", Grade.FINE, "no backend of this run needs it");
     }
-    return config.ownsZooKeeper()
-        ? new Result("zookeeper", Grade.FINE, "the run starts its own")
-        : reach();
+    if (config.ownsZooKeeper()) {
+      return new Result("zookeeper", Grade.FINE, "the run starts its own");
+    }
+    try {
+      for (LogBackend backend : users) {
+        new ExternalZooKeeper(config.zookeeper()).check(sessionTimeout(backend));
+      }
+      return new Result(
+          "zookeeper", Grade.FINE, config.zookeeper() + " grants a session and is writable");
+    } catch (StartException e) {
+      return new Result(
+          "zookeeper",
+          Grade.UNFIT,
+          e.getMessage() + "; or unset zookeeper so that the run starts its own");
+    }
   }
 
-  private Result reach() {
-    String failure = "";
-    for (String text : config.zookeeper().split(",", -1)) {
-      Endpoint endpoint = Endpoint.parse(text.strip());
-      try (Socket socket = new Socket()) {
-        socket.connect(new InetSocketAddress(endpoint.host(), endpoint.port()), CONNECT_WAIT_MS);
-        return new Result("zookeeper", Grade.FINE, endpoint + " answers");
-      } catch (IOException e) {
-        failure = e.getMessage();
-      }
-    }
-    return new Result(
-        "zookeeper",
-        Grade.UNFIT,
-        config.zookeeper()
-            + " does not answer ("
-            + failure
-            + "); start it, or unset zookeeper so that the run starts its own");
+  private Optional<Duration> sessionTimeout(LogBackend backend) {
+    Map<String, String> derived =
+        backend.derivedSettings(config.settingsOf(backend.name()), servers() - 1);
+    return Optional.ofNullable(derived.get("zookeeper.session.timeout"))
+        .map(SettingType.DURATION::parse);
   }
 }

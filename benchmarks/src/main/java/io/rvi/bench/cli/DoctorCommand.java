@@ -26,7 +26,7 @@ final class DoctorCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     RunConfig config = options.read(context);
-    List<Checkup.Result> results = new Checkup(config, context.backends()).results();
+    List<Checkup.Result> results = new Checkup(config, context).results();
     if (json) {
       ArrayNode nodes = Json.object().putArray("checks");
       results.forEach(

@@ -30,7 +30,7 @@ final class RunCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, StartException, InterruptedException {
     RunConfig config = options.read(context);
-    new Checkup(config, context.backends()).requireFit(context.terminal());
+    new Checkup(config, context).requireFit(context.terminal());
     return new RunSession(context, config, options.file()).run(json);
   }
 }

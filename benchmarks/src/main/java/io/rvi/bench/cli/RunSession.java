@@ -66,13 +66,28 @@ final class RunSession {
     planned.notes().forEach(note -> context.terminal().say("note: " + note));
     workPlace.open();
     try {
-      Calibration calibration = new MachineCheck(config).calibrate();
+      Calibration calibration = calibrate();
       return run(
           planned.plan().withDifferences(parity.differences()).withCalibration(calibration),
           calibration,
           json);
     } finally {
       workPlace.close();
+    }
+  }
+
+  private Calibration calibrate() throws StartException, InterruptedException {
+    try {
+      return new MachineCheck(config).calibrate();
+    } catch (IOException e) {
+      throw new StartException(
+          StartException.Kind.MACHINE,
+          "cannot measure the machine ("
+              + e.getMessage()
+              + "); check that work directory "
+              + config.work()
+              + " and the temporary directory are writable and have space",
+          e);
     }
   }
 

@@ -60,7 +60,7 @@ final class SensitivityCommand implements Callable<Integer> {
       configs.add(config(name));
     }
     for (RunConfig config : configs) {
-      new Checkup(config, context.backends()).requireFit(context.terminal());
+      new Checkup(config, context).requireFit(context.terminal());
     }
     List<Ratio> ratios = new ArrayList<>();
     for (int i = 0; i < configs.size(); i++) {

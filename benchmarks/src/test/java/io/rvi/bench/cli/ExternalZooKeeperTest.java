@@ -1,0 +1,132 @@
+package io.rvi.bench.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rvi.api.LogClient;
+import io.rvi.api.NodeId;
+import io.rvi.api.ReplicatedLog;
+import io.rvi.bench.lab.Cluster;
+import io.rvi.bench.lab.ClusterSpec;
+import io.rvi.bench.lab.Lab;
+import io.rvi.bench.lab.ServiceSpec;
+import io.rvi.bench.lab.Topology;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.data.ACL;
+import org.apache.zookeeper.data.Id;
+import org.apache.zookeeper.server.ServerCnxnFactory;
+import org.apache.zookeeper.server.ZooKeeperServer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * A ZooKeeper server that the lab did not start, addressed with a chroot that does not exist yet.
+ */
+final class ExternalZooKeeperTest {
+  @TempDir Path temp;
+  private ZooKeeperServer server;
+  private ServerCnxnFactory listener;
+  private String connect;
+
+  @BeforeEach
+  void start() throws Exception {
+    server = new ZooKeeperServer(temp.toFile(), temp.toFile(), 100);
+    InetAddress loopback = InetAddress.getLoopbackAddress();
+    listener = ServerCnxnFactory.createFactory(new InetSocketAddress(loopback, 0), 0);
+    listener.startup(server);
+    connect = "127.0.0.1:" + listener.getLocalPort() + "/team/bench";
+  }
+
+  @AfterEach
+  void stop() throws IOException {
+    listener.shutdown();
+    server.getTxnLogFactory().close();
+  }
+
+  @Test
+  void shouldFailOverInsideTheChrootAndCleanUp() throws Exception {
+    ClusterSpec spec =
+        ClusterSpec.of("isr", 2, Topology.EMBEDDED)
+            .withServices(new ServiceSpec(1, 100, Optional.of(connect)));
+    try (Lab lab = Lab.open(temp.resolve("lab"));
+        Cluster cluster = lab.start(spec);
+        LogClient client = cluster.connect("test", Map.of())) {
+      client.createTopic("t", 1, 2).join();
+      ReplicatedLog log = client.open("t", 0);
+      log.append(new byte[1]).join();
+      NodeId leader = cluster.leader("t", 0).orElseThrow();
+
+      cluster.kill(leader);
+      log.append(new byte[1]).join();
+
+      assertThat(cluster.leader("t", 0).orElseThrow()).isNotEqualTo(leader);
+      assertThat(children("/team/bench/rvi")).containsExactly(cluster.name());
+    }
+    assertThat(children("/team/bench/rvi")).isEmpty();
+    assertThat(children("/")).containsExactlyInAnyOrder("team", "zookeeper");
+  }
+
+  @Test
+  void shouldPassDoctorAndLeaveNothing() throws Exception {
+    doctor("1s").expect(ExitCode.FINE, "FINE  zookeeper: " + connect);
+
+    assertThat(children("/")).containsExactly("zookeeper");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"4000, 40000, 4000ms, minSessionTimeout", "200, 2000, 2000ms, maxSessionTimeout"})
+  void shouldRefuseAnotherSessionTimeout(int minMs, int maxMs, String granted, String remedy) {
+    server.setMinSessionTimeout(minMs);
+    server.setMaxSessionTimeout(maxMs);
+
+    doctor("3s").expect(ExitCode.MACHINE, granted + ", but nodes need 3540ms", remedy);
+  }
+
+  @Test
+  void shouldNameADeniedWrite() throws Exception {
+    ACL readOnly = new ACL(ZooDefs.Perms.READ, new Id("world", "anyone"));
+    server.getZKDatabase().getDataTree().setACL("/", List.of(readOnly), 1);
+
+    doctor("1s").expect(ExitCode.MACHINE, "/team/bench/rvi", "NoAuth", "ACL");
+  }
+
+  @Test
+  void shouldRefuseAnOpenPortThatGrantsNoSession() {
+    listener.setZooKeeperServer(null);
+    try {
+      doctor("1s").expect(ExitCode.MACHINE, "no ZooKeeper serves at");
+    } finally {
+      listener.setZooKeeperServer(server);
+    }
+  }
+
+  @Test
+  void shouldRefuseAMalformedChroot() {
+    connect += "/";
+
+    doctor("1s").expect(ExitCode.CONFIGURATION, "zookeeper", "must not end with /");
+  }
+
+  private SmallRun doctor(String detection) {
+    return SmallRun.of(
+        "doctor",
+        temp,
+        "zookeeper=" + connect,
+        "isr.zookeeper.tick=100ms",
+        "failureDetection=" + detection);
+  }
+
+  private List<String> children(String path) throws Exception {
+    return server.getZKDatabase().getChildren(path, null, null);
+  }
+}
