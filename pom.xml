@@ -92,8 +92,8 @@
       <dependency>
         <groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId><version>${zookeeper.version}</version>
         <exclusions>
-          <!-- TLS for a ZooKeeper transport that is not used here; its natives do not all resolve. -->
-          <exclusion><groupId>io.netty</groupId><artifactId>netty-tcnative-boringssl-static</artifactId></exclusion>
+          <!-- ZooKeeper asks for Netty 4.1, and our BOM does not apply in projects that depend on us. -->
+          <exclusion><groupId>io.netty</groupId><artifactId>*</artifactId></exclusion>
         </exclusions>
       </dependency>
       <dependency><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper-jute</artifactId><version>${zookeeper.version}</version></dependency>
@@ -328,6 +328,12 @@
         <argLine/>
         <tests.excludedGroups/>
       </properties>
+    </profile>
+    <profile>
+      <!-- Spotless rejects older formatters on JDK 25, and this one does not run on 17. -->
+      <id>jdk25</id>
+      <activation><jdk>[25,)</jdk></activation>
+      <properties><gjf.version>1.30.0</gjf.version></properties>
     </profile>
     <profile>
       <!-- The class path of .ci/compat's API check. -->

@@ -5,6 +5,10 @@
   <artifactId>benchmarks</artifactId>
   <name>rvi benchmarks</name>
 
+  <properties>
+    <archive.phase>package</archive.phase>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.rvi</groupId><artifactId>common-api</artifactId></dependency>
     <dependency><groupId>io.rvi</groupId><artifactId>isr-impl</artifactId><scope>runtime</scope></dependency>
@@ -70,7 +74,10 @@
               <transformers>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
                   <mainClass>io.rvi.bench.jmh.BenchmarksMain</mainClass>
-                  <manifestEntries><Multi-Release>true</Multi-Release></manifestEntries>
+                  <manifestEntries>
+                    <Multi-Release>true</Multi-Release>
+                    <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
+                  </manifestEntries>
                 </transformer>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheLicenseResourceTransformer"/>
@@ -116,6 +123,48 @@
           </execution>
         </executions>
       </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>license-maven-plugin</artifactId>
+        <version>2.7.0</version>
+        <executions>
+          <execution>
+            <phase>${archive.phase}</phase>
+            <goals><goal>add-third-party</goal></goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/licenses</outputDirectory>
+              <excludedScopes>test,provided</excludedScopes>
+              <excludedGroups>io\.rvi</excludedGroups>
+              <failOnMissing>true</failOnMissing>
+              <force>true</force>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-assembly-plugin</artifactId>
+        <version>3.7.1</version>
+        <executions>
+          <execution>
+            <phase>${archive.phase}</phase>
+            <goals><goal>single</goal></goals>
+            <configuration>
+              <descriptors><descriptor>src/assembly/distribution.xml</descriptor></descriptors>
+              <finalName>rvi-${project.version}</finalName>
+              <appendAssemblyId>false</appendAssemblyId>
+              <attach>false</attach>
+              <tarLongFileMode>posix</tarLongFileMode>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
+
+  <!-- The parent's test profiles need no archive. -->
+  <profiles>
+    <profile><id>slow</id><properties><archive.phase>none</archive.phase></properties></profile>
+    <profile><id>clusters</id><properties><archive.phase>none</archive.phase></properties></profile>
+    <profile><id>nightly</id><properties><archive.phase>none</archive.phase></properties></profile>
+  </profiles>
 </project>

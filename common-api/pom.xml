@@ -15,7 +15,11 @@
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <!-- The contract suite that every backend passes, io.rvi.contract. -->
-          <execution><goals><goal>test-jar</goal></goals></execution>
+          <execution>
+            <goals><goal>test-jar</goal></goals>
+            <!-- The other modules must resolve it even under maven.test.skip. -->
+            <configuration><skip>false</skip></configuration>
+          </execution>
         </executions>
       </plugin>
     </plugins>

@@ -1,0 +1,38 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<assembly xmlns="http://maven.apache.org/ASSEMBLY/2.2.0">
+  <id>distribution</id>
+  <formats><format>tar.gz</format></formats>
+  <files>
+    <file><source>../rvi</source><outputDirectory>bin</outputDirectory><fileMode>0755</fileMode></file>
+    <file><source>${project.build.directory}/benchmarks.jar</source><outputDirectory>lib</outputDirectory></file>
+    <file><source>${project.build.directory}/licenses/THIRD-PARTY.txt</source><outputDirectory>licenses</outputDirectory></file>
+    <file><source>../LICENSE</source></file>
+    <file><source>../CITATION.cff</source></file>
+    <file><source>../README.md</source></file>
+  </files>
+  <fileSets>
+    <fileSet><directory>src/main/resources/examples</directory><outputDirectory>examples</outputDirectory></fileSet>
+    <fileSet><directory>../docs</directory><outputDirectory>docs</outputDirectory></fileSet>
+  </fileSets>
+  <dependencySets>
+    <!-- To compile another backend against. -->
+    <dependencySet>
+      <outputDirectory>lib</outputDirectory>
+      <includes><include>io.rvi:common-api</include></includes>
+    </dependencySet>
+    <!-- In the merged jar, these files would overwrite each other. -->
+    <dependencySet>
+      <outputDirectory>licenses/${artifact.artifactId}</outputDirectory>
+      <useProjectArtifact>false</useProjectArtifact>
+      <unpack>true</unpack>
+      <unpackOptions>
+        <includes>
+          <include>**/*LICENSE*</include>
+          <include>**/*NOTICE*</include>
+          <include>META-INF/AL2.0</include>
+          <include>META-INF/LGPL2.1</include>
+        </includes>
+      </unpackOptions>
+    </dependencySet>
+  </dependencySets>
+</assembly>
