@@ -11,8 +11,11 @@ import io.rvi.bench.lab.LabException;
 import io.rvi.bench.lab.Links;
 import io.rvi.bench.lab.Party;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
@@ -25,13 +28,14 @@ import org.jspecify.annotations.Nullable;
  * LoadBytes}.
  *
  * @param records in the partition under load
- * @param storedBytes in the files of all nodes
+ * @param storedBytes in the files of all nodes, without preallocated space
  * @param sentBytes between nodes; null without links that count
  */
 record ByteCount(long records, long storedBytes, @Nullable Long sentBytes) {
   static final ByteCount ZERO = new ByteCount(0, 0, 0L);
 
   private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final int BLOCK_BYTES = 4096;
 
   /**
    * Counts.
@@ -94,7 +98,7 @@ record ByteCount(long records, long storedBytes, @Nullable Long sentBytes) {
   }
 
   /** Files that go while they are counted are those that a log has done with. */
-  private static long bytesUnder(Path directory) throws IOException {
+  static long bytesUnder(Path directory) throws IOException {
     long[] bytes = {0};
     if (!Files.isDirectory(directory)) {
       return 0;
@@ -103,8 +107,10 @@ record ByteCount(long records, long storedBytes, @Nullable Long sentBytes) {
         directory,
         new SimpleFileVisitor<>() {
           @Override
-          public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-            bytes[0] += attributes.size();
+          public FileVisitResult visitFile(Path file, BasicFileAttributes attributes)
+              throws IOException {
+            // Closing a lock file would release an embedded node's lock, so small files stay shut.
+            bytes[0] += attributes.size() < BLOCK_BYTES ? attributes.size() : bytesWritten(file);
             return FileVisitResult.CONTINUE;
           }
 
@@ -114,5 +120,22 @@ record ByteCount(long records, long storedBytes, @Nullable Long sentBytes) {
           }
         });
     return bytes[0];
+  }
+
+  /** The length without trailing zeros. Preallocated space is zeros, and the payload is random. */
+  private static long bytesWritten(Path file) throws IOException {
+    try (FileChannel channel = FileChannel.open(file)) {
+      ByteBuffer block = ByteBuffer.allocate(BLOCK_BYTES);
+      for (long at = channel.size() / BLOCK_BYTES * BLOCK_BYTES; at >= 0; at -= BLOCK_BYTES) {
+        for (int end = channel.read(block.clear(), at); end > 0; end--) {
+          if (block.get(end - 1) != 0) {
+            return at + end;
+          }
+        }
+      }
+      return 0;
+    } catch (NoSuchFileException deleted) {
+      return 0;
+    }
   }
 }
