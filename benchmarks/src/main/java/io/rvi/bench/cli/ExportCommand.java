@@ -6,7 +6,6 @@ import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.NoSuchBundleException;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +20,7 @@ import picocli.CommandLine.Parameters;
       "Export a bundle in another tool's format.",
       "omb (OpenMessaging Benchmark JSON) and hgrm (HdrHistogram percentiles in"
           + " milliseconds) write one file per cell and repetition. csv writes all figures"
-          + " to one file."
+          + " to one file. omb-strict omits the fields that OMB's Java reader rejects."
     })
 final class ExportCommand implements Callable<Integer> {
   @Mixin private ShelfOptions options = new ShelfOptions();
@@ -33,7 +32,7 @@ final class ExportCommand implements Callable<Integer> {
       names = "--format",
       required = true,
       paramLabel = "FORMAT",
-      description = "omb, hgrm or csv.")
+      description = "omb-strict, omb, hgrm or csv.")
   private String format = "";
 
   @Option(
@@ -68,16 +67,20 @@ final class ExportCommand implements Callable<Integer> {
           ExitCode.USAGE,
           format + " produces " + files.size() + " files; choose a directory with --to DIR");
     }
+    if (chosen == Export.Format.OMB) {
+      context.terminal().say("note: OMB's Java reader needs --format omb-strict");
+    }
     return ExitCode.FINE;
   }
 
   private Export.Format format() {
     return Arrays.stream(Export.Format.values())
-        .filter(candidate -> candidate.name().toLowerCase(Locale.ROOT).equals(format))
+        .filter(candidate -> candidate.name().replace('_', '-').equalsIgnoreCase(format))
         .findFirst()
         .orElseThrow(
             () ->
                 new CliException(
-                    ExitCode.USAGE, "--format must be omb, hgrm or csv, not \"" + format + "\""));
+                    ExitCode.USAGE,
+                    "--format must be omb-strict, omb, hgrm or csv, not \"" + format + "\""));
   }
 }

@@ -3,6 +3,7 @@ package io.rvi.bench.report;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.engine.RunReport;
+import io.rvi.bench.internal.raw.OperationLines;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.CitedFigure;
@@ -26,14 +27,12 @@ public final class Export {
     /** HdrHistogram's percentile distribution in milliseconds, likewise. */
     HGRM,
     /** Every figure as CSV, one file. */
-    CSV
+    CSV,
+    /** {@link #OMB} without the {@code *99999pct} fields, which that tool's Java reader rejects. */
+    OMB_STRICT
   }
 
   private static final String OPERATIONS = "/latency.csv.gz";
-  private static final String LOG = "/latency.hlog";
-
-  /** The tag of what percentile distributions are of. */
-  private static final String TAG = "write.response";
 
   /**
    * Histogram values are nanoseconds; the distribution's are milliseconds, as its readers expect.
@@ -58,23 +57,27 @@ public final class Export {
         List<CitedFigure> figures = bundle.figures();
         yield figures.isEmpty() ? Map.of() : Map.of("figures.csv", FigureFiles.csv(figures));
       }
-      case OMB -> repetitions(bundle, OPERATIONS, ".json");
-      case HGRM -> repetitions(bundle, LOG, ".hgrm");
+      case OMB, OMB_STRICT, HGRM -> repetitions(bundle, format);
     };
   }
 
-  private static Map<String, String> repetitions(Bundle bundle, String file, String suffix)
+  private static Map<String, String> repetitions(Bundle bundle, Format format)
       throws BundleException {
     Map<String, String> texts = new LinkedHashMap<>();
     Plan plan = RunReport.parse(bundle, RunJson.PLAN_PATH, RunJson::plan);
     for (String path : bundle.files("raw/")) {
       String[] parts = path.split("/", -1);
-      if (parts.length == 4 && path.endsWith(file)) {
+      if (parts.length == 4 && path.endsWith(OPERATIONS)) {
         Path raw = bundle.directory().resolve(path);
         try {
-          texts.put(
-              parts[1] + "-" + parts[2] + suffix,
-              file.equals(LOG) ? distribution(raw) : OmbExport.json(raw, subject(plan, parts)));
+          String name = parts[1] + "-" + parts[2];
+          if (format == Format.HGRM) {
+            texts.put(name + ".hgrm", distribution(raw, plan.shape().warmUp().toNanos()));
+          } else {
+            texts.put(
+                name + ".json",
+                OmbExport.json(raw, subject(plan, parts), format == Format.OMB_STRICT));
+          }
         } catch (IOException e) {
           throw BundleException.damaged(
               "bundle " + bundle.id() + ": " + path + ": " + e.getMessage(), e);
@@ -90,8 +93,9 @@ public final class Export {
             .filter(candidate -> candidate.name().equals(parts[1]))
             .findFirst()
             .orElseThrow(() -> new IOException("its cell is not in " + RunJson.PLAN_PATH));
+    // The chart script draws all drivers of one workload together, so its name omits the backend.
     return new OmbExport.Subject(
-        parts[1] + "-" + parts[2],
+        parts[1].substring(cell.backend().length() + 1) + "-" + parts[2],
         cell.backend(),
         cell.recordBytes(),
         plan.shape().warmUp().toNanos(),
@@ -99,14 +103,30 @@ public final class Export {
   }
 
   /**
-   * All intervals of a log added up, warm-up included, as HdrHistogram's own log processor does. A
-   * line that cannot be read is an error; none is skipped.
+   * Response times after the warm-up. The interval log cannot supply them, because its intervals do
+   * not end where the warm-up does.
    */
-  private static String distribution(Path log) throws IOException {
-    Histogram sum = HistogramLogs.sum(log, TAG);
+  private static String distribution(Path operations, long warmUpNs) throws IOException {
+    Histogram sum = new Histogram(3);
+    long[] failed = {0};
+    OperationLines.read(
+        operations,
+        line -> {
+          if (line.intendedNs() < warmUpNs) {
+            return;
+          }
+          if (line.isCommitted()) {
+            sum.recordValue(line.endedNs() - line.intendedNs());
+          } else {
+            failed[0]++;
+          }
+        });
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     PrintStream out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
     sum.outputPercentileDistribution(out, TICKS_PER_HALF, NS_PER_MS, false);
+    if (failed[0] > 0) {
+      out.println("#[Failed operations, not included = " + failed[0] + "]");
+    }
     return bytes.toString(StandardCharsets.UTF_8);
   }
 }

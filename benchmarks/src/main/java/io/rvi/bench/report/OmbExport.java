@@ -20,9 +20,10 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * <p>As there: {@code publishLatency*} is the time from the actual send, in milliseconds; {@code
  * publishDelayLatency*} how much later than intended a record was sent, in microseconds; lists have
- * one entry for each {@value #INTERVAL_S} s. What was not measured is empty or 0: nothing was
- * consumed. Warm-up is left out. Records that were not committed are in {@code publishErrorRate}
- * and in no latency: the headline figures of a bundle count them, this format cannot.
+ * one entry for each {@value #INTERVAL_S} s. Nothing was consumed, so consumer fields are 0; the
+ * chart script fails on empty lists. Warm-up is left out. Records that were not committed are in
+ * {@code publishErrorRate} and in no latency: the headline figures of a bundle count them, this
+ * format cannot.
  */
 final class OmbExport {
   /** Of a sample, as in the original. */
@@ -71,7 +72,7 @@ final class OmbExport {
    * @param file gzipped CSV of operations
    * @throws IOException when it cannot be read or a line is of another form
    */
-  static String json(Path file, Subject subject) throws IOException {
+  static String json(Path file, Subject subject, boolean isStrict) throws IOException {
     Sample all = new Sample();
     Map<Long, Sample> samples = new TreeMap<>();
     OperationLines.read(
@@ -98,19 +99,25 @@ final class OmbExport {
     Stream<Histogram> delay = samples.values().stream().map(sample -> sample.delayUs);
     addLatency(root, "publishLatency", publish, all.publishUs, true);
     addLatency(root, "publishDelayLatency", delay, all.delayUs, false);
-    addLatency(root, "endToEndLatency", Stream.empty(), new Histogram(1), true);
+    Histogram none = new Histogram(1);
+    addLatency(root, "endToEndLatency", samples.values().stream().map(sample -> none), none, true);
+    if (isStrict) {
+      root.remove(root.propertyNames().stream().filter(name -> name.endsWith("99999pct")).toList());
+    }
     return Json.text(root);
   }
 
   private static void addRates(ObjectNode root, Map<Long, Sample> samples, Subject subject) {
     ArrayNode rates = root.putArray("publishRate");
     ArrayNode errors = root.putArray("publishErrorRate");
-    root.putArray("consumeRate");
-    root.putArray("backlog");
+    ArrayNode consumed = root.putArray("consumeRate");
+    ArrayNode backlog = root.putArray("backlog");
     samples.forEach(
         (number, sample) -> {
           rates.add(sample.publishUs.getTotalCount() / subject.seconds(number));
           errors.add(sample.errors / subject.seconds(number));
+          consumed.add(0.0);
+          backlog.add(0);
         });
   }
 

@@ -2,22 +2,21 @@ package io.rvi.bench.report;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.Json;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.HdrHistogram.HistogramLogProcessor;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 final class ExportTest {
@@ -58,34 +57,63 @@ final class ExportTest {
   }
 
   @Test
-  void shouldAgreeWithTheLogProcessorOfHdrHistogram() throws Exception {
-    Map<String, String> files = Export.of(bundle, Export.Format.HGRM);
-    List<String> logs =
-        bundle.files("raw/").stream().filter(f -> f.endsWith("/latency.hlog")).toList();
-    assertThat(files).hasSameSizeAs(logs);
-    for (String log : logs) {
-      Path out = temp.resolve("processed");
-      String[] arguments = {
-        "-i",
-        bundle.directory().resolve(log).toString(),
-        "-o",
-        out.toString(),
-        "-tag",
-        "write.response",
-        "-outputValueUnitRatio",
-        "1000000"
-      };
-      Thread processor = new HistogramLogProcessor(arguments);
-      processor.start();
-      processor.join();
+  void shouldGiveTheChartScriptOneWorkloadAndAValuePerSample() throws IOException {
+    Map<String, String> files = Export.of(bundle, Export.Format.OMB);
+    JsonNode isr = Json.parse(files.getOrDefault("isr-n3-none-1024-f00.json", ""));
+    JsonNode raft = Json.parse(files.getOrDefault("raft-n3-none-1024-f00.json", ""));
 
-      String[] parts = log.split("/", -1);
-      // It heads the distribution with a line on its time range.
-      String processed = Files.readString(temp.resolve("processed.hgrm"));
-      assertThat(files.get(parts[1] + "-" + parts[2] + ".hgrm"))
-          .as(log)
-          .isEqualTo(processed.replaceFirst("#\\[Overall.*\\R", ""));
+    assertThat(isr.required("workload")).isEqualTo(raft.required("workload"));
+    assertThat(isr.valueStream().filter(JsonNode::isArray).map(JsonNode::size)).containsOnly(1);
+    assertThat(isr.propertyNames()).contains("publishLatency99999pct");
+  }
+
+  /** The 62 fields of OMB's TestResult at commit 8559989. Its reader rejects any other. */
+  @Test
+  void shouldGiveTheJavaReaderExactlyItsFields() throws IOException {
+    String known =
+        "workload|driver|messageSize|topics|partitions|(producers|consumers)PerTopic|backlog"
+            + "|(publish|publishError|consume)Rate"
+            + "|(publish|publishDelay|endToEnd|aggregated(Publish|PublishDelay|EndToEnd))"
+            + "Latency(Avg|Max|(50|75|95|9{2,4})pct)"
+            + "|aggregated(Publish|PublishDelay|EndToEnd)LatencyQuantiles";
+    String json = Export.of(bundle, Export.Format.OMB_STRICT).values().iterator().next();
+
+    assertThat(Json.parse(json).propertyNames()).hasSize(62).allMatch(name -> name.matches(known));
+  }
+
+  @Test
+  void shouldExportTheSamplesAndMedianOfTheReport() throws IOException {
+    Map<String, String> files = Export.of(bundle, Export.Format.HGRM);
+
+    assertThat(files).hasSize(14);
+    for (JsonNode found : Json.parse(bundle.read(RunJson.FINDINGS_PATH)).required("cells")) {
+      String name = found.path("cell").asString() + "-f0" + found.path("fork").asInt() + ".hgrm";
+      String text = files.getOrDefault(name, "");
+      String median = text.replaceFirst("(?s).*\\s(\\S+) 0\\.500000000000 .*", "$1");
+      assertThat(text).containsPattern("Total count += +" + found.at("/load/p50/samples") + "]");
+      assertThat(Double.parseDouble(median))
+          .isCloseTo(found.at("/load/p50/valueNs").asDouble() / 1e6, withinPercentage(0.5));
     }
+  }
+
+  @Test
+  void shouldCountFailedOperationsBelowTheDistribution(@TempDir Path other) throws IOException {
+    Bundle copy = SharedRuns.copy(bundle.directory(), other);
+    Path file = copy.directory().resolve("raw/isr-n3-none-1024/f00/latency.csv.gz");
+    try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(file))) {
+      out.write(
+          """
+          after_last_ns,late_ns,response_ns,outcome
+          0,0,,timed_out
+          1000000000,0,5000,committed
+          1,0,,timed_out
+          """
+              .getBytes(UTF_8));
+    }
+
+    assertThat(Export.of(copy, Export.Format.HGRM).get("isr-n3-none-1024-f00.hgrm"))
+        .containsPattern("Total count += +1]")
+        .contains("#[Failed operations, not included = 1]");
   }
 
   @Test
@@ -93,40 +121,5 @@ final class ExportTest {
     String csv = Export.of(bundle, Export.Format.CSV).getOrDefault("figures.csv", "");
 
     assertThat(csv.lines()).hasSize(1 + bundle.figures().size());
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"cut", "back", "unit", "tag"})
-  void shouldReadLogsStrictly(String fault) throws IOException {
-    String good =
-        Files.readString(bundle.directory().resolve("raw/isr-n3-none-1024/f00/latency.hlog"));
-    String line = good.lines().filter(l -> l.startsWith("Tag=")).findFirst().orElseThrow();
-    String bad =
-        switch (fault) {
-          case "cut" -> good + line.substring(0, line.length() / 2) + "\n";
-          case "back" ->
-              good
-                  + line.replace(",0.000,", ",5.000,")
-                  + "\n"
-                  + line.replace(",0.000,", ",4.000,")
-                  + "\n";
-          case "unit" -> good.replace("nanoseconds", "milliseconds");
-          default -> good.replace("write.response", "read.response");
-        };
-    Path file = Files.write(temp.resolve(fault + ".hlog"), bad.getBytes(UTF_8));
-
-    assertThatThrownBy(() -> HistogramLogs.sum(file, "write.response"))
-        .isInstanceOf(IOException.class);
-  }
-
-  @Test
-  void shouldAddUpIntervalsOfUnequalRanges() throws IOException {
-    Path file = bundle.directory().resolve("raw/isr-n3-none-1024/f00/latency.hlog");
-    String twice = Files.readString(file);
-    String line = twice.lines().filter(l -> l.startsWith("Tag=")).findFirst().orElseThrow();
-    Path both = Files.writeString(temp.resolve("both.hlog"), twice + line + "\n");
-
-    assertThat(HistogramLogs.sum(both, "write.response").getTotalCount())
-        .isEqualTo(2 * HistogramLogs.sum(file, "write.response").getTotalCount());
   }
 }
