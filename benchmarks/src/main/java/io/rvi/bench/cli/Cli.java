@@ -36,6 +36,10 @@ final class Cli {
    * @return the exit code
    */
   int run(List<String> arguments) {
+    return context.terminal().finish(dispatch(arguments));
+  }
+
+  private int dispatch(List<String> arguments) {
     CommandLine commandLine = commandLine();
     String first = arguments.isEmpty() ? "" : arguments.get(0);
     Terminal terminal = context.terminal();

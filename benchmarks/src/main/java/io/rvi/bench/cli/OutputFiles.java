@@ -1,6 +1,7 @@
 package io.rvi.bench.cli;
 
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -17,11 +18,12 @@ final class OutputFiles {
       }
       Files.writeString(file, text);
     } catch (IOException e) {
+      String reason = e instanceof FileSystemException system ? system.getReason() : e.getMessage();
       throw new CliException(
           ExitCode.MACHINE,
           file
               + ": cannot be written ("
-              + e.getClass().getSimpleName()
+              + (reason == null ? e.getClass().getSimpleName() : reason)
               + "); choose another directory");
     }
   }

@@ -1,6 +1,9 @@
 package io.rvi.bench.cli;
 
+import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 
 /**
  * Where a command prints.
@@ -18,6 +21,11 @@ record Terminal(
 
   private static final int COLUMNS_MIN = 40;
 
+  // File types in st_mode, the same on Linux and macOS.
+  private static final int S_IFMT = 0xF000;
+  private static final int S_IFIFO = 0x1000;
+  private static final int S_IFSOCK = 0xC000;
+
   /**
    * The process's streams. The launcher knows whether they are a terminal, which Java does not say
    * on every version; it passes that on as properties.
@@ -33,6 +41,28 @@ record Terminal(
         interactive,
         interactive && noColour.isEmpty(),
         interactive ? Math.max(COLUMNS_MIN, Integer.parseInt(columns)) : PLAIN_COLUMNS);
+  }
+
+  /**
+   * Reports lost output, which {@link PrintStream} hides, and returns the exit code to use. A
+   * command that has already failed keeps its code.
+   */
+  int finish(int exitCode) {
+    if (!out.checkError() || isPipe()) {
+      return exitCode;
+    }
+    complain("cannot write to standard output; check that its disk is not full");
+    return exitCode == ExitCode.FINE ? ExitCode.MACHINE : exitCode;
+  }
+
+  /** A reader such as {@code head} closes its pipe once it has enough, which is not an error. */
+  private boolean isPipe() {
+    try {
+      int type = (int) Files.getAttribute(Path.of("/dev/fd/1"), "unix:mode") & S_IFMT;
+      return out.equals(System.out) && (type == S_IFIFO || type == S_IFSOCK);
+    } catch (IOException | UnsupportedOperationException e) {
+      return false;
+    }
   }
 
   /** Prints one line of talk. */

@@ -1,0 +1,41 @@
+package io.rvi.bench.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rvi.bench.lab.Lab;
+import java.io.ByteArrayOutputStream;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Runs commands in this process, and keeps the output of the last one. */
+final class Shell {
+  private final ByteArrayOutputStream err = new ByteArrayOutputStream();
+
+  /** Checks the exit code and returns standard output. */
+  String run(int exitCode, Object... arguments) {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    runInto(out, exitCode, Stream.of(arguments).map(Object::toString).toList());
+    return out.toString(UTF_8);
+  }
+
+  void runInto(OutputStream out, int exitCode, List<String> arguments) {
+    err.reset();
+    Terminal terminal =
+        new Terminal(
+            new PrintStream(out, true, UTF_8),
+            new PrintStream(err, true, UTF_8),
+            false,
+            false,
+            120);
+    int code = new Cli(new Context(terminal, Map.of(), Lab.backends())).run(arguments);
+    assertThat(code).as("%s%n%s%s", arguments, out, errors()).isEqualTo(exitCode);
+  }
+
+  String errors() {
+    return err.toString(UTF_8);
+  }
+}
