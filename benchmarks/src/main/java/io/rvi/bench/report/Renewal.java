@@ -39,10 +39,13 @@ public final class Renewal {
     }
     RunReport run = RunReport.of(bundle);
     Derived derived = run.derive();
-    Map<String, String> report = run.render(derived, ReportFiles.standing(bundle));
+    Conditions.Standing standing = ReportFiles.standing(bundle);
+    // A dry run, so that a report that cannot be rendered leaves the bundle untouched.
+    run.render(derived, standing);
     BundleWriter writer = BundleWriter.reopen(bundle);
     derived.write(writer);
-    for (Map.Entry<String, String> file : report.entrySet()) {
+    // Some tables are read from derived/, so the report that is kept must be rendered after it.
+    for (Map.Entry<String, String> file : run.render(derived, standing).entrySet()) {
       writer.add(Section.REPORT, file.getKey(), file.getValue());
     }
     writer.close(bundle.validity(), bundle.reasons());

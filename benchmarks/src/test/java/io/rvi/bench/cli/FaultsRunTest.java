@@ -8,10 +8,13 @@ import io.rvi.bench.check.HistoryWriter;
 import io.rvi.bench.lab.LabException;
 import io.rvi.bench.report.FaultFiles;
 import io.rvi.bench.report.Rederivation;
+import io.rvi.bench.report.Renewal;
 import io.rvi.bench.report.ReportFiles;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleShelf;
+import io.rvi.bench.result.BundleWriter;
 import io.rvi.bench.result.Json;
+import io.rvi.bench.result.Section;
 import io.rvi.bench.result.Validity;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.StartException;
@@ -62,7 +65,20 @@ final class FaultsRunTest {
     assertThat(ReportFiles.of(bundle).get(ReportFiles.MARKDOWN))
         .isEqualTo(bundle.read("report/report.md"));
 
+    shouldRenewTheFaultsTableFromTheRawFiles(bundle);
     shouldNoticeAHistoryThatDoesNotCarryTheVerdict(bundle);
+  }
+
+  private static void shouldRenewTheFaultsTableFromTheRawFiles(Bundle bundle) throws IOException {
+    String report = bundle.read("report/report.md");
+    String stale = bundle.read(FaultFiles.JSON_PATH).replace("kill [n1]", "stale");
+    BundleWriter writer = BundleWriter.reopen(bundle);
+    writer.add(Section.DERIVED, "faults.json", stale);
+    writer.close(bundle.validity(), bundle.reasons());
+
+    Renewal.of(Bundle.open(bundle.directory()));
+
+    assertThat(bundle.read("report/report.md")).isEqualTo(report);
   }
 
   private static void shouldNoticeAHistoryThatDoesNotCarryTheVerdict(Bundle bundle)
