@@ -3,6 +3,7 @@ package io.rvi.bench.cli;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.ResultId;
+import java.util.List;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -22,6 +23,16 @@ final class BundleText {
             .digest()
             .map(digest -> digest.substring(0, ResultId.HEX_DIGITS))
             .orElse(".".repeat(ResultId.HEX_DIGITS));
+  }
+
+  /** Checks the bundle's hashes, and notes the files that the check ignores. */
+  static List<String> verify(Bundle bundle, Terminal terminal) throws BundleException {
+    List<String> ignored = bundle.desktopFiles();
+    if (!ignored.isEmpty()) {
+      terminal.say(
+          "note: " + bundle.id() + ": ignored desktop files: " + String.join(", ", ignored));
+    }
+    return bundle.verify();
   }
 
   static void describe(Bundle bundle, ObjectNode node) throws BundleException {

@@ -7,7 +7,6 @@ import io.rvi.bench.result.Json;
 import io.rvi.bench.result.NoSuchBundleException;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -45,7 +44,7 @@ final class CiteCommand implements Callable<Integer> {
   public Integer call() throws BundleException, NoSuchBundleException {
     Citation.Style chosen = style();
     Found found = Found.of(options.shelf(), name);
-    List<String> findings = found.bundle().verify();
+    List<String> findings = BundleText.verify(found.bundle(), context.terminal());
     if (!findings.isEmpty()) {
       throw new CliException(
           ExitCode.VERIFICATION, "bundle " + found.bundle().id() + ": " + findings.get(0));
@@ -71,7 +70,7 @@ final class CiteCommand implements Callable<Integer> {
 
   private Citation.Style style() {
     return Arrays.stream(Citation.Style.values())
-        .filter(candidate -> candidate.name().toLowerCase(Locale.ROOT).equals(style))
+        .filter(candidate -> candidate.name().equalsIgnoreCase(style))
         .findFirst()
         .orElseThrow(
             () ->

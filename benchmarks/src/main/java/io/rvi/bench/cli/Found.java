@@ -7,6 +7,8 @@ import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.NoSuchBundleException;
 import io.rvi.bench.result.ResultId;
 import io.rvi.spi.Settings;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +26,7 @@ record Found(Bundle bundle, @Nullable CitedFigure figure) {
    * @param name of a bundle, or a result id
    */
   static Found of(BundleShelf shelf, String name) throws BundleException, NoSuchBundleException {
-    if (!name.contains("#")) {
+    if (!name.contains("#") || Files.isDirectory(Path.of(name))) {
       return new Found(shelf.find(name), null);
     }
     ResultId id;

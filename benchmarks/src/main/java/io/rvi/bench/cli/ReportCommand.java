@@ -7,6 +7,7 @@ import io.rvi.bench.result.BundleIndex;
 import io.rvi.bench.result.NoSuchBundleException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -55,7 +56,13 @@ final class ReportCommand implements Callable<Integer> {
     if (renew) {
       Bundle bundle = options.shelf().find(name);
       Renewal.of(bundle);
-      new BundleIndex(options.root()).update();
+      // The bundle may be named by a path or a link outside the directory that -o names.
+      for (Path root : List.of(options.root(), bundle.directory().resolve(".."))) {
+        BundleIndex index = new BundleIndex(root);
+        if (index.exists()) {
+          index.update();
+        }
+      }
       context.terminal().say("Renewed: " + bundle.directory());
       return ExitCode.FINE;
     }

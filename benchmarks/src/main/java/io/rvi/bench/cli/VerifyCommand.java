@@ -89,7 +89,7 @@ final class VerifyCommand implements Callable<Integer> {
   private List<String> findings(String name) throws NoSuchBundleException {
     try {
       Bundle bundle = options.shelf().find(name);
-      List<String> findings = bundle.verify();
+      List<String> findings = BundleText.verify(bundle, context.terminal());
       return findings.isEmpty() ? new Rederivation(bundle).verify() : findings;
     } catch (BundleException e) {
       return List.of(String.valueOf(e.getMessage()));

@@ -6,12 +6,9 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -137,7 +134,8 @@ public final class Bundle {
       throw new BundleException("bundle " + directory + ": cannot read " + path, e);
     }
     try {
-      BundleSchemas.check(path, bytes);
+      BundleSchemas.check(
+          path, bytes, manifest == null ? BundleLayout.SCHEMA_VERSION : manifest.version());
     } catch (IllegalArgumentException e) {
       throw damaged(path, e);
     }
@@ -226,47 +224,20 @@ public final class Bundle {
       return List.of("incomplete: " + incompleteness());
     }
     try {
-      return compare(manifest);
+      return ManifestCheck.findings(directory, manifest);
     } catch (IOException e) {
       throw new BundleException("bundle " + directory + ": " + e.getMessage(), e);
     }
   }
 
-  private List<String> compare(Manifest sealed) throws IOException {
-    List<String> findings = new ArrayList<>();
-    byte[] bytes = Files.readAllBytes(directory.resolve(BundleLayout.MANIFEST));
-    if (!Arrays.equals(bytes, sealed.bytes())) {
-      findings.add(BundleLayout.MANIFEST + ": changed since it was sealed");
+  /** Files such as {@code .DS_Store} that a file manager added. {@link #verify} ignores them. */
+  public List<String> desktopFiles() throws BundleException {
+    try {
+      return BundleFile.list(directory).stream()
+          .filter(path -> BundleLayout.isDesktopFile(path) && sha256(path).isEmpty())
+          .toList();
+    } catch (IOException e) {
+      throw new BundleException("bundle " + directory + ": " + e.getMessage(), e);
     }
-    if (!BundleFile.digest(sealed.files()).equals(sealed.digest())) {
-      findings.add(BundleLayout.MANIFEST + ": bundle digest does not follow from the files");
-    }
-    Map<String, BundleFile> listed = new HashMap<>();
-    sealed.files().forEach(file -> listed.put(file.path(), file));
-    Map<String, BundleFile> found = new HashMap<>();
-    BundleFile.scan(directory).forEach(file -> found.put(file.path(), file));
-
-    TreeSet<String> paths = new TreeSet<>(listed.keySet());
-    paths.addAll(found.keySet());
-    for (String path : paths) {
-      finding(listed.get(path), found.get(path))
-          .ifPresent(complaint -> findings.add(path + ": " + complaint));
-    }
-    return List.copyOf(findings);
-  }
-
-  private static Optional<String> finding(@Nullable BundleFile listed, @Nullable BundleFile found) {
-    if (listed == null) {
-      return Optional.of("not in the manifest");
-    }
-    if (found == null) {
-      return Optional.of("missing");
-    }
-    if (found.bytes() != listed.bytes()) {
-      return Optional.of(found.bytes() + " bytes, the manifest says " + listed.bytes());
-    }
-    return found.sha256().equals(listed.sha256())
-        ? Optional.empty()
-        : Optional.of("content differs from its digest in the manifest");
   }
 }

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -23,25 +24,35 @@ record BundleFile(String path, long bytes, String sha256) {
 
   /** Every file under a directory, in the order of their paths, as characters compare. */
   static List<String> list(Path directory) throws IOException {
-    try (Stream<Path> paths = Files.walk(directory)) {
+    Path real = directory.toRealPath();
+    try (Stream<Path> paths = Files.walk(real)) {
       return paths
           .filter(path -> !Files.isDirectory(path))
-          .map(path -> directory.relativize(path).toString().replace('\\', '/'))
+          .map(path -> real.relativize(path).toString().replace('\\', '/'))
           .sorted()
           .toList();
     }
   }
 
-  /** Reads every file that a manifest is to list. */
-  static List<BundleFile> scan(Path directory) throws IOException {
+  /**
+   * Reads every file that a manifest is to list. Desktop files count only if already {@code
+   * listed}: release 0.1.0 sealed those that appeared during a run.
+   */
+  static List<BundleFile> scan(Path directory, Collection<String> listed) throws IOException {
     List<BundleFile> files = new ArrayList<>();
     for (String path : list(directory)) {
-      if (!BundleLayout.isUnlisted(path)) {
-        Path file = directory.resolve(path);
-        files.add(new BundleFile(path, Files.size(file), Sha256.of(file)));
+      if (BundleLayout.isDesktopFile(path)
+          ? listed.contains(path)
+          : !BundleLayout.isUnlisted(path)) {
+        files.add(read(directory, path));
       }
     }
     return List.copyOf(files);
+  }
+
+  static BundleFile read(Path directory, String path) throws IOException {
+    Path file = directory.resolve(path);
+    return new BundleFile(path, Files.size(file), Sha256.of(file));
   }
 
   /** The bundle digest: over digest, length and path of each input file, one line each. */

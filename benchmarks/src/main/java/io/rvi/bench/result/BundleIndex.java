@@ -5,7 +5,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -79,10 +78,15 @@ public final class BundleIndex {
     List<Manifest> manifests = manifests();
     List<String> findings = new ArrayList<>();
     try {
-      if (!Arrays.equals(Files.readAllBytes(root.resolve(JSON_NAME)), json(manifests))) {
+      // No hash covers these two files, so their line endings do not matter.
+      String stored =
+          new String(Files.readAllBytes(root.resolve(JSON_NAME)), StandardCharsets.UTF_8);
+      if (!stored
+          .replace("\r\n", "\n")
+          .equals(new String(json(manifests), StandardCharsets.UTF_8))) {
         findings.add(JSON_NAME + ": is not the list of the bundles here; rvi index writes it anew");
       }
-      String readme = readme();
+      String readme = readme().replace("\r\n", "\n");
       if (!readme.equals(withTable(readme, table(manifests)))) {
         findings.add(README_NAME + ": its table is not the list of the bundles here");
       }

@@ -22,7 +22,16 @@ final class BundleLayout {
 
   private static final Pattern BUNDLE_NAME = Pattern.compile("\\d{8}T\\d{6}Z-[0-9a-f]{8}(-\\d+)?");
 
+  private static final Pattern DESKTOP_FILE =
+      Pattern.compile(
+          "(?i)\\.DS_Store|\\._.+|\\.directory|Thumbs\\.db|desktop\\.ini|.+:Zone\\.Identifier");
+
   private BundleLayout() {}
+
+  /** Whether macOS, Windows or KDE creates such a file when a directory is viewed or copied. */
+  static boolean isDesktopFile(String path) {
+    return DESKTOP_FILE.matcher(path.substring(path.lastIndexOf('/') + 1)).matches();
+  }
 
   /**
    * Whether a directory is named as a run names its bundle: it is then one even while it is empty,

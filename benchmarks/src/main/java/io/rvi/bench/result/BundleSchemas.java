@@ -21,11 +21,11 @@ import tools.jackson.databind.JsonNode;
  * are resources of this package, {@code schema/<name>-<version>.schema.json}; nothing is fetched.
  */
 final class BundleSchemas {
-  /** The schema of each path. Format 2 only adds optional fields, so one schema covers both. */
+  /** The schema of each path. A name without a version has one for each bundle format. */
   private static final Map<String, String> NAMES =
       Map.of(
           BundleLayout.MANIFEST,
-          "manifest-1",
+          "manifest",
           BundleLayout.PLAN,
           "plan-1",
           BundleIndex.JSON_NAME,
@@ -39,11 +39,11 @@ final class BundleSchemas {
           "raw/findings.json",
           "findings-1",
           "derived/decision-table.json",
-          "decision-table-1",
+          "decision-table",
           FigureFiles.JSON_PATH,
-          "figures-1",
+          "figures",
           FigureFiles.CURVES_JSON_PATH,
-          "figures-1");
+          "figures");
 
   private static final SchemaRegistry REGISTRY =
       SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12);
@@ -63,8 +63,13 @@ final class BundleSchemas {
    * @throws IllegalArgumentException in one line that names the place in the file
    */
   static void check(String path, byte[] bytes) {
+    check(path, bytes, BundleLayout.SCHEMA_VERSION);
+  }
+
+  /** Checks a file of a bundle whose manifest has version {@code format}. */
+  static void check(String path, byte[] bytes, int format) {
     if (knows(path)) {
-      check(path, Json.parse(new String(bytes, StandardCharsets.UTF_8)));
+      check(path, Json.parse(new String(bytes, StandardCharsets.UTF_8)), format);
     }
   }
 
@@ -73,8 +78,11 @@ final class BundleSchemas {
    *
    * @throws IllegalArgumentException in one line that names the place in the file
    */
-  static void check(String path, JsonNode tree) {
-    Optional<String> name = Optional.ofNullable(NAMES.get(path));
+  static void check(String path, JsonNode tree, int format) {
+    int version = Math.max(1, Math.min(format, tree.path("version").asInt(format)));
+    Optional<String> name =
+        Optional.ofNullable(NAMES.get(path))
+            .map(base -> base.matches(".*-\\d+") ? base : base + "-" + version);
     if (name.isEmpty()) {
       return;
     }

@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +39,17 @@ public final class BundleShelf {
       return List.of();
     }
     try (Stream<Path> paths = Files.list(root)) {
-      return paths.filter(BundleShelf::looksLikeBundle).sorted().toList();
+      // A link such as "latest" must not make its target count twice.
+      Comparator<Path> linksLast = Comparator.comparing(Files::isSymbolicLink);
+      Map<Path, Path> byTarget = new LinkedHashMap<>();
+      for (Path path :
+          paths
+              .filter(BundleShelf::looksLikeBundle)
+              .sorted(linksLast.thenComparing(Path::toString))
+              .toList()) {
+        byTarget.putIfAbsent(path.toRealPath(), path);
+      }
+      return byTarget.values().stream().sorted().toList();
     } catch (IOException e) {
       throw new BundleException("cannot list " + root + ": " + e.getMessage(), e);
     }
@@ -59,9 +72,22 @@ public final class BundleShelf {
     if (name.startsWith("rvi:")) {
       return findByDigest(name.substring("rvi:".length()));
     }
-    for (Path candidate : List.of(Path.of(name), root.resolve(name))) {
+    List<Path> candidates = List.of(Path.of(name), root.resolve(name));
+    for (Path candidate : candidates) {
       if (Files.isDirectory(candidate) && looksLikeBundle(candidate)) {
         return Bundle.open(candidate);
+      }
+    }
+    for (Path candidate : candidates) {
+      if (Files.isRegularFile(candidate)) {
+        throw new NoSuchBundleException(
+            name
+                + " is a file; name the bundle's directory, and if this is an archive, unpack it first");
+      }
+      List<Path> inside = new BundleShelf(candidate).directories();
+      if (!inside.isEmpty()) {
+        throw new NoSuchBundleException(
+            name + " contains bundles; name one, such as " + inside.get(0));
       }
     }
     throw new NoSuchBundleException("no bundle " + name + " here or in " + root + hint());

@@ -43,6 +43,9 @@ public final class BundleWriter {
 
   private List<String> conditions = List.of();
 
+  /** The bundle before it was reopened; null for a new one. */
+  private @Nullable Bundle previous;
+
   private boolean closed;
 
   /** Once true, stays true, and the bundle stays marked. */
@@ -86,9 +89,12 @@ public final class BundleWriter {
    */
   public static BundleWriter reopen(Bundle bundle) throws BundleException {
     Path directory = bundle.directory();
+    // Running out of space halfway would leave a finished bundle incomplete.
+    checkPlace(directory);
     Instant started = Instant.parse(bundle.started().orElseThrow());
     List<String> report = bundle.files(Section.REPORT.directory() + "/");
     BundleWriter writer = new BundleWriter(directory, started);
+    writer.previous = bundle;
     writer.digest = bundle.digest().orElseThrow();
     writer.conditions = bundle.conditions();
     try {
@@ -135,11 +141,7 @@ public final class BundleWriter {
     }
   }
 
-  /**
-   * A path, or the lowest directory above it that exists.
-   *
-   * @param path any path
-   */
+  /** A path, or the lowest directory above it that exists. */
   public static Path nearestExisting(Path path) {
     Path place = path.toAbsolutePath().normalize();
     while (!Files.exists(place)) {
@@ -177,9 +179,9 @@ public final class BundleWriter {
         .getBytes(StandardCharsets.UTF_8);
   }
 
-  /** The bundle's id, the name of its directory. */
+  /** The bundle's id: the name that its directory was created with. */
   public String id() {
-    return directory.getFileName().toString();
+    return previous == null ? directory.getFileName().toString() : previous.id();
   }
 
   /** When the run began, ISO 8601, UTC. */
@@ -195,9 +197,7 @@ public final class BundleWriter {
   /**
    * Adds a file, whole or not at all.
    *
-   * @param section where
    * @param path relative to the section, with slashes
-   * @param bytes its content
    * @throws BundleException when it cannot be written
    * @throws IllegalArgumentException when it breaks the schema of its path
    */
@@ -211,7 +211,6 @@ public final class BundleWriter {
   /**
    * Adds a text file, as {@link #add(Section, String, byte[])} does.
    *
-   * @param section where
    * @param path relative to the section, with slashes
    * @param text its content, written as UTF-8
    * @throws BundleException when it cannot be written
@@ -223,7 +222,6 @@ public final class BundleWriter {
   /**
    * Adds a file at the top of the bundle: README.md and the like.
    *
-   * @param name the file's name
    * @param text its content, written as UTF-8
    * @throws BundleException when it cannot be written
    */
@@ -260,7 +258,6 @@ public final class BundleWriter {
   /**
    * The id that cites a figure of this bundle.
    *
-   * @param figure which
    * @throws IllegalStateException before {@link #seal}
    */
   public ResultId cite(FigureId figure) {
@@ -339,15 +336,16 @@ public final class BundleWriter {
 
   private List<BundleFile> scan() throws BundleException {
     try {
-      return BundleFile.scan(directory);
+      return BundleFile.scan(directory, previous == null ? List.of() : previous.files(""));
     } catch (IOException e) {
       throw wrap("bundle " + directory, e);
     }
   }
 
   private Path place(String path) throws BundleException {
-    Path file = directory.resolve(path).normalize();
-    if (!file.startsWith(directory) || file.equals(directory)) {
+    Path relative = Path.of(path).normalize();
+    Path file = directory.resolve(relative);
+    if (relative.isAbsolute() || relative.startsWith("..") || file.equals(directory)) {
       throw new IllegalArgumentException("path leaves the bundle: " + path);
     }
     try {

@@ -86,7 +86,7 @@ record Manifest(
   static Manifest parse(String text) {
     JsonNode root = Json.parse(text);
     checkSchema(root);
-    BundleSchemas.check(BundleLayout.MANIFEST, root);
+    BundleSchemas.check(BundleLayout.MANIFEST, root, BundleLayout.SCHEMA_VERSION);
     List<String> reasons = new ArrayList<>();
     field(root, "reasons").forEach(reason -> reasons.add(reason.asString()));
     List<String> conditions = new ArrayList<>();

@@ -19,6 +19,35 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class BundleSchemasTest {
   @TempDir Path results;
 
+  @ParameterizedTest
+  @CsvSource({
+    "decision-table-1, 555d66632d5eb26c",
+    "figures-1, 27ea37bb2c87073d",
+    "manifest-1, c12b95cc8216d60b"
+  })
+  void shouldKeepTheReleasedSchema(String name, String sha256) throws IOException {
+    Path file = Path.of("src/main/resources/io/rvi/bench/result/schema", name + ".schema.json");
+
+    assertThat(Sha256.of(Files.readString(file).replace("\r", "").getBytes(StandardCharsets.UTF_8)))
+        .startsWith(sha256);
+  }
+
+  @Test
+  void shouldAllowAnUnknownTheoryFromFormatTwo() throws IOException {
+    Path released = Path.of("../results/20261220T125532Z-5922653b");
+    String path = "derived/decision-table.json";
+    String table =
+        Bundle.open(released).read(path).replaceFirst("\"theory\" : \\d", "\"theory\" : -1");
+    Path directory = complete();
+    Files.writeString(directory.resolve(path), table);
+
+    assertThat(Bundle.open(directory).read(path)).isEqualTo(table);
+    Files.write(
+        directory.resolve("manifest.json"), Files.readAllBytes(released.resolve("manifest.json")));
+    assertThatThrownBy(() -> Bundle.open(directory).read(path))
+        .hasMessageContainingAll("theory", "decision-table-1");
+  }
+
   @Test
   void shouldRefuseToWriteWhatBreaksItsSchema() throws IOException {
     BundleWriter writer = BundleWriter.create(results, Instant.EPOCH, BundleScribe.plan(1));

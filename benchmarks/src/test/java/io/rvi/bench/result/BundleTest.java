@@ -20,6 +20,32 @@ final class BundleTest {
   @TempDir Path results;
 
   @Test
+  void shouldStillCheckADesktopFileThatWasSealedIn() throws IOException {
+    Path directory = complete();
+    Path file = Files.writeString(directory.resolve("raw/.DS_Store"), "a");
+    List<BundleFile> files = BundleFile.scan(directory, List.of("raw/.DS_Store"));
+    Manifest old =
+        new Manifest(
+            1,
+            Bundle.open(directory).id(),
+            START.toString(),
+            Validity.VALID,
+            List.of(),
+            List.of(),
+            BundleFile.digest(files),
+            files);
+    Files.write(directory.resolve("manifest.json"), old.bytes());
+
+    assertThat(Bundle.open(directory).verify()).isEmpty();
+    BundleWriter.reopen(Bundle.open(directory)).close(Validity.VALID, List.of());
+    Files.writeString(file, "b");
+    assertThat(Bundle.open(directory).verify())
+        .singleElement()
+        .asString()
+        .startsWith("raw/.DS_Store");
+  }
+
+  @Test
   void shouldVerifyWhatItWrote() throws IOException {
     Path directory = complete();
 
