@@ -9,9 +9,11 @@ import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.BundleShelf;
 import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.FigureBasis;
 import io.rvi.bench.result.Json;
 import io.rvi.bench.result.NoSuchBundleException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -83,9 +85,11 @@ final class ShowCommand implements Callable<Integer> {
 
   private void showFigure(Bundle bundle, CitedFigure figure) throws BundleException {
     Provenance provenance = Provenance.of(bundle, figure);
+    FigureBasis basis = new FigureBasis(bundle);
     if (json) {
       ObjectNode node = figure.json();
       BundleText.describe(bundle, node.putObject("bundle"));
+      node.put("sample", basis.sample(figure));
       node.put("derived", provenance.derived());
       ArrayNode files = node.putArray("raw");
       for (String path : provenance.raw()) {
@@ -96,11 +100,16 @@ final class ShowCommand implements Callable<Integer> {
       return;
     }
     Terminal terminal = context.terminal();
-    terminal.print(figure.id() + ": " + figure.text());
+    terminal.print(figure.id() + ": " + figure.shortText());
     if (figure.low() != null && figure.high() != null) {
-      terminal.print("95 % interval: " + figure.low() + " to " + figure.high());
+      terminal.print("95 % interval: " + figure.shortInterval());
     }
-    terminal.print("fresh runs behind it: " + figure.forks());
+    terminal.print("sample: " + basis.sample(figure));
+    List<String> conditions = basis.conditions(figure);
+    if (!conditions.isEmpty()) {
+      terminal.print("conditions: " + String.join(", ", conditions));
+    }
+    basis.caveats(figure).forEach(caveat -> terminal.print("caveat: " + caveat));
     if (!figure.note().isEmpty()) {
       terminal.print("note: " + figure.note());
     }

@@ -1,7 +1,5 @@
 package io.rvi.bench.result;
 
-import java.util.List;
-import java.util.stream.Stream;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -16,6 +14,9 @@ public record Citation(Bundle bundle) {
 
   /** The author that citations name: the project, not a person. */
   private static final String AUTHOR = "rvi project";
+
+  /** A text citation with its line feed is shorter than this. */
+  private static final int LENGTH_LIMIT = 400;
 
   /** Forms of a citation. */
   public enum Style {
@@ -36,7 +37,8 @@ public record Citation(Bundle bundle) {
    * @throws BundleException when the bundle is incomplete
    */
   public String of(Style style) throws BundleException {
-    return of(style, key(), "");
+    String form = TITLE + " [%s]" + source(key());
+    return of(style, key(), form, CitationText.of(bundle, LENGTH_LIMIT - form.length()));
   }
 
   /**
@@ -47,42 +49,45 @@ public record Citation(Bundle bundle) {
    * @throws BundleException when the bundle is incomplete
    */
   public String of(Style style, CitedFigure figure) throws BundleException {
-    ResultId id = new ResultId(key().substring("rvi:".length()), figure.id());
-    String finding = figure.id() + " = " + figure.text();
-    return of(
-        style,
-        id.toString(),
-        figure.note().isEmpty() ? finding : finding + " (" + figure.note() + ")");
+    return of(style, figure, new FigureBasis(bundle));
   }
 
-  private String of(Style style, String id, String finding) throws BundleException {
+  String of(Style style, CitedFigure figure, FigureBasis basis) throws BundleException {
+    String id = key() + "#" + figure.id();
+    String form = "%s" + source(id);
+    return of(
+        style, id, form, CitationText.of(bundle, basis, figure, LENGTH_LIMIT - form.length()));
+  }
+
+  private String of(Style style, String id, String textForm, String finding) {
     return switch (style) {
-      case TEXT -> text(id, finding);
+      case TEXT -> textForm.replace("%s", finding);
       case BIBTEX -> bibtex(id, finding);
-      case CFF -> cff(id, finding);
+      case CFF -> cff(date(), id, finding);
       case CSL -> csl(id, finding);
     };
   }
 
-  private String text(String id, String finding) throws BundleException {
-    String subject = finding.isEmpty() ? TITLE : finding;
-    return subject + ". " + AUTHOR + ", " + date() + ", " + id + " [" + standing() + "].\n";
+  private String source(String id) {
+    return " (" + AUTHOR + ", " + date() + ", " + id + ").\n";
   }
 
-  private String bibtex(String id, String finding) throws BundleException {
+  private String bibtex(String id, String finding) {
+    // Keys cannot contain # or =. Their replacements occur in no figure id, so keys stay unique.
+    String key = id.replace(':', '-').replace('#', ':').replace('=', '+');
     return String.join(
         "\n",
-        "@misc{" + key().replace(':', '-') + ",",
+        "@misc{" + key + ",",
         "  author = {{" + AUTHOR + "}},",
         "  title = {{" + TITLE + "}},",
         "  year = {" + date().substring(0, 4) + "},",
         "  howpublished = {" + tex(id) + "},",
-        "  note = {" + tex((finding.isEmpty() ? "" : finding + "; ") + standing()) + "}",
+        "  note = {" + tex(finding) + "}",
         "}",
         "");
   }
 
-  private String csl(String id, String finding) throws BundleException {
+  private String csl(String id, String finding) {
     ArrayNode items = Json.object().putArray("items");
     ObjectNode item = items.addObject();
     item.put("id", id);
@@ -95,13 +100,8 @@ public record Citation(Bundle bundle) {
     }
     item.put("number", id);
     item.put("version", bundle.id());
-    item.put("note", (finding.isEmpty() ? "" : finding + "; ") + standing());
+    item.put("note", finding);
     return Json.text(items);
-  }
-
-  private String cff(String id, String finding) throws BundleException {
-    return cff(
-        bundle.started().orElse(""), id, (finding.isEmpty() ? "" : finding + "; ") + standing());
   }
 
   /**
@@ -144,16 +144,11 @@ public record Citation(Bundle bundle) {
     return bundle.started().orElse("").replaceAll("T.*", "");
   }
 
-  private String standing() throws BundleException {
-    List<String> reasons = bundle.reasons();
-    String standing =
-        bundle.validity() + (reasons.isEmpty() ? "" : ": " + String.join("; ", reasons));
-    return String.join(
-        "; ", Stream.concat(Stream.of(standing), bundle.conditions().stream()).toList());
-  }
-
   private static String tex(String text) {
-    return text.replaceAll("[{}\\\\]", "").replaceAll("([#$%&_])", "\\\\$1");
+    return text.replaceAll("[{}\\\\]", "")
+        .replaceAll("([#$%&_])", "\\\\$1")
+        .replaceAll("[~^]", "\\\\$0{}")
+        .replaceAll("[<>]=?", "\\$$0\\$");
   }
 
   private static String yaml(String text) {

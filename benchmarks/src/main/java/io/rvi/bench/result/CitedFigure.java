@@ -20,7 +20,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param low the lower end of its 95 % interval, or null when the run does not carry one
  * @param high the upper end of its 95 % interval, or null
  * @param atLeast the true value is this or more, as operations did not end before their deadline
- * @param forks fresh runs behind it: the sample size
+ * @param forks the observations behind a median or extreme, 1 for a total; see {@link FigureBasis}
  * @param unit such as {@code ms}, {@code records/s}, {@code crashes}; empty for a bare number
  * @param note the reason where there is no value, else what a reader has to know; may be empty
  * @param marks warnings that are printed with the value
@@ -120,6 +120,33 @@ public record CitedFigure(
   /** Its interval with three significant digits, or {@code none}. */
   public String shortInterval() {
     return low == null || high == null ? "none" : threeDigits(low) + " to " + threeDigits(high);
+  }
+
+  /** For quoting: large times and rates keep three digits too. Counts stay exact. */
+  CitedFigure rounded() {
+    RoundingMode mode = atLeast ? RoundingMode.FLOOR : RoundingMode.HALF_UP;
+    return new CitedFigure(
+        id,
+        round(value, mode),
+        round(low, mode),
+        round(high, mode),
+        atLeast,
+        forks,
+        unit,
+        note,
+        marks);
+  }
+
+  private @Nullable Double round(@Nullable Double number, RoundingMode mode) {
+    if (number == null || Math.abs(number) < 1000 || isCount()) {
+      return number;
+    }
+    return BigDecimal.valueOf(number).round(new MathContext(3, mode)).doubleValue();
+  }
+
+  /** Whether it is neither a time, a rate nor a ratio. */
+  boolean isCount() {
+    return !unit.matches("[num]?s|x|.+/.+");
   }
 
   /** Three significant digits, whole numbers whole, never an exponent. */

@@ -45,6 +45,11 @@ public record FigureId(String experiment, String cell, String metric) {
     return new FigureId(matcher.group(1), matcher.group(2), matcher.group(3));
   }
 
+  /** Whether it names one observation of one trial, such as {@code leader-kill.f00.t03}. */
+  public boolean isSingleTrial() {
+    return metric.matches("(.*\\.)?f\\d+\\..*");
+  }
+
   @Override
   public String toString() {
     return experiment + "/" + cell + "/" + metric;

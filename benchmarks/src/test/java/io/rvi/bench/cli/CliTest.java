@@ -157,6 +157,14 @@ final class CliTest {
   }
 
   @Test
+  void shouldShowTrialsApartFromClusters() {
+    String id = "rvi:560f7540229d#outage/raft-n3-none-1024/leader-kill.p50";
+
+    assertThat(run("show", id, "-o", "../results")).isZero();
+    assertThat(out.toString(UTF_8)).contains("sample: 30 trials on 5 clusters");
+  }
+
+  @Test
   void shouldTraceAFigureToItsDerivedFile() throws IOException {
     bundle();
     run("show", "-o", temp.toString());

@@ -1,0 +1,91 @@
+package io.rvi.bench.result;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Words what a citation says about a figure or a bundle, within a length limit. */
+final class CitationText {
+  private static final int PHRASE_MAX = 80;
+  private static final String OMITTED = "; more in rvi show";
+
+  private CitationText() {}
+
+  /** The bundle's validity, each kind of reason once, and its conditions. */
+  static String of(Bundle bundle, int lengthMax) throws BundleException {
+    List<String> caveats =
+        phrases(bundle.reasons().stream().map(reason -> Caveat.parse(reason).label()).toList());
+    List<String> conditions = phrases(bundle.conditions());
+    return fit(
+        () -> validity(bundle) + list(": ", "; ", caveats) + list("; ", "; ", conditions),
+        List.of(conditions, caveats),
+        lengthMax);
+  }
+
+  /** Value, marks, interval, sample size, note and validity are never left out. */
+  static String of(Bundle bundle, FigureBasis basis, CitedFigure figure, int lengthMax)
+      throws BundleException {
+    CitedFigure shown = figure.rounded();
+    String value =
+        (figure.id().experiment() + " " + figure.id().metric() + (figure.atLeast() ? " " : " = "))
+            + shown
+                .shortText()
+                .replace(
+                    "crashes",
+                    figure.id().metric().startsWith("permanent-loss") ? "disk losses" : "crashes")
+                .replaceFirst("^(1 (crash|(disk )?loss|record|trial|replica|change))e?s$", "$1");
+    String sample = basis.sample(figure);
+    String interval = figure.low() == null ? "no interval" : "95% CI " + shown.shortInterval();
+    boolean hasSample = figure.value() != null && !figure.note().contains(sample);
+    List<String> details =
+        phrases(List.of(hasSample ? interval + ", " + sample : "", figure.note()));
+    List<String> cell = phrases(List.of(basis.cell(figure.id())));
+    List<String> conditions = phrases(basis.conditions(figure));
+    List<String> caveats = phrases(basis.caveats(figure));
+    boolean isUnaffected = caveats.isEmpty() && figure.marks().isEmpty() && figure.value() != null;
+    String validity =
+        "; bundle "
+            + validity(bundle)
+            + (isUnaffected && bundle.validity() == Validity.DEGRADED ? " by other figures" : "");
+    return fit(
+        () ->
+            (value + " (" + String.join("; ", details) + ")")
+                + list(" for ", ", ", Stream.concat(cell.stream(), conditions.stream()).toList())
+                + validity
+                + list(": ", ", ", caveats),
+        // The id repeats the cell, so it goes first.
+        List.of(cell, conditions, caveats),
+        lengthMax);
+  }
+
+  private static String validity(Bundle bundle) {
+    return bundle.validity() + (bundle.validity() == Validity.INVALID ? " (do not cite)" : "");
+  }
+
+  /** Removes phrases from the ends of the lists, in their order, until the text fits. */
+  private static String fit(Supplier<String> text, List<List<String>> optional, int lengthMax) {
+    String suffix = "";
+    for (List<String> phrases : optional) {
+      while (!phrases.isEmpty() && text.get().length() + suffix.length() > lengthMax) {
+        phrases.remove(phrases.size() - 1);
+        suffix = OMITTED;
+      }
+    }
+    return text.get() + suffix;
+  }
+
+  private static List<String> phrases(List<String> texts) {
+    return texts.stream()
+        .filter(text -> !text.isBlank())
+        .map(text -> text.replaceAll("[\\s\\p{Cntrl}]+", " "))
+        .map(text -> text.length() > PHRASE_MAX ? text.substring(0, PHRASE_MAX) + "..." : text)
+        .distinct()
+        .collect(Collectors.toCollection(ArrayList::new));
+  }
+
+  private static String list(String prefix, String separator, List<String> phrases) {
+    return phrases.isEmpty() ? "" : prefix + String.join(separator, phrases);
+  }
+}

@@ -1,0 +1,166 @@
+package io.rvi.bench.result;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Citations of the committed bundles, and of bundles with unusual reasons. */
+final class CitationTest {
+  private static final String STANDARD = "20261218T173512Z-b20d1058";
+  private static final String QUICK = "20261225T044204Z-aeca36ea";
+  private static final String DELAYED = "20261220T125532Z-5922653b";
+  private static final String CELL = "isr-n3-none-1024";
+
+  @TempDir Path temp;
+
+  @Test
+  void shouldCiteAFigureWithItsOwnSampleAndConditions() throws IOException {
+    assertThat(cite(STANDARD, "outage/raft-n3-none-1024/leader-kill.p50"))
+        .matches("outage leader-kill.p50 = \\d{3} ms \\(95% CI \\d{3} to \\d{3}, .*\\.\n")
+        .contains("30 trials on 5 clusters", "raft, 3 replicas, flush none, 1024 B records")
+        .contains("100 appends/s, failure detection 600ms", "DEGRADED by other figures")
+        .doesNotContain("SENDER");
+    assertThat(cite(STANDARD, "latency/" + CELL + "/append.response.p50"))
+        .contains("10 repetitions on 10 clusters", "250 appends/s", "fixed warm-up", "SENDER LATE")
+        .doesNotContain("SENDER BUSY", "failure detection");
+    assertThat(cite(STANDARD, "rate/" + CELL + "/sustained"))
+        .contains("p99 limit 50ms", "SENDER BUSY");
+    assertThat(cite(STANDARD, "throughput/" + CELL + "/append.saturation"))
+        .containsPattern("= \\d{3}0+ records/s")
+        .contains("not a capacity");
+    assertThat(cite(DELAYED, "latency/" + CELL + "/append.response.p50"))
+        .contains("no interval", "8 appends/s, link delay lognormal(10ms, 0.6)", "PREVIEW");
+  }
+
+  @Test
+  void shouldKeepAMarkToItsOwnFigure() throws IOException {
+    assertThat(cite(QUICK, "latency/raft-n3-none-1024/append.response.p50"))
+        .containsOnlyOnce("NOT STEADY");
+    assertThat(cite(QUICK, "tolerance/raft-n3-none-1024/writes-resume.measured"))
+        .doesNotContain("NOT STEADY");
+  }
+
+  @Test
+  void shouldNotGiveABaselineTheConditionsOfItsCluster() throws IOException {
+    String baseline = "floor/raft-n3-none-1024/floor.response.p50";
+
+    assertThat(cite(DELAYED, baseline)).doesNotContain("link delay");
+    assertThat(cite(QUICK, baseline)).doesNotContain("NOT STEADY", "cluster");
+  }
+
+  @Test
+  void shouldWarnOfStoredBytesThatWereCountedByFileSize() throws IOException {
+    assertThat(cite(QUICK, "cost/raft-n3-none-1024/stored.measured")).contains("preallocation");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "outage/isr-n3-none-1024/leader-kill.above-3-detections, 30 trials on 5 clusters",
+    "outage/isr-n3-none-1024/controller-kill.f00.t20, 1 trial on 1 cluster",
+    "durability/isr-n3-none-1024/ack-set.lost, 3 trials on 3 clusters",
+    "slow/isr-n3-none-1024/delay-1ms.evictions, 3 trials on 3 clusters",
+    "tolerance/isr-n3-none-1024/writes-resume.theory, not measured"
+  })
+  void shouldNotTakeATotalOrTheoryForOneTrial(String id, String sample) throws IOException {
+    assertThat(cite(STANDARD, id)).contains(", " + sample);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {STANDARD, QUICK, DELAYED})
+  void shouldFitEveryFigureOnOneShortLineUnderItsOwnKey(String name) throws IOException {
+    Bundle bundle = stored(name);
+    Citation citation = new Citation(bundle);
+    FigureBasis basis = new FigureBasis(bundle);
+    List<String> keys = new ArrayList<>();
+    for (CitedFigure figure : bundle.figures()) {
+      assertThat(citation.of(Citation.Style.TEXT, figure, basis))
+          .hasSizeLessThan(400)
+          .hasLineCount(1)
+          .contains("#" + figure.id())
+          .doesNotContain(" 0 clusters");
+      keys.add(citation.of(Citation.Style.BIBTEX, figure, basis).split(",", 2)[0]);
+    }
+    assertThat(Set.copyOf(keys))
+        .hasSameSizeAs(keys)
+        .allMatch(key -> key.matches("@misc\\{[\\w:/.+-]+"));
+    assertThat(citation.of(Citation.Style.TEXT)).hasSizeLessThan(400);
+  }
+
+  @Test
+  void shouldSayWhenItOmitsSomethingButKeepTheValidity() throws IOException {
+    List<String> reasons = IntStream.range(0, 20).mapToObj(i -> i + " long\n".repeat(99)).toList();
+    Citation citation = citation(Validity.INVALID, reasons);
+
+    assertThat(
+            List.of(
+                citation.of(Citation.Style.TEXT), citation.of(Citation.Style.TEXT, lost("all"))))
+        .allSatisfy(
+            text ->
+                assertThat(text)
+                    .hasSizeLessThan(400)
+                    .hasLineCount(1)
+                    .contains("INVALID (do not cite)", "more in rvi show"));
+  }
+
+  @Test
+  void shouldApplyAReasonToItsEventAndAViolationToEveryFigure() throws IOException {
+    Citation citation =
+        citation(
+            Validity.DEGRADED,
+            List.of(
+                CELL + ": all: counts differ",
+                "outages of isr-n5-none-1024, cluster 2: PROMISE BROKEN",
+                "durability-" + CELL + "-all: void trial: no leader"));
+
+    assertThat(citation.of(Citation.Style.TEXT, lost("all")))
+        .contains(
+            "= 12345 records",
+            "DEGRADED: counts differ, PROMISE BROKEN in another cell, void trial");
+    assertThat(citation.of(Citation.Style.TEXT, lost("ack-set")))
+        .contains("DEGRADED: PROMISE BROKEN in another cell (");
+  }
+
+  @Test
+  void shouldEscapeTexAndRoundALowerBoundDown() throws IOException {
+    CitedFigure bound =
+        new CitedFigure(FigureId.parse("a/b/c=1"), 5019.0, null, null, true, 1, "ms", "5% ~x^2");
+
+    assertThat(citation(Validity.VALID, List.of()).of(Citation.Style.BIBTEX, bound))
+        .contains(":a/b/c+1,", "$>=$ 5010 ms", "5\\% \\~{}x\\^{}2");
+  }
+
+  private static CitedFigure lost(String event) {
+    return CitedFigure.of(new FigureId("durability", CELL, event + ".lost"), 12_345, "records");
+  }
+
+  private Citation citation(Validity validity, List<String> reasons) throws IOException {
+    BundleWriter writer = BundleWriter.create(temp, Instant.EPOCH, BundleScribe.plan(1));
+    writer.close(validity, reasons);
+    return new Citation(Bundle.open(writer.directory()));
+  }
+
+  private static Bundle stored(String name) throws IOException {
+    return Bundle.open(Path.of("../results", name));
+  }
+
+  private static String cite(String name, String id) throws IOException {
+    Bundle bundle = stored(name);
+    CitedFigure figure =
+        bundle.figures().stream()
+            .filter(one -> one.id().toString().equals(id))
+            .findFirst()
+            .orElseThrow();
+    return new Citation(bundle).of(Citation.Style.TEXT, figure);
+  }
+}
