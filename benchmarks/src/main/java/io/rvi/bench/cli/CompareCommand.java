@@ -8,7 +8,6 @@ import io.rvi.bench.result.Json;
 import io.rvi.bench.result.NoSuchBundleException;
 import io.rvi.bench.result.Validity;
 import io.rvi.bench.stats.Comparison;
-import java.util.Locale;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -22,7 +21,8 @@ import tools.jackson.databind.node.ObjectNode;
 @Command(
     description = {
       "Compare the figures of two bundles.",
-      "Differing conditions are listed first. Latencies with at least 10 repetitions get a"
+      "Lists differing conditions, then the shared figures that changed most."
+          + " Latencies with at least 10 repetitions get a"
           + " confidence interval for B/A and a verdict: faster or slower if the whole interval is"
           + " more than 10 %% from 1, equivalent if it is within 10 %%, otherwise inconclusive."
     })
@@ -35,7 +35,10 @@ final class CompareCommand implements Callable<Integer> {
   @Parameters(index = "1", paramLabel = "B", description = "The bundle to compare with A.")
   private String second = "";
 
-  @Option(names = "--json", description = "Print JSON.")
+  @Option(names = "--all", description = "List every condition that differs and every figure.")
+  private boolean all;
+
+  @Option(names = "--json", description = "Print JSON, always with every figure.")
   private boolean json;
 
   private final Context context;
@@ -52,7 +55,9 @@ final class CompareCommand implements Callable<Integer> {
     if (json) {
       context.terminal().out().print(Json.text(tree(comparison)));
     } else {
-      print(a, b, comparison);
+      Terminal terminal = context.terminal();
+      ComparisonText text = new ComparisonText(a, b, comparison);
+      (all ? text.all() : text.screen(terminal.columns())).forEach(terminal::print);
     }
     return ExitCode.FINE;
   }
@@ -68,47 +73,6 @@ final class CompareCommand implements Callable<Integer> {
               + String.join("; ", bundle.reasons()));
     }
     return bundle;
-  }
-
-  private void print(Bundle a, Bundle b, BundleComparison comparison) {
-    Terminal terminal = context.terminal();
-    terminal.print("A: " + BundleText.line(a));
-    terminal.print("B: " + BundleText.line(b));
-    if (!comparison.differences().isEmpty()) {
-      terminal.print("Conditions that differ and may affect the ratios:");
-      comparison.differences().forEach(line -> terminal.print("  " + line));
-    }
-    for (BundleComparison.Row row : comparison.rows()) {
-      Double ratio = row.ratio();
-      terminal.print(
-          row.id()
-              + "  A "
-              + text(row.a())
-              + "  B "
-              + text(row.b())
-              + (ratio == null ? "" : String.format(Locale.ROOT, "  B/A %.3f", ratio))
-              + verdict(row.comparison()));
-    }
-  }
-
-  /** Such as {@code [1.152, 1.243] B is slower}; nothing without a comparison. */
-  private static String verdict(@Nullable Comparison comparison) {
-    return comparison == null
-        ? ""
-        : String.format(
-            Locale.ROOT,
-            " [%.3f, %.3f] B is %s",
-            comparison.ratio().low(),
-            comparison.ratio().high(),
-            word(comparison));
-  }
-
-  private static String word(Comparison comparison) {
-    return comparison.verdict().name().toLowerCase(Locale.ROOT);
-  }
-
-  private static String text(@Nullable CitedFigure figure) {
-    return figure == null ? "not there" : figure.text();
   }
 
   private static ObjectNode tree(BundleComparison comparison) {
@@ -134,7 +98,7 @@ final class CompareCommand implements Callable<Integer> {
             .put("high", verdict.ratio().high())
             .put("band", verdict.band())
             .put("a12", verdict.a12())
-            .put("verdict", word(verdict));
+            .put("verdict", ComparisonText.word(verdict));
       }
     }
     return root;

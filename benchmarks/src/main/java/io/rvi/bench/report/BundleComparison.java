@@ -141,6 +141,10 @@ public record BundleComparison(List<String> differences, List<Row> rows) {
       conditions.put(path, env.at("/" + path).asString("unknown"));
     }
 
+    // Methods change with the rules, such as how stored bytes are counted.
+    conditions.put(
+        "plan/rules",
+        RunReport.parse(bundle, RunJson.PLAN_PATH, Json::parse).path("rules").asString("1"));
     String backends = "config/backends.json";
     if (bundle.has(backends)) {
       for (JsonNode jar : RunReport.parse(bundle, backends, Json::parse).path("backendPath")) {

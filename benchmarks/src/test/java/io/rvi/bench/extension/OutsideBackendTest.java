@@ -116,6 +116,18 @@ final class OutsideBackendTest {
   }
 
   @Test
+  void shouldRefuseASensitivityRunThatCannotCompareBoth() throws Exception {
+    String command =
+        "sensitivity -P backendPath=lib -P backend=declared,undeclared -P replicas=3 -P flush=none";
+
+    assertThat(rvi.run(3, command + " --vary experiment=rate"))
+        .contains("experiment=rate: one backend skips this experiment");
+    assertThat(rvi.run(3, command + " --vary backendPath=lib/outside.jar"))
+        .contains("cannot vary in one process");
+    assertThat(temp.resolve("results")).doesNotExist();
+  }
+
+  @Test
   void shouldCheckParityAcrossAllBackends() throws Exception {
     assertThat(
             rvi.run(
