@@ -17,7 +17,8 @@ public final class JmhLauncher {
   public static int runStandalone(List<String> options) throws IOException {
     Terminal terminal = Terminal.ofProcess("", System.getenv().getOrDefault("NO_COLOR", ""));
     try {
-      return new JmhCommand(terminal.out(), terminal.err()).run(options, System.getenv());
+      return terminal.finish(
+          new JmhCommand(terminal.out(), terminal.err()).run(options, System.getenv()));
     } catch (ConfigException e) {
       return new Failures(terminal).report(e, false);
     }
