@@ -23,6 +23,7 @@ public final class FigureBasis {
   private final Bundle bundle;
   private final JsonNode plan;
   private final JsonNode config;
+  private final JsonNode parity;
   private final JsonNode findings;
   private final List<CitedFigure> figures;
 
@@ -31,6 +32,7 @@ public final class FigureBasis {
     this.bundle = bundle;
     plan = read(bundle, BundleLayout.PLAN);
     config = read(bundle, "config/resolved.json");
+    parity = read(bundle, "config/parity.json");
     findings = read(bundle, "raw/findings.json");
     figures = bundle.figures();
   }
@@ -142,7 +144,8 @@ public final class FigureBasis {
     if ((isOfLoad(id) || id.experiment().equals("rate")) && !shape.hasNonNull("warmUpMax")) {
       conditions.add("fixed warm-up");
     }
-    String detection = cell.at("/settings/failureDetection").asString(setting("failureDetection"));
+    // A backend's own timeouts can override the key, so the parity sheet has the value in effect.
+    String detection = parity.at("/failureDetection/" + id.cell().split("-", 2)[0]).asString("");
     if (FAULTS.contains(id.experiment()) && !detection.isEmpty()) {
       conditions.add("failure detection " + detection);
     }

@@ -140,12 +140,21 @@ final class CitationTest {
         .contains(":a/b/c+1,", "$>=$ 5010 ms", "5\\% \\~{}x\\^{}2");
   }
 
+  @Test
+  void shouldStateTheDetectionTimeInEffect() throws IOException {
+    assertThat(citation(Validity.VALID, List.of()).of(Citation.Style.TEXT, lost("all")))
+        .contains("failure detection 15s");
+  }
+
   private static CitedFigure lost(String event) {
     return CitedFigure.of(new FigureId("durability", CELL, event + ".lost"), 12_345, "records");
   }
 
   private Citation citation(Validity validity, List<String> reasons) throws IOException {
     BundleWriter writer = BundleWriter.create(temp, Instant.EPOCH, BundleScribe.plan(1));
+    writer.add(Section.CONFIG, "resolved.json", "{\"failureDetection\":{\"value\":\"600ms\"}}");
+    writer.add(
+        Section.CONFIG, "parity.json", "{\"failureDetection\":{\"isr\":\"15s\",\"equal\":true}}");
     writer.close(validity, reasons);
     return new Citation(Bundle.open(writer.directory()));
   }
