@@ -5,6 +5,7 @@ import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.internal.analysis.DecisionTables;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.report.RunJson;
 import io.rvi.bench.result.Bundle;
@@ -15,6 +16,7 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
@@ -88,7 +90,8 @@ final class SensitivityCommand implements Callable<Integer> {
       throw new ConfigException(
           variation + ": cannot vary in one process; use rvi run and rvi compare");
     }
-    if (PlanDraft.plan(config).plan().cells().stream().map(Cell::backend).distinct().count() == 1) {
+    Collection<Cell> measured = DecisionTables.tabled(PlanDraft.plan(config).plan());
+    if (measured.stream().map(Cell::backend).distinct().count() < 2) {
       throw new ConfigException(variation + ": one backend skips this experiment; see rvi plan");
     }
     return config;

@@ -120,9 +120,10 @@ final class OutsideBackendTest {
     String command =
         "sensitivity -P backendPath=lib -P backend=declared,undeclared -P replicas=3 -P flush=none";
 
-    assertThat(rvi.run(3, command + " --vary experiment=rate"))
+    // The invalid last variation keeps clusters from starting if a refusal is missed.
+    assertThat(rvi.run(3, command + " --vary experiment=rate --vary replicas=0"))
         .contains("experiment=rate: one backend skips this experiment");
-    assertThat(rvi.run(3, command + " --vary backendPath=lib/outside.jar"))
+    assertThat(rvi.run(3, command + " --vary backendPath=lib/outside.jar --vary replicas=0"))
         .contains("cannot vary in one process");
     assertThat(temp.resolve("results")).doesNotExist();
   }
