@@ -15,7 +15,7 @@
     ArchitectureTest | bench/ArchitectureTest | bench/campaign/(FaultTrialTest | RecordedLoadTest) |
     bench/check/(CheckerTest | HistoryTest) | bench/cli/(CliTest | ExitCodeTest | PredictCommandTest) |
     bench/config/RunConfigReaderTest | bench/experiment/(CrashTrialTest | LoadConditionsTest | LossTrialTest |
-    OutageTimingTest | PlanTest | ProcessorTableTest | RunnerTest) | bench/jmh/(MisspelledOptionTest |
+    OutageTimingTest | PlanTest | ProcessorTableTest | RunnerTest) | bench/jmh/(
     OpenLoopLatencyTest) | bench/lab/(LabTest | LeftoversTest | LoopVolumeTest | PortPoolTest | ThreadTimesTest |
     WiredClusterTest) | bench/lab/fault/FaultScheduleTest | bench/lab/link/(DelayTest | HeldDelayTest | LinkTest) |
     bench/load/(CalibratorTest | ClosedLoopTest | IntervalLogTest | OpenLoopTest | OutageTest | TailTest) |

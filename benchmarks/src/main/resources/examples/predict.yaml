@@ -10,7 +10,7 @@ flush: group                   # none, group, each
 clientRtt: 300us
 leaderService: 40us            # the leader's own time for a record
 linkBytesPerSecond: 1GiB       # the leader's outgoing link
-linkRtt:                       # leader and follower: median and sigma of a lognormal, or quantiles as for fsync
+linkRtt:                       # leader and follower: a constant, median and sigma of a lognormal, or quantiles as for fsync
   median: 500us
   sigma: 0.6
 fsync:                         # linear between the quantiles

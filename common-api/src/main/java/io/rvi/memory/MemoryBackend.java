@@ -54,7 +54,7 @@ public final class MemoryBackend implements LogBackend {
   public MemoryBackend() {}
 
   private static Replication readReplication(String text) {
-    return switch (text) {
+    return switch (SettingType.NAME.parse(text)) {
       case "majority" -> Replication.MAJORITY;
       case "in-sync" -> Replication.IN_SYNC;
       default -> throw new IllegalArgumentException(text);

@@ -1,7 +1,10 @@
 package io.rvi.spi;
 
+import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /**
  * One key that configuration may set.
@@ -19,6 +22,20 @@ public record Setting<T>(
     String defaultText,
     String meaning,
     Function<T, String> check) {
+  private static final int QUOTED_MAX = 80;
+
+  private static final Pattern STANDARD =
+      Pattern.compile(" *\\d+ *(us|ms|s|min|h|B|KiB|MiB|GiB) *");
+
+  /** The largest value of each built-in type; the duration still fits a long of nanoseconds. */
+  private static final List<String> LARGEST =
+      List.of(
+          "2562047h",
+          Long.MAX_VALUE + "B",
+          Integer.MAX_VALUE + "B",
+          Long.toString(Long.MAX_VALUE),
+          Integer.toString(Integer.MAX_VALUE));
+
   /** Checks that the default itself is good. */
   public Setting {
     Objects.requireNonNull(key, "key");
@@ -42,23 +59,82 @@ public record Setting<T>(
   }
 
   /**
-   * Reads a value.
+   * Reads a value. A bare number is accepted if the key names the unit, as {@code batchBytes} and
+   * {@code log.retention.ms} do.
    *
    * @param text as in a file or on the command line
    * @throws SettingException naming key, text and what is expected
    */
   public T parse(String text) {
-    T value;
+    String complaint;
     try {
-      value = type.parse(text);
+      T value = read(text);
+      complaint = check.apply(value);
+      if (complaint.isEmpty()) {
+        return value;
+      }
+    } catch (ArithmeticException e) {
+      complaint = range();
+    }
+    throw new SettingException(key, quoted(text) + ": " + complaint);
+  }
+
+  /**
+   * Checks a text and returns its standard spelling: {@code 90s} for {@code 1.5min}. A text that is
+   * standard already stays as it is, so that stored configurations remain comparable.
+   *
+   * @throws SettingException as {@link #parse} does
+   */
+  public String normalize(String text) {
+    String written = type.writer().apply(parse(text));
+    if (written.replace(" ", "").equals(text.replace(" ", ""))
+        || Arrays.stream(text.split(",", -1)).allMatch(STANDARD.asMatchPredicate())) {
+      return text.strip();
+    }
+    return Quantities.shortest(written);
+  }
+
+  private T read(String text) {
+    try {
+      return type.parse(Quantities.isBareNumber(text.strip()) ? text + unitOfKey() : text);
     } catch (IllegalArgumentException e) {
-      throw new SettingException(
-          key, "\"" + text + "\" is not " + type.expected() + "; for example " + defaultText);
+      if (e.getCause() instanceof ArithmeticException overflow) {
+        throw overflow;
+      }
+      String advice =
+          e instanceof Quantities.AdviceException known
+              ? known.advice()
+              : "for example " + defaultText;
+      throw new SettingException(key, quoted(text) + " is not " + type.expected() + "; " + advice);
     }
-    String complaint = check.apply(value);
-    if (!complaint.isEmpty()) {
-      throw new SettingException(key, "\"" + text + "\": " + complaint);
+  }
+
+  private String unitOfKey() {
+    if (type.equals(SettingType.BYTES) || type.equals(SettingType.LARGE_BYTES)) {
+      return key.matches("(.*[.-])?byte.*|.*Bytes.*") ? "B" : "";
     }
-    return value;
+    return type.equals(SettingType.DURATION) && key.endsWith(".ms") ? "ms" : "";
+  }
+
+  /** Only the check knows the key's range, and it states it when given a value beyond it. */
+  private String range() {
+    for (String largest : LARGEST) {
+      try {
+        T value = type.parse(largest);
+        String complaint = check.apply(value);
+        if (!(value instanceof String)) {
+          return complaint.isEmpty() ? "is out of range; use at most " + largest : complaint;
+        }
+      } catch (IllegalArgumentException | ArithmeticException ignored) {
+        // The limit of another type.
+      }
+    }
+    return "is too large";
+  }
+
+  private static String quoted(String text) {
+    return "\""
+        + (text.length() > QUOTED_MAX ? text.substring(0, QUOTED_MAX) + "..." : text)
+        + "\"";
   }
 }

@@ -92,6 +92,8 @@ public final class Settings {
     List<String> candidates = new ArrayList<>();
     names.forEach(candidates::add);
     return candidates.stream()
+        // A much longer text is never near, and measuring it would be slow.
+        .filter(name -> wrong.length() <= 2 * name.length() + 2)
         .min(Comparator.comparingInt(name -> editDistance(wrong, name)))
         .filter(name -> editDistance(wrong, name) <= Math.max(2, wrong.length() / 3))
         .map(name -> "; did you mean " + name + "?")

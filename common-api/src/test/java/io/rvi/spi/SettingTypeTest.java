@@ -26,7 +26,8 @@ final class SettingTypeTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "5", "ms", "5 m", "5MS", "-5ms", "+5ms", "1.5s", "5ms6", "٥ms"})
+  @ValueSource(
+      strings = {"", "5", "ms", "5 mo", "-5ms", "1,5s", "0.5us", "5ms6", "1__0s", "1e999s"})
   void shouldRefuseADurationWithoutOneNumberAndOneUnit(String text) {
     assertThatIllegalArgumentException().isThrownBy(() -> SettingType.DURATION.parse(text));
   }
@@ -43,13 +44,13 @@ final class SettingTypeTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "1", "1kB", "1K", "1mib", "2GiB", "999999999999999GiB", "-1B"})
+  @ValueSource(strings = {"", "1", "1kB", "1K", "0.1KiB", "2GiB", "999999999999999GiB", "-1B"})
   void shouldRefuseASizeWithoutAKnownUnitOrTooLarge(String text) {
     assertThatIllegalArgumentException().isThrownBy(() -> SettingType.BYTES.parse(text));
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"TRUE", "yes", "1", ""})
+  @ValueSource(strings = {"truth", "maybe", "2", ""})
   void shouldRefuseWhatIsNeitherTrueNorFalse(String text) {
     assertThatIllegalArgumentException().isThrownBy(() -> SettingType.BOOLEAN.parse(text));
   }
@@ -72,8 +73,8 @@ final class SettingTypeTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"None", "GROUP", "sometimes", ""})
-  void shouldRefuseWhatIsNoConstantInLowerCase(String text) {
+  @ValueSource(strings = {"non", "sometimes", ""})
+  void shouldRefuseWhatIsNoConstant(String text) {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> SettingType.oneOf(Flush.class).parse(text));
   }

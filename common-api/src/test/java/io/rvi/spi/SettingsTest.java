@@ -52,19 +52,18 @@ final class SettingsTest {
   @ParameterizedTest
   @CsvSource({
     "flush, always, 'one of none, group, each'",
-    "flush, NONE, 'one of none, group, each'",
     "failureDetection, 600, a duration with its unit",
     "failureDetection, 5ms, must be 100ms to 5min",
     "failureDetection, -600ms, a duration with its unit",
     "failureDetection, 1h, must be 100ms to 5min",
-    "record.bytes.max, 1000000, a size with its unit",
-    "record.bytes.max, 1MB, a size with its unit",
+    "record.bytes.max, 1.000, without the point",
+    "record.bytes.max, 1MB, did you mean 1MiB?",
     "record.bytes.max, 0B, must be 1B to 16MiB",
-    "record.bytes.max, 4GiB, a size with its unit",
-    "record.bytes.max, 999999999999999GiB, a size with its unit",
+    "record.bytes.max, 4GiB, must be 1B to 16MiB",
+    "record.bytes.max, 999999999999999GiB, must be 1B to 16MiB",
     "inFlight, five, a whole number",
-    "inFlight, 5.0, a whole number",
-    "inFlight, 99999999999, a whole number",
+    "inFlight, 5.5, a whole number",
+    "inFlight, 99999999999, must be 1 to 1024",
     "inFlight, 0, must be 1 to 1024"
   })
   void shouldRefuseABadValueNamingKeyValueAndWhatIsExpected(

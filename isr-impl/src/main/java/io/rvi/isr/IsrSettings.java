@@ -106,17 +106,21 @@ public final class IsrSettings {
   public static final Setting<Long> RETENTION_BYTES =
       Setting.of(
           "log.retention.bytes",
-          SettingType.LARGE_BYTES,
+          limit(SettingType.LARGE_BYTES, "B"),
           "0B",
-          "Log size to retain per replica when deleting old segments; 0B means no limit.");
+          "Log size to retain per replica when deleting old segments; -1 or 0B means no limit.");
 
   /** {@code log.retention.ms}. */
   public static final Setting<Duration> RETENTION_MS =
-      Setting.of(
+      new Setting<>(
           "log.retention.ms",
-          SettingType.DURATION,
+          limit(SettingType.DURATION, "ms"),
           "0ms",
-          "Age after which old segments are deleted, with a unit; 0ms means no limit.");
+          "Age after which old segments are deleted; -1 or 0ms means no limit.",
+          value ->
+              value.compareTo(Duration.ofMillis(Long.MAX_VALUE)) > 0
+                  ? "must be at most " + Long.MAX_VALUE + "ms"
+                  : "");
 
   /** {@code truncation}. */
   public static final Setting<TruncationStrategy> TRUNCATION =
@@ -175,6 +179,19 @@ public final class IsrSettings {
   private static final int INDEX_INTERVAL_BYTES = 4 << 10;
 
   private IsrSettings() {}
+
+  /** Also reads Kafka's spellings, except a bare 0: that retains nothing there, not everything. */
+  private static <T> SettingType<T> limit(SettingType<T> type, String unit) {
+    return new SettingType<>(
+        "-1 (no limit), a positive number or " + type.expected(),
+        text -> {
+          if (text.matches("[-+0.]+")) {
+            throw new IllegalArgumentException(text);
+          }
+          return type.parse(text.equals("-1") ? "0" : text.replaceFirst("\\d$", "$0" + unit));
+        },
+        type.writer());
+  }
 
   private static Setting<Duration> derivable(String key, String meaning) {
     return new Setting<>(
@@ -306,9 +323,17 @@ public final class IsrSettings {
   }
 
   private static ReplicaConfig.Times times(Settings settings, long lagMs) {
+    if (lagMs < 3) {
+      throw new SettingException(
+          (settings.get(LAG_TIME_MAX).isZero() ? SESSION_TIMEOUT : LAG_TIME_MAX).key(),
+          "must be at least 3ms");
+    }
     ReplicaConfig.Times usual = ReplicaConfig.Times.ofLagTimeMax(lagMs);
     long waitMs =
         orElse(settings, FETCH_WAIT_MAX, Duration.ofMillis(usual.fetchWaitMaxMs())).toMillis();
+    if (waitMs < 1) {
+      throw new SettingException(FETCH_WAIT_MAX.key(), "must be at least 1ms");
+    }
     if (2 * waitMs >= lagMs) {
       throw new SettingException(
           FETCH_WAIT_MAX.key(),

@@ -104,7 +104,7 @@ final class Checkup {
 
   private Result memory(OperatingSystemMXBean system) {
     long processes = config.topology() == Topology.PROCESSES ? servers() : 1;
-    long needed = processes * (config.nodeHeapBytes() + BESIDE_HEAP_BYTES);
+    long needed = processes * (config.heapBytes() + BESIDE_HEAP_BYTES);
     long total = system.getTotalMemorySize();
     String text =
         (total >> 20)

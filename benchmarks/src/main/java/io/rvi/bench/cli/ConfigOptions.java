@@ -1,5 +1,6 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.config.ConfigFile;
 import io.rvi.bench.config.ConfigSources;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.config.RunConfigReader;
@@ -38,6 +39,8 @@ final class ConfigOptions {
   @Option(names = "--seed", paramLabel = "N", description = "Seed for all random choices.")
   private @Nullable String seed;
 
+  private @Nullable ConfigFile content;
+
   RunConfig read(Context context) {
     return read(context, List.of());
   }
@@ -54,12 +57,19 @@ final class ConfigOptions {
     addOption("output", output, all);
     addOption("seed", seed, all);
     all.addAll(more);
+    if (file != null && content == null) {
+      content = ConfigFile.read(file);
+    }
     return new RunConfigReader(context.backends())
-        .read(new ConfigSources(file, context.environment(), all));
+        .read(
+            new ConfigSources(file, context.environment(), all),
+            content,
+            note -> context.terminal().say("note: " + note));
   }
 
-  @Nullable Path file() {
-    return file;
+  /** The file as the first {@link #read} found it. */
+  @Nullable ConfigFile file() {
+    return content;
   }
 
   private static void addOption(String key, @Nullable String text, List<String> properties) {

@@ -1,6 +1,7 @@
 package io.rvi.bench.cli;
 
 import io.rvi.bench.config.ConfigException;
+import io.rvi.bench.internal.input.Problems;
 import io.rvi.bench.lab.LabException;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.NoSuchBundleException;
@@ -14,7 +15,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** Says in one line why a command failed, and which exit code that is. */
+/** Says in one line per problem why a command failed, and which exit code that is. */
 final class Failures implements IExecutionExceptionHandler, IParameterExceptionHandler {
   private final Terminal terminal;
 
@@ -47,10 +48,14 @@ final class Failures implements IExecutionExceptionHandler, IParameterExceptionH
 
   int report(Throwable e, boolean isVerbose) {
     int exitCode = exitCode(e);
-    terminal.complain(
-        exitCode == ExitCode.INTERNAL
-            ? "internal error: " + e + (isVerbose ? "" : " (--verbose shows the stack trace)")
-            : firstLine(e));
+    if (e instanceof ConfigException invalid) {
+      invalid.problems().forEach(terminal::complain);
+    } else {
+      terminal.complain(
+          exitCode == ExitCode.INTERNAL
+              ? "internal error: " + e + (isVerbose ? "" : " (--verbose shows the stack trace)")
+              : firstLine(e));
+    }
     if (isVerbose) {
       e.printStackTrace(terminal.err());
     }
@@ -95,6 +100,7 @@ final class Failures implements IExecutionExceptionHandler, IParameterExceptionH
 
   private static String firstLine(Throwable e) {
     String message = e.getMessage();
-    return message == null ? e.toString() : message.lines().findFirst().orElse(e.toString());
+    return Problems.oneLine(
+        message == null ? e.toString() : message.lines().findFirst().orElse(e.toString()));
   }
 }

@@ -1,8 +1,13 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.config.ConfigException;
+import io.rvi.bench.internal.input.ServerSpecs;
+import io.rvi.bench.internal.input.UserPaths;
 import io.rvi.bench.lab.ServerProcess;
+import io.rvi.spi.StartException;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -12,7 +17,7 @@ final class NodeCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "FILE",
       description =
-          "JSON file describing the node: backend, cluster, id, listen, peers, dataDir, ...")
+          "JSON or YAML file describing the node: backend, cluster, id, listen, peers, ...")
   private Path spec = Path.of("");
 
   private final Context context;
@@ -23,6 +28,28 @@ final class NodeCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    return new ServerProcess(System.in, context.terminal().out()).runNode(spec);
+    return process(context, ServerSpecs::node).runNode(spec);
+  }
+
+  /** One of the methods of {@link ServerSpecs}. */
+  interface SpecKind {
+    String read(Path file, String home, Consumer<String> notes);
+  }
+
+  /** A process that reports an invalid spec in its one JSON line, like any failure to start. */
+  static ServerProcess process(Context context, SpecKind kind) {
+    Terminal terminal = context.terminal();
+    String home = UserPaths.home(context.environment());
+    return new ServerProcess(
+        System.in,
+        terminal.out(),
+        file -> {
+          try {
+            return kind.read(file, home, note -> terminal.say("note: " + note));
+          } catch (ConfigException e) {
+            throw new StartException(
+                StartException.Kind.CONFIGURATION, String.join(" | ", e.problems()), e);
+          }
+        });
   }
 }

@@ -1,5 +1,6 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.config.ConfigFile;
 import io.rvi.bench.config.ParitySheet;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.experiment.Findings;
@@ -41,13 +42,13 @@ final class RunSession {
 
   private final Context context;
   private final RunConfig config;
-  private final @Nullable Path file;
+  private final @Nullable ConfigFile file;
   private final ParitySheet parity;
   private final PlannedRun planned;
   private final WorkPlace workPlace;
   private @Nullable Path bundle;
 
-  RunSession(Context context, RunConfig config, @Nullable Path file) {
+  RunSession(Context context, RunConfig config, @Nullable ConfigFile file) {
     this.context = context;
     this.config = config;
     this.file = file;

@@ -1,6 +1,6 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.lab.ServerProcess;
+import io.rvi.bench.internal.input.ServerSpecs;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -12,7 +12,7 @@ final class ZooKeeperCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "FILE",
       description =
-          "JSON file describing the server: id, client, quorum, election, tickMs, dataDir.")
+          "JSON or YAML file describing the server: id, client, quorum, election, tickMs, dataDir.")
   private Path spec = Path.of("");
 
   private final Context context;
@@ -23,6 +23,6 @@ final class ZooKeeperCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    return new ServerProcess(System.in, context.terminal().out()).runZooKeeper(spec);
+    return NodeCommand.process(context, ServerSpecs::zooKeeper).runZooKeeper(spec);
   }
 }

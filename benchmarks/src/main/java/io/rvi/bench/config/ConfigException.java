@@ -1,8 +1,12 @@
 package io.rvi.bench.config;
 
+import io.rvi.bench.internal.input.Problems;
+import java.util.List;
+import java.util.stream.Collectors;
+
 /**
- * A configuration that cannot be used. Its message is one line that names the key, where its value
- * came from, and what to do.
+ * A configuration that cannot be used. Its message has one line per problem, which names the key,
+ * where its value came from, and what to do.
  */
 public final class ConfigException extends RuntimeException {
   /**
@@ -11,6 +15,20 @@ public final class ConfigException extends RuntimeException {
    * @param message one line: key, origin, what is wrong, what is expected
    */
   public ConfigException(String message) {
-    super(message);
+    this(List.of(message));
+  }
+
+  private ConfigException(List<String> problems) {
+    super(problems.stream().map(Problems::oneLine).collect(Collectors.joining("\n")));
+  }
+
+  /** An exception for several problems. */
+  public static ConfigException of(List<String> problems) {
+    return new ConfigException(problems);
+  }
+
+  /** The lines of the message. */
+  public List<String> problems() {
+    return String.valueOf(getMessage()).lines().toList();
   }
 }

@@ -2,9 +2,18 @@ package io.rvi.bench.config;
 
 import io.rvi.bench.config.Origin.Kind;
 import io.rvi.bench.internal.backend.BackendPath;
+import io.rvi.bench.internal.input.GivenValues;
+import io.rvi.bench.internal.input.GivenValues.Sourced;
+import io.rvi.bench.internal.input.Input;
+import io.rvi.bench.internal.input.KeyNames;
+import io.rvi.bench.internal.input.Problems;
+import io.rvi.bench.internal.input.UserPaths;
+import io.rvi.bench.internal.input.YamlNode;
+import io.rvi.spi.CommonSettings;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.Setting;
-import io.rvi.spi.SettingException;
+import io.rvi.spi.SettingType;
+import io.rvi.spi.Settings;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.util.ArrayList;
@@ -12,165 +21,159 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** Lays the sources over each other: for each key the strongest text and its origin. */
 final class ConfigLayers {
-  /** A text and where it came from. */
-  record Sourced(String text, Origin origin) {}
+  /** The settings that a run sets once for all backends; {@code flush} is an axis instead. */
+  static final List<Setting<?>> COMMON = withoutFlush(CommonSettings.all());
 
-  private final KnownKeys known;
+  private static final String KEY_ADVICE = "\"rvi config\" lists the keys";
+  private static final Origin DEFAULT = new Origin(Kind.DEFAULT, "");
+
+  private final KeyNames names = new KeyNames().add("", RunKeys.all()).add("", COMMON);
+  private final Set<String> backends = new TreeSet<>();
   private final Map<String, Sourced> given = new LinkedHashMap<>();
+  private final String home;
 
-  /** Loads {@code backendPath} first, because its backends add keys. */
-  ConfigLayers(Collection<LogBackend> backends, ConfigSources sources) {
-    Map<String, Sourced> users = new LinkedHashMap<>();
-    if (sources.file() != null) {
-      Origin origin = new Origin(Kind.FILE, sources.file().toString());
-      new YamlLayer(sources.file())
-          .texts()
-          .forEach((key, text) -> users.put(key, new Sourced(text, origin)));
+  /** Reports unknown keys and invalid values to {@code problems}, and leaves them out. */
+  ConfigLayers(
+      Collection<LogBackend> builtIn,
+      ConfigSources sources,
+      @Nullable ConfigFile file,
+      Problems problems) {
+    home = UserPaths.home(sources.environment());
+    List<Input> inputs = inputs(sources, file, problems);
+    loadBackends(inputs, problems);
+    for (LogBackend backend : BackendPath.addTo(builtIn)) {
+      backends.add(backend.name());
+      names.add(backend.name() + ".", withoutFlush(backend.settings()));
     }
-    Map<String, Sourced> properties = new LinkedHashMap<>();
-    sources.properties().forEach(property -> readProperty(property, properties));
-    String path = RunKeys.BACKEND_PATH.key();
-    String name = KnownKeys.variable(path);
-    Optional.ofNullable(sources.environment().get(name))
-        .ifPresent(text -> users.put(path, new Sourced(text, new Origin(Kind.ENVIRONMENT, name))));
-    Sourced unset = new Sourced(RunKeys.NO_PATH, new Origin(Kind.DEFAULT, ""));
-    loadBackends(properties.getOrDefault(path, users.getOrDefault(path, unset)));
-    this.known = new KnownKeys(BackendPath.addTo(backends));
-    new TreeMap<>(sources.environment())
-        .forEach((variable, text) -> readVariable(variable, text, users));
-    users.putAll(properties);
-    users.forEach((key, sourced) -> checkKey(key, sourced.origin()));
-    Preset preset = preset(users);
-    preset
-        .texts()
-        .forEach(
-            (key, text) ->
-                given.put(key, new Sourced(text, new Origin(Kind.PRESET, preset.label()))));
-    if (users.containsKey(RunKeys.WARMUP.key())) {
+    // A backend's block whose keys are all commented out.
+    inputs.removeIf(
+        input ->
+            backends.contains(SettingType.NAME.parse(input.key()))
+                && input.value() instanceof YamlNode.Empty);
+    given.putAll(new GivenValues(names, inputs, problems, KEY_ADVICE).values());
+    Preset preset = value(RunKeys.PRESET);
+    Map<String, String> presets = new TreeMap<>(preset.texts());
+    if (isUsers(RunKeys.WARMUP)) {
       // The user's warm-up length wins over the preset's automatic warm-up.
-      given.remove(RunKeys.WARMUP_MAX.key());
+      presets.remove(RunKeys.WARMUP_MAX.key());
     }
-    given.putAll(users);
+    Origin origin = new Origin(Kind.PRESET, preset.label());
+    presets.forEach((key, text) -> given.putIfAbsent(key, new Sourced(text, origin)));
   }
 
-  private static void loadBackends(Sourced path) {
-    String key = RunKeys.BACKEND_PATH.key();
-    List<String> paths = parse(RunKeys.BACKEND_PATH, key, path);
+  private static List<Setting<?>> withoutFlush(List<Setting<?>> settings) {
+    return settings.stream().filter(one -> !one.key().equals(CommonSettings.FLUSH.key())).toList();
+  }
+
+  /** Weakest first. */
+  private static List<Input> inputs(
+      ConfigSources sources, @Nullable ConfigFile file, Problems problems) {
+    List<Input> inputs = new ArrayList<>(file == null ? List.of() : Input.of(file));
+    new TreeMap<>(sources.environment())
+        .forEach(
+            (variable, text) -> {
+              if (variable.startsWith(KeyNames.VARIABLE_PREFIX)) {
+                inputs.add(new Input(variable, text, new Origin(Kind.ENVIRONMENT, variable)));
+              }
+            });
+    for (String property : sources.properties()) {
+      String[] parts = property.split("=", 2);
+      if (parts.length < 2 || parts[0].isBlank()) {
+        problems.add("command line -P " + property + ": expected key=value, as in -P backend=isr");
+      } else {
+        Origin origin = new Origin(Kind.COMMAND_LINE, "-P");
+        inputs.add(new Input(parts[0].strip(), parts[1].strip(), origin));
+      }
+    }
+    return inputs;
+  }
+
+  /** {@code backendPath} is read first, because its backends add keys. */
+  private void loadBackends(List<Input> inputs, Problems problems) {
+    KeyNames only = new KeyNames().add("", List.of(RunKeys.BACKEND_PATH));
+    List<Input> own = inputs.stream().filter(input -> only.find(input.key()).isPresent()).toList();
+    given.putAll(new GivenValues(only, own, problems, KEY_ADVICE).values());
+    List<String> paths = value(RunKeys.BACKEND_PATH).stream().map(this::expand).toList();
     try {
       BackendPath.use(paths.equals(List.of(RunKeys.NO_PATH)) ? List.of() : paths);
     } catch (IOException | InvalidPathException e) {
-      throw new ConfigException(at(key, path.origin()) + e.getMessage());
+      throw new ConfigException(at(RunKeys.BACKEND_PATH.key()) + e.getMessage());
     }
   }
 
-  KnownKeys known() {
-    return known;
+  String expand(String path) {
+    return UserPaths.expand(path, home);
   }
 
-  private Preset preset(Map<String, Sourced> users) {
-    Sourced chosen = users.get(RunKeys.PRESET.key());
-    if (chosen == null) {
-      return RunKeys.PRESET.parse(RunKeys.PRESET.defaultText());
-    }
-    return parse(RunKeys.PRESET, RunKeys.PRESET.key(), chosen);
+  /** The names of all backends, selected or not. */
+  Set<String> backends() {
+    return backends;
   }
 
-  private void readVariable(String variable, String text, Map<String, Sourced> users) {
-    if (!variable.startsWith(KnownKeys.VARIABLE_PREFIX)) {
-      return;
-    }
-    String key =
-        known
-            .keyOfVariable(variable)
-            .orElseThrow(
-                () ->
-                    new ConfigException(
-                        "environment "
-                            + variable
-                            + ": no such key"
-                            + known.variableSuggestion(variable)));
-    users.put(key, new Sourced(text, new Origin(Kind.ENVIRONMENT, variable)));
-  }
-
-  private static void readProperty(String property, Map<String, Sourced> users) {
-    int equals = property.indexOf('=');
-    if (equals < 1) {
-      throw new ConfigException(
-          "command line -P " + property + ": expected key=value, as in -P backend=isr");
-    }
-    Origin origin = new Origin(Kind.COMMAND_LINE, "-P");
-    String key = property.substring(0, equals).strip();
-    users.put(key, new Sourced(property.substring(equals + 1).strip(), origin));
-  }
-
-  private void checkKey(String key, Origin origin) {
-    if (known.find(key).isEmpty()) {
-      throw new ConfigException(at(key, origin) + "no such key" + known.suggestion(key));
+  void checkBackends(Problems problems) {
+    for (String name : value(RunKeys.BACKEND)) {
+      if (!backends.contains(name)) {
+        String complaint = "no backend \"" + name + "\"" + Settings.suggestion(name, backends);
+        problems.add(at(RunKeys.BACKEND.key()) + complaint);
+      }
     }
   }
 
-  /** The text of a key, whoever set it, or else its default. */
-  Sourced sourced(String key, Setting<?> setting) {
-    return given.getOrDefault(
-        key, new Sourced(setting.defaultText(), new Origin(Kind.DEFAULT, "")));
+  private Sourced sourced(String key, Setting<?> setting) {
+    return given.getOrDefault(key, new Sourced(setting.defaultText(), DEFAULT));
   }
 
   <T> T value(Setting<T> setting) {
-    return parse(setting, setting.key(), sourced(setting.key(), setting));
+    return setting.parse(sourced(setting.key(), setting).text());
+  }
+
+  Origin origin(String key) {
+    return given.getOrDefault(key, new Sourced("", DEFAULT)).origin();
+  }
+
+  /** How a message names a key and where its text came from. */
+  String at(String key) {
+    return Problems.at(key, origin(key));
   }
 
   boolean isUsers(Setting<?> setting) {
-    return sourced(setting.key(), setting).origin().isUsers();
+    return origin(setting.key()).isUsers();
   }
 
   /** The texts that were set for one backend: those common to all, then its own. */
   Map<String, String> textsOf(String backend) {
     Map<String, String> texts = new TreeMap<>();
-    for (Setting<?> setting : KnownKeys.commonSettings()) {
-      put(setting.key(), setting.key(), setting, texts);
-    }
-    String prefix = backend + ".";
-    known
+    names
         .all()
         .forEach(
             (key, setting) -> {
-              if (key.startsWith(prefix)) {
-                put(key, key.substring(prefix.length()), setting, texts);
+              boolean common = COMMON.contains(setting) && key.equals(setting.key());
+              if (given.containsKey(key) && (common || key.equals(backend + "." + setting.key()))) {
+                texts.put(setting.key(), sourced(key, setting).text());
               }
             });
     return texts;
   }
 
-  private void put(String key, String plainKey, Setting<?> setting, Map<String, String> texts) {
-    Sourced sourced = given.get(key);
-    if (sourced != null) {
-      parse(setting, key, sourced);
-      texts.put(plainKey, sourced.text());
-    }
-  }
-
-  /** Keys that the user set for a backend. */
-  List<String> usersKeysOf(String backend) {
+  /** The keys that the user or the preset set for one backend alone. */
+  List<String> keysOf(String backend) {
     return given.keySet().stream().filter(key -> key.startsWith(backend + ".")).toList();
   }
 
-  List<Assignment> assignments(List<String> backends) {
+  List<Assignment> assignments(Collection<String> selected) {
     List<Assignment> assignments = new ArrayList<>();
-    known
+    names
         .all()
         .forEach(
             (key, setting) -> {
-              int dot = key.indexOf('.');
-              boolean foreign =
-                  dot > 0
-                      && known.backends().contains(key.substring(0, dot))
-                      && !backends.contains(key.substring(0, dot));
-              if (!foreign && isShown(key, dot)) {
+              if (key.equals(setting.key()) || isShown(key, setting, selected)) {
                 Sourced sourced = sourced(key, setting);
                 assignments.add(
                     new Assignment(key, sourced.text(), sourced.origin(), setting.meaning()));
@@ -179,25 +182,10 @@ final class ConfigLayers {
     return assignments;
   }
 
-  /** A backend's copy of a common key is shown where it was set; else the common one says it. */
-  private boolean isShown(String key, int dot) {
-    boolean copy =
-        dot > 0
-            && KnownKeys.commonSettings().stream()
-                .anyMatch(setting -> setting.key().equals(key.substring(dot + 1)));
-    return !copy || given.containsKey(key);
-  }
-
-  private static <T> T parse(Setting<T> setting, String key, Sourced sourced) {
-    try {
-      return setting.parse(sourced.text());
-    } catch (SettingException e) {
-      throw new ConfigException(at(key, sourced.origin()) + e.complaint());
-    }
-  }
-
-  /** How a message names a key and where its text came from. */
-  static String at(String key, Origin origin) {
-    return origin.kind() == Kind.DEFAULT ? key + ": " : key + " (" + origin + "): ";
+  /** A selected backend's copy of a common key is shown only if it was set. */
+  private boolean isShown(String key, Setting<?> setting, Collection<String> selected) {
+    boolean copy = COMMON.stream().anyMatch(common -> common.key().equals(setting.key()));
+    return selected.contains(key.substring(0, key.indexOf('.')))
+        && (!copy || given.containsKey(key));
   }
 }

@@ -19,4 +19,8 @@ public record ConfigSources(
     environment = Map.copyOf(environment);
     properties = List.copyOf(properties);
   }
+
+  @Nullable ConfigFile readFile() {
+    return file == null ? null : ConfigFile.read(file);
+  }
 }

@@ -1,8 +1,9 @@
 package io.rvi.bench.config;
 
+import io.rvi.bench.internal.input.Problems;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.Setting;
-import io.rvi.spi.Settings;
+import io.rvi.spi.SettingType;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -18,7 +19,6 @@ import java.util.function.Function;
  * user did not set leaves the benchmark's default alone, and an explicit {@code -p} wins.
  */
 public final class JmhParameters {
-  private final KnownKeys known;
   private final ConfigLayers layers;
   private final Function<String, Collection<String>> explicit;
   private final Map<String, List<String>> values = new TreeMap<>();
@@ -34,8 +34,12 @@ public final class JmhParameters {
       Collection<LogBackend> backends,
       ConfigSources sources,
       Function<String, Collection<String>> explicit) {
-    this.layers = new ConfigLayers(backends, sources);
-    this.known = layers.known();
+    Problems problems = new Problems();
+    this.layers = new ConfigLayers(backends, sources, sources.readFile(), problems);
+    if (explicit.apply("backend").isEmpty()) {
+      layers.checkBackends(problems);
+    }
+    problems.throwIfAny();
     used.add(RunKeys.BACKEND_PATH.key());
     this.explicit = explicit;
     map("backend", RunKeys.BACKEND, names -> names);
@@ -43,20 +47,20 @@ public final class JmhParameters {
     map("flush", RunKeys.FLUSH, JmhParameters::texts);
     map("recordBytes", RunKeys.RECORD_BYTES, bytes -> texts(List.of(bytes)));
     map("topology", RunKeys.TOPOLOGY, topology -> texts(List.of(topology)));
-    map("dataDir", RunKeys.WORK, List::of);
+    map("dataDir", RunKeys.WORK, work -> List.of(layers.expand(work)));
     mapSettings();
   }
 
-  /** The values to run with, by parameter; they already include explicit settings. */
+  /** The configured values by parameter; explicit settings go after the configured ones. */
   public Map<String, List<String>> values() {
     return Map.copyOf(values);
   }
 
   /** One warning for each key that the user set and that does not take full effect. */
   public List<String> warnings() {
-    return layers.assignments(List.copyOf(known.backends())).stream()
+    return layers.assignments(layers.backends()).stream()
         .filter(given -> given.origin().isUsers() && !used.contains(given.key()))
-        .map(given -> ConfigLayers.at(given.key(), given.origin()) + whyUnused(given.key()))
+        .map(given -> layers.at(given.key()) + whyUnused(given.key()))
         .toList();
   }
 
@@ -64,7 +68,7 @@ public final class JmhParameters {
     if (key.equals(RunKeys.PRESET.key())) {
       return "JMH uses only the preset's backend settings";
     }
-    return known.backends().stream().anyMatch(backend -> key.startsWith(backend + "."))
+    return layers.backends().stream().anyMatch(backend -> key.startsWith(backend + "."))
         ? "not used, because that backend is not selected"
         : "not used by JMH; -lp lists the parameters that -p can set";
   }
@@ -81,34 +85,21 @@ public final class JmhParameters {
   }
 
   private Collection<String> backends() {
-    if (!explicit.apply("backend").isEmpty()) {
-      return explicit.apply("backend");
-    }
-    List<String> names = layers.value(RunKeys.BACKEND);
-    for (String name : names) {
-      if (!known.backends().contains(name)) {
-        String at = ConfigLayers.at("backend", layers.sourced("backend", RunKeys.BACKEND).origin());
-        throw new ConfigException(
-            at + "no backend \"" + name + "\"" + Settings.suggestion(name, known.backends()));
-      }
-    }
-    return names;
+    return explicit.apply("backend").isEmpty()
+        ? layers.value(RunKeys.BACKEND)
+        : explicit.apply("backend").stream().map(SettingType.NAME::parse).toList();
   }
 
   /** JMH crosses all parameters, so a single value carries the settings of every backend. */
   private void mapSettings() {
-    KnownKeys.commonSettings().forEach(setting -> used.add(setting.key()));
+    ConfigLayers.COMMON.forEach(setting -> used.add(setting.key()));
     List<String> settings = new ArrayList<>();
     for (String backend : backends()) {
-      used.addAll(layers.usersKeysOf(backend));
+      used.addAll(layers.keysOf(backend));
       layers.textsOf(backend).forEach((key, text) -> settings.add(setting(backend, key, text)));
     }
     if (!settings.isEmpty()) {
-      String configured = String.join(";", settings);
-      // The last value of a key wins.
-      List<String> merged =
-          explicit.apply("settings").stream().map(own -> configured + ";" + own).toList();
-      values.put("settings", merged.isEmpty() ? List.of(configured) : merged);
+      values.put("settings", List.of(String.join(";", settings)));
     }
   }
 

@@ -85,8 +85,7 @@ public record ParitySheet(List<Row> rows) {
       }
     }
     boolean hasOwnJvm = config.topology() == Topology.PROCESSES;
-    rows.add(
-        same("heap", stated.keySet(), hasOwnJvm ? config.nodeHeapBytes() + "B a node" : "shared"));
+    rows.add(same("heap", stated.keySet(), hasOwnJvm ? config.heapBytes() + "B a node" : "shared"));
     rows.add(
         same(
             "collector",

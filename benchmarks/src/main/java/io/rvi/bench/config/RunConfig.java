@@ -1,5 +1,6 @@
 package io.rvi.bench.config;
 
+import io.rvi.bench.internal.input.Problems;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.lab.fault.FaultSchedule;
 import io.rvi.spi.Setting;
@@ -22,7 +23,7 @@ import java.util.TreeMap;
  * @param experiments which experiments are made, and how much of each
  * @param topology where nodes live
  * @param zookeeper connect string of an existing ensemble, or {@link RunKeys#OWN_ZOOKEEPER}
- * @param nodeHeapBytes heap of each node's JVM, where it has one of its own
+ * @param nodeHeapBytes {@link #heapBytes}, capped at {@link Integer#MAX_VALUE}
  * @param optimizingCompiler whether such JVMs under load compile with C2 too
  * @param jmh whether JMH drives a closed-loop append of each backend too
  * @param faults what happens to a fresh cluster of each cell under a load of its own; may be empty
@@ -83,6 +84,13 @@ public record RunConfig(
     return healed.compareTo(load.duration()) < 0 ? load.duration() : healed;
   }
 
+  /** The heap of each node's JVM, where it has one of its own. */
+  public long heapBytes() {
+    return nodeHeapBytes < Integer.MAX_VALUE
+        ? nodeHeapBytes
+        : Math.max(nodeHeapBytes, value(RunKeys.NODE_HEAP));
+  }
+
   /** Whether the run starts ZooKeeper itself, where a backend needs it. */
   public boolean ownsZooKeeper() {
     return zookeeper.equals(RunKeys.OWN_ZOOKEEPER);
@@ -95,9 +103,12 @@ public record RunConfig(
 
   /** An error that names a key and where its value came from. */
   public ConfigException refusal(Setting<?> key, String complaint) {
-    Origin origin =
-        assignment(key).map(Assignment::origin).orElse(new Origin(Origin.Kind.DEFAULT, ""));
-    return new ConfigException(ConfigLayers.at(key.key(), origin) + complaint);
+    return new ConfigException(Problems.at(key.key(), origin(key)) + complaint);
+  }
+
+  /** Where the value of a run key came from. */
+  public Origin origin(Setting<?> key) {
+    return assignment(key).map(Assignment::origin).orElse(new Origin(Origin.Kind.DEFAULT, ""));
   }
 
   private Optional<Assignment> assignment(Setting<?> key) {

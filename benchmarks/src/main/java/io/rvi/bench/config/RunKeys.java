@@ -3,6 +3,7 @@ package io.rvi.bench.config;
 import io.rvi.api.Flush;
 import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.internal.engine.KeyChecks;
+import io.rvi.bench.internal.input.UserPaths;
 import io.rvi.bench.lab.Topology;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Endpoint;
@@ -35,7 +36,7 @@ public final class RunKeys {
   static final Setting<List<String>> BACKEND =
       new Setting<>(
           "backend",
-          KeyChecks.listOf(SettingType.TEXT),
+          KeyChecks.listOf(SettingType.NAME),
           "isr, raft",
           "Backends to run, at most six.",
           // Charts have six distinguishable styles.
@@ -54,7 +55,7 @@ public final class RunKeys {
   static final Setting<List<String>> ALLOW =
       new Setting<>(
           "allow",
-          KeyChecks.listOf(SettingType.TEXT),
+          KeyChecks.listOf(new SettingType<>("a name", RunKeys::parityKey, key -> key)),
           NOTHING,
           "Settings that may differ between backends, such as linger. An allowed"
               + " difference marks the run DEGRADED; any other is an error.",
@@ -156,13 +157,13 @@ public final class RunKeys {
           "ZooKeeper ensemble as host:port[,host:port][/chroot], or own to start one for the run.",
           RunKeys::complainOfZooKeeper);
 
-  static final Setting<Integer> NODE_HEAP =
+  static final Setting<Long> NODE_HEAP =
       new Setting<>(
           "nodeHeap",
-          SettingType.BYTES,
+          SettingType.LARGE_BYTES,
           "512MiB",
           "Heap size of each node process.",
-          value -> value < 64 << 20 ? "must be at least 64MiB" : "");
+          value -> value < 64 << 20 || value > 1L << 40 ? "must be 64MiB to 1TiB" : "");
 
   static final Setting<Boolean> OPTIMIZING_COMPILER =
       Setting.of(
@@ -175,20 +176,13 @@ public final class RunKeys {
       Setting.of("seed", SettingType.LONG, "1", "Seed for all random choices.");
 
   static final Setting<String> OUTPUT =
-      new Setting<>(
-          "output",
-          SettingType.TEXT,
-          "results",
-          "Directory for result bundles.",
-          value -> value.isBlank() ? "must name a directory" : "");
+      UserPaths.directory("output", "results", "Directory for result bundles.");
 
   static final Setting<String> WORK =
-      new Setting<>(
+      UserPaths.directory(
           "work",
-          SettingType.TEXT,
           "results/work.tmp",
-          "Directory for node data during a run. Put it on the disk you want to measure.",
-          value -> value.isBlank() ? "must name a directory" : "");
+          "Directory for node data during a run. Put it on the disk you want to measure.");
 
   private RunKeys() {}
 
@@ -206,6 +200,14 @@ public final class RunKeys {
   /** Whether a key's value is a path of the machine. */
   public static boolean isPath(String key) {
     return key.equals(OUTPUT.key()) || key.equals(WORK.key()) || key.equals(BACKEND_PATH.key());
+  }
+
+  private static String parityKey(String typed) {
+    return Arrays.stream(ParityItem.values())
+        .map(ParityItem::key)
+        .filter(typed::equalsIgnoreCase)
+        .findFirst()
+        .orElse(SettingType.NAME.parse(typed));
   }
 
   private static String complainOfAllowed(List<String> items) {

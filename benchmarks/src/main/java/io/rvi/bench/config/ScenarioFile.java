@@ -1,6 +1,10 @@
 package io.rvi.bench.config;
 
 import io.rvi.bench.internal.engine.KeyChecks;
+import io.rvi.bench.internal.input.GivenValues;
+import io.rvi.bench.internal.input.Input;
+import io.rvi.bench.internal.input.KeyNames;
+import io.rvi.bench.internal.input.Problems;
 import io.rvi.bench.model.Delay;
 import io.rvi.bench.model.Scenario;
 import io.rvi.spi.Setting;
@@ -11,11 +15,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * The conditions of a prediction, as a YAML file has them.
@@ -35,9 +41,6 @@ public record ScenarioFile(
   /** {@code linkRtt.p99.9} and the like. */
   private static final Pattern QUANTILE = Pattern.compile("(linkRtt|fsync)\\.p(\\d+(?:\\.\\d+)?)");
 
-  private static final SettingType<Double> NUMBER =
-      new SettingType<>("a number, such as 0.6", Double::valueOf, String::valueOf);
-
   private static final Setting<List<Integer>> REPLICAS =
       new Setting<>(
           "replicas",
@@ -49,7 +52,7 @@ public record ScenarioFile(
   private static final Setting<String> MIN_IN_SYNC =
       new Setting<>(
           "minInSync",
-          SettingType.TEXT,
+          SettingType.NAME,
           "1",
           "min.insync.replicas of ISR: a number, or majority.",
           text ->
@@ -73,10 +76,10 @@ public record ScenarioFile(
       duration("clientRtt", "200us", "Round trip between client and leader.");
   private static final Setting<Duration> SERVICE =
       duration("leaderService", "50us", "The leader's processing time per record.");
-  private static final Setting<Integer> LINK_RATE =
+  private static final Setting<Long> LINK_RATE =
       new Setting<>(
           "linkBytesPerSecond",
-          SettingType.BYTES,
+          SettingType.LARGE_BYTES,
           "1GiB",
           "Bytes a second of the leader's outgoing link.",
           value -> value < 1 ? "must be at least 1B" : "");
@@ -127,12 +130,40 @@ public record ScenarioFile(
    * @throws ConfigException naming the file, the key and what to do
    */
   public static ScenarioFile read(Path file) {
-    Map<String, String> texts = new TreeMap<>(new YamlLayer(file).texts());
+    List<Input> inputs =
+        Input.of(ConfigFile.read(file)).stream().map(ScenarioFile::withDelayKey).toList();
+    List<Setting<?>> quantiles =
+        inputs.stream()
+            .map(Input::key)
+            .filter(QUANTILE.asMatchPredicate())
+            .distinct()
+            .<Setting<?>>map(key -> duration(key, "1ms", ""))
+            .toList();
+    Problems problems = new Problems();
+    String known = KEYS.stream().map(Setting::key).collect(Collectors.joining(", ", "known: ", ""));
+    GivenValues given =
+        new GivenValues(new KeyNames().add("", KEYS).add("", quantiles), inputs, problems, known);
+    problems.throwIfAny();
     try {
-      return of(texts);
+      return of(given.texts());
     } catch (SettingException e) {
-      throw new ConfigException("file " + file + ": " + e.key() + ": " + e.complaint());
+      Origin origin =
+          given.values().entrySet().stream()
+              .filter(entry -> entry.getKey().startsWith(e.key()))
+              .map(entry -> entry.getValue().origin())
+              .findFirst()
+              .orElse(new Origin(Origin.Kind.FILE, file.toString()));
+      throw new ConfigException(Problems.at(e.key(), origin) + e.complaint());
     }
+  }
+
+  /** A delay given as one value is its median, and so a constant. */
+  private static Input withDelayKey(Input input) {
+    String key = input.key().toLowerCase(Locale.ROOT).replaceFirst("^link[-_]?rtt", "linkRtt");
+    if (key.equals("linkRtt") || key.equals("fsync")) {
+      return input.withKey(key + ".median");
+    }
+    return QUANTILE.matcher(key).matches() ? input.withKey(key) : input;
   }
 
   private static ScenarioFile of(Map<String, String> texts) {
@@ -155,7 +186,7 @@ public record ScenarioFile(
                 seconds(given, CLIENT_RTT),
                 seconds(given, SERVICE),
                 delay("linkRtt", given, texts),
-                given.get(LINK_RATE),
+                given.get(LINK_RATE).doubleValue(),
                 delay("fsync", given, texts),
                 given.get(PIPELINED)),
             failures(given));
@@ -255,7 +286,7 @@ public record ScenarioFile(
       String key, String text, String meaning, double least, double most) {
     return new Setting<>(
         key,
-        NUMBER,
+        SettingType.DECIMAL,
         text,
         meaning,
         value -> value >= least && value <= most ? "" : "must be " + least + " to " + most);

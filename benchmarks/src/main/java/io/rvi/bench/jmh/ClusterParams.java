@@ -57,11 +57,11 @@ public class ClusterParams {
         SettingType.oneOf(Flush.class).parse(flush),
         recordBytes,
         SettingType.oneOf(Topology.class).parse(topology),
-        given(),
+        settingsOf(backend, settings),
         crashes);
   }
 
-  private Map<String, String> given() {
+  static Map<String, String> settingsOf(String backend, String settings) {
     Map<String, String> given = new TreeMap<>();
     for (String setting : settings.split(SETTING_END, -1)) {
       int equals = setting.indexOf('=');

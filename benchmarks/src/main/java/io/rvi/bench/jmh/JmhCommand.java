@@ -1,16 +1,19 @@
 package io.rvi.bench.jmh;
 
+import io.rvi.bench.config.ConfigException;
+import io.rvi.bench.internal.input.Problems;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import org.openjdk.jmh.Main;
 import org.openjdk.jmh.results.RunResult;
-import org.openjdk.jmh.runner.NoBenchmarksException;
+import org.openjdk.jmh.runner.ProfilersFailedException;
 import org.openjdk.jmh.runner.Runner;
 import org.openjdk.jmh.runner.RunnerException;
 import org.openjdk.jmh.runner.options.CommandLineOptionException;
@@ -18,10 +21,11 @@ import org.openjdk.jmh.runner.options.VerboseMode;
 
 /** JMH's command line, extended by configuration files and a summary of the results. */
 public final class JmhCommand {
-  /** JMH's exit code for a failed benchmark or an option that it cannot parse. */
+  /** JMH's exit code for a failed benchmark. */
   private static final int FAILED = 1;
 
   private static final int USAGE = 2;
+  private static final int MACHINE = 6;
 
   private static final String HELP =
       """
@@ -43,52 +47,79 @@ public final class JmhCommand {
   /**
    * Runs JMH and returns the exit code.
    *
-   * @throws io.rvi.bench.config.ConfigException when the file or a variable is invalid
+   * @throws ConfigException when the file or a variable is invalid
    */
   public int run(List<String> arguments, Map<String, String> environment) throws IOException {
     List<String> forJmh = new ArrayList<>(arguments);
     Path file = JmhOptions.removeFile(forJmh);
-    Optional<String> complaint = MisspelledOption.in(forJmh);
-    if (complaint.isPresent()) {
-      err.println("error: " + complaint.get());
-      return USAGE;
-    }
+    JmhOptions options;
     try {
-      JmhOptions options = new JmhOptions(forJmh);
-      if (options.shouldHelp()) {
-        options.showHelp();
-        out.print(HELP);
-      } else if (options.shouldList()
-          || options.shouldListProfilers()
-          || options.shouldListResultFormats()) {
-        Main.main(forJmh.toArray(String[]::new));
-      } else {
-        List<String> warnings = new ArrayList<>(options.configure(file, environment));
-        warnings.addAll(MisspelledOption.unused(options));
-        execute(options, warnings);
-      }
-      return 0;
-    } catch (CommandLineOptionException e) {
-      err.println("error: " + e.getMessage() + "; -h lists the options");
-    } catch (NoBenchmarksException e) {
-      err.println("error: no benchmark is selected; -l lists them");
-    } catch (RunnerException e) {
-      e.printStackTrace(err);
+      options = new JmhOptions(forJmh);
+    } catch (CommandLineOptionException | IllegalArgumentException | IllegalStateException e) {
+      String message =
+          String.valueOf(e.getMessage())
+              .replaceAll("\\s+", " ")
+              .replaceFirst("No enum constant \\S*\\.", "unknown value ");
+      return fail(USAGE, message + "; -h lists the options");
     }
-    return FAILED;
+    if (options.shouldHelp()) {
+      options.showHelp();
+      out.print(HELP);
+      return 0;
+    }
+    boolean lists =
+        options.shouldList() || options.shouldListProfilers() || options.shouldListResultFormats();
+    List<String> warnings =
+        new ArrayList<>(lists ? List.of() : options.configure(file, environment));
+    try {
+      Selection selection = new Selection(options);
+      if (lists) {
+        Main.main(forJmh.toArray(String[]::new));
+        return 0;
+      }
+      warnings.addAll(Preflight.prepare(options, selection));
+      return execute(options, warnings);
+    } catch (ConfigException e) {
+      e.problems().forEach(problem -> err.println("error: " + problem));
+      return USAGE;
+    } catch (ProfilersFailedException e) {
+      return fail(USAGE, "-prof: " + cause(e) + "; -lprof lists the profilers");
+    } catch (RunnerException e) {
+      return fail(FAILED, cause(e));
+    }
   }
 
-  private void execute(JmhOptions options, List<String> warnings) throws RunnerException {
+  private int execute(JmhOptions options, List<String> warnings)
+      throws RunnerException, IOException {
     warnings.forEach(warning -> err.println("warning: " + warning));
     if (options.shouldListWithParams()) {
       new Runner(options).listWithParams(options);
-      return;
+      return 0;
     }
+    Preflight.checkPaths(options);
     Collection<RunResult> results = new Runner(options).run();
     if (options.verbosity().orElse(VerboseMode.NORMAL) != VerboseMode.SILENT) {
       SummaryTable.lines(results).forEach(out::println);
       // JMH's output has long since pushed the first copy off the screen.
       warnings.forEach(warning -> out.println("warning: " + warning));
     }
+    // JMH swallows write errors.
+    Path result = Path.of(options.getResult().orElse(""));
+    if (!results.isEmpty() && Files.isRegularFile(result) && Files.size(result) == 0) {
+      return fail(MACHINE, "nothing was written to " + result + "; is the disk full?");
+    }
+    return 0;
+  }
+
+  /** JMH attaches a fork's failure as a suppressed exception, and has logged its stack trace. */
+  private static String cause(Throwable e) {
+    Throwable wrapped = Objects.requireNonNullElse(e.getCause(), e);
+    Throwable first = wrapped.getSuppressed().length > 0 ? wrapped.getSuppressed()[0] : wrapped;
+    return first.toString().lines().findFirst().orElse("");
+  }
+
+  private int fail(int exitCode, String message) {
+    err.println("error: " + Problems.oneLine(message));
+    return exitCode;
   }
 }

@@ -3,6 +3,7 @@ package io.rvi.bench.jmh;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.ConfigSources;
 import io.rvi.bench.config.JmhParameters;
+import io.rvi.bench.internal.input.UserPaths;
 import io.rvi.bench.lab.Lab;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -10,7 +11,11 @@ import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.runner.options.CommandLineOptionException;
 import org.openjdk.jmh.runner.options.CommandLineOptions;
@@ -25,9 +30,18 @@ final class JmhOptions extends CommandLineOptions {
   private static final String WARM_UP_MAX = "warmUpMaxSeconds";
 
   private final TreeMap<String, List<String>> configured = new TreeMap<>();
+  private final TreeSet<String> explicitNames = new TreeSet<>();
+  private String home = "";
 
   JmhOptions(List<String> arguments) throws CommandLineOptionException {
     super(withDefaults(arguments));
+    // JMH does not list the names that it parsed, but it answers for any candidate.
+    for (String argument : arguments) {
+      String name = argument.replaceFirst("^--?p=?", "").split("=", 2)[0];
+      if (!explicit(name).isEmpty()) {
+        explicitNames.add(name);
+      }
+    }
   }
 
   private static String[] withDefaults(List<String> arguments) throws CommandLineOptionException {
@@ -36,7 +50,10 @@ final class JmhOptions extends CommandLineOptions {
     if (!given.shouldFailOnError().hasValue()) {
       all.addAll(List.of("-foe", "true"));
     }
-    if (MisspelledOption.namesNoBenchmark(arguments)) {
+    if (given.getIncludes().isEmpty()
+        && given.getExcludes().isEmpty()
+        && !given.shouldList()
+        && !given.shouldListWithParams()) {
       all.add(0, OpenLoopLatency.class.getSimpleName());
     }
     all.addAll(arguments);
@@ -67,6 +84,7 @@ final class JmhOptions extends CommandLineOptions {
     JmhParameters parameters =
         new JmhParameters(
             Lab.backends(), new ConfigSources(file, environment, List.of()), this::explicit);
+    home = UserPaths.home(environment);
     configured.putAll(parameters.values());
     boolean ownWarmUp = getWarmupIterations().hasValue() || getWarmupTime().hasValue();
     if (ownWarmUp && explicit(WARM_UP_MAX).isEmpty()) {
@@ -74,6 +92,32 @@ final class JmhOptions extends CommandLineOptions {
       configured.put(WARM_UP_MAX, List.of("0"));
     }
     return parameters.warnings();
+  }
+
+  /** Rewrites the values given with {@code -p}; explicit settings follow the configured ones. */
+  void rewrite(String name, UnaryOperator<String> normalize) {
+    if (!explicit(name).isEmpty()) {
+      List<String> before = configured.getOrDefault(name, List.of());
+      String prefix = before.isEmpty() ? "" : before.get(0) + ClusterParams.SETTING_END;
+      configured.put(name, explicit(name).stream().map(normalize).map(prefix::concat).toList());
+    }
+  }
+
+  String home() {
+    return home;
+  }
+
+  /** The names given with {@code -p}. */
+  Set<String> explicitNames() {
+    return explicitNames;
+  }
+
+  /** The files named with {@code -o} and {@code -rff}. */
+  List<Path> outputFiles() {
+    return Stream.of(getOutput(), getResult())
+        .filter(Optional::hasValue)
+        .map(file -> Path.of(file.get()))
+        .toList();
   }
 
   /** The values given with {@code -p}; empty if there are none. */

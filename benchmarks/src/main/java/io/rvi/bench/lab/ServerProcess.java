@@ -43,6 +43,13 @@ public final class ServerProcess {
 
   private final InputStream in;
   private final PrintStream out;
+  private final SpecReader reader;
+
+  /** Reads a spec file. */
+  public interface SpecReader {
+    /** The spec as JSON. */
+    String json(Path file) throws IOException, StartException;
+  }
 
   /**
    * A server process on the given streams.
@@ -51,6 +58,12 @@ public final class ServerProcess {
    * @param out where lines for the starter go, and nothing else
    */
   public ServerProcess(InputStream in, PrintStream out) {
+    this(in, out, Files::readString);
+  }
+
+  /** The same for spec files that the lab did not write. */
+  public ServerProcess(InputStream in, PrintStream out, SpecReader reader) {
+    this.reader = reader;
     this.in = in;
     this.out = out;
   }
@@ -117,9 +130,9 @@ public final class ServerProcess {
         });
   }
 
-  private static <T> T read(Path file, Class<T> type) throws StartException {
+  private <T> T read(Path file, Class<T> type) throws StartException {
     try {
-      return ServerJson.MAPPER.readValue(Files.readString(file), type);
+      return ServerJson.MAPPER.readValue(reader.json(file), type);
     } catch (IOException | JacksonException e) {
       throw new StartException(
           StartException.Kind.CONFIGURATION,

@@ -58,7 +58,7 @@ final class CliTest {
           run -P bakend=memory                            | 3 | did you mean backend?
           run -P backend=memry                            | 3 | did you mean memory?
           run -P backend=memory -P replicas=0             | 3 | replicas
-          run -P backend=memory -P recordBytes=10         | 3 | a size with its unit
+          run -P backend=memory -P recordBytes=10kB       | 3 | a size with its unit
           run -P backend=memory -P duration=fast          | 3 | a duration with its unit
           run --preset quik                               | 3 | smoke, quick
           run -P backend=memory -P flush=fsync            | 3 | one of none, group, each
@@ -82,7 +82,7 @@ final class CliTest {
           plan -P backend=isr -P isr.min.insync.replicas=0  | 3 | must be 1 to
           plan -P backend=isr -P isr.min.insync.replicas=-1 | 3 | must be 1 to
           plan -P backend=raft -P raft.min.insync.replicas=2 | 3 | no such key
-          plan -P backend=raft -P isr.min.insync.replicas=2 | 3 | backend isr is not run
+          plan -P backend=raft -P isr.min.insync.replicas=x | 3 | a whole number
           plan -P backend=isr -P isr.replica.lag.max.ms=5 | 3 | isr.replica.lag.time.max?
           plan -P backend=memory -P duration=10           | 3 | a duration with its unit
           run -P backend=memory -o /proc/nowhere          | 6 | /proc/nowhere

@@ -200,7 +200,7 @@ final class ParityGateTest {
   })
   void shouldRefuseSettingsThatCannotTakeEffect(String key, String value) {
     assertThat(rvi(Map.of(), "plan", "-P", key + "=" + value)).isEqualTo(ExitCode.CONFIGURATION);
-    assertThat(err.toString(UTF_8)).contains(key + ": ");
+    assertThat(err.toString(UTF_8)).containsAnyOf(key + ": ", key + " (command line): ");
   }
 
   @Test

@@ -88,7 +88,9 @@ final class PredictCommandTest {
 
     assertThat(rvi("predict", file.toString())).isEqualTo(ExitCode.CONFIGURATION);
 
-    assertThat(err.toString(UTF_8)).contains("bad.yaml: ", complaint).hasLineCount(1);
+    assertThat(err.toString(UTF_8))
+        .contains(complaint.replaceFirst(": ", " (file " + file + ", line 1): "))
+        .hasLineCount(1);
     assertThat(out.toString(UTF_8)).isEmpty();
   }
 

@@ -122,7 +122,7 @@ final class RunConfigReaderTest {
           - {fault: kill, at: 1s}                 | faults[0] (file       | "for" is missing
           - {fault: kill, at: 1, for: 1s}         | faults[0].at (file    | with its unit
           - {fault: kill, at: 1s, for: 1s, am: x} | faults[0].am (file    | no such key
-          - {fault: kill, at: 1h, for: 9h}        | faults (file          | appends a repetition
+          - {fault: kill, at: 1h, for: 9h}        | faults (file          | appends per repetition
           - kill                                  | faults[0] (file       | expected a map
           """)
   void shouldNameTheFaultAndKeyThatIsWrong(String entry, String key, String complaint) {
@@ -187,12 +187,12 @@ final class RunConfigReaderTest {
           replicas=10                | replicas           | must be 1 to 9
           replicas=three             | replicas           | "three" is not a whole number
           replicas=3,3               | replicas           | contains a duplicate value
-          recordBytes=1024           | recordBytes        | a size with its unit
+          nodeHeap=1024              | nodeHeap           | a size with its unit
           recordBytes=1KB            | recordBytes        | a size with its unit
           recordBytes=2MiB           | recordBytes        | record.bytes.max
           duration=10                | duration           | a duration with its unit
           ratePerSecond=0            | ratePerSecond      | must be 1 to
-          ratePerSecond=1e3          | ratePerSecond      | a whole number
+          ratePerSecond=1.5          | ratePerSecond      | a whole number
           flush=fsync                | flush              | one of none, group, each
           flushReplicas=4            | flushReplicas      | must be among replicas
           topology=hosts             | topology           | embedded, processes
@@ -231,8 +231,8 @@ final class RunConfigReaderTest {
           """
           'backend: isr: raft'                  | not YAML at line 1
           '- isr'                               | expected keys with values
-          'replicas: [1, [2]]'                  | replicas needs a value
-          'replicas:'                           | replicas needs a value
+          'replicas: [1, [2]]'                  | line 1): needs a value
+          'replicas:'                           | line 1): needs a value
           """)
   void shouldRefuseAFileThatIsNoConfiguration(String text, String advice) {
     assertThatThrownBy(() -> readFile(text + "\n"))
@@ -265,13 +265,6 @@ final class RunConfigReaderTest {
     assertThatThrownBy(() -> reader.read(new ConfigSources(file, Map.of(), List.of())))
         .isInstanceOf(ConfigException.class)
         .hasMessageContaining("none.yaml: no such file");
-  }
-
-  @Test
-  void shouldRefuseKeysOfABackendThatIsNotRun() {
-    assertThatThrownBy(() -> read("backend=raft", "isr.min.insync.replicas=1"))
-        .isInstanceOf(ConfigException.class)
-        .hasMessageContaining("isr.min.insync.replicas: backend isr is not run");
   }
 
   @ParameterizedTest
@@ -330,7 +323,7 @@ final class RunConfigReaderTest {
     assertThatThrownBy(() -> read("output=a\u0000b"))
         .isInstanceOf(ConfigException.class)
         .hasMessageContaining("output")
-        .hasMessageContaining("is no path");
+        .hasMessageContaining("is not a valid path");
   }
 
   private RunConfig read(String... properties) {

@@ -24,8 +24,7 @@ final class DocumentedJmhTest {
 
     JmhOptions options = new JmhOptions(arguments);
 
-    assertThat(MisspelledOption.in(arguments)).as("%s", command).isEmpty();
-    assertThat(MisspelledOption.unused(options)).as("%s", command).isEmpty();
     assertThat(options.configure(file, command.environment())).as("%s", command).isEmpty();
+    assertThat(Preflight.prepare(options, new Selection(options))).as("%s", command).isEmpty();
   }
 }

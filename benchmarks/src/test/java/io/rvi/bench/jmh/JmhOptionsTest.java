@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** How a file, variables and JMH's own options combine. */
 final class JmhOptionsTest {
@@ -49,20 +51,12 @@ final class JmhOptionsTest {
 
   @Test
   void shouldWarnOfEverythingThatHasNoEffect() throws Exception {
-    JmhOptions options =
-        options(
-            "linkDelay: 5ms\nisr.linger: 1ms",
-            Map.of(),
-            "AppendLatency -p backend=raft -p readBytes=1");
+    options("linkDelay: 5ms\nisr.linger: 1ms", Map.of(), "AppendLatency -p backend=raft");
 
     assertThat(warnings)
         .satisfiesExactly(
             warning -> assertThat(warning).contains("linkDelay (file", "not used by JMH"),
             warning -> assertThat(warning).contains("isr.linger (file", "not selected"));
-    assertThat(MisspelledOption.unused(options))
-        .singleElement()
-        .asString()
-        .startsWith("-p readBytes");
   }
 
   @Test
@@ -84,8 +78,71 @@ final class JmhOptionsTest {
     assertThat(options("replicas: 1", Map.of(), "-wi 1").getParameter(limit).get())
         .containsExactly("0");
     assertThat(
-            options("replicas: 1", Map.of(), "-w 1 -p " + limit + "=9").getParameter(limit).get())
+            options("replicas: 1", Map.of(), "AppendLatency -w 1 -p " + limit + "=9")
+                .getParameter(limit)
+                .get())
         .containsExactly("9");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "recordBytes, 1KiB, 1024",
+    "recordBytes, 100, 100",
+    "flush, Group, group",
+    "backend, Raft, raft",
+    "ratePerSecond, 1_000, 1000",
+    "seconds, 1.5min, 90",
+    "warmUpSeconds, -1, -1",
+    "resumeMaxMs, 2s, 2000",
+    "event, follower-kill, FOLLOWER_KILL",
+    "consistency, linearizable, LINEARIZABLE",
+    "settings, linger=1ms, linger=1ms",
+    "settings, linger.ms=5, linger=5ms",
+    "settings, isr.min.insync.replicas=2, isr:min.insync.replicas=2",
+    "settings, isr:min.insync.replicas=2, isr:min.insync.replicas=2",
+    "settings, raft.server.write.byte-limit=8MB, raft:raft.server.write.byte-limit=8MiB"
+  })
+  void shouldTakeTheSpellingsOfARun(String name, String typed, String passed) throws Exception {
+    for (String option : List.of(" -p ", " -p")) {
+      JmhOptions options = options("", Map.of(), "jmh" + option + name + "=" + typed);
+
+      assertThat(options.getParameter(name).get()).containsExactly(passed);
+    }
+    assertThat(warnings).isEmpty();
+  }
+
+  @Test
+  void shouldValidateEveryParameterAndKeepItsDefaults() throws Exception {
+    new Selection(new JmhOptions(List.of("jmh")))
+        .defaults()
+        .forEach(
+            (name, values) -> {
+              assertThat(values)
+                  .allMatch(text -> ParameterValues.normalize(name, text, text, "").equals(text));
+              assertThatThrownBy(() -> options("", Map.of(), "jmh -p " + name + "=~wrong"))
+                  .hasMessageStartingWith("-p " + name + ": ");
+            });
+  }
+
+  @Test
+  void shouldWarnThatJvmOptionsReachOnlyTheClient() throws Exception {
+    options("", Map.of(), "AppendLatency -t 2 -jvmArgs -Xmx2g");
+
+    assertThat(warnings).singleElement().asString().contains("-jvmArgs reaches only the client");
+  }
+
+  @Test
+  void shouldOnlyWarnOfAnImpossibleClusterIfFailuresAreTolerated() throws Exception {
+    options("isr.min.insync.replicas: 2", Map.of(), "-foe false -p replicas=1,3");
+
+    assertThat(warnings).singleElement().asString().contains("2 exceeds replicas 1");
+  }
+
+  @Test
+  void shouldSelectOpenLoopLatencyUnlessABenchmarkIsNamedOrListed() throws Exception {
+    assertThat(new JmhOptions(List.of("-f", "3")).getIncludes()).containsExactly("OpenLoopLatency");
+    assertThat(new JmhOptions(List.of("Read")).getIncludes()).containsExactly("Read");
+    assertThat(new JmhOptions(List.of("-lp")).getIncludes()).isEmpty();
   }
 
   private JmhOptions options(String yaml, Map<String, String> environment, String line)
@@ -96,6 +153,7 @@ final class JmhOptionsTest {
     Path file = JmhOptions.removeFile(arguments);
     JmhOptions options = new JmhOptions(arguments);
     warnings.addAll(options.configure(file, environment));
+    warnings.addAll(Preflight.prepare(options, new Selection(options)));
     return options;
   }
 

@@ -16,6 +16,8 @@ import java.util.List;
  * it: {@code unsafe-flush} and {@code async-flush} ({@code flush}), the corruption policy.
  */
 public final class RaftSettings {
+  private static final Duration DURATION_MAX = Duration.ofNanos(Long.MAX_VALUE);
+
   static final Setting<Duration> TIMEOUT_MIN =
       duration(
           "raft.server.rpc.timeout.min",
@@ -106,13 +108,13 @@ public final class RaftSettings {
               "raft.server.log.queue.element-limit",
               "16384",
               "Maximum entries queued for the log writer."),
-          bytes(
+          limit(
               "raft.server.log.queue.byte-limit",
               "64MiB",
               "Maximum bytes queued for the log writer."),
           count(
               "raft.server.write.element-limit", "16384", "Maximum pending requests on a leader."),
-          bytes(
+          limit(
               "raft.server.write.byte-limit",
               "64MiB",
               "Maximum pending request bytes on a leader."),
@@ -197,11 +199,37 @@ public final class RaftSettings {
   }
 
   private static Setting<Duration> duration(String key, String value, String meaning) {
-    return Setting.of(key, SettingType.DURATION, value, meaning);
+    return new Setting<>(
+        key,
+        SettingType.DURATION,
+        value,
+        meaning,
+        time ->
+            time.compareTo(DURATION_MAX) > 0
+                ? "must be at most " + DURATION_MAX.toHours() + "h"
+                : "");
   }
 
   private static Setting<Integer> bytes(String key, String value, String meaning) {
-    return Setting.of(key, SettingType.BYTES, value, meaning);
+    return Setting.of(key, size(SettingType.BYTES), value, meaning);
+  }
+
+  private static Setting<Long> limit(String key, String value, String meaning) {
+    return new Setting<>(
+        key,
+        size(SettingType.LARGE_BYTES),
+        value,
+        meaning,
+        bytes -> bytes < 1 || bytes > 1L << 40 ? "must be 1B to 1TiB" : "");
+  }
+
+  /** As in Ratis, a bare number counts bytes, and 32MB and 32m are 32 MiB. */
+  private static <T> SettingType<T> size(SettingType<T> type) {
+    return new SettingType<>(
+        "a size, such as 32MB or 32MiB",
+        text ->
+            type.parse(text.replaceFirst("(?i)([kmgt])b?$", "$1iB").replaceFirst("\\d$", "$0B")),
+        type.writer());
   }
 
   private static Setting<Integer> count(String key, String value, String meaning) {

@@ -51,6 +51,8 @@ public final class RatisProperties {
     for (Setting<?> setting : RaftSettings.plain()) {
       put(properties, setting, settings.get(setting));
     }
+    requireRoom(properties, RaftSettings.WRITE_BUFFER_BYTES, Long.BYTES);
+    requireRoom(properties, RaftSettings.MESSAGE_BYTES_MAX, MIB);
     RaftConfigKeys.Rpc.setType(properties, new PacedGrpc());
     putTimeouts(properties, settings, nodes);
     putFlush(properties, settings);
@@ -139,6 +141,15 @@ public final class RatisProperties {
         orDerived(
             settings, RaftSettings.MESSAGE_BYTES_MAX, Math.max(64 * MIB, appender + 2 * MIB)));
     return properties;
+  }
+
+  /** Ratis does not start unless this size exceeds the appender's buffer by a margin. */
+  private static void requireRoom(RaftProperties properties, Setting<Integer> size, int margin) {
+    String appender = RaftSettings.APPENDER_BYTES.key();
+    long least = properties.getLong(appender, 0L) + margin;
+    if (properties.getLong(size.key(), 0L) < least) {
+      throw new SettingException(size.key(), "must be at least " + least + "B to hold " + appender);
+    }
   }
 
   private static int largestEntry(Settings settings) {

@@ -1,6 +1,7 @@
 package io.rvi.bench.internal.engine;
 
 import io.rvi.bench.config.Assignment;
+import io.rvi.bench.config.Origin;
 import io.rvi.bench.config.RunKeys;
 import io.rvi.bench.internal.backend.BackendPath;
 import io.rvi.bench.result.Json;
@@ -31,13 +32,14 @@ public final class ConfigJson {
   static String writePublic(List<Assignment> assignments) {
     List<Assignment> kept = new ArrayList<>();
     for (Assignment a : assignments) {
+      Origin origin = a.origin().withoutDirectory();
       if (!RunKeys.isPath(a.key())) {
-        kept.add(a);
+        kept.add(new Assignment(a.key(), a.text(), origin, a.meaning()));
       } else if (a.key().equals("backendPath") && !BackendPath.entries().isEmpty()) {
         // The command that repeats the run needs the jars' names.
         List<String> names =
             BackendPath.entries().stream().map(jar -> "" + jar.getFileName()).toList();
-        kept.add(new Assignment(a.key(), String.join(", ", names), a.origin(), a.meaning()));
+        kept.add(new Assignment(a.key(), String.join(", ", names), origin, a.meaning()));
       }
     }
     return write(kept);

@@ -47,7 +47,7 @@ public final class Experiments {
             "one of " + String.join(", ", names),
             text ->
                 names.stream()
-                    .filter(text::equals)
+                    .filter(text::equalsIgnoreCase)
                     .findAny()
                     .orElseThrow(IllegalArgumentException::new),
             text -> text);

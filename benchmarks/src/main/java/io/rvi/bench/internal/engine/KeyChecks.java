@@ -2,10 +2,16 @@ package io.rvi.bench.internal.engine;
 
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.ExperimentChoice;
+import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.lab.ClusterSpec;
+import io.rvi.spi.CommonSettings;
+import io.rvi.spi.LogBackend;
 import io.rvi.spi.Setting;
+import io.rvi.spi.SettingException;
 import io.rvi.spi.SettingType;
 import io.rvi.spi.Settings;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -56,6 +62,51 @@ public final class KeyChecks {
       return "has an empty entry";
     }
     return new HashSet<>(values).size() < values.size() ? "contains a duplicate value" : "";
+  }
+
+  /** Rejects replica counts that the user asked for and would not get. */
+  public static void requireAmongReplicas(RunConfig config, Setting<?> key, List<Integer> counts) {
+    List<Integer> replicas = config.grid().replicas();
+    if (config.origin(key).isUsers() && !replicas.containsAll(counts)) {
+      throw config.refusal(key, counts + " must be among replicas " + replicas);
+    }
+  }
+
+  /** Rejects a load that is too long for the run's rate. */
+  public static void limitAppends(RunConfig config, Setting<?> key, Duration load) {
+    if (config.load().ratePerSecond() * (load.toMillis() / 1_000.0) > APPENDS_MAX) {
+      throw config.refusal(
+          key,
+          "exceeds " + APPENDS_MAX + " appends per repetition at this ratePerSecond; lower either");
+    }
+  }
+
+  /** Throws a {@link SettingException} if such a cluster could not start, or commit no record. */
+  public static void checkCluster(
+      LogBackend backend, Settings settings, int replicas, int recordBytes) {
+    int bytesMax = settings.get(CommonSettings.RECORD_BYTES_MAX);
+    if (recordBytes > bytesMax) {
+      throw new SettingException(
+          "recordBytes",
+          recordBytes
+              + " bytes exceed record.bytes.max, "
+              + bytesMax
+              + " bytes; raise record.bytes.max or lower recordBytes");
+    }
+    for (Setting<?> setting : backend.settings()) {
+      if (setting.key().equals(Cell.MIN_IN_SYNC)
+          && settings.get(setting) instanceof Number least
+          && least.intValue() > replicas) {
+        throw new SettingException(
+            setting.key(),
+            least
+                + " exceeds replicas "
+                + replicas
+                + ": no append could ever be acknowledged; lower it or drop that replica count");
+      }
+    }
+    // Deriving the remaining settings finds the backend's own contradictions.
+    backend.derivedSettings(settings, replicas);
   }
 
   /** The events that a key names, in the order in which they are known. */

@@ -58,7 +58,7 @@ public record PlannedRun(
 
   /** How node JVMs are started. */
   static JvmSpec jvm(RunConfig config) {
-    JvmSpec jvm = new JvmSpec(config.nodeHeapBytes() >> 20, JvmSpec.DEFAULT.flags());
+    JvmSpec jvm = new JvmSpec((int) (config.heapBytes() >> 20), JvmSpec.DEFAULT.flags());
     return config.optimizingCompiler() ? jvm : jvm.withoutOptimizingCompiler();
   }
 

@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.engine;
 
+import io.rvi.bench.config.ConfigFile;
 import io.rvi.bench.config.ParitySheet;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.internal.backend.BackendPath;
@@ -34,14 +35,14 @@ public final class RunInputs {
   public static void write(
       BundleWriter writer,
       PlannedRun run,
-      @Nullable Path file,
+      @Nullable ConfigFile file,
       ParitySheet parity,
       Calibration calibration,
       String version)
       throws IOException {
     RunConfig config = run.config();
     if (file != null) {
-      writer.add(Section.CONFIG, "input.yaml", Files.readAllBytes(file));
+      writer.add(Section.CONFIG, "input.yaml", file.bytes());
     }
     writer.add(
         Section.CONFIG, "resolved.json", ConfigJson.writePublic(EffectiveSettings.of(config)));

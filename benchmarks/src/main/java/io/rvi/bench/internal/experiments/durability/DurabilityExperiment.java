@@ -52,7 +52,7 @@ public final class DurabilityExperiment implements Experiment {
   public static final Setting<List<String>> EVENTS =
       new Setting<>(
           "durabilityEvents",
-          KeyChecks.listOf(SettingType.TEXT),
+          KeyChecks.listOf(SettingType.NAME),
           ExperimentChoice.EVERY_EVENT,
           "Durability events: every, or any of follower, leader, ack-set, all,"
               + " acker-with-laggards, last-standing, unclean-election, truncation.",

@@ -11,6 +11,7 @@ import io.rvi.bench.experiment.CellCluster;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.engine.Experiment;
+import io.rvi.bench.internal.engine.KeyChecks;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.internal.engine.Task;
@@ -60,6 +61,13 @@ public final class FaultsExperiment implements Experiment {
   @Override
   public boolean isSelectable() {
     return false;
+  }
+
+  @Override
+  public void check(RunConfig config) {
+    if (config.faultLoad().compareTo(config.load().duration()) > 0) {
+      KeyChecks.limitAppends(config, FAULTS, config.faultLoad());
+    }
   }
 
   @Override

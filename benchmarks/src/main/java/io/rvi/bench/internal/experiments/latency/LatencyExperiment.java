@@ -49,7 +49,7 @@ public final class LatencyExperiment implements Experiment {
   public static final Setting<List<String>> REPLICAS =
       new Setting<>(
           "latencyReplicas",
-          KeyChecks.listOf(SettingType.TEXT),
+          KeyChecks.listOf(SettingType.NAME),
           EVERY,
           "Replica counts for the latency experiment, or every.",
           LatencyExperiment::complainOfReplicas);
@@ -69,7 +69,7 @@ public final class LatencyExperiment implements Experiment {
   public static final Setting<String> ARRIVALS =
       new Setting<>(
           "arrivals",
-          SettingType.TEXT,
+          SettingType.NAME,
           "constant",
           "Arrival pattern in the latency experiment: constant, poisson or bursts (ten at"
               + " once), at the same mean rate.",
@@ -130,6 +130,12 @@ public final class LatencyExperiment implements Experiment {
 
   @Override
   public void check(RunConfig config) {
+    List<Integer> counts =
+        config.value(REPLICAS).stream()
+            .filter(text -> !text.equals(EVERY))
+            .map(Integer::valueOf)
+            .toList();
+    KeyChecks.requireAmongReplicas(config, REPLICAS, counts);
     boolean selected = config.experiments().has(ExperimentKind.LATENCY);
     if (config.load().linkDelay().isPresent() && !selected) {
       throw config.refusal(

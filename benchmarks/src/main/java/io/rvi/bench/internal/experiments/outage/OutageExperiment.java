@@ -64,7 +64,7 @@ public final class OutageExperiment implements Experiment {
   public static final Setting<List<String>> EVENTS =
       new Setting<>(
           "outageEvents",
-          KeyChecks.listOf(SettingType.TEXT),
+          KeyChecks.listOf(SettingType.NAME),
           ExperimentChoice.EVERY_EVENT,
           "Outage events: every, or any of none, leader-kill, follower-kill,"
               + " controller-kill, leader-isolated, leader-cut-off, leader-paused,"
@@ -75,7 +75,7 @@ public final class OutageExperiment implements Experiment {
   public static final Setting<List<String>> EVENTS_ELSEWHERE =
       new Setting<>(
           "outageEventsElsewhere",
-          KeyChecks.listOf(SettingType.TEXT),
+          KeyChecks.listOf(SettingType.NAME),
           ExperimentChoice.EVERY_EVENT,
           "Subset of outageEvents to run at other replica counts.",
           KeyChecks::complainOfList);
@@ -277,17 +277,20 @@ public final class OutageExperiment implements Experiment {
 
   /** Whether an event is selected for a cell and can happen to its cluster. */
   private static boolean has(OutagePlan plan, OutagePlan.Scope scope, OutageEvent event) {
-    Cell cell = scope.cell();
-    boolean zooKeeper = cell.declaration().zooKeeper();
     return (plan.events() == null || plan.events().contains(event))
         && (scope.events() == null || scope.events().contains(event))
-        && switch (event) {
-          case NONE, LEADER_KILL, LEADER_STOP -> true;
-          case FOLLOWER_KILL, LEADER_ISOLATED, LEADER_CUT_OFF, ROLLING_RESTART ->
-              cell.replicas() > 1;
-          case CONTROLLER_KILL, ZOOKEEPER_SERVER_LOST, ZOOKEEPER_QUORUM_LOST -> zooKeeper;
-          case QUORUM_AND_FOLLOWER_LOST -> zooKeeper && cell.replicas() > 1;
-          case LEADER_PAUSED -> cell.topology() == Topology.PROCESSES;
-        };
+        && appliesTo(event, scope.cell());
+  }
+
+  /** Whether an event can happen to a cell's cluster. */
+  public static boolean appliesTo(OutageEvent event, Cell cell) {
+    boolean zooKeeper = cell.declaration().zooKeeper();
+    return switch (event) {
+      case NONE, LEADER_KILL, LEADER_STOP -> true;
+      case FOLLOWER_KILL, LEADER_ISOLATED, LEADER_CUT_OFF, ROLLING_RESTART -> cell.replicas() > 1;
+      case CONTROLLER_KILL, ZOOKEEPER_SERVER_LOST, ZOOKEEPER_QUORUM_LOST -> zooKeeper;
+      case QUORUM_AND_FOLLOWER_LOST -> zooKeeper && cell.replicas() > 1;
+      case LEADER_PAUSED -> cell.topology() == Topology.PROCESSES;
+    };
   }
 }

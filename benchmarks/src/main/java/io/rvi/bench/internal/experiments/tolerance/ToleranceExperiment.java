@@ -52,7 +52,7 @@ public final class ToleranceExperiment implements Experiment {
   public static final Setting<List<String>> MIN_IN_SYNC =
       new Setting<>(
           "minInSync",
-          KeyChecks.listOf(SettingType.TEXT),
+          KeyChecks.listOf(SettingType.NAME),
           AS_SET,
           "Values of min.insync.replicas for the tolerance experiment: numbers, majority,"
               + " or as-set for the backend's own setting.",

@@ -1,0 +1,67 @@
+package io.rvi.bench.internal.experiments.faults;
+
+import io.rvi.bench.config.Origin;
+import io.rvi.bench.internal.input.Problems;
+import io.rvi.bench.internal.input.YamlNode;
+import io.rvi.bench.internal.input.YamlReader;
+import io.rvi.bench.lab.fault.FaultSchedule;
+import io.rvi.spi.SettingException;
+import io.rvi.spi.SettingType;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the value of key {@code faults}. */
+public final class FaultsKey {
+  private static final Duration LENGTH_MAX = Duration.ofDays(365);
+
+  private FaultsKey() {}
+
+  /** The schedule, not yet seeded; an empty one after reporting a problem. */
+  public static FaultSchedule read(String text, Origin origin, Problems problems) {
+    String key = FaultsExperiment.FAULTS.key();
+    String tooLong = "a time is too large; the limit is " + LENGTH_MAX.toDays() + " days";
+    try {
+      FaultSchedule schedule = FaultSchedule.parse(plain(YamlReader.read(text), ""), 0);
+      if (schedule.length().compareTo(LENGTH_MAX) <= 0) {
+        return schedule;
+      }
+      problems.add(key, origin, tooLong);
+    } catch (SettingException e) {
+      problems.add(e.key(), origin, e.complaint());
+    } catch (IllegalArgumentException e) {
+      problems.add(key, origin, String.valueOf(e.getMessage()));
+    } catch (ArithmeticException e) {
+      problems.add(key, origin, tooLong);
+    }
+    return new FaultSchedule(List.of(), 0);
+  }
+
+  /** Lists, maps and texts, with keys and names in lower case. */
+  private static @Nullable Object plain(YamlNode node, String key) {
+    if (node instanceof YamlNode.Sequence sequence) {
+      List<@Nullable Object> items = new ArrayList<>();
+      sequence.items().forEach(item -> items.add(plain(item, key)));
+      return items;
+    }
+    if (node instanceof YamlNode.Mapping mapping) {
+      Map<String, String> texts = new HashMap<>();
+      for (YamlNode.Entry entry : mapping.entries()) {
+        String name = SettingType.NAME.parse(entry.key());
+        if (texts.put(name, String.valueOf(plain(entry.value(), name))) != null) {
+          throw new IllegalArgumentException(name + " is given twice in one fault; remove one");
+        }
+      }
+      return texts;
+    }
+    if (node instanceof YamlNode.Scalar scalar) {
+      return key.matches("fault|aim|to|style")
+          ? SettingType.NAME.parse(scalar.text())
+          : scalar.text();
+    }
+    return null;
+  }
+}

@@ -1,0 +1,5 @@
+/** Reads what users type: YAML, key names and paths. */
+@NullMarked
+package io.rvi.bench.internal.input;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,91 @@
+package io.rvi.bench.jmh;
+
+import io.rvi.api.Consistency;
+import io.rvi.api.Flush;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.OutageEvent;
+import io.rvi.bench.experiment.Workload;
+import io.rvi.bench.internal.input.UserPaths;
+import io.rvi.bench.lab.ClusterSpec;
+import io.rvi.bench.lab.Lab;
+import io.rvi.bench.lab.Topology;
+import io.rvi.bench.load.Arrivals;
+import io.rvi.spi.Setting;
+import io.rvi.spi.SettingException;
+import io.rvi.spi.SettingType;
+import java.time.Duration;
+
+/**
+ * Reads the values of {@code -p} as a run would, and spells them as the benchmarks' fields need.
+ */
+final class ParameterValues {
+  private ParameterValues() {}
+
+  /** The value for JMH, or a {@link SettingException}. */
+  static String normalize(String name, String text, String example, String home) {
+    Setting<String> directory = UserPaths.directory(name, "data", "");
+    Reading value = new Reading(name, text, example);
+    return switch (name) {
+      case "backend" -> Lab.backend(SettingType.NAME.parse(text)).name();
+      case "replicas" -> value.number(SettingType.INT, 1, ClusterSpec.NODES_MAX);
+      case "recordBytes" -> value.size(Cell.RECORD_BYTES_MIN);
+      case "readBytes" -> value.size(1);
+      case "ratePerSecond" -> value.number(SettingType.INT, 1, (int) Arrivals.RATE_MAX);
+      case "depth", "filled" -> value.atLeast(1, SettingType.INT);
+      case "lossRecords" -> value.atLeast(0, SettingType.INT);
+      case "seconds" -> value.atLeast(1, time("s"));
+      case "floorSeconds", "warmUpMaxSeconds" -> value.atLeast(0, time("s"));
+      case "warmUpSeconds" -> value.atLeast(JmhWarmUp.AUTOMATIC, time("s"));
+      case "resumeMaxMs" -> value.atLeast(1, time("ms"));
+      case "flush" -> value.oneOf(Flush.class).normalize(text);
+      case "topology" -> value.oneOf(Topology.class).normalize(text);
+      case "operation" -> value.oneOf(Workload.Kind.class).normalize(text);
+      case "arrivals" -> value.oneOf(Workload.Rhythm.class).normalize(text);
+      case "event" -> value.oneOf(OutageEvent.class).parse(text).name();
+      case "consistency" -> value.oneOf(Consistency.class).parse(text).name();
+      case "dataDir", "rawDir" ->
+          text.isEmpty() ? text : UserPaths.expand(directory.parse(text), home);
+      default -> text;
+    };
+  }
+
+  /** A number of the unit that the parameter names, or a duration that is a multiple of it. */
+  private static SettingType<Integer> time(String unit) {
+    Duration one = SettingType.DURATION.parse("1" + unit);
+    return new SettingType<>(
+        "a multiple of 1" + unit,
+        text -> {
+          if (text.matches(".*\\d")) {
+            return SettingType.INT.parse(text);
+          }
+          Duration time = SettingType.DURATION.parse(text);
+          if (!one.multipliedBy(time.dividedBy(one)).equals(time)) {
+            throw new IllegalArgumentException(text);
+          }
+          return Math.toIntExact(time.dividedBy(one));
+        },
+        String::valueOf);
+  }
+
+  private record Reading(String name, String text, String example) {
+    <E extends Enum<E>> Setting<E> oneOf(Class<E> type) {
+      return Setting.of(name, SettingType.oneOf(type), example, "");
+    }
+
+    String size(int min) {
+      return new Reading(name, text, example + "B").atLeast(min, SettingType.BYTES);
+    }
+
+    String atLeast(int min, SettingType<Integer> type) {
+      return number(type, min, Integer.MAX_VALUE);
+    }
+
+    String number(SettingType<Integer> type, int min, int max) {
+      String range =
+          "must be " + (max == Integer.MAX_VALUE ? "at least " + min : min + " to " + max);
+      return new Setting<>(name, type, example, "", n -> n < min || n > max ? range : "")
+          .parse(text)
+          .toString();
+    }
+  }
+}

@@ -1,0 +1,178 @@
+package io.rvi.bench.jmh;
+
+import io.rvi.api.Flush;
+import io.rvi.bench.config.ConfigException;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.OutageEvent;
+import io.rvi.bench.internal.engine.KeyChecks;
+import io.rvi.bench.internal.experiments.outage.OutageExperiment;
+import io.rvi.bench.internal.input.Problems;
+import io.rvi.bench.lab.Lab;
+import io.rvi.bench.lab.Topology;
+import io.rvi.spi.CommonSettings;
+import io.rvi.spi.LogBackend;
+import io.rvi.spi.SettingException;
+import io.rvi.spi.SettingType;
+import io.rvi.spi.Settings;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Finds before the first fork what would otherwise end in a stack trace, or go unnoticed. */
+final class Preflight {
+  private final JmhOptions options;
+  private final Map<String, List<String>> defaults;
+  private final Problems problems = new Problems();
+  private final List<String> warnings = new ArrayList<>();
+
+  private Preflight(JmhOptions options, Selection selection) {
+    this.options = options;
+    this.defaults = selection.defaults();
+  }
+
+  /**
+   * Normalizes the parameters of configured options, and returns warnings.
+   *
+   * @throws ConfigException with everything that is wrong with the command line
+   */
+  static List<String> prepare(JmhOptions options, Selection selection) {
+    Preflight preflight = new Preflight(options, selection);
+    selection.check(options, preflight.problems);
+    preflight.normalize();
+    preflight.problems.throwIfAny();
+    preflight.checkClusters();
+    preflight.checkOpenLoop();
+    preflight.problems.throwIfAny();
+    if (options.getJvmArgs().hasValue()
+        || options.getJvmArgsAppend().hasValue()
+        || options.getJvmArgsPrepend().hasValue()) {
+      preflight.warnings.add(
+          "-jvmArgs reaches only the client; node processes keep their own heap and collector");
+    }
+    return preflight.warnings.stream().distinct().toList();
+  }
+
+  private Collection<String> values(String name) {
+    return options.getParameter(name).orElse(defaults.getOrDefault(name, List.of()));
+  }
+
+  private void normalize() {
+    defaults.forEach(
+        (name, examples) -> {
+          if (!name.equals(SettingsParameter.NAME)) {
+            try {
+              options.rewrite(
+                  name,
+                  text -> ParameterValues.normalize(name, text, examples.get(0), options.home()));
+            } catch (SettingException e) {
+              problems.add("-p " + name + ": " + e.complaint());
+            }
+          }
+        });
+    options.rewrite(
+        SettingsParameter.NAME,
+        new SettingsParameter(values("backend"), problems, warnings)::normalize);
+  }
+
+  private void checkClusters() {
+    for (String name : values("backend")) {
+      LogBackend backend = Lab.backend(name);
+      for (String text : values(SettingsParameter.NAME)) {
+        Map<String, String> given = ClusterParams.settingsOf(name, text);
+        for (String flush : values("flush")) {
+          given.put(CommonSettings.FLUSH.key(), flush);
+          checkCluster(backend, Settings.resolve(backend.settings(), given));
+        }
+      }
+    }
+  }
+
+  private void checkCluster(LogBackend backend, Settings settings) {
+    for (String count : values("replicas")) {
+      int replicas = Integer.parseInt(count);
+      checkEvents(backend.name(), replicas);
+      try {
+        KeyChecks.checkCluster(backend, settings, replicas, largest("recordBytes"));
+      } catch (SettingException e) {
+        impossible(e.key() + ": " + e.complaint());
+      }
+    }
+  }
+
+  private void checkEvents(String backend, int replicas) {
+    for (String event : values("event")) {
+      for (String name : values("topology")) {
+        Topology topology = SettingType.oneOf(Topology.class).parse(name);
+        Cell cell =
+            new Cell(
+                backend, replicas, Flush.NONE, Cell.RECORD_BYTES_MIN, topology, Map.of(), false);
+        if (!OutageExperiment.appliesTo(OutageEvent.valueOf(event), cell)) {
+          String cluster = "backend=" + backend + ", replicas=" + replicas + ", topology=" + name;
+          impossible("-p event: " + event + " cannot happen with " + cluster + "; change one");
+        }
+      }
+    }
+  }
+
+  private void checkOpenLoop() {
+    long seconds = (long) largest("seconds") + Math.max(1, largest("warmUpSeconds"));
+    if (defaults.containsKey("arrivals")
+        && seconds * largest("ratePerSecond") > KeyChecks.APPENDS_MAX) {
+      impossible(
+          "ratePerSecond and seconds exceed "
+              + KeyChecks.APPENDS_MAX
+              + " operations; lower either");
+    }
+  }
+
+  private int largest(String name) {
+    return values(name).stream().mapToInt(Integer::parseInt).max().orElse(0);
+  }
+
+  /** With {@code -foe false}, the user wants the combinations that do work. */
+  private void impossible(String combination) {
+    if (options.shouldFailOnError().get()) {
+      problems.add(combination);
+    } else {
+      warnings.add(combination);
+    }
+  }
+
+  /** Throws a {@link ConfigException} for paths that cannot be used. */
+  static void checkPaths(JmhOptions options) {
+    Problems problems = new Problems();
+    for (String name : List.of("dataDir", "rawDir")) {
+      for (String text : options.getParameter(name).orElse(List.of())) {
+        Path existing = Path.of(text).toAbsolutePath();
+        while (existing != null && !Files.exists(existing)) {
+          existing = existing.getParent();
+        }
+        if (!isWritableDirectory(existing)) {
+          problems.add("-p " + name + ": " + existing + " is not a writable directory");
+        }
+      }
+    }
+    for (Path file : options.outputFiles()) {
+      boolean writable =
+          Files.exists(file)
+              ? Files.isWritable(file) && !Files.isDirectory(file)
+              : isWritableDirectory(file.toAbsolutePath().getParent());
+      if (!writable) {
+        problems.add("cannot write " + file + "; name a file in an existing, writable directory");
+      }
+    }
+    problems.throwIfAny();
+    Path jvm = Path.of(options.getJvm().orElse("java"));
+    if (jvm.getParent() != null && (Files.isDirectory(jvm) || !Files.isExecutable(jvm))) {
+      throw new ConfigException("-jvm " + jvm + " is not executable; name a JDK's bin/java");
+    }
+  }
+
+  private static boolean isWritableDirectory(@Nullable Path path) {
+    return path != null && Files.isDirectory(path) && Files.isWritable(path);
+  }
+}

@@ -1,0 +1,99 @@
+package io.rvi.bench.jmh;
+
+import io.rvi.bench.config.ConfigException;
+import io.rvi.bench.internal.input.Problems;
+import io.rvi.spi.Settings;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
+import org.openjdk.jmh.annotations.Mode;
+import org.openjdk.jmh.runner.BenchmarkList;
+import org.openjdk.jmh.runner.BenchmarkListEntry;
+
+/**
+ * The benchmarks that a command line selects. JMH itself skips a pattern that matches nothing and
+ * ignores an unknown parameter, so the default would pass for what was asked.
+ */
+final class Selection {
+  private final List<BenchmarkListEntry> all;
+  private final List<BenchmarkListEntry> selected;
+
+  /** Throws a {@link ConfigException} for a pattern that is invalid or selects nothing. */
+  Selection(JmhOptions options) throws IOException {
+    try (InputStream in = Selection.class.getResourceAsStream(BenchmarkList.BENCHMARK_LIST)) {
+      if (in == null) {
+        throw new IOException("no " + BenchmarkList.BENCHMARK_LIST + " on the class path");
+      }
+      all = BenchmarkList.readBenchmarkList(in);
+    }
+    selected = new ArrayList<>(options.getIncludes().isEmpty() ? all : List.of());
+    for (String include : options.getIncludes()) {
+      if (!selected.addAll(matching(include))) {
+        List<String> names = all.stream().map(Selection::name).distinct().sorted().toList();
+        throw new ConfigException(
+            "no benchmark matches " + include + Settings.suggestion(include, names));
+      }
+    }
+    options.getExcludes().forEach(exclude -> selected.removeAll(matching(exclude)));
+    if (selected.isEmpty()) {
+      throw new ConfigException("-e excludes every selected benchmark; -l lists them");
+    }
+  }
+
+  /** The selected benchmarks' parameters with their defaults. */
+  Map<String, List<String>> defaults() {
+    return parameters(selected);
+  }
+
+  /** Reports options that the selected benchmarks cannot honour. */
+  void check(JmhOptions options, Problems problems) {
+    Set<String> known = parameters(all).keySet();
+    for (String name : options.explicitNames()) {
+      if (!known.contains(name)) {
+        problems.add("-p " + name + ": no benchmark has it" + Settings.suggestion(name, known));
+      } else if (!defaults().containsKey(name)) {
+        problems.add("-p " + name + ": no selected benchmark has it; -lp lists their parameters");
+      }
+    }
+    int grouped = Arrays.stream(options.getThreadGroups().orElse(new int[0])).sum();
+    boolean threaded = options.getThreads().orElse(1) != 1 || grouped > 1;
+    for (BenchmarkListEntry entry : selected) {
+      if (threaded && entry.getMode() == Mode.SingleShotTime) {
+        problems.add(
+            name(entry) + " is a whole trial and needs exactly one thread; remove -t and -tg");
+      }
+    }
+  }
+
+  private List<BenchmarkListEntry> matching(String regex) {
+    try {
+      Pattern pattern = Pattern.compile(regex);
+      return all.stream().filter(entry -> pattern.matcher(entry.getUsername()).find()).toList();
+    } catch (PatternSyntaxException e) {
+      throw new ConfigException(
+          regex + " is not a regular expression; part of a name is enough, as in Latency");
+    }
+  }
+
+  private static Map<String, List<String>> parameters(List<BenchmarkListEntry> entries) {
+    Map<String, List<String>> parameters = new TreeMap<>();
+    for (BenchmarkListEntry entry : entries) {
+      entry
+          .getParams()
+          .orElse(Map.of())
+          .forEach((name, values) -> parameters.put(name, List.of(values)));
+    }
+    return parameters;
+  }
+
+  private static String name(BenchmarkListEntry entry) {
+    return entry.getUserClassQName().replaceAll(".*\\.", "");
+  }
+}

@@ -1,0 +1,165 @@
+package io.rvi.bench.cli;
+
+import static io.rvi.bench.cli.Typed.rvi;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rvi.bench.result.Json;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Invalid input is rejected with its cause. In these fixtures, " / " starts a new line. */
+final class RejectedInputTest {
+  @TempDir private Path temp;
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          seed: 1 / duration: 888888888888888h   | 2 | must be 1s to 24h
+          nodeHeap: 2TiB                         | 1 | must be 64MiB to 1TiB
+          pendingBytes: 3GiB                     | 1 | at most 2147483647B
+          recordBytes: 4KB                       | 1 | did you mean 4KiB?
+          recordBytes: 4 kb                      | 1 | did you mean 4KiB?
+          nodeHeap: 2g                           | 1 | did you mean 2GiB?
+          ratePerSecond: 2.000                   | 1 | without the point
+          ratePerSecond: 2,000                   | 1 | as in 1000 or 0.5
+          log.retention.ms: 0                    | 1 | -1 (no limit)
+          log.retention.hours: 0                 | 1 | 0 is ambiguous
+          work: $HOME/data                       | 1 | write the full path
+          work: ~                                | 1 | needs a value
+          pendingBytes: 8Mb                      | 1 | bytes, not bits
+          ```yaml / seed: 1 / ```                | 1 | code fence
+          jmh: no / seed:\u00a01                 | 2 | no-break space
+          raft.grpc.message.size.max: 1MB        | 1 | must be at least
+          work: ~ann/data                        | 1 | write the full path
+          raft: / \tlinger: 1ms                  | 2 | replace the tab
+          seed: 1 / --- / seed: 2                | 3 | one document per file
+          linger.ms=5 / # more / acks=all        | 1 | write key: value
+          seed: 1 / replicas:3                   | 2 | write key: value
+          linger: 1ms / linger.ms: 2             | 2 | is given twice
+          work: *ssd                             | 1 | &ssd
+          isr: &a {raft: *a}                     | 1 | &a
+          seed: 1 / latencyReplicas: 4           | 2 | must be among replicas
+          raft.server.log.async-flush.enabled: 1 | 1 | Ratis key is not offered; see flush
+          raft.raft.server.rpc.timeout.mn: 1s    | 1 | did you mean raft.raft.server.rpc.timeout.min?
+          isr.replica.fetch.wait.max: 9s         | 1 | half of replica.lag.time.max
+          """)
+  void shouldNameTheLineAndTheRemedy(String yaml, int line, String remedy) throws IOException {
+    assertThat(error(write(yaml))).contains("run.yaml", "line " + line, remedy);
+  }
+
+  @Test
+  void shouldRejectAMinimumTimeoutAboveTheDerivedMaximum() throws IOException {
+    assertThat(error(write("backend: raft / raft.server.rpc.timeout.min: 4s")))
+        .contains("timeout.max", "timeout.min", "set both");
+  }
+
+  @Test
+  void shouldReportEveryErrorAtOnceAndTranslateTheKeysOfOtherTools() throws IOException {
+    String file =
+        write(
+            "batch.size: 1 / testDurationMinutes: 1 / replicationFactor: 1 / producerRate: 1"
+                + " / messageSize: 1 / flush: often / backend: rafd");
+
+    assertThat(rvi(Map.of("RVI_SEDE", "1"), "plan", "-c", file).errors(3))
+        .extracting(line -> line.substring(line.lastIndexOf(' ') + 1))
+        .containsExactly(
+            "batchBytes?",
+            "duration?",
+            "replicas?",
+            "ratePerSecond?",
+            "recordBytes?",
+            "none",
+            "RVI_SEED?",
+            "raft?");
+    assertThat(rvi("predict", write("mttf: 5 / messageSize: 1")).errors(3)).hasSize(2);
+  }
+
+  @Test
+  void shouldStateItsLimits() throws IOException {
+    StringBuilder aliases = new StringBuilder("a0: &a0 x\n");
+    for (int i = 0; i < 20; i++) {
+      aliases.append("a" + (i + 1) + ": &a" + (i + 1) + " [" + ("*a" + i + ", ").repeat(9) + "]\n");
+    }
+
+    assertThat(error(write(aliases.toString()))).contains("aliases expand to more than 1 MiB");
+    assertThat(error(write("seed: " + "[".repeat(50_000)))).contains("nested too deeply", "32");
+    assertThat(error("/dev/zero")).contains("limit of 1 MiB");
+    for (String key : List.of("seed", "backend", "linkDelay", "faults")) {
+      assertThat(error(write(key + ": " + "7".repeat(900_000)))).contains(key);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ISO-8859-1", "UTF-16LE", "UTF-32"})
+  void shouldAskForUtf8(String charset) throws IOException {
+    Path file = Files.writeString(temp.resolve("a.yaml"), "work: café", Charset.forName(charset));
+
+    assertThat(error(file.toString())).contains("line 1", "save the file as UTF-8");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          OpenLoopLatency -t 4                 | exactly one thread
+          Failover -t max                      | exactly one thread
+          AppendLatency -pbacknd=isr           | did you mean backend?
+          AppendLatency -p backnd=isr          | did you mean backend?
+          ReadLatency -p depth=8               | -p depth: no selected benchmark
+          AppendLatncy ReadLatency             | did you mean AppendLatency?
+          *Read*                               | not a regular expression
+          -l *Read*                            | not a regular expression
+          Read                                 | is not executable
+          Read -e Read                         | excludes every
+          Read -bm fast                        | fast
+          Read -rf xml                         | unknown value XML
+          Read -rff /dev/null/a.json           | cannot write
+          Read -p dataDir=/dev/null/data       | not a writable directory
+          Read -p recordBytes=2KB              | did you mean 2KiB?
+          Read -p recordBytes=2MiB             | record.bytes.max
+          Read -p settings=lingr=1ms           | did you mean linger?
+          -p ratePerSecond=50000               | 4000000 operations
+          Failover -p event=controller-kill    | cannot happen with backend=raft
+          -p seconds=1.5s                      | a multiple of 1s
+          -p settings=min.insync.replicas=4    | 4 exceeds replicas 3
+          """)
+  void shouldRejectJmhOptionsBeforeAnyFork(String line, String cause) {
+    // Should a check regress, the missing JVM keeps JMH from starting a cluster.
+    assertThat(rvi(("jmh -jvm /dev/null/java " + line).split(" ", -1)).errors(2))
+        .singleElement()
+        .asString()
+        .contains(cause);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"node", "zookeeper"})
+  void shouldListWhatAServerSpecLacks(String command) throws IOException {
+    Typed outcome = rvi(command, write("id: one"));
+
+    assertThat(outcome.code()).isEqualTo(3);
+    assertThat(Json.parse(outcome.out()).path("text").asString())
+        .contains("line 1): \"one\" is not a whole number", "dataDir", "is missing");
+  }
+
+  private static String error(String file) {
+    List<String> errors = rvi("plan", "-c", file).errors(3);
+    assertThat(errors).hasSize(1);
+    return errors.get(0);
+  }
+
+  private String write(String yaml) throws IOException {
+    return Files.writeString(temp.resolve("run.yaml"), yaml.replace(" / ", "\n")).toString();
+  }
+}

@@ -1,0 +1,52 @@
+package io.rvi.bench.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rvi.bench.lab.Lab;
+import io.rvi.bench.result.Json;
+import io.rvi.spi.LogBackend;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/** The outcome of one command, run in this process. */
+record Typed(int code, String out, String err) {
+  /** Without the tests' own backends, which repeat the keys of the built-in ones. */
+  private static final List<LogBackend> BACKENDS =
+      Stream.of("isr", "memory", "raft").map(Lab::backend).toList();
+
+  static Typed rvi(String... arguments) {
+    return rvi(Map.of(), arguments);
+  }
+
+  static Typed rvi(Map<String, String> environment, String... arguments) {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    ByteArrayOutputStream err = new ByteArrayOutputStream();
+    Terminal terminal =
+        new Terminal(
+            new PrintStream(out, true, UTF_8),
+            new PrintStream(err, true, UTF_8),
+            false,
+            false,
+            120);
+    int code = new Cli(new Context(terminal, environment, BACKENDS)).run(List.of(arguments));
+    return new Typed(code, out.toString(UTF_8), err.toString(UTF_8));
+  }
+
+  /** The output of a command that must have succeeded. */
+  JsonNode json() {
+    assertThat(code).as(err).isZero();
+    return Json.parse(out);
+  }
+
+  /** The messages of a command that must have ended with an exit code. */
+  List<String> errors(int expected) {
+    assertThat(code).as(err).isEqualTo(expected);
+    assertThat(err.lines()).allMatch(line -> line.startsWith("error: ") && line.length() < 1_000);
+    return err.lines().toList();
+  }
+}
