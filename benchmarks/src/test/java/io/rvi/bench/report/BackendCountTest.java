@@ -3,10 +3,9 @@ package io.rvi.bench.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.experiment.DecisionTable.Row;
-import io.rvi.bench.internal.document.Plot;
 import java.io.IOException;
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.Locale;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Element;
 import org.junit.jupiter.api.Test;
@@ -18,24 +17,23 @@ final class BackendCountTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 4, 5, 6})
   void shouldTellEveryBackendApart(int count) {
-    Row[] rows =
-        IntStream.range(0, count)
-            .mapToObj(i -> Samples.row("a-rather-long-name-" + i, 3, 1, 1))
-            .toArray(Row[]::new);
+    Row[] rows = Samples.backends(count).rows().toArray(Row[]::new);
     Element page = page(rows);
 
-    List<Element> medians = page.select("#latency-by-replicas .m[data-id$=p50]");
+    List<Element> medians =
+        page.select("#latency-by-replicas .wide .m[data-id*=-n3-][data-id$=p50]");
     assertThat(medians).hasSize(count).extracting(Element::className).doesNotHaveDuplicates();
     assertThat(medians)
         .extracting(mark -> mark.expectFirst("path").attr("d").replaceFirst("M[^m]*", ""))
         .doesNotHaveDuplicates();
+    assertThat(page.text().toLowerCase(Locale.ROOT)).doesNotContain("isr", "raft", "zookeeper");
     for (int i = 0; i < count; i++) {
       String name = rows[i].backend();
       assertThat(page.expectFirst("button[data-series=s" + i + "]").text()).isEqualTo(name);
       assertThat(page.expectFirst("tr.row.s" + i).text()).contains(name);
-      assertThat(page.expectFirst("style").data()).contains("svg.plot .s" + i, ".off-s" + i);
-      Element key = page.expectFirst("#latency-by-replicas .s" + i + " text");
-      assertThat(Double.parseDouble(key.attr("x")) + 8 * name.length()).isLessThan(Plot.WIDTH);
+      assertThat(page.expectFirst("style").data()).contains("--s" + i + ":", ".off-s" + i);
+      assertThat(page.select("#latency-by-replicas .s" + i + " text").eachText()).contains(name);
+      assertThat(page.expectFirst("h1").text()).contains(name);
     }
   }
 
@@ -46,14 +44,12 @@ final class BackendCountTest {
 
     assertThat(page.outerHtml())
         .contains("tolerance/other-n2-none-1024/writes-resume.measured")
-        .doesNotContain("tolerance/other-n2-none-1024/writes-resume.theory")
-        .doesNotContain("ZooKeeper's servers elsewhere");
+        .doesNotContain("tolerance/other-n2-none-1024/writes-resume.theory");
+    assertThat(page.text()).doesNotContain("ZooKeeper", "differ from theory");
     assertThat(page.select("tr.row.s0").eachText())
-        .as("in both framings")
-        .hasSize(2)
+        .as("in the options, the chooser and the full table")
+        .hasSize(3)
         .noneMatch(text -> text.contains("(!)") || text.contains("-1"));
-    assertThat(page.expectFirst("#tolerance h3").text()).contains("1 cells with a theory");
-    assertThat(page(other).expectFirst("#tolerance h3").text()).doesNotContain("theory says");
     assertThat(new DecisionText(Samples.table(other)).lines(200).get(3)).containsPattern(" - +1 ");
   }
 
@@ -69,6 +65,6 @@ final class BackendCountTest {
   }
 
   private static Element page(Row... rows) {
-    return Jsoup.parse(Samples.file(Samples.data(Samples.table(rows)), ReportFiles.HTML));
+    return Samples.page(Samples.data(Samples.table(rows)));
   }
 }

@@ -36,9 +36,9 @@ final class DecisionMarkdownTest {
     String text = text();
 
     assertThat(text)
-        .contains("**PREVIEW. DEGRADED: preview**")
-        .contains("## Equal W (writes resume)")
-        .contains("## What these figures do not say")
+        .contains("**Status: DEGRADED. PREVIEW: ", "Reasons: preview.**")
+        .contains("## Which should I pick?")
+        .contains("## Method, limits and marks")
         .contains("tmpfs, in memory: fsync costs nothing here")
         .contains("rvi:0123456789ab#")
         .contains("latency/isr-n3-none-1024/append.response.p50 | 0.412 ms");
@@ -50,11 +50,8 @@ final class DecisionMarkdownTest {
   }
 
   @Test
-  void shouldNameTheFewestReplicasForEachTolerance() {
-    String equal = text().substring(text().indexOf("## Equal W (writes resume)"));
-
-    assertThat(equal.lines().filter(line -> line.startsWith("| 2 | isr"))).hasSize(1);
-    assertThat(equal.lines().filter(line -> line.startsWith("| 3 | raft"))).hasSize(1);
+  void shouldNameTheFewestReplicasThatSurvivedACrash() {
+    assertThat(text()).contains("after a crash had 2 replicas for isr and 3 replicas for raft");
   }
 
   @ParameterizedTest

@@ -29,6 +29,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
+import org.jsoup.Jsoup;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -119,12 +120,13 @@ final class ReportFilesTest {
             "latency-by-replicas",
             "throughput-by-replicas",
             "outage",
-            "timeline",
+            "baseline",
             "offered-rate",
             "slow-follower",
             "cost")) {
       String svg = bundle.read("report/figures/" + name + ".svg");
       assertThat(parse(svg).getDocumentElement().getTagName()).as(name).isEqualTo("svg");
+      assertThat(svg).contains("Conditions: ", "rvi:").doesNotContain("var(", "<style");
       String csv = bundle.read("report/figures/" + name + ".csv");
       Matcher marks = Pattern.compile("data-id=\"([^\"]+)\"").matcher(svg);
       int count = 0;
@@ -135,29 +137,28 @@ final class ReportFilesTest {
             .as(name)
             .contains(id.experiment() + "," + id.cell() + "," + id.metric() + ",");
       }
-      assertThat(count).as(name).isGreaterThan(5);
-      assertThat(html()).contains("<section class=", "id=\"" + name + "\"");
+      assertThat(count).as(name).isGreaterThan(3);
+      assertThat(html()).contains("<figure id=\"" + name + "\"");
     }
   }
 
   @Test
-  void shouldDrawACurveOfOutagesForEachClassOfEvents() throws IOException {
+  void shouldDrawTheMedianAndWorstOutageForEachClassOfEvents() throws IOException {
     String svg = bundle.read("report/figures/outage.svg");
 
-    assertThat(svg).contains(">leader kill</text>", ">follower kill</text>");
-    assertThat(svg.split("data-id=\"outage/isr-n3-none-1024/", -1)).hasSize(1 + 20);
-    assertThat(svg).contains("follower kill: &gt;= 3000 ms");
+    assertThat(svg).contains(">Leader crash</text>", ">Follower crash</text>");
+    assertThat(svg.split("data-id=\"outage/isr-n3-none-1024/", -1)).hasSize(1 + 2);
+    assertThat(svg).contains("(max ≥ 3000)");
     assertThat(bundle.read("derived/outages.csv").lines()).hasSize(1 + 4);
     assertThat(html())
-        .contains("<h2 id=\"outages\">", "Writes resumed while the event lasted in ")
-        .containsPattern("<h3>Median outage after .*: isr \\d+ ms \\(\\d+ to \\d+; 10 kills\\)")
+        .contains("<h3 id=\"outages\">", "Writes resumed while the event lasted in ")
         .contains("data-id=\"outage/isr-n3-none-1024/follower-kill.p50\"");
   }
 
   @Test
   void shouldSayWhoseAppendsTakeLongerAndWhatACellDiffersFromItself() throws IOException {
     assertThat(html())
-        .contains("<h2 id=\"latency-compared\">", "raft-n3-none-1024 is slower than isr")
+        .contains("<h3 id=\"latency-compared\">", "raft-n3-none-1024 is slower than isr")
         .contains("data-id=\"verdict/raft-n3-none-1024/p50.against-isr\"")
         .contains("data-id=\"verdict/isr-n3-none-1024/p50.against-itself\"");
     FigureId id = new FigureId("verdict", "raft-n3-none-1024", "p50.against-isr");
@@ -171,15 +172,13 @@ final class ReportFilesTest {
     String svg = bundle.read("report/figures/offered-rate.svg");
 
     assertThat(svg)
-        .contains(">n = 3, flush none</text>", ">isr 2828/s</text>", ">raft 2828/s</text>")
+        .contains("2828 records/s for isr and 2828 records/s for raft", ">limit 50 ms</text>")
         .contains("data-id=\"rate/isr-n3-none-1024/500.p50\"")
         .contains("data-id=\"rate/raft-n3-none-1024/2828.p99\"")
         .doesNotContain("/500.p99\"", "/4000.p50\"", "/8000.p50\"");
     assertThat(html())
-        .contains(
-            "Highest rate sustained with a p99 of at most 50 ms (n = 3, flush none): isr 2828")
         .contains("Rates under a bound on p99", "not tried: 4000/s was missed")
-        .doesNotContain("experiment rate does");
+        .doesNotContain("experiment=rate");
     assertThat(bundle.read("derived/rates.csv").lines())
         .hasSize(1 + 2 * 5)
         .anyMatch(line -> line.startsWith("isr-n3-none-1024,2828,true,2,2,0,sustained,"))
@@ -200,33 +199,16 @@ final class ReportFilesTest {
   }
 
   @Test
-  void shouldAnswerEveryQuestionWithFiguresOfTheRun() throws IOException {
-    String answers =
-        html().substring(html().indexOf("id=\"questions\""), html().indexOf("id=\"decision\""));
-
-    assertThat(answers.split("<dt>", -1)).hasSize(1 + 10);
-    assertThat(answers).doesNotContain("Not measured");
-    assertThat(answers.replaceAll("<[^>]*>", ""))
-        .contains("Writes go on after 1 crash with isr, n = 2 (W 1) or raft, n = 3 (W 1)")
-        .contains("inks of one follower 100 ms slower each way, 200 ms a round trip: median")
-        .contains("isr from 0.400 ms to 200 ms")
-        .contains("raft from 0.400 ms to 0.400 ms")
-        .contains("an in-sync set stores 2 and sends 1, a majority stores 3 and sends 2 bytes")
-        .contains(
-            "fewer permanent losses (L 0 against L 1); with the same L it stores 3 and sends 2");
-    assertThat(text(Samples.table(Samples.row("isr", 3, 2, 2))))
-        .contains("Not measured in this run; experiment outage or slow does.");
-  }
-
-  @Test
   void shouldEndACurveWhereOneClusterMissedARateThatOthersWentBeyond() {
     List<RateTable.Row> rows = List.of(rate(1_000, 2, 0), rate(2_000, 2, 1), rate(5_000, 1, 0));
-    List<CitedFigure> figures = RateReporter.figures(new RateTable(50, rows, List.of()));
-    ReportData empty = Samples.data(Samples.table());
+    List<CitedFigure> figures =
+        new ArrayList<>(RateReporter.figures(new RateTable(50, rows, List.of())));
+    figures.add(CitedFigure.of(FigureId.parse("rate/isr-n3-none-1024/sustained.bound"), 50, "ms"));
+    ReportData empty = Samples.data(Samples.table(Samples.row("isr", 3, 2, 2)));
     ReportData data = Samples.data(empty.table(), figures, empty.conditions());
 
-    assertThat(Samples.chart(data, "offered-rate").plot().figures())
-        .extracting(figure -> figure.id().metric())
+    assertThat(Samples.page(data).select("#offered-rate .wide .m").eachAttr("data-id"))
+        .extracting(id -> FigureId.parse(id).metric())
         .containsExactly("1000.p50", "1000.p99");
   }
 
@@ -292,39 +274,32 @@ final class ReportFilesTest {
             plain.load(),
             plain.faults(),
             List.of());
-    String svg = Samples.chart(Samples.data(Samples.table(plain, strict)), "tolerance").svg();
+    String svg = Samples.svg(Samples.data(Samples.table(plain, strict)), "tolerance");
 
-    assertThat(svg).contains(">isr, n = 3</text>", ">isr, n = 3, m = 2</text>");
+    assertThat(svg).contains(">isr</text>", ">isr, min ISR 2</text>");
     assertThat(svg).contains("tolerance/isr-n3-none-1024/", "tolerance/isr-n3-m2-none-1024/");
   }
 
   @Test
   void shouldShowIntervalsFromTenForksOn() throws IOException {
-    String interval = "append\\.response\\.p50\">[^<]*</a><br><span class=\"ci\">";
+    String interval = "append\\.response\\.p50\">[^<]*</a><br><span class=\"ci\">[\\d.]+ to ";
     assertThat(html()).containsPattern(interval).doesNotContain("PREVIEW");
 
     Bundle nine = SharedRuns.of(9);
     String page = nine.read("report/report.html");
-    assertThat(page.substring(0, page.indexOf("id=\"figures\"")))
-        .contains("PREVIEW")
-        .doesNotContainPattern(interval);
-    for (String title :
-        List.of(
-            "<h3>At n = 3, flush none, the median append took isr ",
-            "<h3>Median append latency with more replicas: isr x",
-            "<h3>Highest rate sustained ",
-            "<h3>With one follower 100 ms farther away ")) {
-      assertThat(html()).contains(title);
-      assertThat(page).as("a preview").doesNotContain(title);
-    }
+    assertThat(page).contains("PREVIEW", "9 clusters each").doesNotContainPattern(interval);
+    assertThat(Jsoup.parse(html()).select("#latency-by-replicas .ci")).isNotEmpty();
+    assertThat(Jsoup.parse(page).select("#latency-by-replicas .ci")).isEmpty();
   }
 
   @Test
   void shouldLeaveOutWhatARunDidNotMeasureAndSayWhatDoes() {
     String html = text(Samples.table(Samples.row("isr", 3, 2, 2), Samples.row("raft", 3, 1, 1)));
 
-    assertThat(html.split("Left out: ", -1).length).isGreaterThan(4);
-    assertThat(html).contains("preset standard does", "experiment rate does");
+    assertThat(html)
+        .containsOnlyOnce("<code>./rvi run -P experiment=rate</code>")
+        .containsOnlyOnce("<code>./rvi run -P experiment=slow</code>")
+        .doesNotContain("offered-rate", "slow-follower");
   }
 
   @Test
@@ -349,7 +324,7 @@ final class ReportFilesTest {
     DecisionTable.Row named =
         new DecisionTable.Row(
             row.cell(), EVIL, 3, "none", 1_024, "processes", row.load(), row.faults(), row.marks());
-    String svg = Samples.chart(Samples.data(Samples.table(named)), "tolerance").svg();
+    String svg = Samples.svg(Samples.data(Samples.table(named)), "tolerance");
 
     assertThat(text(Samples.table(named))).doesNotContain("<script>alert");
     assertThat(parse(svg).getElementsByTagName("script").getLength()).isZero();

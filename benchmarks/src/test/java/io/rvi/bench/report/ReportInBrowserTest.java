@@ -32,7 +32,7 @@ import tools.jackson.databind.JsonNode;
 @Tag("slow")
 final class ReportInBrowserTest {
   private static final int WIDE = 1280;
-  private static final int DRAWINGS = 9;
+  private static final int DRAWINGS = 10;
 
   /** Every text whose contrast with the nearest ground behind it is below WCAG AA. */
   private static final String POOR_CONTRAST =
@@ -98,7 +98,7 @@ final class ReportInBrowserTest {
   void shouldShowMarksInEveryDrawing() {
     wide("light");
 
-    List<WebElement> drawings = browser.driver().findElements(By.cssSelector("figure svg.plot"));
+    List<WebElement> drawings = browser.driver().findElements(By.cssSelector("figure svg.wide"));
     assertThat(drawings).hasSize(DRAWINGS);
     for (WebElement drawing : drawings) {
       Object visible =
@@ -109,7 +109,10 @@ final class ReportInBrowserTest {
                       + "const b = m.getBoundingClientRect(); return b.width + b.height > 1;"
                       + "}).length",
                   drawing);
-      assertThat((Long) visible).as(drawing.getAccessibleName()).isGreaterThan(5);
+      assertThat((Long) visible)
+          .as(drawing.getAccessibleName())
+          .isPositive()
+          .isEqualTo(drawing.findElements(By.className("m")).size());
       assertThat(drawing.getAccessibleName()).isNotBlank();
     }
   }
@@ -119,9 +122,11 @@ final class ReportInBrowserTest {
     wide("light");
     WebElement tip = browser.driver().findElement(By.id("tip"));
     assertThat(tip.isDisplayed()).isFalse();
-    List<WebElement> marks = browser.driver().findElements(By.cssSelector("#percentiles .m"));
+    List<WebElement> marks = browser.driver().findElements(By.cssSelector("#percentiles .wide .m"));
 
-    new Actions(browser.driver()).moveToElement(marks.get(0)).perform();
+    new Actions(browser.driver())
+        .moveToElement(marks.get(0).findElement(By.cssSelector("path:last-of-type")))
+        .perform();
     assertThat(tip.isDisplayed()).isTrue();
     assertThat(tip.getText()).contains(marks.get(0).getAttribute("data-id")).contains(" ms");
 
@@ -137,15 +142,14 @@ final class ReportInBrowserTest {
     wide("light");
     WebElement button = browser.driver().findElement(By.cssSelector("button[data-series=s0]"));
     assertThat(button.getText()).isEqualTo("isr");
-    By own = By.cssSelector("#latency-by-replicas .m.s0, #decision ~ .scroll tr.row.s0");
-    By other = By.cssSelector("#latency-by-replicas .m.s1, #decision ~ .scroll tr.row.s1");
+    By own = By.cssSelector("#latency-by-replicas .wide .m.s0, .options tr.row.s0");
+    By other = By.cssSelector("#latency-by-replicas .wide .m.s1, .options tr.row.s1");
     assertThat(visibility(own)).containsOnly(true);
 
     button.click();
     assertThat(button.getAttribute("aria-pressed")).isEqualTo("false");
     assertThat(visibility(own)).containsOnly(false);
     assertThat(visibility(other)).containsOnly(true);
-    assertThat(visibility(By.cssSelector("#cost .m.s0"))).containsOnly(true);
 
     button.click();
     assertThat(visibility(own)).containsOnly(true);
@@ -165,8 +169,7 @@ final class ReportInBrowserTest {
     int found = 0;
     for (CitedFigure figure : bundle.figures()) {
       String text = shown.get(figure.id().toString());
-      // What one trial showed has a row where it is drawn, if it is.
-      if (text != null || !FigureBook.isOfOneTrial(figure)) {
+      if (!FigureBook.isOfOneTrial(figure)) {
         found++;
         assertThat(text)
             .as(figure.id().toString())
@@ -214,13 +217,12 @@ final class ReportInBrowserTest {
   void shouldPrintTablesAndDrawingsWithoutWhatIsForScreens() {
     browser.open(page, 1000, "print", "light");
 
-    for (String selector : List.of("nav", ".toggles", "#ids")) {
+    for (String selector : List.of("figcaption", ".toggles", "#ids")) {
       assertThat(browser.driver().findElement(By.cssSelector(selector)).isDisplayed())
           .as(selector)
           .isFalse();
     }
-    assertThat(browser.driver().findElement(By.cssSelector("#decision ~ .scroll")).isDisplayed())
-        .isTrue();
+    assertThat(browser.driver().findElement(By.cssSelector(".options")).isDisplayed()).isTrue();
     assertThat(
             (Boolean)
                 script(
@@ -237,11 +239,14 @@ final class ReportInBrowserTest {
     try {
       wide("light");
       assertThat(browser.driver().findElement(By.className("toggles")).isDisplayed()).isFalse();
-      assertThat(browser.driver().findElements(By.cssSelector("figure svg.plot")))
+      assertThat(browser.driver().findElements(By.cssSelector("figure svg.wide")))
           .hasSize(DRAWINGS)
           .allMatch(WebElement::isDisplayed);
       assertThat(browser.driver().findElements(By.cssSelector("svg .m title"))).isNotEmpty();
-      WebElement details = browser.driver().findElement(By.cssSelector("#tolerance details"));
+      assertThat(browser.driver().findElement(By.id("chooser")).getText())
+          .contains("isr, 3 replicas, min ISR 2", "3 + 3 ZooKeeper")
+          .doesNotContain("Requirements", "Qualifies");
+      WebElement details = browser.driver().findElement(By.cssSelector("details:has(#ids)"));
       details.findElement(By.tagName("summary")).click();
       assertThat(details.findElement(By.tagName("table")).isDisplayed()).isTrue();
     } finally {

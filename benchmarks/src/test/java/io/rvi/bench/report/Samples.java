@@ -6,14 +6,16 @@ import io.rvi.bench.experiment.DecisionTable.Load;
 import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.experiment.DecisionTable.Tolerance;
 import io.rvi.bench.experiment.Figure;
-import io.rvi.bench.internal.document.Chart;
-import io.rvi.bench.internal.engine.RunReport;
 import io.rvi.bench.internal.report.FigureBook;
 import io.rvi.bench.internal.report.ReportData;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.Validity;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.stream.IntStream;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Element;
 import org.jspecify.annotations.Nullable;
 
 /** Made-up tables for tests; none of their numbers was measured. */
@@ -70,19 +72,27 @@ final class Samples {
         List.of(),
         List.of(),
         List.of(),
-        false);
+        true,
+        Map.of());
   }
 
   static String file(ReportData data, String path) {
     return Objects.requireNonNull(ReportFiles.of(data).get(path), path);
   }
 
-  static Chart chart(ReportData data, String id) {
-    return RunReport.reports().stream()
-        .flatMap(report -> report.charts(data).stream())
-        .filter(block -> block instanceof Chart chart && chart.id().equals(id))
-        .map(Chart.class::cast)
-        .findFirst()
-        .orElseThrow();
+  static Element page(ReportData data) {
+    return Jsoup.parse(file(data, ReportFiles.HTML));
+  }
+
+  static String svg(ReportData data, String id) {
+    return file(data, "figures/" + id + ".svg");
+  }
+
+  /** Backends with long names at two replica counts. */
+  static DecisionTable backends(int count) {
+    return table(
+        IntStream.range(0, 2 * count)
+            .mapToObj(i -> row("a-rather-long-name-" + i % count, i < count ? 3 : 5, 1, 1))
+            .toArray(Row[]::new));
   }
 }

@@ -5,11 +5,19 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /** Sample bundles that are written once per JVM. A test that changes one works on a copy. */
 final class SharedRuns {
+  /** Committed bundles: preset standard on cold JVMs, and a default run. */
+  static final String STANDARD = "20261218T173512Z-b20d1058";
+
+  static final String DEFAULT = "20261225T044204Z-aeca36ea";
+  private static final Path RESULTS = Path.of("../results");
+  private static final Map<String, Map<String, String>> REPORTS = new HashMap<>();
   private static final Map<Integer, Bundle> BY_REPETITIONS = new HashMap<>();
 
   private SharedRuns() {}
@@ -25,6 +33,24 @@ final class SharedRuns {
       }
     }
     return bundle;
+  }
+
+  static List<String> committedIds() {
+    return List.of(STANDARD, DEFAULT, "20261220T075151Z-7529669e", "20261220T125532Z-5922653b");
+  }
+
+  static Bundle committed(String id) throws IOException {
+    return Bundle.open(RESULTS.resolve(id));
+  }
+
+  /** A file of a committed bundle's report, as this version renders it. */
+  static synchronized String rendered(String id, String file) throws IOException {
+    Map<String, String> report = REPORTS.get(id);
+    if (report == null) {
+      report = ReportFiles.of(committed(id));
+      REPORTS.put(id, report);
+    }
+    return Objects.requireNonNull(report.get(file), file);
   }
 
   static Bundle copy(Path source, Path parent) throws IOException {

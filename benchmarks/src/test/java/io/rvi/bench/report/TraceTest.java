@@ -47,7 +47,8 @@ final class TraceTest {
   void shouldGiveEveryNumberOfThePagesTablesTheIdOfItsValue() throws IOException {
     String html = bundle.read("report/report.html");
     Matcher cells =
-        Pattern.compile("<td class=\"number\"( data-id=\"([^\"]*)\")?>(.*?)</td>").matcher(html);
+        Pattern.compile("<td class=\"number\"( data-id=\"([^\"]*)\")?[^>]*>(.*?)</td>")
+            .matcher(html);
     int traced = 0;
     while (cells.find()) {
       String text =
@@ -73,7 +74,7 @@ final class TraceTest {
       assertShows(numbers.group(3), numbers.group(1));
       assertThat(html).contains("<tr id=\"" + numbers.group(2) + "\">");
     }
-    assertThat(traced).isGreaterThan(40);
+    assertThat(traced).isGreaterThan(25);
   }
 
   @Test
@@ -92,11 +93,15 @@ final class TraceTest {
   void shouldTraceTheMarkdownTableByItsRowsCellAndItsColumnsIds() throws IOException {
     DecisionTable table = RunJson.table(bundle.read(RunJson.TABLE_PATH));
     String markdown = bundle.read("report/report.md");
-    List<Element> onPage = Jsoup.parse(bundle.read("report/report.html")).select("tr.row");
+    List<Element> onPage = Jsoup.parse(bundle.read("report/report.html")).select("details tr.row");
 
     for (DecisionTable.Row row : table.rows()) {
       String line =
-          markdown.lines().filter(l -> l.endsWith("| " + row.cell() + " |")).findFirst().orElse("");
+          markdown
+              .lines()
+              .filter(l -> l.matches("\\| \\d.*") && l.endsWith("| " + row.cell() + " |"))
+              .findFirst()
+              .orElse("");
       String[] texts = line.substring(2).replace("\\", "").split(" \\| ", -1);
       List<Element> cells =
           onPage.get(table.rows().indexOf(row)).select("td.number, td.plain:gt(0)");
@@ -119,7 +124,7 @@ final class TraceTest {
     for (; ids.find(); count++) {
       assertThat(book.find(FigureId.parse(ids.group(1)))).as(ids.group(1)).isPresent();
     }
-    assertThat(count).isGreaterThan(40);
+    assertThat(count).isGreaterThan(15);
   }
 
   /** Each number of a text is the rounded value of the id in its place; a dash stands for none. */

@@ -8,9 +8,8 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.Objects;
 
-/** The style sheets and script that pages and SVG files embed. */
+/** The style sheet and script that pages embed. */
 final class Assets {
-  static final String CHART_STYLE = read("chart.css");
   static final String PAGE_STYLE = read("page.css");
   static final String SCRIPT = read("page.js");
 
@@ -22,10 +21,16 @@ final class Assets {
       byte[] hash =
           MessageDigest.getInstance("SHA-256").digest(SCRIPT.getBytes(StandardCharsets.UTF_8));
       String script = "'sha256-" + Base64.getEncoder().encodeToString(hash) + "'";
-      return "default-src 'none'; style-src 'unsafe-inline'; script-src " + script;
+      return "default-src 'none'; img-src data:; style-src 'unsafe-inline'; script-src " + script;
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("every Java platform has SHA-256", e);
     }
+  }
+
+  /** A colour of the light scheme, which the style sheet defines first. */
+  static String lightColour(String name) {
+    int start = PAGE_STYLE.indexOf('#', PAGE_STYLE.indexOf("--" + name + ":"));
+    return PAGE_STYLE.substring(start, PAGE_STYLE.indexOf(';', start));
   }
 
   private static String read(String name) {

@@ -1,18 +1,26 @@
 package io.rvi.bench.internal.document;
 
 import java.util.List;
+import java.util.Map;
 
 /** A part of a document. */
 public sealed interface Block
-    permits Section, Table, Chart, Block.Paragraph, Block.Items, Block.Definitions, Block.Details {
+    permits Section,
+        Table,
+        Chart,
+        Block.Paragraph,
+        Block.Items,
+        Block.Group,
+        Block.Answer,
+        Block.Chooser,
+        Block.Details {
   /** The role of a paragraph. */
   enum Style {
     PLAIN,
     SOFT,
     MISSING,
-    GOOD,
-    WARNING,
-    NAVIGATION
+    CAUTION,
+    WARNING
   }
 
   /** Running text. */
@@ -36,12 +44,19 @@ public sealed interface Block
     }
   }
 
-  /** Labelled terms, each with its text. */
-  record Definitions(List<Definition> entries) implements Block {}
+  /** Blocks that a page lays out together, by a class of its style sheet. */
+  record Group(String layout, List<Block> blocks) implements Block {}
 
-  /** One entry of {@link Definitions}. */
-  record Definition(String label, String term, Sentence text) {}
+  /** A question, answered by a chart under the heading of its finding, and a short text. */
+  record Answer(String question, Chart chart, Sentence text) implements Block {}
 
-  /** Content that a page collapses behind a summary. Other formats show it in full. */
-  record Details(String summary, List<Block> blocks) implements Block {}
+  /**
+   * A table of configurations that a page checks against the reader's requirements.
+   *
+   * @param facts for each row, the data attributes that {@code page.js} reads
+   */
+  record Chooser(Table table, List<Map<String, String>> facts) implements Block {}
+
+  /** A section that is collapsed to its heading where the format allows. */
+  record Details(Section section) implements Block {}
 }

@@ -15,7 +15,7 @@ import java.util.Set;
 public record Document(
     String title,
     List<Block> header,
-    List<Section> sections,
+    List<Block> sections,
     List<String> series,
     Set<FigureId> figures) {
   List<FigureId> citable(Table.Cell cell) {

@@ -1,27 +1,30 @@
 package io.rvi.bench.internal.document;
 
-import io.rvi.bench.internal.document.Block.Definition;
-import io.rvi.bench.internal.document.Block.Details;
+import io.rvi.bench.internal.document.Block.Answer;
+import io.rvi.bench.internal.document.Block.Chooser;
+import io.rvi.bench.internal.document.Block.Group;
 import io.rvi.bench.internal.document.Block.Paragraph;
-import io.rvi.bench.internal.document.Block.Style;
-import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
+import java.util.TreeMap;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.DataNode;
 import org.jsoup.nodes.Element;
 
 /** Renders a document as one HTML file that works offline and is complete without its script. */
 public final class HtmlRenderer extends Renderer {
-  private final Document document;
+  private static final String REQUIREMENTS =
+      """
+      <fieldset hidden><legend>Requirements</legend>
+      <label>Crashes to survive <input name=crashes type=number min=0 value=1 required></label>
+      <label>Disk losses to survive <input name=losses type=number min=0 value=0 required></label>
+      <label>p99 budget (ms) <input name=budget type=number min=0 step=any placeholder=any></label>
+      <output></output></fieldset>""";
 
-  /** The row that links to each figure lead to. A figure can be listed twice; the last row wins. */
-  private final Map<String, Element> anchors = new HashMap<>();
+  private final Document document;
 
   private Element parent;
 
@@ -41,7 +44,7 @@ public final class HtmlRenderer extends Renderer {
     page.outputSettings().prettyPrint(false);
     page.expectFirst("[http-equiv]").attr("content", Assets.policy());
     page.title(printable(document.title()));
-    line(page.head(), "style").appendChild(new DataNode(Assets.CHART_STYLE + Assets.PAGE_STYLE));
+    line(page.head(), "style").appendChild(new DataNode(Assets.PAGE_STYLE));
     line(page.body(), "script").appendChild(new DataNode(Assets.SCRIPT));
     new HtmlRenderer(document, page.expectFirst("main")).body();
     return page.outerHtml() + "\n";
@@ -50,7 +53,6 @@ public final class HtmlRenderer extends Renderer {
   private void body() {
     Element header = line(parent, "header");
     element(header, "h1", document.title());
-    addTo(header, document.header());
     Element toggles = line(header, "div").addClass("toggles").attr("hidden", true);
     element(toggles, "span", "Show:");
     for (String name : document.series()) {
@@ -59,8 +61,8 @@ public final class HtmlRenderer extends Renderer {
           .attr("aria-pressed", "true")
           .attr("data-series", "s" + document.series().indexOf(name));
     }
+    add(document.header());
     add(document.sections());
-    anchors.forEach((id, row) -> row.id(id));
   }
 
   private void addTo(Element container, List<Block> blocks) {
@@ -77,7 +79,7 @@ public final class HtmlRenderer extends Renderer {
 
   @Override
   void paragraph(Paragraph paragraph) {
-    Element element = line(parent, paragraph.style() == Style.NAVIGATION ? "nav" : "p");
+    Element element = line(parent, "p");
     inline(element.addClass(paragraph.style().name().toLowerCase(Locale.ROOT)), paragraph.text());
   }
 
@@ -90,21 +92,41 @@ public final class HtmlRenderer extends Renderer {
   }
 
   @Override
-  void definitions(List<Definition> entries) {
-    Element list = line(parent, "dl");
-    for (Definition entry : entries) {
-      Element term = line(list, "dt");
-      element(term, "span", entry.label() + " ").addClass("soft");
-      term.appendText(printable(entry.term()));
-      inline(line(list, "dd"), entry.text());
+  void group(Group group) {
+    Element container = line(parent, "div").addClass(group.layout());
+    addTo(container, group.blocks());
+    // On a phone these tables become cards, where each cell repeats its heading.
+    List<Element> headings = container.select("th");
+    for (Element cell : container.select("td")) {
+      cell.attr("data-label", headings.get(cell.elementSiblingIndex()).text());
     }
   }
 
   @Override
-  void details(Details details) {
+  void answer(Answer answer) {
+    Element section = line(parent, "section").addClass("answer");
+    Element text = line(section, "div");
+    element(text, "p", answer.question()).addClass("question");
+    inline(line(text, "h" + level), answer.chart().finding());
+    inline(line(text, "p"), answer.text());
+    addTo(section, List.of(answer.chart()));
+  }
+
+  @Override
+  void chooser(Chooser chooser) {
+    Element container = line(parent, "div").id("chooser").append(REQUIREMENTS);
+    addTo(container, List.of(chooser.table()));
+    for (Element row : container.select("tbody tr")) {
+      new TreeMap<>(chooser.facts().get(row.elementSiblingIndex()))
+          .forEach((name, value) -> row.attr("data-" + name, printable(value)));
+    }
+  }
+
+  @Override
+  void details(Section section) {
     Element container = line(parent, "details");
-    element(container, "summary", details.summary());
-    addTo(container, details.blocks());
+    element(container.appendElement("summary"), "h" + level, section.title()).id(section.id());
+    addTo(container, section.blocks());
   }
 
   @Override
@@ -124,7 +146,7 @@ public final class HtmlRenderer extends Renderer {
         line.attr("class", "row s" + document.series().indexOf(row.series()));
       }
       if (!row.anchor().isEmpty()) {
-        anchors.put(row.anchor(), line);
+        line.id(row.anchor());
       }
       for (int i = 0; i < row.cells().size(); i++) {
         cell(line, row, row.cells().get(i), table.headings().get(i));
@@ -153,28 +175,18 @@ public final class HtmlRenderer extends Renderer {
 
   @Override
   void chart(Chart chart) {
-    // The toggles hide series by position, which is right only if the chart has the same series.
-    boolean toggles = chart.plot().series().equals(document.series());
-    Element section =
-        line(parent, "section").addClass(toggles ? "toggled" : "fixed").id(chart.id());
-    element(section, "h" + level, chart.title());
-    Element figure = line(section, "figure");
-    scrolling(figure, "Chart").appendChild(chart.plot().element(chart.title()));
-    Element caption = line(figure, "figcaption");
-    if (!chart.stamp().isEmpty()) {
-      element(caption, "strong", chart.stamp() + ". ");
-    }
-    caption.appendText(printable(chart.caption()) + " ");
-    element(caption, "span", chart.footer()).addClass("soft");
-    List<CitedFigure> figures = chart.plot().figures();
-    Table data = Table.ofFigures("Figures drawn: " + chart.id(), figures);
-    addTo(section, List.of(new Details("Data: " + figures.size() + " figures", List.of(data))));
-    String csv = Base64.getEncoder().encodeToString(chart.csv().getBytes(StandardCharsets.UTF_8));
-    Element download =
-        element(section, "a", chart.id() + ".csv").attr("download", chart.id() + ".csv");
-    section
-        .expectFirst("summary")
-        .after(download.attr("href", "data:text/csv;charset=utf-8;base64," + csv));
+    Element figure = line(parent, "figure").id(chart.id());
+    figure.appendChild(chart.element(Chart.PAGE_WIDTH).attr("class", "plot wide"));
+    figure.appendChild(chart.element(Chart.PHONE_WIDTH).attr("class", "plot narrow"));
+    Element links = line(figure, "figcaption").text("Download");
+    download(element(links, "a", "SVG"), chart.id() + ".svg", "image/svg+xml", chart.svg());
+    element(links, "button", "PNG").attr("type", "button").attr("hidden", true);
+    download(element(links, "a", "CSV"), chart.id() + ".csv", "text/csv", chart.csv());
+  }
+
+  private static void download(Element link, String name, String type, String content) {
+    String data = Base64.getEncoder().encodeToString(content.getBytes(StandardCharsets.UTF_8));
+    link.attr("download", name).attr("href", "data:" + type + ";charset=utf-8;base64," + data);
   }
 
   private static void inline(Element to, Sentence sentence) {

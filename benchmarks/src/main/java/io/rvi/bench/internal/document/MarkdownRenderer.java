@@ -1,6 +1,5 @@
 package io.rvi.bench.internal.document;
 
-import io.rvi.bench.internal.document.Block.Definition;
 import io.rvi.bench.internal.document.Block.Paragraph;
 import io.rvi.bench.internal.document.Block.Style;
 import io.rvi.bench.result.FigureId;
@@ -48,33 +47,29 @@ public final class MarkdownRenderer extends Renderer {
   @Override
   void paragraph(Paragraph paragraph) {
     String strong =
-        paragraph.style() == Style.GOOD || paragraph.style() == Style.WARNING ? "**" : "";
+        paragraph.style() == Style.CAUTION || paragraph.style() == Style.WARNING ? "**" : "";
     if (!paragraph.text().text().isBlank()) {
-      text.add(strong + inline(paragraph.text(), " ") + strong);
+      text.add(strong + inline(paragraph.text()) + strong);
     }
   }
 
   @Override
   void items(List<Sentence> items) {
-    list(items.stream().map(item -> inline(item, " ")).toList());
+    list(items.stream().map(MarkdownRenderer::inline).toList());
   }
 
   @Override
-  void definitions(List<Definition> entries) {
-    List<String> items = new ArrayList<>();
-    for (Definition entry : entries) {
-      String term = escape(entry.label()) + " **" + escape(entry.term()) + "** ";
-      items.add(term + inline(entry.text(), "\n  - Ids, in order: "));
-    }
-    list(items);
+  void details(Section section) {
+    heading(section);
+    text.add("<details><summary>Show</summary>");
+    add(section.blocks());
+    text.add("</details>");
   }
 
   @Override
   void chart(Chart chart) {
-    heading(Section.of(chart.title()));
     text.add("![" + escape(chart.title()) + "](" + chart.path() + ".svg)");
-    paragraph(new Paragraph(Style.WARNING, chart.stamp()));
-    text.add(escape(chart.caption() + " " + chart.footer()) + " [Data](" + chart.path() + ".csv)");
+    text.add("[Data and ids](" + chart.path() + ".csv)");
   }
 
   @Override
@@ -89,7 +84,7 @@ public final class MarkdownRenderer extends Renderer {
         row(table.headings(), one -> one.isNumber() ? "--:" : ":--") + (addsCell ? " :-- |" : ""));
     for (Table.Row row : table.rows()) {
       String name = addsCell ? " " + escape(cellName(row)) + " |" : "";
-      lines.add(row(row.cells(), cell -> escape(cell.text())) + name);
+      lines.add(row(row.cells(), MarkdownRenderer::cell) + name);
     }
     text.add(lines.toString());
     IntStream.range(0, table.headings().size())
@@ -97,6 +92,10 @@ public final class MarkdownRenderer extends Renderer {
         .flatMap(column -> ids(table, column).stream())
         .reduce((left, right) -> left + "; " + right)
         .ifPresent(ids -> text.add("Ids: " + ids + "."));
+  }
+
+  private static String cell(Table.Cell cell) {
+    return escape(cell.text() + (cell.detail().isEmpty() ? "" : " (" + cell.detail() + ")"));
   }
 
   private static String cellName(Table.Row row) {
@@ -108,16 +107,14 @@ public final class MarkdownRenderer extends Renderer {
   }
 
   private Optional<String> ids(Table table, int column) {
-    List<FigureId> ids =
-        table.rows().stream()
-            .filter(row -> row.anchor().isEmpty())
-            .flatMap(row -> document.citable(row.cells().get(column)).stream())
-            .toList();
-    List<String> forms =
-        ids.stream()
-            .map(id -> code(id.experiment() + "/<cell>/" + id.metric()))
-            .distinct()
-            .toList();
+    List<FigureId> ids = new ArrayList<>();
+    Set<String> forms = new LinkedHashSet<>();
+    for (Table.Row row : table.rows().stream().filter(one -> one.anchor().isEmpty()).toList()) {
+      for (FigureId id : document.citable(row.cells().get(column))) {
+        ids.add(id);
+        forms.add(code(id.toString().replace("/" + cellName(row) + "/", "/<cell>/")));
+      }
+    }
     String shown =
         forms.size() > ID_FORMS_MAX
             ? "such as " + code(ids.get(0).toString())
@@ -137,7 +134,7 @@ public final class MarkdownRenderer extends Renderer {
     }
   }
 
-  private static String inline(Sentence sentence, String beforeIds) {
+  private static String inline(Sentence sentence) {
     StringBuilder line = new StringBuilder();
     Set<String> ids = new LinkedHashSet<>();
     for (Sentence.Piece piece : sentence.pieces()) {
@@ -151,8 +148,7 @@ public final class MarkdownRenderer extends Renderer {
         line.append(escape(piece.text()));
       }
     }
-    return line.toString().strip()
-        + (ids.isEmpty() ? "" : beforeIds + "(" + String.join(", ", ids) + ")");
+    return line.toString().strip() + (ids.isEmpty() ? "" : " (" + String.join(", ", ids) + ")");
   }
 
   private static String code(String text) {

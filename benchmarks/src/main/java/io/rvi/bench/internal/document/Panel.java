@@ -1,113 +1,177 @@
 package io.rvi.bench.internal.document;
 
+import io.rvi.bench.internal.document.Plot.Point;
 import io.rvi.bench.result.CitedFigure;
-import io.rvi.bench.stats.Mark;
+import java.awt.Shape;
+import java.awt.geom.Line2D;
+import java.awt.geom.Rectangle2D;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.StringJoiner;
 
-/** One pair of axes in a plot. Positions are given in the units of the axes. */
-public final class Panel {
-  private static final double LINE = 16;
+/** One pair of axes with its curves. It places labels so that they cover no line or other label. */
+final class Panel {
+  /** Keeps the outermost points, and their labels, away from the edges. */
+  private static final int INSET = 24;
 
-  private final Plot plot;
-  private final Box box;
+  private static final int VALUED_CURVES_MAX = 3;
+
+  /** Where a value may stand, in order of preference: label widths across, pixels down. */
+  private static final double[][] PLACES = {
+    {0, -13},
+    {-0.3, -13},
+    {0, 14},
+    {0.3, 14},
+    {-0.55, -12},
+    {0.55, 13},
+    {-0.3, 14},
+    {0.3, -13},
+    {0, -20},
+    {0, 21}
+  };
+
+  private final Canvas canvas;
+  private final Rectangle2D box;
   private final Scale across;
   private final Scale up;
-  private final Shapes axes;
+  private final List<Shape> taken = new ArrayList<>();
 
-  /** The rectangle between the axes, in pixels. */
-  record Box(double left, double top, double right, double bottom) {}
-
-  /** A figure at a position, with the label of its tooltip. */
-  public record Point(double x, double y, CitedFigure figure, String label) {
-    /** A point at the height of its figure, which must have a value. */
-    public Point(double x, CitedFigure figure, String label) {
-      this(x, Objects.requireNonNull(figure.value()), figure, label);
-    }
-  }
-
-  Panel(Plot plot, Box box, Scale across, Scale up) {
-    this.plot = plot;
+  Panel(Canvas canvas, Rectangle2D box, Scale across, Scale up) {
+    this.canvas = canvas;
     this.box = box;
     this.across = across;
     this.up = up;
-    this.axes = plot.shapes("");
-    for (Scale.Tick tick : across.ticks()) {
-      axes.line("grid", x(tick.value()), box.top(), x(tick.value()), box.bottom());
-      axes.text("soft", x(tick.value()), box.bottom() + 18, "middle", tick.label());
-    }
+  }
+
+  void axes(String title) {
+    Shapes grid = canvas.shapes("line");
+    Shapes text = canvas.shapes("soft");
     for (Scale.Tick tick : up.ticks()) {
-      axes.line("grid", box.left(), y(tick.value()), box.right(), y(tick.value()));
-      axes.text("soft", box.left() - 6, y(tick.value()) + 4, "end", tick.label());
+      grid.rule(box.getMinX(), y(tick.value()), box.getMaxX(), y(tick.value()));
+      text.text(Font.SMALL, box.getMinX() - 5, y(tick.value()), "end", tick.label());
     }
-    axes.line("frame", box.left(), box.bottom(), box.right(), box.bottom());
+    double free = 0;
+    for (Scale.Tick tick : across.ticks()) {
+      double x = x(tick.value());
+      double half = Font.SMALL.width(tick.label()) / 2;
+      text.rule(x, box.getMaxY(), x, box.getMaxY() + 4);
+      if (x - half > free) {
+        text.text(Font.SMALL, x, box.getMaxY() + 14, "middle", tick.label());
+        free = x + half + 3;
+      }
+    }
+    text.rule(box.getMinX(), box.getMaxY(), box.getMaxX(), box.getMaxY());
+    text.text(Font.PLAIN, box.getCenterX(), box.getMaxY() + 30, "middle", title);
   }
 
-  /** Names the panel and its axes, units included. */
-  public void titles(String title, String acrossTitle, String upTitle) {
-    axes.text("strong", box.left(), box.top() - 10, "start", title);
-    axes.text("soft", (box.left() + box.right()) / 2, box.bottom() + 36, "middle", acrossTitle);
-    axes.textUpwards(box.left() - 50, (box.top() + box.bottom()) / 2, upTitle);
+  void limit(CitedFigure figure) {
+    double y = y(Objects.requireNonNull(figure.value()));
+    Line2D line = new Line2D.Double(box.getMinX(), y, box.getMaxX(), y);
+    Shapes shapes = canvas.shapes("soft");
+    shapes.line(line, 2);
+    taken.add(line);
+    String text = "limit " + figure.shortText();
+    place(shapes, box.getMinX() + Font.SMALL.width(text) / 2, y + 3, text);
   }
 
-  /** Joins points with straight lines. */
-  public void line(String series, List<Point> points) {
-    StringJoiner commands = new StringJoiner("L", "M", "");
-    points.forEach(point -> commands.add(Shapes.at(x(point.x()), y(point.y()))));
-    plot.shapes(series).path("line edge", commands.toString());
+  void curves(List<LinePlot.Curve> curves, double nameWidth) {
+    List<Runnable> values = new ArrayList<>();
+    for (LinePlot.Curve curve : curves) {
+      // Counts often coincide, so their curves stand slightly apart.
+      double shift =
+          up.isLog()
+              ? 0
+              : (curves.indexOf(curve) - (curves.size() - 1) / 2.0)
+                  * Math.min(5, 20.0 / curves.size());
+      join(curve, shift);
+      for (Point point : curve.points()) {
+        Shapes mark = point(curve, point, x(point.x()) + shift);
+        values.add(() -> place(mark, x(point.x()), y(point.y()), Plot.label(point.figure())));
+      }
+    }
+    if (nameWidth > 0) {
+      names(curves, nameWidth);
+    }
+    // Counts can be read off the grid.
+    if (up.isLog() && curves.size() <= VALUED_CURVES_MAX) {
+      values.forEach(Runnable::run);
+    }
   }
 
-  /**
-   * Draws a point with its figure's interval, the letters of its marks, and a sign if it is a
-   * bound.
-   */
-  public void point(String series, Point point, boolean isHollow) {
+  private void join(LinePlot.Curve curve, double shift) {
+    Shapes shapes = canvas.series(curve.series());
+    for (int i = 1; i < curve.points().size(); i++) {
+      Point from = curve.points().get(i - 1);
+      Point to = curve.points().get(i);
+      Line2D line =
+          new Line2D.Double(x(from.x()) + shift, y(from.y()), x(to.x()) + shift, y(to.y()));
+      shapes.line(line, curve.variant());
+      taken.add(line);
+    }
+  }
+
+  private Shapes point(LinePlot.Curve curve, Point point, double x) {
     CitedFigure figure = point.figure();
-    Shapes mark = plot.mark(series, figure, point.label());
-    double x = x(point.x());
+    Shapes mark = canvas.mark(curve.series(), figure, curve.panel() + ", " + curve.name());
     if (figure.low() != null && figure.high() != null) {
-      mark.line("ci edge", x, y(figure.low()), x, y(figure.high()));
+      mark.whisker(x, y(figure.low()), x, y(figure.high()), true);
+      taken.add(
+          new Rectangle2D.Double(
+              x - 5, y(figure.high()) - 1, 10, y(figure.low()) - y(figure.high()) + 2));
     }
-    mark.symbol(isHollow, x, y(point.y()));
-    String note = (figure.atLeast() ? ">=" : "") + Mark.letters(figure.marks());
-    if (!note.isEmpty()) {
-      mark.text("soft", x, y(point.y()) - 9, "middle", note.strip());
+    mark.point(x, y(point.y()), Plot.isQualified(figure));
+    taken.add(new Rectangle2D.Double(x - 4, y(point.y()) - 4, 8, 8));
+    return mark;
+  }
+
+  /** Names each curve beside the panel, level with its end unless another name is in the way. */
+  private void names(List<LinePlot.Curve> curves, double width) {
+    List<LinePlot.Curve> rest = new ArrayList<>(curves);
+    rest.sort(Comparator.comparingDouble(this::end));
+    int line = Font.PLAIN.height();
+    int needed =
+        rest.stream().mapToInt(one -> Font.PLAIN.wrap(one.name(), width).size() * line).sum();
+    double free = 0;
+    for (LinePlot.Curve curve : rest) {
+      List<String> lines = Font.PLAIN.wrap(curve.name(), width);
+      int height = lines.size() * line;
+      double top = Math.max(free, Math.min(end(curve) - height / 2.0, box.getMaxY() + 6 - needed));
+      canvas.series(curve.series()).lines(Font.PLAIN, box.getMaxX() + 3, top, "start", lines);
+      taken.add(new Rectangle2D.Double(box.getMaxX() + 3, top, width, height));
+      free = top + height;
+      needed -= height;
     }
   }
 
-  /** Draws a bar whose top left corner is the point, with a text above it unless that is empty. */
-  public void bar(String series, Point point, double width, String text) {
-    Shapes mark = plot.mark(series, point.figure(), point.label());
-    double pixels = Math.max(0.8, x(point.x() + width) - x(point.x()) - 0.4);
-    mark.rect(x(point.x()), y(point.y()), pixels, box.bottom() - y(point.y()));
-    if (!text.isEmpty()) {
-      mark.text("", x(point.x()) + pixels / 2, y(point.y()) - 4, "middle", text);
+  private double end(LinePlot.Curve curve) {
+    return y(curve.points().get(curve.points().size() - 1).y());
+  }
+
+  /** Writes a text near a point, or omits it if there is no room. */
+  private void place(Shapes shapes, double x, double y, String text) {
+    double width = Font.SMALL.width(text) + 2;
+    for (double[] place : PLACES) {
+      Rectangle2D area =
+          new Rectangle2D.Double(x + (place[0] - 0.5) * width, y + place[1] - 6, width, 12);
+      boolean isInside =
+          area.getMinX() > box.getMinX() - 2
+              && area.getMaxX() < box.getMaxX() + 8
+              && area.getMinY() > box.getMinY() - 12
+              && area.getMaxY() < box.getMaxY();
+      if (isInside && taken.stream().noneMatch(shape -> shape.intersects(area))) {
+        shapes.text(Font.SMALL, area.getCenterX(), area.getCenterY(), "middle", text);
+        taken.add(area);
+        return;
+      }
     }
-  }
-
-  /** Draws a dashed horizontal line. */
-  public void level(String series, double value) {
-    plot.shapes(series).line("bound edge", box.left(), y(value), box.right(), y(value));
-  }
-
-  /**
-   * Draws a dashed vertical line, named on a text line counted from 0 at the top or -1 at the
-   * bottom.
-   */
-  public void marker(double value, String name, int line) {
-    Shapes shapes = plot.shapes("");
-    shapes.line("bound", x(value), box.top(), x(value), box.bottom());
-    double y = (line < 0 ? box.bottom() : box.top()) + 11 + LINE * line;
-    boolean fits = x(value) + 7.0 * name.length() < box.right() + 36;
-    shapes.text("soft", x(value) + (fits ? 4 : -4), y, fits ? "start" : "end", name);
   }
 
   private double x(double value) {
-    return box.left() + across.at(value) * (box.right() - box.left());
+    return box.getMinX() + INSET + across.at(value) * (box.getWidth() - 2 * INSET);
   }
 
   private double y(double value) {
-    return box.bottom() - up.at(value) * (box.bottom() - box.top());
+    return box.getMaxY() - up.at(value) * box.getHeight();
   }
 }

@@ -1,14 +1,16 @@
 package io.rvi.bench.internal.document;
 
-import io.rvi.bench.internal.document.Block.Definition;
-import io.rvi.bench.internal.document.Block.Definitions;
+import io.rvi.bench.internal.document.Block.Answer;
+import io.rvi.bench.internal.document.Block.Chooser;
 import io.rvi.bench.internal.document.Block.Details;
+import io.rvi.bench.internal.document.Block.Group;
 import io.rvi.bench.internal.document.Block.Items;
 import io.rvi.bench.internal.document.Block.Paragraph;
+import io.rvi.bench.internal.document.Block.Style;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Walks blocks. A new kind of block gets a method here, which every format must then implement. */
+/** Walks blocks. Those that only arrange others have a plain default form. */
 abstract class Renderer {
   private static final Pattern CONTROL = Pattern.compile("\\p{Cc}");
 
@@ -35,10 +37,14 @@ abstract class Renderer {
         paragraph(paragraph);
       } else if (block instanceof Items items) {
         items(items.items());
-      } else if (block instanceof Definitions definitions) {
-        definitions(definitions.entries());
+      } else if (block instanceof Group group) {
+        group(group);
+      } else if (block instanceof Answer answer) {
+        answer(answer);
+      } else if (block instanceof Chooser chooser) {
+        chooser(chooser);
       } else {
-        details((Details) block);
+        details(((Details) block).section());
       }
     }
   }
@@ -53,10 +59,25 @@ abstract class Renderer {
 
   abstract void items(List<Sentence> items);
 
-  abstract void definitions(List<Definition> entries);
+  void group(Group group) {
+    add(group.blocks());
+  }
 
-  void details(Details details) {
-    paragraph(new Paragraph(details.summary()));
-    add(details.blocks());
+  void answer(Answer answer) {
+    Sentence text = answer.text().between(answer.question() + " ", "");
+    add(
+        List.of(
+            Section.of(
+                answer.chart().finding().text(),
+                new Paragraph(Style.PLAIN, text),
+                answer.chart())));
+  }
+
+  void chooser(Chooser chooser) {
+    table(chooser.table());
+  }
+
+  void details(Section section) {
+    add(List.of(section));
   }
 }

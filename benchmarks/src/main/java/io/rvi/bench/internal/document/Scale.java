@@ -1,9 +1,13 @@
 package io.rvi.bench.internal.document;
 
 import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * Maps values of an axis to 0 to 1, with the ticks that a reader is to see.
@@ -13,62 +17,48 @@ import java.util.List;
  * @param isLog whether equal ratios have equal lengths; both ends are then above 0
  * @param ticks where lines and labels stand
  */
-public record Scale(double low, double high, boolean isLog, List<Tick> ticks) {
-  private static final int LINEAR_TICKS = 6;
-
-  /** Checks the range. */
-  public Scale {
-    ticks = List.copyOf(ticks);
-    if (!(low < high) || (isLog && low <= 0)) {
-      throw new IllegalArgumentException("a scale from " + low + " to " + high);
-    }
-  }
-
+record Scale(double low, double high, boolean isLog, List<Tick> ticks) {
   /** A labelled place. */
-  public record Tick(double value, String label) {
-    Tick(double value, BigDecimal number) {
-      this(value, number.stripTrailingZeros().toPlainString());
+  record Tick(double value, String label) {
+    /** Large numbers are shortened to fit beside a vertical axis. */
+    static Tick of(double value) {
+      int dropped = value >= 1e6 ? 6 : value >= 1e4 ? 3 : 0;
+      BigDecimal number = new BigDecimal(value, MathContext.DECIMAL32).movePointLeft(dropped);
+      String suffix = dropped == 6 ? "M" : dropped == 3 ? "k" : "";
+      return new Tick(value, number.stripTrailingZeros().toPlainString() + suffix);
     }
   }
 
-  /** Whole decades around positive values; one decade around none. */
-  public static Scale log(Collection<Double> values) {
-    double least = values.stream().mapToDouble(Double::doubleValue).min().orElse(1);
-    double most = values.stream().mapToDouble(Double::doubleValue).max().orElse(1);
-    int from = (int) Math.floor(Math.log10(least));
-    int to = Math.max(from + 1, (int) Math.ceil(Math.log10(most)));
+  /** Around the positive values, with ticks at 1, 2 and 5, or at decades if the range is wide. */
+  static Scale log(Collection<Double> values) {
+    double low = values.stream().filter(one -> one > 0).min(Double::compare).orElse(1.0) / 1.8;
+    double high = Collections.max(values) * 1.5;
     List<Tick> ticks = new ArrayList<>();
-    for (int decade = from; decade <= to; decade++) {
-      ticks.add(new Tick(Math.pow(10, decade), decade(decade)));
+    for (int power = (int) Math.floor(Math.log10(low)); power <= Math.log10(high); power++) {
+      for (int factor : high / low > 5_000 ? List.of(1) : List.of(1, 2, 5)) {
+        ticks.add(Tick.of(factor * Math.pow(10, power)));
+      }
     }
-    return new Scale(Math.pow(10, from), Math.pow(10, to), true, ticks);
-  }
-
-  /** A power of ten; from 10k on short enough to leave room for the title of a vertical axis. */
-  private static String decade(int power) {
-    int dropped = power >= 6 ? 6 : power >= 4 ? 3 : 0;
-    String number = BigDecimal.ONE.scaleByPowerOfTen(power - dropped).toPlainString();
-    return number + (dropped == 6 ? "M" : dropped == 3 ? "k" : "");
+    ticks.removeIf(tick -> tick.value() < low || tick.value() > high);
+    return new Scale(low, high, true, ticks);
   }
 
   /** From 0 to at least a value, in steps of 1, 2 or 5 times a power of ten. */
-  public static Scale linear(double most) {
-    double step = step(Math.max(most, 1e-9) / LINEAR_TICKS);
-    List<Tick> ticks = new ArrayList<>();
+  static Scale linear(double most, boolean isCount, int stepsMax) {
+    double step = step(Math.max(most / stepsMax, isCount ? 1 : 1e-9));
     int count = Math.max(1, (int) Math.ceil(most / step - 1e-9));
-    for (int i = 0; i <= count; i++) {
-      ticks.add(new Tick(i * step, BigDecimal.valueOf(step).multiply(BigDecimal.valueOf(i))));
-    }
-    return new Scale(0, count * step, false, ticks);
+    return new Scale(
+        0,
+        count * step,
+        false,
+        IntStream.rangeClosed(0, count).mapToObj(i -> Tick.of(i * step)).toList());
   }
 
-  /** Names at 0, 1, 2, ... with half a step of room at both ends. */
-  public static Scale names(List<String> names) {
-    List<Tick> ticks = new ArrayList<>();
-    for (int i = 0; i < names.size(); i++) {
-      ticks.add(new Tick(i, names.get(i)));
-    }
-    return new Scale(-0.5, Math.max(0.5, names.size() - 0.5), false, ticks);
+  /** From the first of at least two different places to the last. */
+  static Scale of(List<Tick> places, boolean isLog) {
+    List<Tick> ticks =
+        places.stream().distinct().sorted(Comparator.comparingDouble(Tick::value)).toList();
+    return new Scale(ticks.get(0).value(), ticks.get(ticks.size() - 1).value(), isLog, ticks);
   }
 
   private static double step(double least) {

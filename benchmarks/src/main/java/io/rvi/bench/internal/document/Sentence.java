@@ -4,6 +4,7 @@ import io.rvi.bench.result.CitedFigure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Inline text in which each number knows its figure. */
 public final class Sentence {
@@ -19,6 +20,25 @@ public final class Sentence {
 
   /** A run of text; the target is the id of a figure or section, or empty. */
   record Piece(Kind kind, String text, String target) {}
+
+  /** A sentence that starts with plain text. */
+  public static Sentence of(String text) {
+    return new Sentence().say(text);
+  }
+
+  /** Parts joined as in {@code a, b and c}. */
+  public static Sentence list(List<Sentence> parts) {
+    Sentence all = new Sentence();
+    for (int i = 0; i < parts.size(); i++) {
+      all.separate(i == parts.size() - 1 ? " and " : ", ").append(parts.get(i));
+    }
+    return all;
+  }
+
+  /** Names joined as in {@code a, b and c}, each once. */
+  public static String names(Stream<String> names) {
+    return list(names.distinct().map(Sentence::of).toList()).text();
+  }
 
   /** Appends plain text. */
   public Sentence say(String text) {

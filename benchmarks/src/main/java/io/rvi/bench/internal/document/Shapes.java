@@ -1,76 +1,87 @@
 package io.rvi.bench.internal.document;
 
+import java.awt.geom.Line2D;
 import java.math.BigDecimal;
 import java.util.List;
 import org.jsoup.nodes.Element;
 
 /**
- * An SVG group to draw into. Looks are classes of {@code chart.css}. Coordinates are pixels with
- * one decimal, so that the same data gives the same bytes everywhere.
+ * An SVG group to draw into in one colour. Coordinates are pixels with one decimal, so that the
+ * same data gives the same bytes everywhere.
  */
-public final class Shapes {
+record Shapes(Element group, String paint, String paper, int symbol) {
   /** One outline per series, which tells them apart without colour. */
-  private static final List<String> SYMBOLS =
+  static final List<String> SYMBOLS =
       List.of(
-          "m-5 0a5 5 0 1 0 10 0a5 5 0 1 0-10 0z",
-          "m-4.5-4.5h9v9h-9z",
-          "m0-6l6 11h-12z",
-          "m0-6l6 6-6 6-6-6z",
-          "m0 6l6-11h-12z",
-          "m-2-6h4v4h4v4h-4v4h-4v-4h-4v-4h4z");
+          "m-3.5 0a3.5 3.5 0 1 0 7 0a3.5 3.5 0 1 0-7 0z",
+          "m-3-3h6v6h-6z",
+          "m0-4l4 7h-8z",
+          "m0-4l4 4-4 4-4-4z",
+          "m0 4l4-7h-8z",
+          "m-1-4h2v3h3v2h-3v3h-2v-3h-3v-2h3z");
 
-  private final Element group;
-  private final int series;
+  private static final List<String> DASHES = List.of("none", "6 4", "2 3", "9 3 2 3");
 
-  Shapes(Element group, int series) {
-    this.group = group;
-    this.series = series;
-  }
-
-  /** A number with at most one decimal. */
-  public static String number(double value) {
+  private static String number(double value) {
     return BigDecimal.valueOf(Math.round(value * 10), 1).stripTrailingZeros().toPlainString();
   }
 
-  static String at(double x, double y) {
+  private static String at(double x, double y) {
     return number(x) + " " + number(y);
   }
 
-  /** Draws a straight line. */
-  public void line(String look, double x1, double y1, double x2, double y2) {
-    path(look, "M" + at(x1, y1) + "L" + at(x2, y2));
+  void rule(double x1, double y1, double x2, double y2) {
+    stroke("M" + at(x1, y1) + "L" + at(x2, y2), 1);
   }
 
-  /** Fills a rectangle in the colour of the series. */
-  public void rect(double x, double y, double width, double height) {
-    path(
-        "fill",
-        "M" + at(x, y) + "h" + number(width) + "v" + number(height) + "H" + number(x) + "z");
+  /** A segment of a curve. Variant 0 is solid, and the others are dashed in different ways. */
+  void line(Line2D line, int variant) {
+    stroke("M" + at(line.getX1(), line.getY1()) + "L" + at(line.getX2(), line.getY2()), 2)
+        .attr("stroke-dasharray", DASHES.get(variant % DASHES.size()));
   }
 
-  /** Writes text; {@code anchor} is start, middle or end. */
-  public void text(String look, double x, double y, String anchor, String text) {
-    label(look, anchor, text).attr("x", number(x)).attr("y", number(y));
+  /** An interval with a cap at each end. */
+  void whisker(double x1, double y1, double x2, double y2, boolean isVertical) {
+    String cap = isVertical ? "m-5 0h10m-5 0" : "m0-4v8m0-4";
+    stroke("M" + at(x1, y1) + cap + "L" + at(x2, y2) + cap, 1.5).addClass("ci");
   }
 
-  void textUpwards(double x, double y, String text) {
-    label("soft", "middle", text).attr("transform", "translate(" + at(x, y) + ") rotate(-90)");
+  void bar(double x, double y, double length, boolean isHollow) {
+    stroke("M" + at(x, y - 6) + "h" + number(length) + "v12H" + number(x) + "z", 1)
+        .attr("fill", paint)
+        .attr("fill-opacity", isHollow ? "0" : "0.45");
   }
 
-  void symbol(boolean isHollow, double x, double y) {
-    String outline = SYMBOLS.get(Math.floorMod(series, SYMBOLS.size()));
-    path(isHollow ? "hollow edge" : "fill edge", "M" + at(x, y) + outline);
+  void point(double x, double y, boolean isHollow) {
+    stroke("M" + at(x, y) + SYMBOLS.get(symbol), 1.5).attr("fill", isHollow ? paper : paint);
   }
 
-  void path(String look, String commands) {
-    group.appendElement("path").attr("class", look).attr("d", commands);
-  }
-
-  private Element label(String look, String anchor, String text) {
-    return group
+  /** Writes text centred on {@code y}; {@code anchor} is start, middle or end. */
+  void text(Font font, double x, double y, String anchor, String text) {
+    group
+        .appendText(" ")
         .appendElement("text")
-        .attr("class", look)
+        .attr("x", number(x))
+        .attr("y", number(y + font.size * 0.35))
+        .attr("fill", paint)
+        .attr("font-size", Integer.toString(font.size))
+        .attr("font-weight", font.isBold ? "bold" : "normal")
         .attr("text-anchor", anchor)
         .text(Renderer.printable(text));
+  }
+
+  void lines(Font font, double x, double top, String anchor, List<String> lines) {
+    for (int i = 0; i < lines.size(); i++) {
+      text(font, x, top + (i + 0.5) * font.height(), anchor, lines.get(i));
+    }
+  }
+
+  private Element stroke(String commands, double width) {
+    return group
+        .appendElement("path")
+        .attr("d", commands)
+        .attr("fill", "none")
+        .attr("stroke", paint)
+        .attr("stroke-width", number(width));
   }
 }

@@ -28,7 +28,7 @@ public record Table(String caption, List<Heading> headings, List<Row> rows) impl
    * One cell.
    *
    * @param ids of the numbers in the text, in their order
-   * @param detail a second line for pages, such as an interval; may be empty
+   * @param detail a second line, which terminals omit, such as an interval; may be empty
    */
   public record Cell(String text, List<FigureId> ids, String detail) {
     /** A cell without a second line. */

@@ -1,6 +1,5 @@
 package io.rvi.bench.internal.document;
 
-import io.rvi.bench.internal.document.Block.Definition;
 import io.rvi.bench.internal.document.Block.Paragraph;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -10,7 +9,7 @@ import java.util.List;
 import java.util.StringJoiner;
 import java.util.stream.IntStream;
 
-/** Renders blocks as terminal lines, without control characters. A chart shows as its finding. */
+/** Renders blocks as terminal lines, without control characters. A chart shows as its title. */
 public final class TextRenderer extends Renderer {
   private final List<String> lines = new ArrayList<>();
   private final int width;
@@ -43,13 +42,8 @@ public final class TextRenderer extends Renderer {
   }
 
   @Override
-  void definitions(List<Definition> entries) {
-    entries.forEach(entry -> print(entry.label() + " " + entry.term() + " " + entry.text().text()));
-  }
-
-  @Override
   void chart(Chart chart) {
-    print((chart.stamp().isEmpty() ? "" : chart.stamp() + ". ") + chart.title());
+    print((chart.title() + ". " + chart.warning()).strip());
   }
 
   @Override

@@ -1,8 +1,10 @@
 package io.rvi.bench.internal.report;
 
 import io.rvi.bench.experiment.Claims;
+import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.experiment.Prediction;
 import io.rvi.bench.internal.document.Block;
+import io.rvi.bench.internal.document.Block.Details;
 import io.rvi.bench.internal.document.Block.Items;
 import io.rvi.bench.internal.document.Block.Paragraph;
 import io.rvi.bench.internal.document.Block.Style;
@@ -12,29 +14,84 @@ import io.rvi.bench.internal.document.Table;
 import io.rvi.bench.report.Conditions;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
+import io.rvi.bench.stats.Mark;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The reference sections at the end of a report. */
+/** The collapsed reference sections at the end of a report. */
 record Appendix(List<ExperimentReport> reports, ReportData data) {
-  List<Section> sections() {
+  private static final List<String> LIMITS =
+      List.of(
+          "All nodes and the client share one host. Times and ratios change with the"
+              + " machine, the network and the load.",
+          "Crashes tolerated (W) counts killed replica processes whose disks stay"
+              + " intact. Disk losses tolerated (L) assumes that a record was acknowledged by"
+              + " as few replicas as the protocol allows.",
+          "Trials without data loss bound its probability; they do not prove that it"
+              + " cannot happen.",
+          "Each backend is one implementation, so a difference reflects both protocol and code.");
+
+  /** The marks whose names do not explain them. */
+  private static final Map<Mark, String> MARKS =
+      Map.of(
+          Mark.SENDER_LATE, "the load generator sent late, so part of the latency is its own",
+          Mark.CPU_STARVED, "the CPUs were overloaded, so latency includes waiting for one",
+          Mark.SENDER_BUSY, "the load generator used more than 15% of a core",
+          Mark.NOT_STEADY,
+              "the warm-up did not reach a steady state, or latency drifted afterwards",
+          Mark.JVM_PAUSES, "a JVM was paused for more than 1% of the time",
+          Mark.SATURATED, "the offered rate was not reached, so no latency is reported");
+
+  Section section() {
     String citing =
-        "Each is cited as "
+        "Cite a figure as "
             + data.conditions().standing().citation()
-            + "# and its id, which rvi show resolves down to the raw files. The results of single"
-            + " trials are in the data of the charts, and in derived/curves.csv.";
-    Table figures = Table.ofFigures("Figures of cells", data.book().ofSeveralTrials());
-    return List.of(
-        new Section("conditions", "Conditions", conditions()),
-        new Section("parity", "Parity of the backends", parity()),
-        new Section("predictions", "Predictions and what came of them", predictions()),
-        new Section("claims", "Claims and what this run says of them", claims()),
-        new Section("repeat", "Repeat, check, cite", commands()),
-        new Section("ids", "All figures of this bundle", new Paragraph(citing), figures));
+            + "# followed by its id. The results of single trials are in derived/curves.csv.";
+    Table figures = Table.ofFigures("Figures in full precision", data.book().ofSeveralTrials());
+    List<Section> sections = new ArrayList<>(List.of(limits(), decision()));
+    sections.addAll(data.tables());
+    sections.add(new Section("conditions", "Machine and settings", conditions()));
+    sections.add(new Section("parity", "Parity of the backends", parity()));
+    sections.add(new Section("predictions", "Predictions", predictions()));
+    sections.add(new Section("claims", "Claims", claims()));
+    sections.add(new Section("repeat", "Repeat, verify and cite", commands()));
+    sections.add(new Section("ids", "All figures", new Paragraph(citing), figures));
+    return new Section(
+        "reference", "Reference", sections.stream().<Block>map(Details::new).toList());
+  }
+
+  private Section limits() {
+    Set<String> warnings = new LinkedHashSet<>(data.conditions().standing().reasons());
+    for (Row row : data.table().rows()) {
+      row.marks().forEach(mark -> warnings.add(row.cell() + ": " + mark));
+    }
+    List<String> lines = new ArrayList<>(LIMITS);
+    lines.addAll(data.table().notes());
+    for (Map.Entry<Mark, String> mark : new TreeMap<>(MARKS).entrySet()) {
+      if (warnings.stream().anyMatch(warning -> warning.contains(mark.getKey().label()))) {
+        lines.add(mark.getKey().label() + " means that " + mark.getValue() + ".");
+      }
+    }
+    lines.addAll(warnings);
+    return new Section("limits", "Method, limits and marks", Items.of(lines));
+  }
+
+  private Section decision() {
+    List<Row> rows = data.table().rows();
+    Columns<Row> columns = DecisionView.REPORT.columns(reports, rows, data.book());
+    return new Section(
+        "decision",
+        "All configurations",
+        columns.table("Every cell of this run", rows, Row::backend),
+        new Paragraph(Style.SOFT, columns.legend() + columns.markLegend(rows).orElse("")));
   }
 
   private Table conditions() {
@@ -49,7 +106,7 @@ record Appendix(List<ExperimentReport> reports, ReportData data) {
     columns.show("setting", ParityRow::key);
     columns.show("values", ParityRow::values);
     columns.show("equal", row -> row.isEqual() ? "yes" : row.isInherent() ? "no, by design" : "NO");
-    return columns.table("Settings that ought to be equal", data.parity());
+    return columns.table("Settings compared across backends", data.parity());
   }
 
   private Table predictions() {
@@ -83,12 +140,12 @@ record Appendix(List<ExperimentReport> reports, ReportData data) {
 
   private Block claims() {
     if (data.claims().isEmpty()) {
-      return new Paragraph(Style.MISSING, "An earlier rvi wrote this bundle; it judged no claims.");
+      return new Paragraph(Style.MISSING, "This bundle predates claims.");
     }
     Columns<Claims.Claim> columns = new Columns<>();
     columns.show("id", Claims.Claim::id);
     columns.show("claim", Claims.Claim::claim);
-    columns.show("verdict", claim -> claim.status().words());
+    columns.show("verdict", Claims.Claim::verdict);
     columns.show("expected", Claims.Claim::expected);
     columns.show("seen", Claims.Claim::seen);
     columns.show("trials", claim -> claim.trials() == 0 ? "-" : claim.trials());

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The parts of a cell's name, and the labels made of them. */
+/** The parts of a cell's name. */
 public record CellName(String cell, String backend, int replicas, int minInSync, String flush) {
   private static final Pattern FORM = Pattern.compile("(.+?)-n(\\d+)(?:-m(\\d+))?-([a-z]+)-\\d+");
 
@@ -26,27 +26,8 @@ public record CellName(String cell, String backend, int replicas, int minInSync,
     return new CellName(row.cell(), row.backend(), row.replicas(), minInSync, row.flush());
   }
 
-  /** Such as {@code n = 3, flush none}. */
-  public String conditions() {
-    return "n = " + replicas + strictness() + ", flush " + flush;
-  }
-
-  /** Such as {@code isr, n = 3, flush none}. */
-  public String option() {
-    return backend + ", " + conditions();
-  }
-
-  /** Such as {@code isr, n = 3}. */
-  public String shortOption() {
-    return backend + ", n = " + replicas + strictness();
-  }
-
   /** Such as {@code isr} or {@code isr, m = 2}. */
   public String variant() {
-    return backend + strictness();
-  }
-
-  private String strictness() {
-    return minInSync > 1 ? ", m = " + minInSync : "";
+    return backend + (minInSync > 1 ? ", m = " + minInSync : "");
   }
 }

@@ -14,7 +14,7 @@ import java.util.function.Function;
  * The forms of the decision table: a row per cell, with the columns that experiments contribute.
  */
 public enum DecisionView {
-  /** In the report and the decision record. */
+  /** In the reference part of the report. */
   REPORT,
   /** As {@code show} prints it. */
   SHOW,

@@ -2,10 +2,8 @@ package io.rvi.bench.internal.report;
 
 import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.internal.analysis.RunData;
-import io.rvi.bench.internal.document.Block;
 import io.rvi.bench.internal.document.Section;
 import io.rvi.bench.internal.raw.RawCheck;
-import io.rvi.bench.internal.report.Question.Answer;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
 import java.io.IOException;
@@ -68,15 +66,8 @@ public interface ExperimentReport {
   /** Adds fields to the output of {@code run --json}. */
   default void addJson(RunData run, ObjectNode root) {}
 
-  /** Charts, or {@link ReportData#leftOut} in place of those without data. */
-  default List<Block> charts(ReportData data) {
-    return List.of();
-  }
-
-  /** Answers to design-review questions. Answers to the same question are joined. */
-  default List<Answer> answers(ReportData data) {
-    return List.of();
-  }
+  /** Adds findings, charts and answers to the report, or names what the run did not measure. */
+  default void describe(ReportData data, Outline outline) {}
 
   /**
    * The metric of the figure that tests a prediction, by the prediction's metric, where they

@@ -69,6 +69,11 @@ public final class Figures {
     return (least == most ? "" : least + " to ") + most + " " + noun + (most == 1 ? "" : "s");
   }
 
+  /** Such as {@code 1 crash} or {@code 2 crashes}. */
+  public static String count(int count, String one, String several) {
+    return count + " " + (count == 1 ? one : several);
+  }
+
   /** Such as {@code 8 (2 void)}. */
   public static String trials(int trials, int voids) {
     return trials + (voids > 0 ? " (" + voids + " void)" : "");

@@ -1,7 +1,7 @@
 (function () {
   'use strict';
   var toggles = document.querySelector('.toggles');
-  toggles.hidden = false;
+  toggles.hidden = toggles.querySelectorAll('button').length < 2;
   toggles.addEventListener('click', function (event) {
     var button = event.target.closest('button');
     if (!button) { return; }
@@ -50,4 +50,103 @@
   document.addEventListener('keydown', function (event) {
     if (event.key === 'Escape') { tip.hidden = true; }
   });
+
+  // Not every browser expands a collapsed section when a link points into it.
+  function reveal(hash) {
+    var target = document.getElementById(hash.slice(1));
+    var details = target && target.closest('details');
+    if (details) { details.open = true; target.scrollIntoView(); }
+  }
+  document.addEventListener('click', function (event) {
+    var link = event.target.closest('a[href^="#"]');
+    if (link) { reveal(link.hash); }
+  });
+  reveal(location.hash);
+
+  // The PNG is the SVG file, at a size that fills a slide.
+  document.querySelectorAll('figcaption button').forEach(function (button) {
+    var svg = button.previousElementSibling;
+    button.hidden = false;
+    button.addEventListener('click', function () {
+      var image = new Image();
+      image.onload = function () {
+        var canvas = document.createElement('canvas');
+        canvas.width = 3 * image.width;
+        canvas.height = 3 * image.height;
+        canvas.getContext('2d').drawImage(image, 0, 0, canvas.width, canvas.height);
+        var link = document.createElement('a');
+        link.download = svg.download.replace(/svg$/, 'png');
+        link.href = canvas.toDataURL('image/png');
+        link.click();
+      };
+      image.src = svg.href;
+    });
+  });
+
+  var chooser = document.getElementById('chooser');
+  if (!chooser) { return; }
+  var form = chooser.querySelector('fieldset');
+  var rows = Array.from(chooser.querySelectorAll('tbody tr'));
+
+  // A requirement counts as met only if it was measured. Options.java writes the facts.
+  function judge(facts, wanted) {
+    var misses = facts.failed ? [facts.failed] : [];
+    var doubts = [];
+    [['crashes', 'crashes'], ['losses', 'disk losses']].forEach(function ([key, name]) {
+      var isMeasured = facts[key + 'Measured'] === 'true';
+      if (Number(facts[key]) < wanted[key]) {
+        misses.push('tolerates too few ' + name + (isMeasured ? '' : ' (in theory)'));
+      } else if (wanted[key] > 0 && !isMeasured) {
+        doubts.push(name + ' not measured');
+      }
+    });
+    var hasBudget = !Number.isNaN(wanted.budget);
+    var isOver = Number(facts.low) > wanted.budget;
+    if (hasBudget && !facts.low) {
+      doubts.push('p99 not measured');
+    } else if (hasBudget && facts.doubt) {
+      doubts.push('p99 ' + (isOver ? 'over budget, but ' : 'is unreliable: ') + facts.doubt);
+    } else if (isOver) {
+      misses.push('p99 over budget');
+    } else if (Number(facts.high) > wanted.budget) {
+      doubts.push('p99 may exceed the budget');
+    }
+    if (misses.length) { return ['no', 'No: ' + misses.join(', ')]; }
+    if (doubts.length) { return ['unconfirmed', 'Unconfirmed: ' + doubts.join(', ')]; }
+    return ['yes', hasBudget && facts.remark ? 'Yes (p99 ' + facts.remark + ')' : 'Yes'];
+  }
+
+  function countMachines(row, failures) {
+    var replicas = Number(row.dataset.replicas);
+    var servers = 2 * failures + 1;
+    var cell = row.querySelector('[data-label=Machines]');
+    cell.firstChild.textContent = replicas + servers;
+    cell.lastChild.textContent = replicas + ' + ' + servers + ' ZooKeeper; ' + Math.max(replicas, servers) + ' if co-located';
+  }
+
+  function choose() {
+    var invalid = form.querySelector('input:invalid');
+    var wanted = {};
+    var counts = { yes: 0, unconfirmed: 0, no: 0 };
+    form.querySelectorAll('input').forEach(function (input) { wanted[input.name] = input.valueAsNumber; });
+    rows.forEach(function (row) {
+      var verdict = invalid ? ['no', ''] : judge(row.dataset, wanted);
+      row.dataset.verdict = verdict[0];
+      row.lastChild.textContent = verdict[1];
+      counts[verdict[0]]++;
+      if (!invalid && row.dataset.zookeeper === 'true') { countMachines(row, Math.max(wanted.crashes, wanted.losses)); }
+    });
+    form.querySelector('output').textContent = invalid
+      ? invalid.parentNode.textContent.trim() + ': ' + invalid.validationMessage
+      : 'Configurations that qualify: ' + counts.yes + ' of ' + rows.length + '.'
+        + (counts.unconfirmed ? ' Unconfirmed: ' + counts.unconfirmed + '.' : '');
+  }
+
+  chooser.querySelector('thead tr').append(
+    Object.assign(document.createElement('th'), { scope: 'col', className: 'verdict', textContent: 'Qualifies' }));
+  rows.forEach(function (row) { Object.assign(row.insertCell(), { className: 'verdict' }).dataset.label = 'Qualifies'; });
+  form.hidden = false;
+  form.addEventListener('input', choose);
+  window.addEventListener('pageshow', choose);
+  choose();
 }());

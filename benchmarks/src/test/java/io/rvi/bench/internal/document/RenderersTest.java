@@ -2,14 +2,16 @@ package io.rvi.bench.internal.document;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.internal.document.Block.Definition;
-import io.rvi.bench.internal.document.Block.Definitions;
+import io.rvi.bench.internal.document.Block.Answer;
+import io.rvi.bench.internal.document.Block.Chooser;
 import io.rvi.bench.internal.document.Block.Details;
+import io.rvi.bench.internal.document.Block.Group;
 import io.rvi.bench.internal.document.Block.Items;
 import io.rvi.bench.internal.document.Block.Paragraph;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import org.commonmark.parser.Parser;
@@ -27,19 +29,18 @@ final class RenderersTest {
     Sentence sentence = new Sentence().say(text + " ").code(text).say(" ").show(FIGURE, text);
     Table.Row row =
         new Table.Row(text, "", List.of(new Table.Cell(text, List.of(FIGURE.id()), text)));
-    LinePlot lines = new LinePlot(List.of(text));
-    lines.curve(text, text, false, List.of(new Panel.Point(0, FIGURE, text)));
-    Plot plot = lines.draw(Scale.names(List.of(text)), text, text);
+    BarPlot plot = new BarPlot(List.of(text), text);
+    plot.add(text, text, text, FIGURE);
+    Table table = new Table(text, List.of(new Table.Heading(text, false, 0)), List.of(row));
     Section section =
         new Section(
             "id",
             text,
             new Paragraph(text),
-            new Items(List.of(sentence)),
-            new Details(
-                text, List.of(new Definitions(List.of(new Definition(text, text, sentence))))),
-            new Table(text, List.of(new Table.Heading(text, false, 0)), List.of(row)),
-            new Chart("chart", text, text, text, text, plot));
+            new Details(new Section("details", text, new Items(List.of(sentence)))),
+            new Group("options", List.of(new Chooser(table, List.of(Map.of("doubt", text))))),
+            new Answer(
+                text, new Chart("chart", sentence, text, text, List.of(text), plot), sentence));
     return new Document(text, List.of(), List.of(section), List.of(text), Set.of(FIGURE.id()));
   }
 
@@ -63,7 +64,7 @@ final class RenderersTest {
       String plain = format.apply(document("WORD"));
       assertThat(format.apply(document(text)))
           .contains(text)
-          .isEqualTo(plain.replace("WORD", text));
+          .isEqualToIgnoringWhitespace(plain.replace("WORD", text));
     }
   }
 

@@ -4,15 +4,13 @@ import io.rvi.bench.experiment.DurabilityEvent.Promise;
 import io.rvi.bench.experiment.DurabilityFinding;
 import io.rvi.bench.experiment.DurabilityTable;
 import io.rvi.bench.internal.analysis.RunData;
-import io.rvi.bench.internal.document.Block;
 import io.rvi.bench.internal.document.Section;
 import io.rvi.bench.internal.experiments.durability.AckLedger;
 import io.rvi.bench.internal.experiments.durability.DurabilityTables;
 import io.rvi.bench.internal.raw.RawCheck;
 import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.report.Figures;
-import io.rvi.bench.internal.report.Question;
-import io.rvi.bench.internal.report.Question.Answer;
+import io.rvi.bench.internal.report.Outline;
 import io.rvi.bench.internal.report.ReportData;
 import io.rvi.bench.report.DerivedTables;
 import io.rvi.bench.result.CitedFigure;
@@ -24,19 +22,18 @@ import java.util.Map;
 
 /** Reports which acknowledged records power losses and unsafe settings took. */
 public final class DurabilityReporter implements ExperimentReport {
-  private static final String ID = "power-loss";
   private static final List<String> LEGEND =
       List.of(
-          "Each trial on a fresh cluster. Power loss: the processes die and what no fsync had"
-              + " brought to disk is gone, on real file systems; unclean-election and truncation"
-              + " kill only. ack-set: the majority that acked while the others were down;"
-              + " acker-with-laggards: one of it loses power, the rest of it dies, and the one"
-              + " elects with those that were down; last-standing: the leader alone acked.",
-          "lost: acked records that are nowhere or were replaced, by the checker; by payload:"
-              + " counted apart from it; by nodes: what replicas said they cut after an unclean"
-              + " election, what they knew to be committed and all of it. unavailable: on some"
-              + " disk, and not served in the end. served: trials in which the whole log was read"
-              + " afterwards.");
+          "Each trial uses a fresh cluster. A power loss kills the processes and"
+              + " discards unflushed data; unclean-election and truncation only kill"
+              + " processes. ack-set: the majority that acknowledged while the others were"
+              + " down. acker-with-laggards: one of that majority loses power and restarts"
+              + " with the replicas that were down. last-standing: only the leader"
+              + " acknowledged.",
+          "lost: acknowledged records that the checker found missing or replaced. by"
+              + " payload: an independent count. by nodes: what replicas reported truncating,"
+              + " from committed records to all records. unavailable: on a disk but not"
+              + " served. served: trials in which the whole log was readable afterwards.");
 
   private static List<DurabilityTable.Row> rows(RunData run) {
     return run.derived(DurabilityTable.class, DurabilityTables::of).rows();
@@ -90,19 +87,8 @@ public final class DurabilityReporter implements ExperimentReport {
   }
 
   @Override
-  public List<Block> charts(ReportData data) {
-    String reason =
-        "Not measured in this run; experiment durability does. L in the decision table is the"
-            + " permanent loss of replicas.";
-    return data.tables().stream().anyMatch(section -> section.id().equals(ID))
-        ? List.of()
-        : List.of(ReportData.leftOut(ID, "What power loss takes, with and without fsync", reason));
-  }
-
-  @Override
-  public List<Answer> answers(ReportData data) {
-    return List.of(
-        Question.LOSS.answer(new LossAnswer(data).words(), "tolerance or durability", ID));
+  public void describe(ReportData data, Outline outline) {
+    new LossAnswer(data, outline).add();
   }
 
   @Override

@@ -1,147 +1,174 @@
 package io.rvi.bench.internal.experiments.durability.report;
 
 import io.rvi.bench.experiment.DecisionTable.Row;
+import io.rvi.bench.experiment.DurabilityEvent;
+import io.rvi.bench.internal.document.BarPlot;
+import io.rvi.bench.internal.document.Chart;
 import io.rvi.bench.internal.document.Sentence;
 import io.rvi.bench.internal.report.CellName;
 import io.rvi.bench.internal.report.Figures;
+import io.rvi.bench.internal.report.Outline;
+import io.rvi.bench.internal.report.Outline.Rank;
+import io.rvi.bench.internal.report.Readings;
 import io.rvi.bench.internal.report.ReportData;
+import io.rvi.bench.internal.report.Setup;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.stats.ZeroEvents;
 import io.rvi.spi.ParityItem;
-import java.util.Comparator;
+import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.TreeMap;
-import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Says which acknowledged records crashes and power losses took, and which were not served again.
+ * Describes which events lost acknowledged records. It counts trials, because the number of records
+ * lost follows from the length of a trial.
  */
-final class LossAnswer {
-  private static final List<Map.Entry<String, String>> POWER_LOSSES =
-      List.of(
-          Map.entry("follower", "of one follower"),
-          Map.entry("leader", "of the leader"),
-          Map.entry("ack-set", "of the majority that acked while the others were down"),
-          Map.entry("all", "of all replicas at once"));
+record LossAnswer(ReportData data, Outline outline) {
+  private static final String DURABILITY = "durability";
 
-  private final ReportData data;
-  private final List<CellName> cells;
-
-  LossAnswer(ReportData data) {
-    int replicas = ReportData.preferredReplicas(data.mainRows());
-    this.data = data;
-    this.cells =
-        data.book().cells("durability").stream().filter(one -> one.replicas() == replicas).toList();
+  private static String name(DurabilityEvent event) {
+    return switch (event) {
+      case FOLLOWER -> "A follower loses power";
+      case LEADER -> "The leader loses power";
+      case ACK_SET -> "All that acknowledged lose power";
+      case ALL -> "All replicas lose power";
+      case ACKER_WITH_LAGGARDS -> "One of a bare majority loses power";
+      case LAST_STANDING -> "The last in-sync replica loses power";
+      case UNCLEAN_ELECTION -> "Unclean election (unsafe setting)";
+      case TRUNCATION -> "Truncation to the high watermark (unsafe)";
+    };
   }
 
-  /** Empty for a run without such trials. */
-  Sentence words() {
-    Sentence crashed = new Sentence();
-    for (Row row : data.representatives()) {
-      addLost(crashed, "tolerance", CellName.of(row), "acked.lost", "acked.checked");
+  void add() {
+    List<CitedFigure> losing = data.book().matching(DURABILITY, ".*\\.losing").toList();
+    List<Row> rows = data.rows(losing);
+    if (rows.isEmpty()) {
+      outline.unmeasured("Data loss after a power failure", "-P experiment=durability");
+      return;
     }
-    Sentence words = crashed.between("Acked records lost when every process was killed: ", ". ");
-    for (Map.Entry<String, String> event : POWER_LOSSES) {
-      words.append(
-          powerLoss(event.getKey()).between("Power loss " + event.getValue() + ": ", ". "));
+    int replicas = Collections.min(rows, ReportData.PREFERRED).replicas();
+    BarPlot plot = new BarPlot(data.backends(), "Trials that lost records");
+    for (DurabilityEvent event : DurabilityEvent.values()) {
+      rows.stream()
+          .filter(row -> row.replicas() == replicas)
+          .forEach(row -> bar(plot, row, event, rows));
     }
-    return words.between("", bound() + unawaited());
+    answer(losing, plot);
   }
 
-  /** What trials without a loss leave open. */
-  private String bound() {
-    OptionalInt least =
-        Stream.concat(
-                data.figures("tolerance", "trials").stream(),
-                cells.stream().flatMap(cell -> ofEachEvent(cell, ".trials")))
-            .mapToInt(trials -> (int) Figures.value(trials))
-            .filter(trials -> trials > 0)
-            .min();
-    return least.isEmpty()
-        ? ""
-        : String.format(
-            Locale.ROOT,
-            "Where none was lost in %d trials, up to %.0f %% of such events may still lose some"
-                + " (95 %% confidence). ",
-            least.getAsInt(),
-            100 * ZeroEvents.upperBound95(least.getAsInt()));
-  }
-
-  /** Such as {@code flush none isr 7 of 300, raft 0 of 300; flush group isr 0 of 300}. */
-  private Sentence powerLoss(String event) {
-    Map<String, Sentence> byFlush = new TreeMap<>(Comparator.reverseOrder());
-    for (CellName cell : cells) {
-      Sentence lost = byFlush.computeIfAbsent(cell.flush(), key -> new Sentence());
-      addLost(lost, "durability", cell, event + ".lost", event + ".acked");
-      lost.append(notServed(cell.cell(), event));
+  private void answer(List<CitedFigure> losing, BarPlot plot) {
+    int fewest =
+        data.book()
+            .matching(DURABILITY, ".*\\.trials")
+            .mapToInt(one -> (int) Figures.value(one))
+            .min()
+            .orElse(1);
+    String trials = Figures.count(fewest, "trial", "trials");
+    // The finding covers every replica count, so that a loss outside the chart is not hidden.
+    String losses = losses(losing);
+    String finding =
+        losses.isEmpty()
+            ? "No durability trial lost an acknowledged record, but "
+                + trials
+                + " per case cannot rule it out"
+            : "Acknowledged records were lost "
+                + losses
+                + scope(losing)
+                + "; "
+                + trials
+                + " per case cannot show that any other case is safe";
+    Sentence text = new Sentence();
+    String title = "Loss of acknowledged records";
+    if (data.rows(losing.stream().filter(LossAnswer::isPowerLoss).toList()).stream()
+        .anyMatch(row -> row.flush().equals("none"))) {
+      title += " (without an fsync wait, it depends on background flushing)";
+      text.say(
+          "Without an fsync wait, what survives depends on background flushing, not on"
+              + " the protocol"
+              + flushing()
+              + ". ");
     }
-    Sentence words = new Sentence();
-    byFlush.values().removeIf(Sentence::isEmpty);
-    byFlush.forEach((flush, lost) -> words.separate("; ").say("flush " + flush + " ").append(lost));
-    return words;
+    long percent = Math.round(100 * ZeroEvents.upperBound95(fewest));
+    text.say(
+        "No loss in "
+            + trials
+            + " is consistent with a loss in up to "
+            + percent
+            + "% of such events (95% confidence). Offline: at least one trial never served"
+            + " the log again.");
+    Chart chart =
+        new Setup(data)
+            .chart(
+                "data-loss",
+                Sentence.of(finding),
+                title,
+                plot,
+                "",
+                "a fresh cluster and a short load per trial");
+    outline.answer(
+        losses.isEmpty() ? Rank.SUPPORTING : Rank.MAJOR,
+        "Can acknowledged records be lost?",
+        chart,
+        text);
   }
 
-  /**
-   * Under flush class none, losses depend on when a backend happens to fsync. Without this remark
-   * they would pass for a property of the protocol.
-   */
-  private String unawaited() {
-    boolean hasLost =
-        cells.stream()
-            .filter(cell -> cell.flush().equals("none"))
-            .flatMap(cell -> ofEachEvent(cell, ".lost"))
-            .anyMatch(figure -> Figures.value(figure) > 0);
-    String when =
-        data.parity().stream()
-            .filter(row -> row.key().equals(ParityItem.UNAWAITED_FSYNC.key()))
-            .map(row -> ": " + row.values())
-            .collect(Collectors.joining("", "", "."));
-    return hasLost
-        ? "Under flush none no ack waits for an fsync. How much is lost then depends on when one is"
-            + " made anyway, which the implementations decide and not the protocols"
-            + when
-        : "";
+  private static boolean isPowerLoss(CitedFigure figure) {
+    return Stream.of(DurabilityEvent.values())
+        .anyMatch(
+            event -> event.takesPower() && figure.id().metric().startsWith(event.label() + "."));
   }
 
-  private Stream<CitedFigure> ofEachEvent(CellName cell, String suffix) {
-    return POWER_LOSSES.stream()
-        .flatMap(one -> measured(cell.cell(), one.getKey() + suffix).stream());
+  /** Who lost records and to what; empty if nobody did. */
+  private String losses(List<CitedFigure> losing) {
+    List<CitedFigure> lost = losing.stream().filter(one -> Figures.value(one) > 0).toList();
+    String power =
+        Sentence.names(
+            data.rows(lost.stream().filter(LossAnswer::isPowerLoss).toList()).stream()
+                .map(row -> row.backend() + " with " + Setup.flush(row)));
+    String unsafe =
+        Sentence.names(
+            data.rows(lost.stream().filter(one -> !isPowerLoss(one)).toList()).stream()
+                .map(Row::backend));
+    return (power.isEmpty() ? "" : "to power failures on " + power)
+        + (power.isEmpty() || unsafe.isEmpty() ? "" : " and ")
+        + (unsafe.isEmpty() ? "" : "to deliberately unsafe settings on " + unsafe);
   }
 
-  private Optional<CitedFigure> measured(String cell, String metric) {
-    return data.book().measured("durability", cell, metric);
+  /** When each backend flushes unasked. For more than two, the parity table has the room. */
+  private String flushing() {
+    return data.parity().stream()
+        .filter(
+            row ->
+                data.backends().size() <= 2 && row.key().equals(ParityItem.UNAWAITED_FSYNC.key()))
+        .map(row -> " (" + row.values() + ")")
+        .collect(Collectors.joining());
   }
 
-  private void addLost(Sentence words, String experiment, CellName cell, String lost, String of) {
-    String name = (words.isEmpty() ? "" : ", ") + cell.variant() + " ";
-    words.append(share(experiment, cell.cell(), lost, of).between(name, ""));
+  /** Some events exist only for an in-sync set. Losses in those alone are no comparison. */
+  private String scope(List<CitedFigure> losing) {
+    boolean isShared =
+        losing.stream()
+            .filter(one -> Figures.value(one) > 0)
+            .map(one -> Readings.of(data, DURABILITY, one.id().metric()))
+            .anyMatch(event -> event.all().size() == data.backends().size());
+    return isShared ? "" : ", only in events that were not run on every backend";
   }
 
-  private Sentence share(String experiment, String cell, String part, String whole) {
-    Sentence of = data.book().count(experiment, cell, whole).between(" of ", "");
-    return data.book().count(experiment, cell, part).append(of);
-  }
-
-  /** Empty if every record that was not lost was served in the end. */
-  private Sentence notServed(String cell, String event) {
-    ToDoubleFunction<String> value =
-        metric -> measured(cell, event + metric).map(Figures::value).orElse(0.0);
-    Sentence words = new Sentence();
-    if (value.applyAsDouble(".unavailable") > 0) {
-      words
-          .append(data.book().count("durability", cell, event + ".unavailable"))
-          .say(" unavailable");
+  private void bar(BarPlot plot, Row row, DurabilityEvent event, List<Row> rows) {
+    String prefix = event.label();
+    List<CitedFigure> figures =
+        data.book()
+            .find(DURABILITY, row, prefix + ".losing", prefix + ".trials", prefix + ".served");
+    if (figures.size() == 3) {
+      CitedFigure losing = figures.get(0);
+      CitedFigure trials = figures.get(1);
+      boolean isOffline = Figures.value(figures.get(2)) < Figures.value(trials);
+      String text = losing.bareText() + " of " + trials.bareText() + (isOffline ? ", offline" : "");
+      String minIsr = CellName.of(row).minInSync() > 1 ? data.minIsr(row) : "";
+      String name = Setup.join(row.backend(), minIsr, ReportData.differences(row, rows));
+      plot.add(
+          new BarPlot.Bar(name(event), row.backend(), name, Figures.value(losing), text, figures));
     }
-    if (value.applyAsDouble(".served") < value.applyAsDouble(".trials")) {
-      words.separate("; ").say("the log was served again in ");
-      words.append(share("durability", cell, event + ".served", event + ".trials")).say(" trials");
-    }
-    return words.between(" (", ")");
   }
 }

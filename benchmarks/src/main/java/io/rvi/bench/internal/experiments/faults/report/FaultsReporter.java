@@ -4,10 +4,15 @@ import io.rvi.bench.campaign.FaultFinding;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.csv.Csv;
 import io.rvi.bench.internal.document.Section;
+import io.rvi.bench.internal.document.Sentence;
+import io.rvi.bench.internal.document.Table;
 import io.rvi.bench.internal.experiments.faults.FaultTrials;
 import io.rvi.bench.internal.raw.RawCheck;
 import io.rvi.bench.internal.report.Columns;
 import io.rvi.bench.internal.report.ExperimentReport;
+import io.rvi.bench.internal.report.Outline;
+import io.rvi.bench.internal.report.Outline.Rank;
+import io.rvi.bench.internal.report.ReportData;
 import io.rvi.bench.lab.fault.FaultOutcome;
 import io.rvi.bench.report.FaultFiles;
 import io.rvi.bench.report.RunJson;
@@ -21,11 +26,12 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Reports each injected fault and each trial's verdict. */
 public final class FaultsReporter implements ExperimentReport {
+  private static final String TITLE = "Faults under load";
   private static final String LEGEND =
-      "Each cell on a fresh cluster under an open-loop load whose every operation is recorded;"
-          + " times from the load's start; health after: watched until whole or until the next"
-          + " fault was near. A fault that did not land makes the trial void; the verdict stands"
-          + " either way.";
+      "Each trial uses a fresh cluster and records every operation. Times count"
+          + " from the start of the load. health after: observed until recovery or the"
+          + " next fault. A fault that did not take effect voids the trial, but a"
+          + " violation still counts.";
 
   /** The contents of {@code derived/faults.json}. */
   public record Judged(List<FaultFinding> trials) {}
@@ -79,10 +85,8 @@ public final class FaultsReporter implements ExperimentReport {
     }
     notes.add(LEGEND);
     long safe = findings.stream().filter(one -> one.conclusive() && !one.violated()).count();
-    String finding = "No promise broken in " + safe + " of " + findings.size() + " trials";
-    return findings.isEmpty()
-        ? List.of()
-        : List.of(columns().section("Faults under load", finding, rows, notes));
+    String finding = "All guarantees held in " + safe + " of " + findings.size() + " trials";
+    return findings.isEmpty() ? List.of() : List.of(columns().section(TITLE, finding, rows, notes));
   }
 
   @Override
@@ -98,6 +102,17 @@ public final class FaultsReporter implements ExperimentReport {
   public List<Section> tables(RunData run) {
     return sections(
         run.read(FaultFiles.JSON_PATH, Judged.class).map(Judged::trials).orElse(List.of()));
+  }
+
+  @Override
+  public void describe(ReportData data, Outline outline) {
+    for (Section section : data.tables()) {
+      if (section.title().equals(TITLE) && section.blocks().get(0) instanceof Table table) {
+        outline.finding(
+            Rank.SAFETY,
+            Sentence.of(table.caption() + " with injected faults").link("(details)", section.id()));
+      }
+    }
   }
 
   @Override

@@ -2,121 +2,232 @@ package io.rvi.bench.internal.experiments.latency.report;
 
 import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.experiment.Tables;
+import io.rvi.bench.internal.document.BarPlot;
+import io.rvi.bench.internal.document.Chart;
+import io.rvi.bench.internal.document.LinePlot;
+import io.rvi.bench.internal.document.Plot;
+import io.rvi.bench.internal.document.Plot.Point;
 import io.rvi.bench.internal.document.Sentence;
 import io.rvi.bench.internal.report.Figures;
-import io.rvi.bench.internal.report.ParityRow;
+import io.rvi.bench.internal.report.Outline;
+import io.rvi.bench.internal.report.Outline.Rank;
+import io.rvi.bench.internal.report.Readings;
 import io.rvi.bench.internal.report.ReportData;
+import io.rvi.bench.internal.report.Setup;
 import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.stats.Mark;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.Map;
+import java.util.TreeMap;
 
-/** Says how long an append takes, what restricts those times, and where they come from. */
-record LatencyAnswers(ReportData data) {
-  Sentence append() {
-    Sentence words = new Sentence();
-    Sentence median = data.each("latency", LatencyReporter.P50);
-    if (median.isEmpty()) {
-      return words;
+/** Describes latency by replica count and by percentile, its baseline, and throughput. */
+record LatencyAnswers(ReportData data, Outline outline) {
+  private static final LinePlot.Axis REPLICAS = new LinePlot.Axis("Replicas", false);
+  private static final LinePlot.Axis TIME = new LinePlot.Axis("ms", true);
+  private static final List<Double> QUANTILES =
+      List.of(0.5, 0.75, 0.9, 0.95, 0.98, 0.99, 0.999, 0.9999);
+  private static final String RUN = "-P experiment=latency";
+  private static final String CLUSTER = "cluster";
+  private static final String SATURATION = "append.saturation";
+
+  void add() {
+    Readings medians =
+        Readings.of(data, "latency", LatencyReporter.P50).where(one -> one.value() > 0);
+    List<Row> saturated =
+        data.table().rows().stream()
+            .filter(row -> row.marks().contains(Mark.SATURATED.label()))
+            .toList();
+    if (!saturated.isEmpty()) {
+      String names = Sentence.names(saturated.stream().map(Row::backend));
+      String count = Figures.count(saturated.size(), "configuration", "configurations");
+      outline.finding(
+          Rank.HEADLINE,
+          Sentence.of(
+              "Latency is missing for "
+                  + count
+                  + " of "
+                  + names
+                  + " that could not sustain the offered rate"));
     }
-    Row first = data.representatives().get(0);
-    words.say("At " + Figures.plain(first.load().ratePerSecond()) + " appends/s of ");
-    words.say(first.recordBytes() + " B, n = " + first.replicas() + ", flush " + first.flush());
-    words.say(": median ").append(median);
-    Sentence p99 = data.each("latency", LatencyReporter.P99);
-    if (!p99.isEmpty()) {
-      Sentence further = data.each("latency", PercentileFigures.metric(0.999));
-      words.say("; p99 ").append(p99).say("; p99.9 ").append(further);
-      words.say(further.isEmpty() ? "not known, for which there were too few appends" : "");
+    if (medians.isEmpty()) {
+      outline.unmeasured("Append latency", RUN);
+    } else {
+      overview(medians);
+      percentiles(medians);
+      baseline(medians);
     }
-    words.say(". ");
-    data.representatives().forEach(row -> words.append(ratios(row, first.backend())));
-    return words.say(restrictions());
+    throughput();
   }
 
-  /** A cell's median against another backend's, under each flush class. */
-  private Sentence ratios(Row cell, String against) {
-    Sentence words =
-        ratio(cell, against)
-            .between("The median of " + cell.backend() + " is ", " that of " + against);
-    for (Row other : data.table().rows()) {
-      if (!words.isEmpty()
-          && other.backend().equals(cell.backend())
-          && other.replicas() == cell.replicas()
-          && !other.flush().equals(cell.flush())) {
-        words.append(ratio(other, against).between(", and with flush " + other.flush() + " ", ""));
+  private Chart chart(String id, Sentence finding, String title, Plot plot) {
+    Setup setup = new Setup(data);
+    return setup.chart(id, finding, title, plot, CLUSTER, setup.latencyLoad());
+  }
+
+  private static String under(Readings readings) {
+    return " with " + readings.replicas() + " and " + Setup.flush(readings.rows().get(0));
+  }
+
+  private void overview(Readings medians) {
+    LinePlot plot = new LinePlot(data.backends(), REPLICAS, TIME);
+    byReplicas(plot, "Median", "latency", LatencyReporter.P50);
+    byReplicas(plot, "p99", "latency", LatencyReporter.P99);
+    if (plot.hasOnePosition()) {
+      outline.unmeasured("Latency at other replica counts", RUN + " -P replicas=1,2,3,4,5");
+    }
+    if (plot.figures().stream().noneMatch(Figures::hasInterval)) {
+      outline.unmeasured(
+          "Confidence intervals for latency", RUN + " -P repetitions=" + Tables.FORKS_FOR_INTERVAL);
+    }
+    if (data.rows(plot.figures()).stream().allMatch(row -> row.flush().equals("none"))) {
+      outline.unmeasured("Latency with fsync", RUN + " -P flush=group");
+    }
+    String links = new Setup(data).linkDelay().isEmpty() ? "" : " over delayed links";
+    Sentence finding =
+        medians.statement("Median append latency" + links + under(medians) + " was", CLUSTER);
+    String title =
+        "Append latency "
+            + (plot.hasOnePosition() ? "with " + medians.replicas() : "by replica count");
+    outline.overview(chart("latency-by-replicas", finding, title, plot));
+  }
+
+  /** Adds a curve for each backend, flush class and record size. */
+  private void byReplicas(LinePlot plot, String panel, String experiment, String metric) {
+    List<Row> rows =
+        data.table().rows().stream()
+            .filter(row -> data.book().positive(experiment, row.cell(), metric).isPresent())
+            .toList();
+    Map<List<String>, Map<Integer, Point>> curves = new LinkedHashMap<>();
+    for (Row row : rows) {
+      String name = Setup.join(row.backend(), ReportData.differences(row, rows));
+      CitedFigure figure = data.book().positive(experiment, row.cell(), metric).orElseThrow();
+      // Min ISR has no effect while all replicas are in sync, so the first cell stands for all.
+      curves
+          .computeIfAbsent(List.of(row.backend(), name), key -> new TreeMap<>())
+          .putIfAbsent(
+              row.replicas(), new Point(row.replicas(), Integer.toString(row.replicas()), figure));
+    }
+    curves.forEach(
+        (key, points) -> plot.curve(panel, key.get(0), key.get(1), List.copyOf(points.values())));
+  }
+
+  private void percentiles(Readings medians) {
+    LinePlot plot = new LinePlot(data.backends(), new LinePlot.Axis("Percentile", true), TIME);
+    for (Row row : medians.rows()) {
+      List<Point> points = new ArrayList<>();
+      for (double quantile : QUANTILES) {
+        data.book()
+            .positive("latency", row.cell(), PercentileFigures.metric(quantile))
+            .ifPresent(
+                one ->
+                    points.add(
+                        new Point(1 / (1 - quantile), "p" + Figures.percent(quantile), one)));
       }
+      plot.curve("Latency", row.backend(), row.backend(), points);
     }
-    return words.between("", ". ");
-  }
-
-  private Sentence ratio(Row cell, String against) {
-    Sentence words = new Sentence();
-    LatencyVerdicts.judgedMedian(data.book(), cell.cell(), against)
-        .ifPresent(ratio -> words.show(ratio, Figures.withInterval(ratio)));
-    return words;
-  }
-
-  /** What holds for every latency of the representative cells, and is not to be read past. */
-  private String restrictions() {
-    List<CitedFigure> medians = data.figures("latency", LatencyReporter.P50);
-    String marks =
-        data.representatives().stream()
-            .filter(cell -> !cell.marks().isEmpty())
-            .map(cell -> cell.backend() + " " + Figures.markNames(cell.marks()))
-            .collect(Collectors.joining("; "));
-    boolean isFew = medians.stream().anyMatch(one -> one.forks() < Tables.FORKS_FOR_INTERVAL);
-    String few = Figures.sample(medians, "repetition") + ": too few to cite a difference. ";
-    boolean isPlain = data.conditions().value("optimizingCompiler").equals(Optional.of("false"));
-    return (isFew ? few : "")
-        + (marks.isEmpty() ? "" : "Marked: " + marks + ". ")
-        + (isPlain
-            ? "Java's optimizing compiler was off for all, as in a process's first minutes: what runs"
-                + " for hours is faster, and this run does not say by how much. "
-            : "");
-  }
-
-  /**
-   * Theory knows the protocols and this machine's links and disks, and no implementation; the floor
-   * waits for as many followers as a protocol does, and does nothing else of it.
-   */
-  Sentence cause() {
-    Sentence floor = data.each("floor", "floor.response.p50");
-    Sentence ratio = data.each("floor", "append.response.p50.ratio");
-    Sentence words = new Sentence();
-    if (!floor.isEmpty() && !ratio.isEmpty()) {
-      words.say(expected());
-      words.say("Bare sockets and files that wait for as many followers take ").append(floor);
-      words.say("; the median append takes ").append(ratio);
-      words.say(" of that. What comes on top is of protocol and code together, and this run does");
-      words.say(" not separate them. ");
-      words.say(restrictions());
+    double highest =
+        QUANTILES.stream()
+            .filter(
+                one ->
+                    one <= 0.99
+                        && medians
+                            .with("latency", PercentileFigures.metric(one))
+                            .rows()
+                            .equals(medians.rows()))
+            .reduce(0.5, Math::max);
+    if (highest > 0.5) {
+      Readings tail = medians.with("latency", PercentileFigures.metric(highest));
+      Sentence finding =
+          tail.statement(
+              "The p" + Figures.percent(highest) + " latency" + under(tail) + " was", CLUSTER);
+      String text =
+          "Appends are sent on a schedule and timed from when they were due, so stalls"
+              + " count in full. Each curve ends at the highest percentile that its sample"
+              + " supports. All nodes share one host, so the tail includes contention for its"
+              + " CPUs and disk.";
+      outline.answer(
+          Rank.MINOR,
+          "How slow are the slowest appends?",
+          chart("percentiles", finding, "Append latency by percentile", plot),
+          Sentence.of(text));
     }
-    if (!data.parity().isEmpty()) {
-      long equal = data.parity().stream().filter(ParityRow::isEqual).count();
-      long inherent =
-          data.parity().stream().filter(row -> !row.isEqual() && row.isInherent()).count();
-      long other = data.parity().size() - equal - inherent;
-      words.say("Settings: " + equal + " equal, " + inherent + " that no setting makes equal, ");
-      words.say(other + " different otherwise.");
-    }
-    return words;
   }
 
-  /** Such as {@code Theory expects medians of isr 0.06 ms, raft 0.06 ms for the protocols. }. */
-  private String expected() {
-    String medians =
-        data.representatives().stream()
-            .flatMap(
-                row ->
-                    data.predictions().stream()
-                        .filter(one -> one.cell().equals(row.cell()) && one.metric().equals("p50"))
-                        .map(one -> row.backend() + " " + one.value() + " " + one.unit()))
-            .collect(Collectors.joining(", "));
-    return medians.isEmpty()
-        ? ""
-        : "Over healthy links theory expects next to no difference between the protocols (medians of "
-            + medians
-            + " on this machine): they differ where a replica is slow or dead (Q3, Q4). ";
+  private void baseline(Readings medians) {
+    // The ratio exists only where the baseline ran under the cell's conditions.
+    Readings baselines =
+        medians.with("floor", LatencyReporter.P50 + ".ratio").with("floor", "floor.response.p50");
+    if (baselines.isEmpty()) {
+      return;
+    }
+    Readings measured = baselines.with("latency", LatencyReporter.P50);
+    BarPlot plot = new BarPlot(data.backends(), "Median latency (ms)");
+    baselines
+        .all()
+        .forEach(
+            one ->
+                plot.add(
+                    "Baseline (bare sockets and files)",
+                    one.row().backend(),
+                    one.row().backend(),
+                    one.figure()));
+    measured
+        .all()
+        .forEach(
+            one ->
+                plot.add("Full backend", one.row().backend(), one.row().backend(), one.figure()));
+    Sentence finding =
+        baselines
+            .statement(
+                "A minimal baseline with the same acknowledgement rule had a median latency of",
+                "run")
+            .say("; anything above that is overhead");
+    Sentence text =
+        measured
+            .values()
+            .between(
+                "The baseline replicates the same bytes over bare sockets and files, and"
+                    + " waits for as many replicas as the backend does. The full backend took ",
+                ". The difference is everything else that this implementation does; another"
+                    + " implementation of the same protocol could differ.");
+    Setup setup = new Setup(data);
+    Chart chart =
+        setup.chart(
+            "baseline",
+            finding,
+            "Append latency and its baseline",
+            plot,
+            "run",
+            setup.latencyLoad());
+    outline.answer(Rank.SUPPORTING, "Is it the protocol or the implementation?", chart, text);
+  }
+
+  private void throughput() {
+    Readings rates = Readings.of(data, "throughput", SATURATION).where(one -> one.value() > 0);
+    if (rates.isEmpty()) {
+      outline.unmeasured("Throughput", RUN + " -P saturation=4s");
+      return;
+    }
+    LinePlot plot = new LinePlot(data.backends(), REPLICAS, new LinePlot.Axis("records/s", true));
+    byReplicas(plot, "Throughput", "throughput", SATURATION);
+    Sentence finding = rates.statement("Burst throughput" + under(rates) + " was", CLUSTER);
+    String length = data.conditions().value("saturation").map(time -> " for " + time).orElse("");
+    Setup setup = new Setup(data);
+    Chart chart =
+        setup.chart(
+            "throughput-by-replicas",
+            finding,
+            "Burst throughput of one producer",
+            plot,
+            CLUSTER,
+            Setup.join("full speed" + length, setup.linkDelay()));
+    String text =
+        "One pipelined producer wrote to one partition at full speed"
+            + length
+            + ". This is not a capacity figure: the replicas and the producer compete for"
+            + " the same CPUs and disk, and latency is not bounded.";
+    outline.answer(Rank.MINOR, "How fast can one producer write?", chart, Sentence.of(text));
   }
 }

@@ -6,7 +6,6 @@ import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.internal.analysis.LoadNotes;
 import io.rvi.bench.internal.analysis.RunData;
-import io.rvi.bench.internal.document.Block;
 import io.rvi.bench.internal.document.Section;
 import io.rvi.bench.internal.raw.OperationTimes;
 import io.rvi.bench.internal.raw.RawCheck;
@@ -16,8 +15,7 @@ import io.rvi.bench.internal.report.DecisionView;
 import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.report.FigureBook;
 import io.rvi.bench.internal.report.Figures;
-import io.rvi.bench.internal.report.Question;
-import io.rvi.bench.internal.report.Question.Answer;
+import io.rvi.bench.internal.report.Outline;
 import io.rvi.bench.internal.report.ReportData;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
@@ -109,19 +107,8 @@ public final class LatencyReporter implements ExperimentReport {
   }
 
   @Override
-  public List<Block> charts(ReportData data) {
-    return List.of(
-        ReplicasChart.latency(data),
-        new PercentileChart(data).chart(),
-        ReplicasChart.throughput(data));
-  }
-
-  @Override
-  public List<Answer> answers(ReportData data) {
-    LatencyAnswers answers = new LatencyAnswers(data);
-    return List.of(
-        Question.APPEND.answer(answers.append(), "latency", "percentiles", "latency-by-replicas"),
-        Question.CAUSE.answer(answers.cause(), "latency", "parity", "predictions"));
+  public void describe(ReportData data, Outline outline) {
+    new LatencyAnswers(data, outline).add();
   }
 
   @Override

@@ -8,7 +8,6 @@ import io.rvi.bench.internal.document.Section;
 import io.rvi.bench.internal.raw.StoredValues;
 import io.rvi.bench.internal.report.CellName;
 import io.rvi.bench.internal.report.Columns;
-import io.rvi.bench.internal.report.FigureBook;
 import io.rvi.bench.internal.report.Figures;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
@@ -19,7 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -32,13 +30,12 @@ import java.util.stream.IntStream;
 public final class LatencyVerdicts {
   private static final List<String> LEGEND =
       List.of(
-          "Ratio of the medians over repetitions, each on a cluster of its own, with a bootstrap"
-              + " interval over them. A verdict takes all of the interval on one side of a band of"
-              + " 10 % around 1, or within it; else more repetitions are needed.",
-          "itself: every other repetition against the rest. Whatever is called slower or faster"
-              + " there is the run's own noise, and the cell is not judged against any other.",
-          "Sensitivity: the ratio of two backends stands here under each condition that the run"
-              + " varied; rvi sensitivity has it for any other setting, a run for each.");
+          "Each ratio compares medians over clusters and has a bootstrap interval. A"
+              + " verdict requires the whole interval to lie above, below or within a 10%"
+              + " band around 1.",
+          "itself: odd repetitions against even ones. A difference there is noise, and"
+              + " the cell is then not compared with others.",
+          "Use rvi sensitivity to see how a ratio depends on other settings.");
 
   private static final String ITSELF = "itself";
   private static final String NOT_JUDGED = "not judged";
@@ -112,15 +109,6 @@ public final class LatencyVerdicts {
         : List.of(ratio.cell(), against + conditions(ratio));
   }
 
-  /** The stored ratio of a cell's median to another backend's, unless noise left it unjudged. */
-  static Optional<CitedFigure> judgedMedian(FigureBook book, String cell, String backend) {
-    return book
-        .matching(StoredValues.VERDICT, cell, Pattern.quote("p50" + AGAINST + backend))
-        .stream()
-        .filter(ratio -> !ratio.note().equals(NOT_JUDGED))
-        .findFirst();
-  }
-
   private boolean isDoubted(Ratio ratio) {
     return !ratio.against().equals(ITSELF)
         && ratios.stream()
@@ -183,7 +171,8 @@ public final class LatencyVerdicts {
             .filter(ratio -> !ratio.against().equals(ITSELF) && ratio.percentile().equals("p50"))
             .map(ratio -> ratio.cell() + " " + words(ratio) + " " + ratio.against())
             .collect(Collectors.joining(", "));
-    String finding = "Median append: " + (medians.isEmpty() ? "one backend alone" : medians);
+    String finding =
+        "Median append: " + (medians.isEmpty() ? "no other backend to compare with" : medians);
     return ratios.isEmpty()
         ? List.of()
         : List.of(columns(table).section("Latency compared", finding, ratios, LEGEND));
@@ -196,8 +185,8 @@ public final class LatencyVerdicts {
     return switch (ratio.comparison().verdict()) {
       case FASTER -> "is faster than";
       case SLOWER -> "is slower than";
-      case EQUIVALENT -> "is within a tenth of";
-      case INCONCLUSIVE -> "is not decided against";
+      case EQUIVALENT -> "is within 10% of";
+      case INCONCLUSIVE -> "is inconclusive against";
     };
   }
 }

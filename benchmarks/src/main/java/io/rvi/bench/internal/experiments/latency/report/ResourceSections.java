@@ -9,26 +9,22 @@ import io.rvi.bench.internal.report.Columns;
 import io.rvi.bench.result.CitedFigure;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.StringJoiner;
 
 /** The bytes and CPU time that appends took. */
 final class ResourceSections {
   private static final List<String> BYTES =
       List.of(
-          "Bytes for each byte of payload appended under load, over all replicas. stored: by how"
-              + " much their files grew, which is less than the copies where space had been reserved"
-              + " before. sent: between nodes,"
-              + " without the headers of TCP and below; counted where links are delayed. A leader"
-              + " sends one copy less than there are.");
+          "Bytes per byte of payload, summed over replicas. stored: growth of their"
+              + " files without preallocated space; older bundles counted whole file sizes."
+              + " sent: traffic between nodes without TCP headers, counted only on delayed"
+              + " links.");
 
   private static final List<String> CPU =
       List.of(
-          "Processor time for a committed operation of the open loop. nodes: of all nodes, with what"
-              + " they do when idle, which a higher rate spreads over more operations; ZooKeeper is"
-              + " not in it. client: of the process that sends. waited: how long threads of"
-              + " nodes were ready and found no free processor, against the time that they ran;"
-              + " nodes with processors of their own have less of it. Those on the way of an append"
-              + " make it slower by what they waited, those of the JVM's compilers do not.");
+          "CPU time per committed append. nodes: all nodes except ZooKeeper, including"
+              + " background work, which a higher rate spreads over more appends. client: the"
+              + " sending process. waited: time that node threads spent waiting for a CPU,"
+              + " relative to the time they ran.");
 
   private ResourceSections() {}
 
@@ -62,15 +58,12 @@ final class ResourceSections {
     List<Section> sections = new ArrayList<>();
     List<BytesTable.Row> bytes = run.derived(BytesTable.class, ResourceTables::bytes).rows();
     if (!bytes.isEmpty()) {
-      StringJoiner finding = new StringJoiner(", ", "Bytes stored for a byte of payload: ", ".");
-      bytes.forEach(row -> finding.add(row.cell() + " " + row.stored().text()));
-      sections.add(bytes().section("Bytes stored and sent", finding.toString(), bytes, BYTES));
+      sections.add(
+          bytes().section("Bytes stored and sent", "Bytes per byte of payload", bytes, BYTES));
     }
     List<ProcessorTable.Row> cpu = run.derived(ProcessorTable.class, ResourceTables::cpu).rows();
     if (!cpu.isEmpty()) {
-      StringJoiner finding = new StringJoiner(", ", "All nodes took for an operation: ", ".");
-      cpu.forEach(row -> finding.add(row.cell() + " " + row.nodes().text()));
-      sections.add(cpu().section("Processor time", finding.toString(), cpu, CPU));
+      sections.add(cpu().section("Processor time", "CPU time per append", cpu, CPU));
     }
     return sections;
   }

@@ -2,120 +2,217 @@ package io.rvi.bench.internal.experiments.outage.report;
 
 import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.experiment.OutageEvent;
+import io.rvi.bench.internal.document.BarPlot;
+import io.rvi.bench.internal.document.Chart;
+import io.rvi.bench.internal.document.Plot;
 import io.rvi.bench.internal.document.Sentence;
 import io.rvi.bench.internal.report.Figures;
-import io.rvi.bench.internal.report.Question;
-import io.rvi.bench.internal.report.Question.Answer;
+import io.rvi.bench.internal.report.Outline;
+import io.rvi.bench.internal.report.Outline.Rank;
+import io.rvi.bench.internal.report.Readings;
+import io.rvi.bench.internal.report.Readings.Reading;
 import io.rvi.bench.internal.report.ReportData;
+import io.rvi.bench.internal.report.Setup;
 import io.rvi.bench.result.CitedFigure;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * Says how long writes stop. An open loop has gaps between acknowledgements without any event too,
- * so only a longer gap counts as an outage.
+ * Describes how long writes stop. An open loop has gaps between acknowledgements without any event
+ * too, so events are shown beside that control.
  */
-record OutageAnswers(ReportData data) {
-  private static final List<Map.Entry<OutageEvent, String>> EVENTS =
+record OutageAnswers(ReportData data, Outline outline) {
+  private static final String OUTAGE = "outage";
+  private static final String TRIAL = "trial";
+  private static final String AXIS = "Gap in writes (ms)";
+  private static final String RUN = "-P experiment=outage -P replicas=3";
+  private static final String QUESTION = "How long do writes stop?";
+  private static final String TIMER =
+      " Outages after a failure depend on the detection timeout, which is a" + " setting.";
+
+  /** The first that a run has makes the finding. */
+  private static final List<OutageEvent> OF_REPLICAS =
       List.of(
-          Map.entry(OutageEvent.LEADER_KILL, "leader killed"),
-          Map.entry(OutageEvent.FOLLOWER_KILL, "follower killed"),
-          Map.entry(OutageEvent.CONTROLLER_KILL, "controller killed"),
-          Map.entry(OutageEvent.LEADER_ISOLATED, "leader isolated from all"),
-          Map.entry(OutageEvent.LEADER_CUT_OFF, "leader cut off from servers, not from clients"),
-          Map.entry(OutageEvent.LEADER_PAUSED, "leader frozen"),
-          Map.entry(OutageEvent.LEADER_STOP, "leader stopped in order"),
-          // One gap for each node; their sum is in no figure.
-          Map.entry(
-              OutageEvent.ROLLING_RESTART, "every node restarted in turn (longest single gap)"));
+          OutageEvent.LEADER_KILL,
+          OutageEvent.FOLLOWER_KILL,
+          OutageEvent.CONTROLLER_KILL,
+          OutageEvent.LEADER_ISOLATED,
+          OutageEvent.LEADER_CUT_OFF,
+          OutageEvent.LEADER_PAUSED,
+          OutageEvent.LEADER_STOP,
+          OutageEvent.ROLLING_RESTART);
 
-  List<Answer> all() {
-    Sentence follower =
-        medians(OutageEvent.FOLLOWER_KILL)
-            .between("One follower killed, median gap in writes: ", ". ");
-    return List.of(
-        Question.FOLLOWER.answer(follower, "outage", "timeline"),
-        Question.STOP.answer(outages(), "outage", OutageChart.ID),
-        Question.DEPENDENCY.answer(dependency(), "outage", OutageChart.ID));
+  private static final List<OutageEvent> OF_ZOOKEEPER =
+      List.of(
+          OutageEvent.QUORUM_AND_FOLLOWER_LOST,
+          OutageEvent.ZOOKEEPER_QUORUM_LOST,
+          OutageEvent.ZOOKEEPER_SERVER_LOST);
+
+  private static String name(OutageEvent event) {
+    return switch (event) {
+      case NONE -> "No failure";
+      case LEADER_KILL -> "Leader crash";
+      case FOLLOWER_KILL -> "Follower crash";
+      case CONTROLLER_KILL -> "Controller crash";
+      case LEADER_ISOLATED -> "Full leader partition";
+      case LEADER_CUT_OFF -> "Leader partition from other servers";
+      case LEADER_PAUSED -> "Leader freeze";
+      case LEADER_STOP -> "Graceful leader stop";
+      case ROLLING_RESTART -> "Rolling restart (longest single gap)";
+      case ZOOKEEPER_SERVER_LOST -> "Loss of one ZooKeeper server";
+      case ZOOKEEPER_QUORUM_LOST -> "Loss of ZooKeeper's quorum";
+      case QUORUM_AND_FOLLOWER_LOST -> "Loss of ZooKeeper's quorum and a follower";
+    };
   }
 
-  private Optional<CitedFigure> find(Row row, String metric) {
-    return data.book().measured("outage", row.cell(), metric);
+  void add() {
+    Optional<OutageEvent> main = first(OF_REPLICAS);
+    main.ifPresentOrElse(this::replicas, this::crashTrials);
+    if (medians(OutageEvent.FOLLOWER_KILL).isEmpty()) {
+      outline.unmeasured(
+          main.isEmpty() ? "Outages by kind of failure" : "Outage after a follower crash", RUN);
+    } else if (!main.equals(Optional.of(OutageEvent.FOLLOWER_KILL))) {
+      outline.finding(Rank.MAJOR, finding(OutageEvent.FOLLOWER_KILL));
+    }
+    Optional<OutageEvent> dependency = first(OF_ZOOKEEPER);
+    dependency.ifPresent(this::zooKeeper);
+    if (dependency.isEmpty() && data.backends().stream().anyMatch(data::needsZooKeeper)) {
+      outline.unmeasured(
+          "Writes while ZooKeeper is down",
+          RUN + " -P outageEvents=zookeeper-quorum-lost,quorum-and-follower-lost");
+    }
   }
 
-  private Sentence outages() {
-    Sentence words = new Sentence();
-    for (Map.Entry<OutageEvent, String> event : EVENTS) {
-      Sentence medians = medians(event.getKey());
-      if (!medians.isEmpty()) {
-        words.separate("; ").say(event.getValue() + " ").append(medians);
+  private Optional<OutageEvent> first(List<OutageEvent> events) {
+    return events.stream().filter(event -> !medians(event).isEmpty()).findFirst();
+  }
+
+  private Readings medians(OutageEvent event) {
+    return Readings.of(data, OUTAGE, event.label() + ".p50");
+  }
+
+  private Sentence finding(OutageEvent event) {
+    Readings medians = medians(event);
+    String words = Character.toLowerCase(name(event).charAt(0)) + name(event).substring(1);
+    Sentence finding =
+        medians.statement(
+            "After a " + words + " with " + medians.replicas() + ", the median gap in writes was",
+            TRIAL);
+    Readings usual = medians.where(this::isLikeControl);
+    finding.say(
+        usual.isEmpty() ? "" : "; " + usual.backends() + " had similar gaps without a failure");
+    // The note counts the trials that resumed, if some did not. A median hides a minority of them.
+    for (Reading one : medians.where(gap -> !gap.figure().note().isEmpty()).all()) {
+      finding.say("; on " + one.row().backend() + ", " + one.figure().note());
+    }
+    return finding;
+  }
+
+  private boolean isLikeControl(Reading gap) {
+    return !gap.figure().atLeast()
+        && data.book()
+            .measured(OUTAGE, gap.row().cell(), "none.p50")
+            .filter(control -> Figures.low(gap.figure()) <= Figures.high(control))
+            .isPresent();
+  }
+
+  private void replicas(OutageEvent main) {
+    String text =
+        "Each trial records the longest gap between acknowledgements. Bars show the"
+            + " median trial, and labels add the worst."
+            + TIMER
+            + " Where intervals overlap, this run shows no clear difference. Trials share"
+            + " clusters, so one can affect the next.";
+    // A follower crash is where the protocols differ by design, so it takes precedence.
+    Rank rank =
+        main == OutageEvent.FOLLOWER_KILL || medians(OutageEvent.FOLLOWER_KILL).isEmpty()
+            ? Rank.MAJOR
+            : Rank.SUPPORTING;
+    outline.answer(
+        rank,
+        QUESTION,
+        chart(OUTAGE, "Write outage by event", main, OF_REPLICAS),
+        Sentence.of(text));
+  }
+
+  private void zooKeeper(OutageEvent main) {
+    String text =
+        "ZooKeeper is needed to elect a leader and to change the in-sync set, but not"
+            + " for each append. In theory, writes therefore continue without its quorum"
+            + " until a replica fails, and then stop until the quorum is back.";
+    outline.answer(
+        Rank.SUPPORTING,
+        "What if ZooKeeper is down?",
+        chart("dependency", "Write outage when ZooKeeper fails", main, OF_ZOOKEEPER),
+        Sentence.of(text));
+  }
+
+  private Chart chart(String id, String title, OutageEvent main, List<OutageEvent> events) {
+    BarPlot plot = new BarPlot(data.backends(), AXIS);
+    for (OutageEvent event : Stream.concat(events.stream(), Stream.of(OutageEvent.NONE)).toList()) {
+      for (Reading one : medians(main).with(OUTAGE, event.label() + ".p50").all()) {
+        Optional<CitedFigure> worst =
+            data.book()
+                .measured(OUTAGE, one.row().cell(), event.label() + ".max")
+                .filter(max -> !one.figure().atLeast());
+        String text =
+            Plot.label(one.figure())
+                + worst.map(max -> " (max " + Plot.label(max) + ")").orElse("");
+        List<CitedFigure> figures = Stream.concat(Stream.of(one.figure()), worst.stream()).toList();
+        plot.add(
+            new BarPlot.Bar(
+                name(event), one.row().backend(), one.row().backend(), one.value(), text, figures));
       }
     }
-    if (words.isEmpty()) {
-      return data.each("outage", "leader-kill").between("Leader killed: ", ".");
-    }
-    String detection =
-        data.conditions()
-            .value("failureDetection")
-            .map(time -> ", with a failure detection of " + time + ", on which they depend")
-            .orElse("");
-    int replicas = data.representatives().get(0).replicas();
-    return words.between(
-        "Medians, and the longest, at n = " + replicas + detection + ": ",
-        ". Where intervals overlap no difference is shown.");
+    Setup setup = new Setup(data);
+    String bound =
+        plot.figures().stream().anyMatch(CitedFigure::atLeast) ? "; ≥ means not resumed" : "";
+    return setup.chart(
+        id,
+        finding(main),
+        title + " (median" + bound + ")",
+        plot,
+        TRIAL,
+        Setup.join(setup.rate("outageRatePerSecond"), setup.detection(), "cold JVMs"));
   }
 
-  /** Each backend's median. It exceeds the control only if its whole interval does. */
-  private Sentence medians(OutageEvent event) {
-    Sentence words = new Sentence();
-    for (Row row : data.representatives()) {
-      CitedFigure outage = find(row, event.label() + ".p50").orElse(null);
-      if (outage == null) {
-        continue;
-      }
-      words.separate(", ").say(row.backend() + " ");
-      Optional<CitedFigure> control = find(row, "none.p50");
-      if (control.isEmpty() || Figures.low(outage) > Figures.high(control.get())) {
-        words.show(outage).append(spread(outage, find(row, event.label() + ".max")));
-      } else {
-        words.say("no longer than without an event (").show(outage);
-        words.say(" against ").show(control.get()).say(")");
-      }
+  /** Without outage trials, the leader kills of the crash trials give a first impression. */
+  private void crashTrials() {
+    Readings gaps = Readings.of(data, OUTAGE, "leader-kill");
+    if (gaps.isEmpty()) {
+      return;
     }
-    return words;
-  }
-
-  /** The interval and the longest gap, with the reason if that gap never ended. */
-  private static Sentence spread(CitedFigure outage, Optional<CitedFigure> longest) {
-    Sentence words = new Sentence().say(Figures.hasInterval(outage) ? outage.shortInterval() : "");
-    if (longest.isPresent()) {
-      words.separate("; ").say("longest ").show(longest.get());
-      words.say(longest.get().atLeast() && !outage.note().isEmpty() ? ", as " + outage.note() : "");
+    BarPlot plot = new BarPlot(data.backends(), AXIS);
+    for (Row row : data.table().rows()) {
+      String group =
+          Setup.join(
+              row.replicas() + " replicas", ReportData.differences(row, data.table().rows()));
+      data.book()
+          .measured(OUTAGE, row.cell(), "leader-kill")
+          .ifPresent(
+              gap ->
+                  plot.add(group, row.backend(), Setup.join(row.backend(), data.minIsr(row)), gap));
     }
-    return words.between(" (", ")");
-  }
-
-  private Sentence dependency() {
-    Sentence words =
-        new Sentence()
-            .say("A majority: nothing beside its voters. An in-sync set: ZooKeeper, to elect a")
-            .say(" leader and to change the set.");
-    for (Row row : data.representatives()) {
-      Optional<CitedFigure> gap = find(row, "zookeeper-quorum-lost.p50");
-      if (gap.isPresent()) {
-        words.say(
-            " With ZooKeeper's quorum lost and every replica alive writes went on: median of");
-        words.say(" the longest gaps ").show(gap.get());
-        find(row, "none.p50").ifPresent(usual -> words.say(", without any event ").show(usual));
-        words.say(
-            ". If a replica dies meanwhile, leader or follower, nobody can store who leads or");
-        words.say(" who left, so writes stop until the quorum is back (theory)");
-        find(row, "quorum-and-follower-lost.p50")
-            .ifPresent(stall -> words.say("; seen with a follower killed: ").show(stall));
-        words.say(".");
-      }
-    }
-    return words;
+    Sentence finding =
+        gaps.statement(
+            "After a leader crash with " + gaps.replicas() + ", the gap in writes was", TRIAL);
+    String text =
+        "These gaps come from the crash trials, on JVMs that had not failed over"
+            + " before. Failover times vary widely, so a few trials cannot rank backends."
+            + TIMER
+            + " A configuration that did not resume has no bar.";
+    Setup setup = new Setup(data);
+    outline.answer(
+        Rank.MAJOR,
+        QUESTION,
+        setup.chart(
+            OUTAGE,
+            finding,
+            "Write outage after a leader crash",
+            plot,
+            TRIAL,
+            Setup.join(setup.detection(), "cold JVMs")),
+        Sentence.of(text));
   }
 }

@@ -45,7 +45,7 @@ public final class OutageColumns {
     c.show("> 3 detections", Row::longOnes)
         .csv("above_3_detections")
         .cite("above-3-detections", "trials");
-    c.show("usual again", Row::back)
+    c.show("recovered", Row::back)
         .csv("back_p50_ms")
         .cite("back.p50")
         .text(row -> orDash(row.back()))

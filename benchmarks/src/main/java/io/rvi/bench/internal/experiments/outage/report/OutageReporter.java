@@ -5,7 +5,6 @@ import io.rvi.bench.experiment.OutageFinding;
 import io.rvi.bench.experiment.OutageTable;
 import io.rvi.bench.experiment.Tables;
 import io.rvi.bench.internal.analysis.RunData;
-import io.rvi.bench.internal.document.Block;
 import io.rvi.bench.internal.document.Section;
 import io.rvi.bench.internal.experiments.outage.OutageTables;
 import io.rvi.bench.internal.raw.OperationTimes;
@@ -15,7 +14,7 @@ import io.rvi.bench.internal.report.DecisionView;
 import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.report.FigureBook;
 import io.rvi.bench.internal.report.Figures;
-import io.rvi.bench.internal.report.Question.Answer;
+import io.rvi.bench.internal.report.Outline;
 import io.rvi.bench.internal.report.ReportData;
 import io.rvi.bench.internal.report.TrialRow;
 import io.rvi.bench.report.DerivedTables;
@@ -33,14 +32,14 @@ import java.util.function.Function;
 public final class OutageReporter implements ExperimentReport {
   private static final List<String> LEGEND =
       List.of(
-          "The longest gap between acknowledgements, from the last one before the event on; an open"
-              + " loop has gaps without any event too, which event none shows. A median"
-              + " with >=: writes did not resume in half of the trials or more; a longest with >=: in"
-              + " one at least. The first event of each cluster meets JVMs that have not failed over"
+          "An outage is the longest gap between acknowledgements during an event. The"
+              + " event none shows the gaps that occur anyway. >= means that writes did not"
+              + " resume: in at least half of the trials for a median, in at least one for"
+              + " the longest. A cluster's first event hits JVMs that have not failed over"
               + " before.",
-          "usual again: from the event until response times were back in their band. to epoch: from"
-              + " the event until some replica knew of a later epoch; to leader: until it had a"
-              + " leader; to ack: until the next acknowledgement. Medians, each on its own.");
+          "Median times from the event: recovered, until latency was back to normal; to"
+              + " epoch, until a replica knew of a newer epoch; to leader, until that epoch"
+              + " had a leader; to ack, until the next acknowledgement.");
 
   private static List<OutageTable.Row> rows(RunData run) {
     return run.derived(OutageTable.class, OutageTables::of).rows();
@@ -132,18 +131,8 @@ public final class OutageReporter implements ExperimentReport {
   }
 
   @Override
-  public List<Block> charts(ReportData data) {
-    List<Block> charts = new ArrayList<>(List.of(new OutageChart(data).chart()));
-    if (data.book().matching("outage", "zookeeper-quorum-lost\\..*").findAny().isEmpty()) {
-      String reason = "Not measured in this run; preset standard does.";
-      charts.add(ReportData.leftOut("dependency", "Writes while ZooKeeper is down", reason));
-    }
-    return charts;
-  }
-
-  @Override
-  public List<Answer> answers(ReportData data) {
-    return new OutageAnswers(data).all();
+  public void describe(ReportData data, Outline outline) {
+    new OutageAnswers(data, outline).add();
   }
 
   @Override

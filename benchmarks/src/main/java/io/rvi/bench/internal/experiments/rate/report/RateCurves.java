@@ -1,132 +1,86 @@
 package io.rvi.bench.internal.experiments.rate.report;
 
 import io.rvi.bench.experiment.DecisionTable.Row;
-import io.rvi.bench.internal.document.Block;
+import io.rvi.bench.internal.document.Chart;
 import io.rvi.bench.internal.document.LinePlot;
-import io.rvi.bench.internal.document.Panel;
-import io.rvi.bench.internal.document.Plot;
-import io.rvi.bench.internal.document.Scale;
+import io.rvi.bench.internal.document.Plot.Point;
 import io.rvi.bench.internal.document.Sentence;
-import io.rvi.bench.internal.report.CellName;
-import io.rvi.bench.internal.report.Figures;
-import io.rvi.bench.internal.report.Question;
-import io.rvi.bench.internal.report.Question.Answer;
+import io.rvi.bench.internal.report.Outline;
+import io.rvi.bench.internal.report.Outline.Rank;
+import io.rvi.bench.internal.report.Readings;
 import io.rvi.bench.internal.report.ReportData;
-import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.internal.report.Setup;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Collectors;
 
-/** Latency against offered rate, as a chart and in words. */
-record RateCurves(ReportData data) {
-  private static final String ID = "offered-rate";
-  private static final String TITLE = "Latency against offered rate";
-  private static final String HIGHEST = "Highest rate sustained with a p99 of at most ";
-  private static final String CAPTION =
-      "Response time of an append from its intended start at each offered rate, open loop, every"
-          + " intended append counted; medians over clusters. Filled: median. Hollow: 99th"
-          + " percentile, left out where too few appends carry it. A curve ends before the first"
-          + " rate that a cluster missed. Dashed: the bound on p99, and the highest rate"
-          + " sustained within it in every repetition.";
+/** Describes latency against offered rate, and the highest rate sustained. */
+record RateCurves(ReportData data, Outline outline) {
+  private static final String RATE = "rate";
 
-  private Optional<CitedFigure> find(String cell, String metric) {
-    return data.book().positive("rate", cell, metric);
+  void add() {
+    Readings limits = Readings.of(data, RATE, RateReporter.BOUND);
+    if (limits.isEmpty()) {
+      outline.unmeasured("Latency at higher rates", "-P experiment=rate");
+      return;
+    }
+    LinePlot plot =
+        new LinePlot(
+            data.backends(),
+            new LinePlot.Axis("Offered appends/s (log scale)", true),
+            new LinePlot.Axis("ms", true));
+    for (Row row : limits.rows()) {
+      plot.curve("Median", row.backend(), row.backend(), points(row, "p50"));
+      plot.curve("p99", row.backend(), row.backend(), points(row, "p99"));
+    }
+    if (plot.figures().isEmpty()) {
+      outline.finding(Rank.MAJOR, finding(limits));
+      return;
+    }
+    plot.limit("p99", limits.all().get(0).figure());
+    Sentence text =
+        limits
+            .with(RATE, RateReporter.NEXT)
+            .values()
+            .between("The next rate tested, ", ", was not sustained. ")
+            .say(
+                "A rate counts only if every cluster held it or a higher one. The chart shows"
+                    + " medians over clusters, so a point can lie under the limit although one"
+                    + " cluster exceeded it. A curve ends before the first rate at which a cluster"
+                    + " fell behind.");
+    String only = plot.figures().get(0).id().metric().split("\\.", 2)[0];
+    String title =
+        "Append latency "
+            + (plot.hasOnePosition() ? "at " + only + " appends/s" : "by offered rate");
+    String length = data.conditions().value("rateTime").map(time -> time + " per rate").orElse("");
+    Chart chart =
+        new Setup(data).chart("offered-rate", finding(limits), title, plot, "cluster", length);
+    outline.answer(Rank.SUPPORTING, "What rate can it sustain?", chart, text);
   }
 
-  private List<Integer> rates() {
-    return data.book().levels("rate", "(\\d+)\\.p50");
-  }
-
-  Block chart() {
-    List<CellName> cells = data.book().cells("rate");
-    LinePlot lines = new LinePlot(data.backends());
-    for (CellName cell : cells) {
-      lines.curve(cell.conditions(), cell.backend(), false, points(cell, "p50"));
-      lines.curve(cell.conditions(), cell.backend(), true, points(cell, "p99"));
+  private static Sentence finding(Readings limits) {
+    Readings sustained = limits.with(RATE, RateReporter.SUSTAINED);
+    Readings others = limits.where(one -> !sustained.rows().contains(one.row()));
+    Sentence words = sustained.statement("the sustained rate was", "cluster");
+    if (!others.isEmpty()) {
+      words.separate("; ").say("no rate was confirmed for " + others.backends());
     }
-    if (lines.isEmpty()) {
-      return ReportData.leftOut(
-          ID,
-          TITLE,
-          cells.isEmpty()
-              ? "Not measured in this run; experiment rate does."
-              : "No rate that was offered was kept.");
-    }
-    for (CellName cell : cells) {
-      String panel = cell.conditions();
-      find(cell.cell(), RateReporter.BOUND).ifPresent(bound -> lines.level(panel, "", bound));
-      sustained(cell).ifPresent(rate -> lines.marker(panel, cell.backend(), rate, label(cell)));
-    }
-    Scale across = Scale.log(rates().stream().map(Integer::doubleValue).toList());
-    Plot plot = lines.draw(across, "offered appends/s", "response time (ms)");
-    return data.loadChart(ID, title(cells), CAPTION, "rates", plot);
+    return Sentence.of("Within a p99 of ")
+        .show(limits.all().get(0).figure())
+        .say(", ")
+        .append(words);
   }
 
   /** Stops at the first rate that a cluster missed: higher ones show only the better clusters. */
-  private List<Panel.Point> points(CellName cell, String percentile) {
-    List<Panel.Point> points = new ArrayList<>();
-    for (int rate : rates()) {
-      if (find(cell.cell(), rate + ".missed").isPresent()) {
+  private List<Point> points(Row row, String percentile) {
+    List<Point> points = new ArrayList<>();
+    for (int rate : data.book().levels(RATE, "(\\d+)\\.p50")) {
+      if (data.book().positive(RATE, row.cell(), rate + ".missed").isPresent()) {
         break;
       }
-      String label = cell.option() + ", " + percentile + " at " + rate + "/s";
-      find(cell.cell(), rate + "." + percentile)
-          .ifPresent(figure -> points.add(new Panel.Point(rate, figure, label)));
+      data.book()
+          .positive(RATE, row.cell(), rate + "." + percentile)
+          .ifPresent(figure -> points.add(new Point(rate, Integer.toString(rate), figure)));
     }
     return points;
-  }
-
-  private Optional<CitedFigure> sustained(CellName cell) {
-    return find(cell.cell(), RateReporter.SUSTAINED);
-  }
-
-  private String label(CellName cell) {
-    CitedFigure rate = sustained(cell).orElseThrow();
-    return cell.backend()
-        + (rate.atLeast() ? " >= " : " ")
-        + Figures.plain(Figures.value(rate))
-        + "/s";
-  }
-
-  /** The rates sustained in the first panel that has any; none in a preview. */
-  private String title(List<CellName> all) {
-    List<CellName> cells = new ArrayList<>(all);
-    cells.removeIf(cell -> sustained(cell).isEmpty());
-    if (data.isPreview() || cells.isEmpty()) {
-      return TITLE;
-    }
-    CellName first = cells.get(0);
-    cells.removeIf(cell -> !cell.conditions().equals(first.conditions()));
-    List<CitedFigure> rates = cells.stream().flatMap(cell -> sustained(cell).stream()).toList();
-    return HIGHEST
-        + find(first.cell(), RateReporter.BOUND).map(CitedFigure::shortText).orElse("")
-        + (" (" + first.conditions() + "): ")
-        + cells.stream().map(this::label).collect(Collectors.joining(", "))
-        + (" (" + Figures.sample(rates, "repetition") + ")");
-  }
-
-  Answer answer() {
-    Sentence medians = new Sentence();
-    for (int rate : rates()) {
-      if (data.figures("rate", rate + ".p50").size() == data.representatives().size()) {
-        medians.separate("; ").say(rate + "/s ").append(data.each("rate", rate + ".p50"));
-      }
-    }
-    Sentence words = medians.between("Medians by rate: ", ". ");
-    Sentence highest = new Sentence();
-    for (Row row : data.representatives()) {
-      Optional<CitedFigure> rate = sustained(CellName.of(row));
-      if (rate.isPresent()) {
-        highest.separate(", ").say(row.backend() + " ").show(rate.get());
-        find(row.cell(), RateReporter.NEXT).ifPresent(next -> highest.say(" and not ").show(next));
-      }
-    }
-    if (!highest.isEmpty()) {
-      String clusters = Figures.sample(data.figures("rate", RateReporter.SUSTAINED), "cluster");
-      words.say(HIGHEST).show(data.figures("rate", RateReporter.BOUND).get(0));
-      words.append(highest.between(" by every one of " + clusters + ": ", "."));
-    }
-    return Question.APPEND.answer(words, "rate", ID);
   }
 }

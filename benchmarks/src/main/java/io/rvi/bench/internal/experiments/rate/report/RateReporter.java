@@ -5,13 +5,12 @@ import io.rvi.bench.experiment.RateFinding;
 import io.rvi.bench.experiment.RatePlan;
 import io.rvi.bench.experiment.RateTable;
 import io.rvi.bench.internal.analysis.RunData;
-import io.rvi.bench.internal.document.Block;
 import io.rvi.bench.internal.document.Section;
 import io.rvi.bench.internal.experiments.rate.RateTables;
 import io.rvi.bench.internal.raw.RawCheck;
 import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.report.Figures;
-import io.rvi.bench.internal.report.Question.Answer;
+import io.rvi.bench.internal.report.Outline;
 import io.rvi.bench.internal.report.ReportData;
 import io.rvi.bench.report.DerivedTables;
 import io.rvi.bench.report.RunJson;
@@ -38,16 +37,15 @@ public final class RateReporter implements ExperimentReport {
   private static final String TITLE = "Rates under a bound on p99";
 
   private static final String METHOD =
-      ", to which one rate after the"
-          + " other is offered as an open loop; the first third of each does not count. Times"
-          + " are medians over trials, from the intended start, over every intended append:"
-          + " what failed counts as infinite. n/a: too few appends carry it, or a trial missed"
-          + " the rate. sender late: at p99.";
+      ", and is offered each rate in turn. The first third of each load is"
+          + " discarded. Times are medians over trials, and failed appends count as"
+          + " infinitely slow. n/a: too few samples, or a trial missed the rate. sender"
+          + " late: the load generator's p99 lateness.";
 
   private static final String HELD =
-      "held: trials that kept the rate with a p99 within the bound. A rate is sustained when"
-          + " every trial that was offered it held it and the others, whose steps in between"
-          + " were elsewhere, held a higher one.";
+      "held: trials that kept up with the rate and stayed within the p99 bound. A"
+          + " rate is sustained if every trial held it or, not having been offered it, a"
+          + " higher one.";
 
   @Override
   public List<CitedFigure> figures(RunData run) {
@@ -96,7 +94,7 @@ public final class RateReporter implements ExperimentReport {
       one.marks().forEach(mark -> notes.add(one.cell() + ": " + mark));
     }
     String warmed = run.plan().rules() == 1 ? "warmed at full speed" : "warmed up";
-    notes.addAll(List.of("Each trial is a cluster of its own, " + warmed + METHOD, HELD));
+    notes.addAll(List.of("Each trial uses a fresh cluster, " + warmed + METHOD, HELD));
     return List.of(RateColumns.rates(table).section(TITLE, finding(table), table.rows(), notes));
   }
 
@@ -130,13 +128,8 @@ public final class RateReporter implements ExperimentReport {
   }
 
   @Override
-  public List<Block> charts(ReportData data) {
-    return List.of(new RateCurves(data).chart());
-  }
-
-  @Override
-  public List<Answer> answers(ReportData data) {
-    return List.of(new RateCurves(data).answer());
+  public void describe(ReportData data, Outline outline) {
+    new RateCurves(data, outline).add();
   }
 
   @Override

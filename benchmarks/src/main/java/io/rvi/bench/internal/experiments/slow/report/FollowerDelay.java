@@ -1,109 +1,92 @@
 package io.rvi.bench.internal.experiments.slow.report;
 
-import io.rvi.bench.internal.document.Block;
+import io.rvi.bench.experiment.DecisionTable.Row;
+import io.rvi.bench.internal.document.Chart;
 import io.rvi.bench.internal.document.LinePlot;
-import io.rvi.bench.internal.document.Panel;
-import io.rvi.bench.internal.document.Plot;
-import io.rvi.bench.internal.document.Scale;
+import io.rvi.bench.internal.document.Plot.Point;
 import io.rvi.bench.internal.document.Sentence;
-import io.rvi.bench.internal.report.CellName;
-import io.rvi.bench.internal.report.Figures;
-import io.rvi.bench.internal.report.Question;
-import io.rvi.bench.internal.report.Question.Answer;
+import io.rvi.bench.internal.report.Outline;
+import io.rvi.bench.internal.report.Outline.Rank;
+import io.rvi.bench.internal.report.Readings;
 import io.rvi.bench.internal.report.ReportData;
-import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.internal.report.Setup;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 
-/** Latency against the delay of one follower's links, as a chart and in words. */
-final class FollowerDelay {
-  private static final String ID = "slow-follower";
-  private static final String TITLE = "Latency with a follower that is slow";
-  private static final String RATE_KEY = "outageRatePerSecond";
-  private static final String CAPTION =
-      "Response time of an append from its intended start while bytes between one follower and"
-          + " all other nodes come so much later, each way: a round trip takes twice that more."
-          + " Medians over clusters. Filled: median, once the log had settled. Hollow: 99th"
-          + " percentile of all the time. none: before the longest delay.";
+/** Describes latency against the delay of one follower's links. */
+record FollowerDelay(ReportData data, Outline outline) {
+  private static final String SLOW = "slow";
 
-  private final ReportData data;
-  private final List<Integer> delays;
-  private final int longest;
-
-  FollowerDelay(ReportData data) {
-    this.data = data;
-    this.delays = data.book().levels("slow", "delay-(\\d+)ms\\.p50\\.settled");
-    this.longest = delays.isEmpty() ? 0 : delays.get(delays.size() - 1);
-  }
-
-  private Optional<CitedFigure> find(String cell, int delay, String statistic) {
-    return data.book().positive("slow", cell, "delay-" + delay + "ms." + statistic);
-  }
-
-  Block chart() {
-    LinePlot lines = new LinePlot(data.backends());
-    List<CellName> cells = data.book().cells("slow");
-    for (CellName cell : cells) {
-      lines.curve(cell.conditions(), cell.backend(), false, points(cell, "p50", "settled"));
-      lines.curve(cell.conditions(), cell.backend(), true, points(cell, "p99", "during"));
+  void add() {
+    List<Integer> delays =
+        new ArrayList<>(data.book().levels(SLOW, "delay-(\\d+)ms\\.p50\\.settled"));
+    delays.removeIf(delay -> medians(delay).isEmpty());
+    if (delays.isEmpty()) {
+      outline.unmeasured("Latency with a slow follower", "-P experiment=slow");
+      return;
     }
-    if (lines.isEmpty()) {
-      return ReportData.leftOut(ID, TITLE, "Not measured in this run; experiment slow does.");
+    int longest = Collections.max(delays);
+    Readings medians = medians(longest);
+    LinePlot plot =
+        new LinePlot(
+            data.backends(),
+            new LinePlot.Axis("Added round trip (ms, not to scale)", false),
+            new LinePlot.Axis("ms", true));
+    for (Row row : medians.rows()) {
+      plot.curve("Median", row.backend(), row.backend(), points(row, delays, "p50", "settled"));
+      plot.curve("p99", row.backend(), row.backend(), points(row, delays, "p99", "during"));
     }
-    List<String> names = new ArrayList<>(List.of("none"));
-    delays.forEach(delay -> names.add(delay + " ms"));
-    Plot plot =
-        lines.draw(
-            Scale.names(names), "delay of one follower's links, each way", "response time (ms)");
-    String first = cells.get(0).conditions();
-    String change = change(cells.stream().filter(cell -> cell.conditions().equals(first))).text();
-    String finding = "With one follower " + longest + " ms farther away the median append went: ";
-    String title = change.isEmpty() || data.isPreview() ? TITLE : finding + change;
-    return data.loadChart(ID, title, CAPTION, RATE_KEY, plot);
+    Sentence finding =
+        medians.statement(
+            "With "
+                + medians.replicas()
+                + " and "
+                + 2 * longest
+                + " ms added to one follower's round trip, median latency was",
+            "cluster");
+    Sentence text =
+        medians
+            .with(SLOW, metric(longest, "p50.before"))
+            .values()
+            .between("Before the delay it was ", ". ")
+            .say(
+                "An in-sync set waits for its slowest member until that is evicted; a"
+                    + " majority needs only the fastest replicas. Latency beyond one round trip"
+                    + " depends on the implementation and its limits on requests in flight.");
+    Setup setup = new Setup(data);
+    Chart chart =
+        setup.chart(
+            "slow-follower",
+            finding,
+            "Append latency with one slow follower",
+            plot,
+            "cluster",
+            setup.rate("outageRatePerSecond"));
+    outline.answer(Rank.MAJOR, "What does one slow follower do?", chart, text);
   }
 
-  private List<Panel.Point> points(CellName cell, String percentile, String window) {
-    List<Panel.Point> points = new ArrayList<>();
-    String label = cell.option() + ", " + percentile;
-    find(cell.cell(), longest, percentile + ".before")
-        .ifPresent(figure -> points.add(new Panel.Point(0, figure, label + " before")));
+  private Readings medians(int delay) {
+    return Readings.of(data, SLOW, metric(delay, "p50.settled")).where(one -> one.value() > 0);
+  }
+
+  private static String metric(int delay, String statistic) {
+    return "delay-" + delay + "ms." + statistic;
+  }
+
+  private List<Point> points(Row row, List<Integer> delays, String percentile, String window) {
+    List<Point> points = new ArrayList<>();
+    data.book()
+        .positive(SLOW, row.cell(), metric(Collections.max(delays), percentile + ".before"))
+        .ifPresent(one -> points.add(new Point(0, "0", one)));
     for (int delay : delays) {
-      find(cell.cell(), delay, percentile + "." + window)
-          .map(
+      data.book()
+          .positive(SLOW, row.cell(), metric(delay, percentile + "." + window))
+          .ifPresent(
               one ->
-                  new Panel.Point(delays.indexOf(delay) + 1, one, label + " at " + delay + " ms"))
-          .ifPresent(points::add);
+                  points.add(
+                      new Point(delays.indexOf(delay) + 1, Integer.toString(2 * delay), one)));
     }
     return points;
-  }
-
-  /** What the longest delay does to each median, such as {@code isr from 1 ms to 51 ms}. */
-  private Sentence change(Stream<CellName> cells) {
-    Sentence words = new Sentence();
-    List<CitedFigure> shown = new ArrayList<>();
-    for (CellName cell : cells.toList()) {
-      Optional<CitedFigure> before = find(cell.cell(), longest, "p50.before");
-      Optional<CitedFigure> after = find(cell.cell(), longest, "p50.settled");
-      if (before.isPresent() && after.isPresent()) {
-        words.separate(", ").say(cell.backend() + " from ");
-        words.show(before.get()).say(" to ").show(after.get());
-        shown.add(after.get());
-      }
-    }
-    return words.between("", " (" + Figures.sample(shown, "cluster") + ")");
-  }
-
-  Answer answer() {
-    String links =
-        data.conditions()
-            .value(RATE_KEY)
-            .map(rate -> "At " + rate + " appends/s, links")
-            .orElse("Links");
-    String delay = longest + " ms slower each way, " + 2 * longest + " ms a round trip";
-    Sentence change = change(data.representatives().stream().map(CellName::of));
-    return Question.FOLLOWER.answer(
-        change.between(links + " of one follower " + delay + ": median ", ". "), "slow", ID);
   }
 }

@@ -5,14 +5,13 @@ import io.rvi.bench.experiment.SlowLevel;
 import io.rvi.bench.experiment.SlowTable;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.analysis.SlowTables;
-import io.rvi.bench.internal.document.Block;
 import io.rvi.bench.internal.document.Section;
 import io.rvi.bench.internal.raw.OperationLines;
 import io.rvi.bench.internal.raw.OperationTimes;
 import io.rvi.bench.internal.raw.RawCheck;
 import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.report.Figures;
-import io.rvi.bench.internal.report.Question.Answer;
+import io.rvi.bench.internal.report.Outline;
 import io.rvi.bench.internal.report.ReportData;
 import io.rvi.bench.report.DerivedTables;
 import io.rvi.bench.result.CitedFigure;
@@ -27,15 +26,13 @@ import java.util.Map;
 public final class SlowReporter implements ExperimentReport {
   private static final List<String> LEGEND =
       List.of(
-          "delay-D: bytes between a follower and all other nodes come D later, each way, so that a"
-              + " round trip takes 2 D more; xK: of K followers. pauses-D: a follower's process is"
-              + " frozen for D in every second. link-cut: nothing passes between the leader and one"
-              + " follower, both of which reach all others.",
-          "Medians over trials, each on a cluster of its own, under one open loop. settled: from"
-              + " one failure detection after the begin on; acked: the least share of the appends"
-              + " since then that were acknowledged. kept: acknowledgements a second, in parts of"
-              + " those before. evictions: replicas that left the in-sync set, each time counted;"
-              + " the voters of a majority do not change.");
+          "delay-D: one follower's links are delayed by D each way; xK: those of K"
+              + " followers. pauses-D: a follower is frozen for D in every second. link-cut:"
+              + " the leader is partitioned from one follower only.",
+          "Values are medians over clusters. settled: excluding the first detection"
+              + " timeout. acked: the lowest share of settled appends that were acknowledged."
+              + " kept: the acknowledgement rate relative to before. evictions: removals from"
+              + " the in-sync set.");
 
   private static List<SlowTable.Row> rows(RunData run) {
     return run.derived(SlowTable.class, SlowTables::of).rows();
@@ -76,7 +73,7 @@ public final class SlowReporter implements ExperimentReport {
         .filter(row -> row.level().kind() == SlowLevel.Kind.LINK_CUT && row.trials() > 0)
         .forEach(row -> notes.add(linkCut(row)));
     notes.addAll(LEGEND);
-    return List.of(SlowColumns.levels().section("Slow, not dead", finding(rows), rows, notes));
+    return List.of(SlowColumns.levels().section("Slow followers", finding(rows), rows, notes));
   }
 
   private static String finding(List<SlowTable.Row> rows) {
@@ -91,8 +88,9 @@ public final class SlowReporter implements ExperimentReport {
   private static String linkCut(SlowTable.Row row) {
     return String.format(
         Locale.ROOT,
-        "%s, one link cut for %d s: at most %d leader changes in a trial, %s of the appends after"
-            + " the first detection time acknowledged at the least",
+        "%s, one link cut for %d s: at most %d leader changes in a trial, and at"
+            + " least %s of the appends after"
+            + " the first detection time acknowledged",
         row.cell(),
         row.level().millis() / 1_000,
         row.leaderChangesMost(),
@@ -100,13 +98,8 @@ public final class SlowReporter implements ExperimentReport {
   }
 
   @Override
-  public List<Block> charts(ReportData data) {
-    return List.of(new FollowerDelay(data).chart());
-  }
-
-  @Override
-  public List<Answer> answers(ReportData data) {
-    return List.of(new FollowerDelay(data).answer());
+  public void describe(ReportData data, Outline outline) {
+    new FollowerDelay(data, outline).add();
   }
 
   @Override

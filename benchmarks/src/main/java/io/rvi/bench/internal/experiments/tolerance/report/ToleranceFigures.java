@@ -14,7 +14,7 @@ import java.util.Locale;
 
 /** The figures of crash and loss trials. */
 public final class ToleranceFigures {
-  static final String NOT_ASKED = "not asked: writes had stopped before";
+  private static final String NOT_ASKED = "not asked: writes had stopped before";
 
   private ToleranceFigures() {}
 

@@ -8,15 +8,13 @@ import io.rvi.bench.experiment.DecisionTable.Tolerance;
 import io.rvi.bench.experiment.LossFinding;
 import io.rvi.bench.experiment.ToleranceTable;
 import io.rvi.bench.internal.analysis.RunData;
-import io.rvi.bench.internal.document.Block;
 import io.rvi.bench.internal.experiments.tolerance.ToleranceTables;
 import io.rvi.bench.internal.raw.RawCheck;
 import io.rvi.bench.internal.report.Columns;
 import io.rvi.bench.internal.report.DecisionView;
 import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.report.FigureBook;
-import io.rvi.bench.internal.report.Question;
-import io.rvi.bench.internal.report.Question.Answer;
+import io.rvi.bench.internal.report.Outline;
 import io.rvi.bench.internal.report.ReportData;
 import io.rvi.bench.report.DerivedTables;
 import io.rvi.bench.report.RunJson;
@@ -96,18 +94,8 @@ public final class ToleranceReporter implements ExperimentReport {
   }
 
   @Override
-  public List<Block> charts(ReportData data) {
-    return List.of(
-        new ToleranceChart(data).chart(), new CopyCost(data).chart(), new Timeline(data).chart());
-  }
-
-  @Override
-  public List<Answer> answers(ReportData data) {
-    ToleranceAnswers answers = new ToleranceAnswers(data);
-    return List.of(
-        Question.REPLICAS.answer(answers.replicas(), "tolerance", "tolerance"),
-        Question.COST.answer(new CopyCost(data).words(), "tolerance", "cost"),
-        Question.TWO_NODES.answer(answers.twoNodes(), "tolerance", "decision"));
+  public void describe(ReportData data, Outline outline) {
+    new ToleranceAnswers(data, outline).add();
   }
 
   @Override

@@ -1,0 +1,236 @@
+package io.rvi.bench.internal.report;
+
+import io.rvi.bench.experiment.DecisionTable.Row;
+import io.rvi.bench.experiment.DecisionTable.Tolerance;
+import io.rvi.bench.internal.document.Block.Chooser;
+import io.rvi.bench.internal.document.Table;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.stats.Mark;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** The configurations that a reader can choose between, as a short list and as the chooser. */
+record Options(ReportData data) {
+  /** The ensemble that survives one failure. {@code page.js} resizes it for the reader's needs. */
+  private static final int ZOOKEEPER_SERVERS = 3;
+
+  private static final String CRASHES = "writes-resume";
+  private static final String LOSSES = "permanent-loss";
+
+  /** The main options: backends take turns, each with its preferred cells that have a latency. */
+  List<Row> main(int most) {
+    Map<Row, Integer> turns = new LinkedHashMap<>();
+    for (String backend : data.backends()) {
+      List<Row> own =
+          data.table().rows().stream()
+              .filter(row -> row.backend().equals(backend))
+              .sorted(ReportData.PREFERRED)
+              .toList();
+      List<Row> timed = own.stream().filter(row -> latency(row, "p50").isPresent()).toList();
+      List<Row> offered = timed.isEmpty() ? own : timed;
+      offered.forEach(row -> turns.put(row, offered.indexOf(row)));
+    }
+    List<Row> chosen =
+        turns.entrySet().stream()
+            .sorted(Map.Entry.comparingByValue())
+            .limit(most)
+            .map(Map.Entry::getKey)
+            .toList();
+    return data.table().rows().stream().filter(chosen::contains).toList();
+  }
+
+  private Table.Cell configuration(Row row) {
+    String name =
+        Setup.join(
+            row.backend(),
+            Figures.count(row.replicas(), "replica", "replicas"),
+            data.minIsr(row),
+            ReportData.differences(row, data.table().rows()));
+    Caveats caveats = new Caveats(data);
+    Set<String> notes = new LinkedHashSet<>(caveats.marks(row));
+    notes.addAll(
+        caveats.of(Stream.of("p50", "p99").flatMap(one -> latency(row, one).stream()).toList()));
+    return new Table.Cell(name, List.of(), String.join(", ", notes));
+  }
+
+  /** The table of the given options, without the columns that none of them has. */
+  Table table(List<Row> rows) {
+    Map<String, Function<Row, Table.Cell>> columns = common();
+    columns.put("Median latency", row -> latencyCell(row, "p50"));
+    columns.put("p99 latency", row -> latencyCell(row, "p99"));
+    columns.put("Leader failover", this::failover);
+    return build(rows, columns);
+  }
+
+  Chooser chooser() {
+    List<Row> rows =
+        data.table().rows().stream().sorted(Comparator.comparingInt(Row::replicas)).toList();
+    Map<String, Function<Row, Table.Cell>> columns = common();
+    columns.put("p99 latency", row -> latencyCell(row, "p99"));
+    return new Chooser(build(rows, columns), rows.stream().map(this::facts).toList());
+  }
+
+  private Map<String, Function<Row, Table.Cell>> common() {
+    Map<String, Function<Row, Table.Cell>> columns = new LinkedHashMap<>();
+    columns.put("Configuration", this::configuration);
+    columns.put("Machines", this::machines);
+    columns.put("Crashes tolerated", row -> tolerated(row, CRASHES, row.faults().writesResume()));
+    columns.put(
+        "Disk losses tolerated", row -> tolerated(row, LOSSES, row.faults().permanentLoss()));
+    return columns;
+  }
+
+  private static Table build(List<Row> rows, Map<String, Function<Row, Table.Cell>> columns) {
+    columns.values().removeIf(column -> rows.stream().map(column).allMatch(missing()::equals));
+    List<Table.Heading> headings = new ArrayList<>();
+    columns
+        .keySet()
+        .forEach(title -> headings.add(new Table.Heading(title, !headings.isEmpty(), 0)));
+    List<Table.Row> lines = new ArrayList<>();
+    for (Row row : rows) {
+      lines.add(
+          new Table.Row(
+              row.backend(), "", columns.values().stream().map(one -> one.apply(row)).toList()));
+    }
+    return new Table("", headings, lines);
+  }
+
+  private static Table.Cell missing() {
+    return Table.Cell.of("not measured");
+  }
+
+  private Table.Cell machines(Row row) {
+    if (!data.needsZooKeeper(row.backend())) {
+      return Table.Cell.of(Integer.toString(row.replicas()));
+    }
+    int shared = Math.max(row.replicas(), ZOOKEEPER_SERVERS);
+    return new Table.Cell(
+        Integer.toString(row.replicas() + ZOOKEEPER_SERVERS),
+        List.of(),
+        row.replicas() + " + " + ZOOKEEPER_SERVERS + " ZooKeeper; " + shared + " if co-located");
+  }
+
+  private Table.Cell tolerated(Row row, String metric, Tolerance of) {
+    String detail =
+        of.measured() == null ? "theory only" : of.contradicted() ? "theory: " + of.theory() : "";
+    return data.book()
+        .measured(
+            "tolerance", row.cell(), metric + (of.measured() == null ? ".theory" : ".measured"))
+        .map(one -> new Table.Cell(one.bareText(), List.of(one.id()), detail))
+        .orElse(missing());
+  }
+
+  /**
+   * A cell that was not put under load takes the latency of its twin with min ISR 1: the setting
+   * has no effect while all replicas are in sync.
+   */
+  private Optional<CitedFigure> latency(Row row, String percentile) {
+    return data.book().measured("latency", loaded(row), "append.response." + percentile);
+  }
+
+  private static String loaded(Row row) {
+    boolean wasLoaded = row.load().achievedPerSecond().value() != null;
+    return wasLoaded ? row.cell() : row.cell().replaceFirst("(-n\\d+)-m\\d+-", "$1-");
+  }
+
+  private boolean isSaturated(Row row) {
+    return data.table().rows().stream()
+        .anyMatch(
+            one -> one.cell().equals(loaded(row)) && one.marks().contains(Mark.SATURATED.label()));
+  }
+
+  /** What rules a cell out whatever the requirements are; empty if nothing does. */
+  private String failure(Row row) {
+    Caveats caveats = new Caveats(data);
+    return Setup.join(
+        caveats.isUnsafe(row) ? "violated a safety guarantee" : "",
+        caveats.isInvalid() ? "invalid run" : "",
+        isSaturated(row) ? "missed the offered rate" : "");
+  }
+
+  private Table.Cell latencyCell(Row row, String percentile) {
+    return latency(row, percentile)
+        .map(one -> time(one, "cluster", loaded(row).equals(row.cell()) ? "" : "at min ISR 1"))
+        .orElse(isSaturated(row) ? Table.Cell.of("saturated") : missing());
+  }
+
+  private Table.Cell failover(Row row) {
+    if (Objects.equals(row.faults().writesResume().measured(), 0)) {
+      return Table.Cell.of("writes stop");
+    }
+    return data.book()
+        .measured("outage", row.cell(), "leader-kill.p50")
+        .or(() -> data.book().measured("outage", row.cell(), "leader-kill"))
+        .map(one -> time(one, "trial", one.note()))
+        .orElse(missing());
+  }
+
+  private static Table.Cell time(CitedFigure figure, String sample, String remark) {
+    String marks = Mark.suffix(figure.marks());
+
+    String spread =
+        Figures.hasInterval(figure)
+            ? figure.shortInterval()
+            : Figures.sample(List.of(figure), sample);
+    return new Table.Cell(
+        figure.shortText().replace(marks, ""),
+        List.of(figure.id()),
+        Setup.join(spread, remark) + marks);
+  }
+
+  private Map<String, String> facts(Row row) {
+    Caveats caveats = new Caveats(data);
+    Map<String, String> facts = new HashMap<>();
+    facts.put("replicas", Integer.toString(row.replicas()));
+    facts.put("zookeeper", Boolean.toString(data.needsZooKeeper(row.backend())));
+    addTolerance(facts, "crashes", row.faults().writesResume());
+    addTolerance(facts, "losses", row.faults().permanentLoss());
+    facts.put("failed", failure(row));
+    latency(row, "p99")
+        .ifPresent(
+            p99 -> {
+              List<String> doubts = new ArrayList<>(caveats.of(List.of(p99)));
+              p99.marks().forEach(mark -> doubts.add(mark.label()));
+              facts.put(
+                  "remark",
+                  Setup.join(
+                      Figures.hasInterval(p99) ? "" : "has no interval",
+                      loaded(row).equals(row.cell()) ? "" : "measured at min ISR 1"));
+              facts.put("doubt", String.join(", ", doubts));
+              facts.put("low", Figures.plain(Figures.low(p99)));
+              facts.put("high", p99.atLeast() ? "Infinity" : Figures.plain(Figures.high(p99)));
+            });
+    return facts;
+  }
+
+  private static void addTolerance(Map<String, String> facts, String key, Tolerance of) {
+    if (of.measured() != null || of.hasTheory()) {
+      facts.put(key, Objects.requireNonNullElse(of.measured(), of.theory()).toString());
+      facts.put(key + "-measured", Boolean.toString(of.measured() != null));
+    }
+  }
+
+  /** What the columns mean. */
+  String legend() {
+    String minIsr = " Min ISR is min.insync.replicas; raising it trades crashes for disk losses.";
+    String zooKeeper =
+        " Crash counts assume that ZooKeeper stays up; the three servers counted here"
+            + " survive only one failure.";
+    return "Crashes: replicas that can be down while writes continue. Disk losses:"
+        + " replicas that can be lost for good, in the worst case, without losing an"
+        + " acknowledged record."
+        + (data.backends().stream().anyMatch(data::usesInSyncSet) ? minIsr : "")
+        + (data.backends().stream().anyMatch(data::needsZooKeeper) ? zooKeeper : "")
+        + " Ranges are 95% confidence intervals.";
+  }
+}

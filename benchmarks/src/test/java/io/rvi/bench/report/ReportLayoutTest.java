@@ -1,0 +1,247 @@
+package io.rvi.bench.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rvi.bench.experiment.DecisionTable.Row;
+import io.rvi.bench.lab.Waits;
+import java.awt.image.BufferedImage;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import javax.imageio.ImageIO;
+import org.commonmark.parser.Parser;
+import org.commonmark.renderer.html.HtmlRenderer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.openqa.selenium.By;
+import org.openqa.selenium.WebElement;
+import org.openqa.selenium.print.PrintOptions;
+
+/** The first screen, the chooser and the downloads in a browser, mostly on measured data. */
+@Tag("slow")
+final class ReportLayoutTest {
+  private static final int SCREEN_HEIGHT = 900;
+  private static final String CLIPPED_TABLES =
+      """
+      return [...document.querySelectorAll('.scroll')]
+        .filter(e => e.checkVisibility() && e.scrollWidth > e.clientWidth)
+        .map(e => e.textContent.slice(0, 80));
+      """;
+  private static final String CLIPPED_OR_COVERED_LABELS =
+      """
+      return [...document.querySelectorAll('svg')].filter(s => s.checkVisibility()).flatMap(svg => {
+        const texts = [...svg.querySelectorAll('text')], boxes = texts.map(t => t.getBBox());
+        const before = (a, b) => a.x + a.width <= b.x + 1 || a.y + a.height <= b.y + 3;
+        return texts.filter((t, i) => boxes[i].x < 0
+          || boxes[i].x + boxes[i].width > svg.viewBox.baseVal.width
+          || boxes.slice(0, i).some(b => !before(b, boxes[i]) && !before(boxes[i], b)));
+      }).map(t => t.textContent);
+      """;
+
+  @TempDir static Path temp;
+  private static Browser browser;
+
+  @BeforeAll
+  static void start() {
+    browser = Browser.start(temp.resolve("profile"));
+  }
+
+  @AfterAll
+  static void close() {
+    if (browser != null) {
+      browser.close();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {SharedRuns.DEFAULT, SharedRuns.STANDARD})
+  void shouldAnswerOnTheFirstScreenAndEndWithinTen(String id) throws IOException {
+    open(SharedRuns.rendered(id, ReportFiles.HTML), 1440);
+
+    assertThat(texts(".findings li")).hasSizeBetween(3, 5);
+    assertThat(find(".findings + p").getText()).startsWith("Conditions: one host with 2 CPUs");
+    for (String chart : List.of("#latency-by-replicas", "#tolerance")) {
+      assertThat(bottom(chart)).isBetween(SCREEN_HEIGHT / 2, SCREEN_HEIGHT);
+    }
+    assertThat(find(".overview + h2").getText()).isEqualTo("Main options");
+    assertThat(bottom("body")).isLessThan(10 * SCREEN_HEIGHT);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {390, 1280})
+  void shouldClipNoColumnOrLabel(int width) throws IOException {
+    for (String page :
+        List.of(
+            SharedRuns.rendered(SharedRuns.DEFAULT, ReportFiles.HTML),
+            SharedRuns.rendered(SharedRuns.STANDARD, ReportFiles.HTML),
+            Samples.file(Samples.data(Samples.backends(6)), ReportFiles.HTML))) {
+      // On a phone the reference tables scroll sideways.
+      open(width < 600 ? page : page.replace("<details>", "<details open>"), width);
+
+      assertThat(strings(CLIPPED_TABLES)).isEmpty();
+      assertThat(strings(CLIPPED_OR_COVERED_LABELS)).isEmpty();
+    }
+  }
+
+  @Test
+  void shouldShowWhichConfigurationsQualifyAndCountZooKeeper() throws IOException {
+    open(SharedRuns.rendered(SharedRuns.DEFAULT, ReportFiles.HTML), 1440);
+    String machines = "[data-verdict=yes] [data-label=Machines]";
+    assertThat(texts(machines).get(0)).isEqualTo("5\n2 + 3 ZooKeeper; 3 if co-located");
+
+    require("crashes", "2");
+    assertThat(judged("yes"))
+        .containsExactly(
+            "isr, 3 replicas, min ISR 1", "isr, 5 replicas, min ISR 1", "raft, 5 replicas");
+    assertThat(texts(machines)).startsWith("8\n3 + 5 ZooKeeper; 5 if co-located").endsWith("5");
+
+    require("budget", "3");
+    assertThat(judged("yes")).containsExactly("isr, 3 replicas, min ISR 1");
+    assertThat(judged("unconfirmed")).as("its p99 is marked").containsExactly("raft, 5 replicas");
+
+    require("losses", "1");
+    assertThat(find("output").getText()).contains("0 of 8", "Unconfirmed: 1");
+
+    require("losses", "-1");
+    assertThat(find("output").getText()).startsWith("Disk losses to survive: ");
+    assertThat(judged("yes")).isEmpty();
+  }
+
+  @Test
+  void shouldConfirmNothingFromTheoryOrColdJvms() throws IOException {
+    open(SharedRuns.rendered(SharedRuns.STANDARD, ReportFiles.HTML), 1440);
+
+    require("budget", "1000");
+
+    assertThat(judged("yes")).isEmpty();
+    assertThat(String.join("\n", texts("td.verdict")))
+        .contains("crashes not measured", "p99 not measured", "cold JVMs");
+  }
+
+  @Test
+  void shouldExpandTheListOfFiguresWhenANumberIsClicked() throws IOException {
+    open(SharedRuns.rendered(SharedRuns.DEFAULT, ReportFiles.HTML), 1440);
+
+    find(".findings a.figure").click();
+
+    assertThat(find("tr:target").getText()).contains("append.response.p50", "0.629267 ms");
+  }
+
+  @Test
+  void shouldDownloadAChartAsSvgAndPng(@TempDir Path downloads) throws Exception {
+    open(SharedRuns.rendered(SharedRuns.DEFAULT, ReportFiles.HTML), 1440);
+    browser
+        .driver()
+        .executeCdpCommand(
+            "Browser.setDownloadBehavior",
+            Map.of("behavior", "allow", "downloadPath", downloads.toString()));
+    Path svg = downloads.resolve("tolerance.svg");
+    Path png = downloads.resolve("tolerance.png");
+
+    find("#tolerance [download$=svg]").click();
+    find("#tolerance button").click();
+    Waits.until("both downloads", () -> svg.toFile().length() > 0 && png.toFile().length() > 0);
+
+    assertThat(Files.readString(svg))
+        .isEqualTo(SharedRuns.rendered(SharedRuns.DEFAULT, "figures/tolerance.svg"));
+    BufferedImage image = ImageIO.read(png.toFile());
+    assertThat(image.getWidth()).isEqualTo(2400);
+    int[] column = image.getRGB(600, 0, 1, image.getHeight(), null, 0, 1);
+    assertThat(column).as("paper and both backends").contains(0xffffffff, 0xff0b5cad, 0xffb34700);
+  }
+
+  @Test
+  void shouldKeepUserTextAsText() throws IOException {
+    String text = "\"><img src=x></svg><b>bold";
+    Row plain = Samples.row("isr", 3, 2, 2);
+    Row named =
+        new Row(
+            plain.cell(),
+            text,
+            3,
+            "none",
+            1_024,
+            "processes",
+            plain.load(),
+            plain.faults(),
+            List.of(text));
+
+    open(Samples.file(Samples.data(Samples.table(named)), ReportFiles.HTML), 1440);
+    require("budget", "5");
+    browser.driver().executeScript("document.querySelector('.m').focus()");
+
+    assertThat(texts("img, b")).isEmpty();
+    assertThat(texts("td.verdict")).containsExactly("No: invalid run");
+    assertThat(texts("h1, .findings, #chooser, #tip"))
+        .hasSize(4)
+        .allMatch(one -> one.contains(text));
+  }
+
+  @Test
+  void shouldPrintTheDecisionRecordOnTwoPages() throws IOException {
+    String markdown = SharedRuns.rendered(SharedRuns.STANDARD, ReportFiles.DECISION_RECORD);
+    // CommonMark has no tables, so each row gets a paragraph.
+    String body =
+        HtmlRenderer.builder()
+            .build()
+            .render(Parser.builder().build().parse(markdown.replace("|\n", "|\n\n")));
+    open("<body style='font: 11pt sans-serif'>" + body, 800);
+
+    byte[] pdf =
+        Base64.getDecoder().decode(browser.driver().print(new PrintOptions()).getContent());
+
+    assertThat(
+            Pattern.compile("/Type /Page\\b")
+                .matcher(new String(pdf, StandardCharsets.ISO_8859_1))
+                .results()
+                .count())
+        .isBetween(1L, 2L);
+  }
+
+  private static void open(String html, int width) throws IOException {
+    browser.open(
+        Files.writeString(Files.createTempFile(temp, "report", ".html"), html),
+        width,
+        "screen",
+        "light");
+  }
+
+  private static void require(String name, String value) {
+    WebElement input = find("input[name=" + name + "]");
+    input.clear();
+    input.sendKeys(value);
+  }
+
+  private static List<String> judged(String verdict) {
+    return texts("[data-verdict=" + verdict + "] td:first-child");
+  }
+
+  private static WebElement find(String selector) {
+    return browser.driver().findElement(By.cssSelector(selector));
+  }
+
+  private static int bottom(String selector) {
+    return find(selector).getRect().getY() + find(selector).getRect().getHeight();
+  }
+
+  private static List<String> texts(String selector) {
+    return strings(
+        "return [...document.querySelectorAll(arguments[0])].map(e => e.innerText)", selector);
+  }
+
+  private static List<String> strings(String script, Object... arguments) {
+    Object result = Objects.requireNonNull(browser.driver().executeScript(script, arguments));
+    return ((List<?>) result).stream().map(String::valueOf).toList();
+  }
+}
