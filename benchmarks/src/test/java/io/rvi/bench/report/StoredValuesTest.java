@@ -40,7 +40,6 @@ final class StoredValuesTest {
       decision-table.json | "stamp" : "PREVIEW | "stamp" : " | false
       decision-table.json | "value" : 2 | "value" : 3 | false
       figures.json | "value" : 2 | "value" : 3 | false
-      figures.json | "unit" : "ms" | "unit" : "ms", "marks" : ["NOT_STEADY"] | false
       figures.csv | ,ms, | ,us, | false
       figures.csv | ,ms, | ,ms,, | false
       curves.csv | ,false, | ,true, | false
@@ -48,7 +47,17 @@ final class StoredValuesTest {
       """)
   void shouldIgnoreWordingButNoValue(String file, String from, String to, boolean passes)
       throws IOException {
-    Bundle bundle = SharedRuns.copy(Path.of("../results/20261220T125532Z-5922653b"), temp);
+    assertEdit("20261220T125532Z-5922653b", file, from, to, passes);
+  }
+
+  @Test
+  void shouldTreatTheMarkOfAFigureAsAValue() throws IOException {
+    assertEdit("20261225T044204Z-aeca36ea", "figures.json", "NOT_STEADY", "SENDER_BUSY", false);
+  }
+
+  private void assertEdit(String id, String file, String from, String to, boolean passes)
+      throws IOException {
+    Bundle bundle = SharedRuns.copy(Path.of("../results", id), temp);
     String stored = bundle.read("derived/" + file);
     assertThat(stored).contains(from);
     Map<String, String> derived = new HashMap<>();
