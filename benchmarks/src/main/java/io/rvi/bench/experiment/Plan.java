@@ -51,10 +51,11 @@ public record Plan(
     List<Extra> extras) {
   /**
    * The rules of new runs. Version 1 marks whole cells; version 2 marks individual figures; version
-   * 3 judges claims per backend; version 4 judges direction and size separately. A bundle is always
-   * derived under the rules it was recorded with.
+   * 3 judges claims per backend; version 4 judges direction and size separately; version 5 counts
+   * machines, records at risk and detection overhead. A bundle is always derived under the rules it
+   * was recorded with.
    */
-  public static final int RULES = 4;
+  public static final int RULES = 5;
 
   /** One trial of an experiment that has no {@link Step} type of its own. */
   public record Extra(String experiment, Cell cell, int fork) {}
