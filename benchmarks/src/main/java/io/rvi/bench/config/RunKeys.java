@@ -3,6 +3,7 @@ package io.rvi.bench.config;
 import io.rvi.api.Flush;
 import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.internal.engine.KeyChecks;
+import io.rvi.bench.internal.engine.WorkloadKeys;
 import io.rvi.bench.internal.input.UserPaths;
 import io.rvi.bench.lab.Topology;
 import io.rvi.spi.CommonSettings;
@@ -190,6 +191,7 @@ public final class RunKeys {
   public static List<Setting<?>> all() {
     List<Setting<?>> all = new ArrayList<>(List.of(PRESET, BACKEND, BACKEND_PATH, ALLOW));
     all.addAll(List.of(REPLICAS, FLUSH, FLUSH_REPLICAS, RECORD_BYTES, RATE_PER_SECOND));
+    all.addAll(List.of(WorkloadKeys.PARTITIONS, WorkloadKeys.PRODUCERS, WorkloadKeys.CONSUMERS));
     all.addAll(List.of(WARMUP, WARMUP_MAX, DURATION, RESUME_MAX, JMH, REPETITIONS));
     all.addAll(List.of(TOPOLOGY, ZOOKEEPER, NODE_HEAP, OPTIMIZING_COMPILER));
     all.addAll(List.of(SEED, OUTPUT, WORK, Experiments.KEY));
