@@ -332,6 +332,24 @@
       </properties>
     </profile>
     <profile>
+      <!-- Tests an earlier build, without compiling or linting it again. -->
+      <id>built</id>
+      <properties>
+        <maven.main.skip>true</maven.main.skip>
+        <spotless.check.skip>true</spotless.check.skip>
+        <checkstyle.skip>true</checkstyle.skip>
+        <enforcer.skip>true</enforcer.skip>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration><skip>true</skip></configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- Spotless rejects older formatters on JDK 25, and this one does not run on 17. -->
       <id>jdk25</id>
       <activation><jdk>[25,)</jdk></activation>
