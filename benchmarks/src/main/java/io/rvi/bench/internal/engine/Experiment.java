@@ -30,6 +30,11 @@ public interface Experiment {
     return true;
   }
 
+  /** Whether its load follows {@link WorkloadKeys}; if not, the plan says so when they are set. */
+  default boolean usesWorkloadKeys() {
+    return false;
+  }
+
   /** Its configuration keys. */
   List<Setting<?>> keys();
 

@@ -2,18 +2,19 @@ package io.rvi.bench.internal.trial;
 
 import io.rvi.api.LogClient;
 import io.rvi.api.NodeId;
+import io.rvi.api.TopicDescription;
 import io.rvi.bench.experiment.TrialException;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.spi.Capability;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * Creates a topic of one partition on a cluster that has just started. Its nodes may still be
- * finding each other, which on a busy machine takes longer than one request's deadline; asking
- * again is harmless.
+ * Creates a topic on a cluster that has just started. Its nodes may still be finding each other,
+ * which on a busy machine takes longer than one request's deadline; asking again is harmless.
  */
 public final class Topics {
   /** Beyond it a cluster has not merely started slowly. */
@@ -22,13 +23,39 @@ public final class Topics {
   private Topics() {}
 
   /**
-   * Creates a topic and returns when it has a leader.
+   * Creates a topic of one partition and returns when it has a leader.
    *
    * @throws TrialException with the last failure, when it did not come about in time
    */
   public static void create(LogClient client, String topic, int replicas)
       throws TrialException, InterruptedException {
-    retry(() -> client.createTopic(topic, 1, replicas), "creating topic " + topic);
+    create(client, topic, 1, replicas);
+  }
+
+  /** The same with several partitions, whose leaders the backend spreads over the nodes. */
+  public static void create(LogClient client, String topic, int partitions, int replicas)
+      throws TrialException, InterruptedException {
+    retry(() -> client.createTopic(topic, partitions, replicas), "creating topic " + topic);
+  }
+
+  /**
+   * Returns each partition to its preferred leader, which evens out what elections on cold JVMs
+   * have skewed. A backend without reassignment keeps its leaders.
+   */
+  public static void spreadLeaders(Cluster cluster, LogClient client, String topic)
+      throws TrialException, InterruptedException {
+    if (!cluster.backend().capabilities().contains(Capability.REASSIGNMENT)) {
+      return;
+    }
+    for (TopicDescription.Partition partition :
+        retry(() -> client.describe(topic), "describing topic " + topic).partitions()) {
+      NodeId preferred = partition.replicas().get(0);
+      if (!partition.leader().equals(Optional.of(preferred))) {
+        retry(
+            () -> client.transferLeadership(topic, partition.partition(), preferred),
+            "moving a leader of topic " + topic);
+      }
+    }
   }
 
   /**
