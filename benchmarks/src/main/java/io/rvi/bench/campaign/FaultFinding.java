@@ -11,8 +11,15 @@ import org.jspecify.annotations.Nullable;
  * @param trial what it recorded
  * @param verdict what the checker says of its history; null when the trial failed. It stands
  *     whether the trial is void or not: a broken promise is broken either way
+ * @param atRisk records acknowledged before the last fault; null without a verdict, and in bundles
+ *     older than rules version 5
  */
-public record FaultFinding(FaultRecord trial, @Nullable Verdict verdict) {
+public record FaultFinding(FaultRecord trial, @Nullable Verdict verdict, @Nullable Long atRisk) {
+  /** A finding without a count of the records at risk. */
+  public FaultFinding(FaultRecord trial, @Nullable Verdict verdict) {
+    this(trial, verdict, null);
+  }
+
   /** Whether a promise was seen broken. */
   public boolean violated() {
     return verdict != null && verdict.status() == Verdict.Status.VIOLATED;
@@ -44,7 +51,11 @@ public record FaultFinding(FaultRecord trial, @Nullable Verdict verdict) {
       lines.add("VOID: " + trial.voidBecause());
     }
     if (verdict != null) {
-      lines.addAll(verdict.lines());
+      List<String> judged = verdict.lines();
+      lines.add(
+          judged.get(0)
+              + (atRisk == null ? "" : "; " + atRisk + " committed before the last fault"));
+      lines.addAll(judged.subList(1, judged.size()));
     }
     return lines;
   }

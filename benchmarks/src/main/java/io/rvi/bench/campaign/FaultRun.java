@@ -1,5 +1,6 @@
 package io.rvi.bench.campaign;
 
+import io.rvi.bench.internal.audit.Audits;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.LabException;
 import io.rvi.spi.StartException;
@@ -32,7 +33,10 @@ public final class FaultRun {
   public FaultFinding run(FaultStep step, Path history) throws InterruptedException {
     try {
       FaultTrialFinding found = new FaultTrial(step.plan(), history).run(lab);
-      return new FaultFinding(FaultRecord.of(step, found.faults()), found.verdict());
+      return new FaultFinding(
+          FaultRecord.of(step, found.faults()),
+          found.verdict(),
+          Audits.ackedBeforeLast(history, found.faults().events()));
     } catch (StartException | IOException | LabException e) {
       return new FaultFinding(FaultRecord.failed(step, String.valueOf(e.getMessage())), null);
     }

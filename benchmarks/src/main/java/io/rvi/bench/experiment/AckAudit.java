@@ -4,6 +4,7 @@ import io.rvi.bench.check.Verdict;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the checker found of a trial's history, of which the whole is kept as a raw file.
@@ -15,6 +16,7 @@ import java.util.TreeMap;
  * @param unknownFound in the log though their outcome was unknown: allowed, at most once
  * @param violations how many there are of each broken promise, by the checker's name of it
  * @param lines the checker's verdict in words
+ * @param lastFault null in bundles older than rules version 5
  */
 public record AckAudit(
     long acked,
@@ -23,7 +25,25 @@ public record AckAudit(
     long duplicated,
     long unknownFound,
     Map<String, Long> violations,
-    List<String> lines) {
+    List<String> lines,
+    @Nullable LastFault lastFault) {
+  /**
+   * When a trial's last fault began, on the history's clock, and the acknowledgements until then.
+   */
+  public record LastFault(long atNs, long ackedBefore) {}
+
+  /** An audit that does not know when the last fault began. */
+  public AckAudit(
+      long acked,
+      long lost,
+      long unavailable,
+      long duplicated,
+      long unknownFound,
+      Map<String, Long> violations,
+      List<String> lines) {
+    this(acked, lost, unavailable, duplicated, unknownFound, violations, lines, null);
+  }
+
   /** Copies the collections. */
   public AckAudit {
     violations = Map.copyOf(violations);
@@ -46,6 +66,14 @@ public record AckAudit(
         verdict.counts().unknownFound(),
         violations,
         verdict.lines());
+  }
+
+  /**
+   * The N in "0 of N lost": records acknowledged before the last fault, or all if its time is
+   * unknown. A later record counts as lost too, so this is never below {@link #lost}.
+   */
+  public long atRisk() {
+    return lastFault == null ? acked : Math.max(lastFault.ackedBefore(), lost);
   }
 
   /** Whether the log kept every promise it made, as far as the history tells. */

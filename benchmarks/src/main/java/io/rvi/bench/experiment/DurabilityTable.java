@@ -27,7 +27,7 @@ public record DurabilityTable(List<Row> rows) {
    * @param promise what is promised of acknowledged records
    * @param trials that were carried through
    * @param voids that were not
-   * @param acked records acknowledged, of all trials
+   * @param acked records acknowledged before the fault, in all trials
    * @param lost of these, by the checker
    * @param lostMost in one trial
    * @param losing trials with a record lost

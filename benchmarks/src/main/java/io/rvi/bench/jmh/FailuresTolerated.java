@@ -35,7 +35,8 @@ import org.openjdk.jmh.annotations.Warmup;
  *
  * <p>The score is the length of the trial and means nothing. The secondary results: {@code
  * writesResumeAfter} kills, {@code permanentLoss} (L) and {@code permanentLossFull} (L_full), acked
- * records looked for and lost, records stored twice, and the outage after the kill of the leader.
+ * records looked for, {@code atRisk} (acknowledged before the last kill) and lost, records stored
+ * twice, and the outage after the kill of the leader.
  *
  * <p>How to run: {@code java -jar benchmarks/target/benchmarks.jar FailuresTolerated -p
  * replicas=1,2,3,5}
@@ -70,6 +71,7 @@ public class FailuresTolerated {
     TrialFigures.count("writesResumeAfter", crash.writesResume(), "kills");
     TrialFigures.count("kills", crash.kills().size(), "kills");
     TrialFigures.count("acked", audit.acked(), "records");
+    TrialFigures.count("atRisk", audit.atRisk(), "records");
     TrialFigures.count("lost", audit.lost(), "records");
     TrialFigures.count("duplicated", audit.duplicated(), "records");
     Long outageNs = crash.kills().get(0).outageNs();

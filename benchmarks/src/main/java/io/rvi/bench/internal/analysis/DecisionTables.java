@@ -115,7 +115,8 @@ public final class DecisionTables {
             shape.resumeMax().toSeconds()));
     notes.add(
         "Lost: acked records missing after all replicas were restarted; a crash, not a power"
-            + " loss.");
+            + " loss. The total counts records acknowledged "
+            + (plan.rules() >= 5 ? "before the last kill." : "after the last kill too."));
     notes.add(
         repetitions.underLoad() < Tables.FORKS_FOR_INTERVAL
             ? repetitions.underLoad()
@@ -205,7 +206,7 @@ public final class DecisionTables {
         permanentLoss(theory.permanentLoss(), losses, LossFinding::permanentLoss),
         lost,
         crashes.stream().mapToLong(crash -> crash.audit().duplicated()).sum(),
-        crashes.stream().mapToLong(crash -> crash.audit().acked()).sum(),
+        crashes.stream().mapToLong(crash -> crash.audit().atRisk()).sum(),
         crashes.size(),
         crashes.isEmpty() || lost > 0 ? null : ZeroEvents.upperBound95(crashes.size()),
         outage(crashes),

@@ -6,6 +6,7 @@ import io.rvi.bench.experiment.JvmPauses;
 import io.rvi.bench.experiment.LoadConditions;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.internal.analysis.RunData;
+import io.rvi.bench.internal.audit.Audits;
 import io.rvi.bench.load.LoadResult;
 import io.rvi.bench.load.Percentile;
 import io.rvi.bench.report.RunJson;
@@ -80,6 +81,14 @@ public final class RawCheck {
   public void audit(String path, AckAudit stored) {
     String complaint = "the checker's verdict on it is not that of " + RunJson.FINDINGS_PATH;
     file(path, file -> expect(isSame(AckAudit.of(Checker.check(file)), stored), complaint));
+    AckAudit.LastFault fault = stored.lastFault();
+    if (fault != null) {
+      String other =
+          "does not have " + fault.ackedBefore() + " acknowledgements before the last fault";
+      file(
+          path,
+          file -> expect(Audits.ackedBefore(file, fault.atNs()) == fault.ackedBefore(), other));
+    }
   }
 
   private static boolean isSame(AckAudit again, AckAudit stored) {

@@ -2,7 +2,6 @@ package io.rvi.bench.internal.trial;
 
 import io.rvi.api.LogClient;
 import io.rvi.api.NodeId;
-import io.rvi.bench.check.Checker;
 import io.rvi.bench.check.HistoryClock;
 import io.rvi.bench.check.HistoryEvent;
 import io.rvi.bench.check.HistoryWriter;
@@ -11,6 +10,7 @@ import io.rvi.bench.check.RecordedProducer;
 import io.rvi.bench.experiment.AckAudit;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.TrialException;
+import io.rvi.bench.internal.audit.Audits;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.fault.Scene;
 import io.rvi.bench.load.Arrivals;
@@ -53,6 +53,7 @@ public final class LoadedCluster implements AutoCloseable {
   private final RecordedProducer producer;
   private final RunningLoad load;
   private final long startEpochMs;
+  private long lastFaultNs = Audits.NO_FAULT_NS;
 
   /**
    * An open loop.
@@ -96,6 +97,11 @@ public final class LoadedCluster implements AutoCloseable {
   /** The running load, whose clock times all events. */
   public OpenLoop loop() {
     return load.loop();
+  }
+
+  /** To be called before each fault: only records acknowledged until then count as at risk. */
+  public void faultBegins() {
+    lastFaultNs = HistoryClock.nowNs();
   }
 
   /** Where faults happen to it. */
@@ -144,7 +150,7 @@ public final class LoadedCluster implements AutoCloseable {
                   READ_BACK_MAX);
     }
     return new Ended(
-        AckAudit.of(Checker.check(historyFile)), result, new LoadFiles(result, startEpochMs));
+        Audits.of(historyFile, lastFaultNs), result, new LoadFiles(result, startEpochMs));
   }
 
   /** A load that has ended, with the verdict on its history. */
@@ -171,7 +177,7 @@ public final class LoadedCluster implements AutoCloseable {
         events,
         voids,
         audit == null ? 0 : audit.lost(),
-        audit == null ? 0 : audit.acked(),
+        audit == null ? 0 : audit.atRisk(),
         failure == null ? "" : "; FAILED: " + failure);
   }
 

@@ -167,7 +167,7 @@ public final class DurabilityExperiment implements Experiment {
             Locale.ROOT,
             "%d of %d acked records lost (%d counted by payload), %d unavailable, %s",
             trial.audit().lost(),
-            trial.audit().acked(),
+            trial.audit().atRisk(),
             trial.countedLost(),
             trial.audit().unavailable(),
             trial.outageMs() == null

@@ -63,7 +63,7 @@ public final class DurabilityTables {
         promise,
         trials.size(),
         own.size() - trials.size(),
-        trials.stream().mapToLong(trial -> trial.audit().acked()).sum(),
+        trials.stream().mapToLong(trial -> trial.audit().atRisk()).sum(),
         trials.stream().mapToLong(trial -> trial.audit().lost()).sum(),
         trials.stream().mapToLong(trial -> trial.audit().lost()).max().orElse(0),
         losing,

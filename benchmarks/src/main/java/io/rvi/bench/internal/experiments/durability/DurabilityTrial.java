@@ -5,7 +5,6 @@ import io.rvi.api.Consistency;
 import io.rvi.api.LogClient;
 import io.rvi.api.NodeId;
 import io.rvi.api.RequestFailedException;
-import io.rvi.bench.check.Checker;
 import io.rvi.bench.check.HistoryClock;
 import io.rvi.bench.check.HistoryEvent;
 import io.rvi.bench.check.HistoryWriter;
@@ -17,6 +16,7 @@ import io.rvi.bench.experiment.DurabilityEvent;
 import io.rvi.bench.experiment.DurabilityFinding;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.TrialException;
+import io.rvi.bench.internal.audit.Audits;
 import io.rvi.bench.internal.trial.CellSettings;
 import io.rvi.bench.internal.trial.Clusters;
 import io.rvi.bench.internal.trial.Topics;
@@ -119,7 +119,7 @@ final class DurabilityTrial {
       readDisks(scan);
     }
     count.write(directory.resolve("acked.csv"));
-    AckAudit audit = AckAudit.of(Checker.check(file));
+    AckAudit audit = Audits.of(file, seen.faultNs());
     NodeLosses said = event == DurabilityEvent.UNCLEAN_ELECTION ? NodeLosses.of(cluster) : null;
     return new DurabilityFinding.Trial(
         seen.acknowledging(),
@@ -139,6 +139,7 @@ final class DurabilityTrial {
 
   /** What was seen until all replicas had come back. */
   private record Seen(
+      long faultNs,
       List<NodeId> acknowledging,
       List<NodeId> victims,
       Map<String, Long> held,
@@ -182,6 +183,7 @@ final class DurabilityTrial {
         remark(new Health(cluster, TOPIC).await(resumeMax).orElse(""));
       }
       return new Seen(
+          faultNs,
           acknowledging,
           victims,
           held,

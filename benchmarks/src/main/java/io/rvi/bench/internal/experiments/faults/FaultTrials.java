@@ -5,6 +5,7 @@ import io.rvi.bench.campaign.FaultRecord;
 import io.rvi.bench.campaign.FaultRun;
 import io.rvi.bench.check.Checker;
 import io.rvi.bench.internal.analysis.RunData;
+import io.rvi.bench.internal.audit.Audits;
 import io.rvi.bench.report.FaultFiles;
 import io.rvi.bench.result.Json;
 import java.io.IOException;
@@ -30,7 +31,12 @@ public final class FaultTrials {
       String history = place + FaultRun.HISTORY;
       try {
         boolean ran = found.failure() == null && run.has(history);
-        findings.add(new FaultFinding(found, ran ? Checker.check(run.path(history)) : null));
+        Long atRisk =
+            ran && run.plan().rules() >= 5
+                ? Audits.ackedBeforeLast(run.path(history), found.events())
+                : null;
+        findings.add(
+            new FaultFinding(found, ran ? Checker.check(run.path(history)) : null, atRisk));
       } catch (IOException e) {
         throw new IllegalArgumentException(history + ": cannot be judged: " + e.getMessage(), e);
       }

@@ -89,7 +89,7 @@ record OldLeaderClaims(Plan plan, Findings findings) {
             Locale.ROOT,
             "%d of %d acked records lost by it",
             hurt.stream().mapToLong(Hurt::lost).sum(),
-            hurt.stream().mapToLong(one -> one.audit().acked()).sum())
+            hurt.stream().mapToLong(one -> one.audit().atRisk()).sum())
         + (open == 0
             ? ""
             : ", "

@@ -126,6 +126,9 @@ public final class OutageCluster implements AutoCloseable {
     Thread.sleep(OutageTiming.BASE_NS / 1_000_000);
     LoadedCluster.awaitAck(loop, baseNs, "no append was acknowledged before " + event.label());
     boolean victimControlled = event.takesTheLeader() && leaderControls();
+    if (event != OutageEvent.NONE) {
+      loaded.faultBegins();
+    }
     return event == OutageEvent.ROLLING_RESTART
         ? rollingRestart(loop)
         : single(event, loop, victimControlled);

@@ -177,6 +177,7 @@ public final class SlowRun {
       LoadedCluster.awaitAck(loop, fromNs, "no append was acknowledged before " + level.label());
       SlowFinding.Roles before = roles.take(looks.lookEveryMaxNs());
       long injectedNs = loop.elapsedNs();
+      loaded.faultBegins();
       Done done = hold(level, loaded, scene, injectedNs);
       SlowFinding.Roles during = roles.take(looks.lookEveryMaxNs());
       loaded.awaitLevel("after " + level.label());

@@ -20,22 +20,26 @@ import org.jspecify.annotations.Nullable;
 /**
  * Where replicas are killed under load.
  *
- * @param cluster on which
+ * @param loaded on which cluster
  * @param cell which cell it is of
  * @param shape how it is measured
  * @param topic the topic under load, of one partition
  * @param random picks among equals
  */
-record CrashScene(Cluster cluster, Cell cell, Shape shape, String topic, Random random) {
+record CrashScene(LoadedCluster loaded, Cell cell, Shape shape, String topic, Random random) {
 
   /** Healthy load around each kill, so that its outage stands out. */
   private static final Duration SETTLE = Duration.ofMillis(300);
 
+  Cluster cluster() {
+    return loaded.cluster();
+  }
+
   /** The leader, waited for while an election may be under way. */
   NodeId leader() throws TrialException, InterruptedException {
     boolean known =
-        Waiting.until(() -> cluster.leader(topic, 0).isPresent(), LoadedCluster.SERVING_MAX);
-    return cluster
+        Waiting.until(() -> cluster().leader(topic, 0).isPresent(), LoadedCluster.SERVING_MAX);
+    return cluster()
         .leader(topic, 0)
         .orElseThrow(
             () ->
@@ -45,12 +49,13 @@ record CrashScene(Cluster cluster, Cell cell, Shape shape, String topic, Random 
   }
 
   boolean leads(NodeId node) {
-    return cluster.leader(topic, 0).filter(node::equals).isPresent();
+    return cluster().leader(topic, 0).filter(node::equals).isPresent();
   }
 
   /** Kills nodes at once; returns how it is known that they are down. */
   String kill(List<NodeId> nodes) throws TrialException {
-    return Clusters.evidence(Harm.kill(cluster, nodes));
+    loaded.faultBegins();
+    return Clusters.evidence(Harm.kill(cluster(), nodes));
   }
 
   /** Whether an append that was sent since a time is committed in time. */

@@ -34,12 +34,13 @@ public record CrashTrial(
 
   /** Runs it on a cluster whose nodes are all up. */
   public Result run() throws TrialException, InterruptedException, StartException, IOException {
-    CrashScene scene = new CrashScene(cluster, cell, shape, TOPIC, new Random(seed));
-    KillSequence sequence = new KillSequence(scene, variant == CrashVariant.IN_TURN_LEADER_FIRST);
-    KillCrowds crowds = new KillCrowds(scene, variant == CrashVariant.AT_ONCE_WITH_LEADER);
+
     LoadedCluster.Load load = new LoadedCluster.Load(shape.ratePerSecond(), LOAD_MAX);
     try (LogClient client = cluster.connect("crash", Map.of());
         LoadedCluster loaded = new LoadedCluster(cluster, client, cell, TOPIC, load, historyFile)) {
+      CrashScene scene = new CrashScene(loaded, cell, shape, TOPIC, new Random(seed));
+      KillSequence sequence = new KillSequence(scene, variant == CrashVariant.IN_TURN_LEADER_FIRST);
+      KillCrowds crowds = new KillCrowds(scene, variant == CrashVariant.AT_ONCE_WITH_LEADER);
       OpenLoop loop = loaded.loop();
       LoadedCluster.awaitAck(loop, 0, "writes did not begin");
       scene.settle();

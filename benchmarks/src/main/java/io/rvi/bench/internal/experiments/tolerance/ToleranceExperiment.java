@@ -188,7 +188,7 @@ public final class ToleranceExperiment implements Experiment {
                   ? "replicas killed at once"
                   : "of " + crash.kills().size() + " kills",
               crash.audit().lost(),
-              crash.audit().acked()));
+              crash.audit().atRisk()));
     }
     LossFinding loss = finding.loss();
     if (loss != null) {

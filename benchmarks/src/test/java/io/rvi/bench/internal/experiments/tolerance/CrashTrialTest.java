@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Crash trials on in-memory backends. */
 class CrashTrialTest {
   private static final Shape SHAPE =
-      new Shape(200, Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ofSeconds(5), 0);
+      new Shape(200, Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ofSeconds(3), 0);
 
   @TempDir private Path directory;
 
@@ -69,6 +70,14 @@ class CrashTrialTest {
       assertThat(finding.kills().get(0).leader()).isFalse();
       assertThat(finding.kills()).allSatisfy(kill -> assertThat(kill.proof()).isNotEmpty());
     }
+  }
+
+  @Test
+  void shouldNotCountTheBacklogOfAnOutageAsAtRisk() throws Exception {
+    CrashFinding finding = crash(3, "majority", CrashVariant.IN_TURN_LEADER_FIRST);
+
+    // Hundreds of appends fall due while the trial waits in vain for writes to resume.
+    assertThat(finding.audit().atRisk()).isBetween(1L, finding.audit().acked() - 100);
   }
 
   @ParameterizedTest

@@ -97,7 +97,11 @@ final class DurabilityColumns {
         .column("proof", ifRun(trial -> String.join("; ", trial.proofs())))
         .column("failure", DurabilityFinding::failure)
         .column(
-            "raw", row -> RawCheck.directory(row.directory(), row.fork()) + "durability.history");
+            "raw", row -> RawCheck.directory(row.directory(), row.fork()) + "durability.history")
+        .column(
+            "at_risk",
+            ifRun(
+                trial -> trial.audit().lastFault() == null ? null : (Long) trial.audit().atRisk()));
   }
 
   private static Csv.Field<DurabilityFinding> ifRun(Csv.Field<Trial> field) {

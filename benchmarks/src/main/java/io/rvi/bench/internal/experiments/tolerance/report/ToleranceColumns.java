@@ -77,6 +77,11 @@ final class ToleranceColumns {
         .column(
             "raw",
             row -> RawCheck.directory(row.cluster().cell(), row.cluster().fork()) + history.of(row))
+        .column(
+            "at_risk",
+            either(
+                crash -> crash.audit().lastFault() == null ? null : (Long) crash.audit().atRisk(),
+                loss -> null))
         .text(TrialRow.of(findings, ToleranceColumns::trials));
   }
 
