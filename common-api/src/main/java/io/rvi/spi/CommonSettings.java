@@ -81,6 +81,19 @@ public final class CommonSettings {
           "Maximum append requests in flight per client and partition.",
           value -> value < 1 || value > 1_024 ? "must be 1 to 1024" : "");
 
+  /**
+   * {@code replicationWindow}. A backend that honours it states {@link
+   * ParityItem#REPLICATION_WINDOW}.
+   */
+  public static final Setting<Integer> REPLICATION_WINDOW =
+      new Setting<>(
+          "replicationWindow",
+          SettingType.INT,
+          "0",
+          "Maximum replication messages in flight per follower: fetches for isr, appends for raft."
+              + " 0 leaves each backend its own default.",
+          value -> value < 0 || value > 8 ? "must be 0 to 8" : "");
+
   /** {@code pendingBytes}. */
   public static final Setting<Integer> PENDING_BYTES =
       new Setting<>(
@@ -110,6 +123,7 @@ public final class CommonSettings {
           LINGER,
           BATCH_BYTES,
           IN_FLIGHT,
+          REPLICATION_WINDOW,
           PENDING_BYTES,
           LEADER_BALANCE);
 
@@ -118,5 +132,26 @@ public final class CommonSettings {
   /** All of them, in a fixed order. */
   public static List<Setting<?>> all() {
     return ALL;
+  }
+
+  /**
+   * The replication window in effect on a backend that also has its own key for it.
+   *
+   * @throws SettingException if both keys are set and disagree
+   */
+  public static int replicationWindow(Settings settings, Setting<Integer> own) {
+    int common = settings.get(REPLICATION_WINDOW);
+    int specific = settings.get(own);
+    if (common > 0 && settings.isSet(own) && specific != common) {
+      throw new SettingException(
+          own.key(),
+          specific
+              + " contradicts "
+              + REPLICATION_WINDOW.key()
+              + "="
+              + common
+              + "; set only one of them");
+    }
+    return common > 0 ? common : specific;
   }
 }

@@ -45,7 +45,17 @@ public enum ParityItem {
   /** Whose copies an acknowledgement waits for: what the protocols are compared in. */
   ACK_POINT("ackPoint", true),
   /** What carries messages between nodes and from clients. */
-  TRANSPORT("transport", true);
+  TRANSPORT("transport", true),
+  /**
+   * The most replication messages in flight to one follower. Each design has its own default, so a
+   * difference does not block a run; {@link CommonSettings#REPLICATION_WINDOW} removes it.
+   */
+  REPLICATION_WINDOW("replicationWindow", true),
+  /**
+   * What the backend is, then after a colon how it departs from the product that readers may take
+   * it for. Reports show the first part on their first screen.
+   */
+  IMPLEMENTATION("implementation", true);
 
   private final String key;
   private final boolean isInherent;
@@ -64,7 +74,7 @@ public enum ParityItem {
     return key;
   }
 
-  /** Whether backends may differ in it by their nature, so that no setting makes them equal. */
+  /** Whether backends may differ in it by their nature, so that a run does not refuse it. */
   public boolean isInherent() {
     return isInherent;
   }
@@ -79,7 +89,8 @@ public enum ParityItem {
     Map<ParityItem, String> stated = new EnumMap<>(ParityItem.class);
     for (ParityItem item : List.of(values())) {
       CommonSettings.all().stream()
-          .filter(setting -> setting.key().equals(item.key))
+          // Only the backend knows the value in effect of an inherent item.
+          .filter(setting -> !item.isInherent && setting.key().equals(item.key))
           .forEach(setting -> stated.put(item, text(settings, setting)));
     }
     return stated;

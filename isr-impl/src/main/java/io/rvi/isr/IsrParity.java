@@ -10,6 +10,13 @@ import java.util.Map;
 
 /** What the settings of this backend come to, in the words that all backends share. */
 final class IsrParity {
+  /** The departures that can change a result; docs/isr-protocol.md lists all of them. */
+  private static final String IMPLEMENTATION =
+      "rvi's own implementation, not Kafka: unlike Kafka 3.9 with ZooKeeper, it stays offline"
+          + " rather than elect a replica that may have lost data, keeps replicas electable when the"
+          + " ISR falls below min ISR, evicts at the lag limit rather than up to 1.5 times it, lets"
+          + " the leader remove dead replicas, and lingers only while a request is in flight";
+
   private IsrParity() {}
 
   static Map<ParityItem, String> effective(Settings settings) {
@@ -23,7 +30,14 @@ final class IsrParity {
     stated.put(ParityItem.RETRY_PAUSE, "2 ms, doubling up to 100 ms");
     stated.put(ParityItem.ACK_POINT, "every replica of the in-sync set");
     stated.put(ParityItem.TRANSPORT, "frames of its own over TCP, by Netty");
+    stated.put(ParityItem.REPLICATION_WINDOW, window(settings));
+    stated.put(ParityItem.IMPLEMENTATION, IMPLEMENTATION);
     return stated;
+  }
+
+  private static String window(Settings settings) {
+    return Integer.toString(
+        CommonSettings.replicationWindow(settings, IsrSettings.FETCHES_IN_FLIGHT));
   }
 
   /** The mean detection that a session timeout T gives: 5/6 T and half a tick of ZooKeeper. */
@@ -44,6 +58,8 @@ final class IsrParity {
         IsrSettings.LAG_TIME_MAX.key(),
         node.replica().times().lagTimeMaxMs() + "ms",
         IsrSettings.FETCH_WAIT_MAX.key(),
-        node.replica().times().fetchWaitMaxMs() + "ms");
+        node.replica().times().fetchWaitMaxMs() + "ms",
+        IsrSettings.FETCHES_IN_FLIGHT.key(),
+        Integer.toString(node.replica().fetchesInFlight()));
   }
 }

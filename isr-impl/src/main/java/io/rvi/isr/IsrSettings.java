@@ -254,7 +254,7 @@ public final class IsrSettings {
             settings.get(TRUNCATION),
             times(settings, lagMs),
             settings.get(FETCH_BYTES_MAX),
-            settings.get(FETCHES_IN_FLIGHT),
+            CommonSettings.replicationWindow(settings, FETCHES_IN_FLIGHT),
             Math.max(BATCHES_REMEMBERED_MIN, 2 * settings.get(CommonSettings.IN_FLIGHT)),
             PRODUCERS_MAX,
             PENDING_MAX,

@@ -23,11 +23,11 @@ public enum Preset {
    */
   PARITY,
   /**
-   * As {@link #PARITY}, but with isr as Apache Kafka is delivered: the defaults of its 4.0
-   * configuration reference, of its 3.9 one where ZooKeeper is concerned. A DEGRADED pair.
+   * As {@link #PARITY}, but with the defaults of Apache Kafka 3.9.0 in ZooKeeper mode for isr. A
+   * DEGRADED pair.
    */
   KAFKA_DEFAULTS,
-  /** As {@link #PARITY}, but with raft as Apache Ratis 3.3.0 is delivered. A DEGRADED pair. */
+  /** As {@link #PARITY}, but with the defaults of Apache Ratis 3.3.0 for raft. A DEGRADED pair. */
   RATIS_DEFAULTS;
 
   private static final Map<String, String> LATENCY_AT_THREE =

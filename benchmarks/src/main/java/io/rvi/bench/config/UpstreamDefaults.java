@@ -2,8 +2,12 @@ package io.rvi.bench.config;
 
 import java.util.Map;
 
-/** The settings that Kafka and Ratis ship with, as keys of a run. */
+/**
+ * The settings that Kafka and Ratis ship with, as keys of a run. Keys whose default already agrees
+ * are left out, so that a common key such as {@code replicationWindow} can still change them.
+ */
 final class UpstreamDefaults {
+  /** Apache Kafka 3.9.0 in ZooKeeper mode. */
   static final Map<String, String> KAFKA =
       Map.ofEntries(
           // Kafka leaves flushing to the system unless log.flush.interval.* are set.
@@ -13,15 +17,22 @@ final class UpstreamDefaults {
           Map.entry("isr.replica.fetch.wait.max", "500ms"),
           Map.entry("isr.replica.fetch.max.bytes", "1MiB"),
           Map.entry("isr.log.segment.bytes", "1GiB"),
+          Map.entry("isr.log.retention.ms", "168h"),
           Map.entry("isr.min.insync.replicas", "1"),
-          Map.entry("isr.linger", "5ms"),
+          Map.entry("isr.linger", "0ms"),
           Map.entry("isr.batchBytes", "16KiB"),
           Map.entry("isr.pendingBytes", "32MiB"),
           Map.entry("isr.request.deadline", "2min"),
+          // Linger is equal as it stands, but configurations that change it rely on the allowance.
           Map.entry("allow", "linger,batchBytes,pendingBytes,request.deadline,failureDetection"));
 
+  /** Apache Ratis 3.3.0. */
   static final Map<String, String> RATIS =
       Map.ofEntries(
+          // Ratis acknowledges after an fsync unless unsafe-flush is enabled.
+          Map.entry("flush", "group"),
+          Map.entry("raft.appender.eager", "false"),
+          Map.entry("raft.raft.server.log.segment.size.max", "32MiB"),
           Map.entry("raft.raft.server.rpc.timeout.min", "150ms"),
           Map.entry("raft.raft.server.rpc.timeout.max", "300ms"),
           Map.entry("raft.raft.server.rpc.request.timeout", "3s"),

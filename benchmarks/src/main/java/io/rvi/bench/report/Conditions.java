@@ -130,7 +130,9 @@ public record Conditions(Standing standing, List<Fact> facts, String command) {
             entry -> {
               String value = entry.getValue().path("value").asString("");
               String origin = entry.getValue().path("origin").asString("");
-              facts.add(new Fact(entry.getKey(), value + " (" + origin + ")"));
+              // A bare "default" beside a key of Ratis or Kafka would read as that product's.
+              String source = origin.equals("default") ? "rvi default" : origin;
+              facts.add(new Fact(entry.getKey(), value + " (" + source + ")"));
               if (!origin.equals("default") && !origin.startsWith("preset")) {
                 command.append(" -P '").append(entry.getKey()).append('=');
                 command.append(value.replace("'", "'\\''")).append('\'');

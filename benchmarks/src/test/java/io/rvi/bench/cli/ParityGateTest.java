@@ -3,8 +3,13 @@ package io.rvi.bench.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rvi.bench.config.ConfigSources;
+import io.rvi.bench.config.ParitySheet;
 import io.rvi.bench.config.Preset;
+import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.config.RunConfigReader;
 import io.rvi.bench.experiment.DecisionTable;
+import io.rvi.bench.lab.Lab;
 import io.rvi.bench.report.Rederivation;
 import io.rvi.bench.report.ReportFiles;
 import io.rvi.bench.result.Bundle;
@@ -95,12 +100,12 @@ final class ParityGateTest {
         .isEqualTo(ExitCode.FINE);
   }
 
-  /** A backend as it is delivered differs; the preset allows that by name, and nothing else. */
+  /** A backend as it is delivered differs; the preset allows that by name. */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       value = {
-        "kafka-defaults | linger, batchBytes, pendingBytes, request.deadline, failureDetection",
+        "kafka-defaults | batchBytes, pendingBytes, request.deadline, failureDetection",
         "ratis-defaults | flush, failureDetection",
       })
   void shouldAllowTheDefaultsOfAProductExactlyWhatTheyDifferIn(String preset, String items) {
@@ -108,6 +113,49 @@ final class ParityGateTest {
         .isEqualTo(ExitCode.CONFIGURATION);
     assertThat(err.toString(UTF_8).replaceAll("(?s).*allow=|, which marks.*", "").split(","))
         .containsExactlyInAnyOrder(items.split(", "));
+  }
+
+  @Test
+  void shouldStillLetTheKafkaPresetLinger() {
+    assertThat(rvi(Map.of(), "plan", "--preset", "kafka-defaults", "-Pisr.linger=5ms"))
+        .isEqualTo(ExitCode.FINE);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "seed=1, 1, 8",
+    "replicationWindow=4, 4, 4",
+    "isr.replica.fetch.in.flight=2, 2, 8",
+    "raft.raft.grpc.server.leader.outstanding.appends.max=32, 1, 32"
+  })
+  void shouldStateEachReplicationWindowWithoutDegradingTheRun(
+      String property, String isr, String raft) {
+    RunConfig config =
+        new RunConfigReader(Lab.backends())
+            .read(new ConfigSources(null, Map.of(), List.of(property)));
+    ParitySheet sheet = ParitySheet.of(config, Lab.backends());
+
+    assertThat(sheet.rows())
+        .contains(new ParitySheet.Row("replicationWindow", Map.of("isr", isr, "raft", raft), true));
+    assertThat(sheet.differences()).isEmpty();
+    // Derived values are read back from what the nodes are given.
+    assertThat(rvi(Map.of(), "config", "-P", property)).isEqualTo(ExitCode.FINE);
+    assertThat(out.toString(UTF_8))
+        .contains(
+            "replica.fetch.in.flight: " + isr + "\n", "outstanding.appends.max: " + raft + "\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "isr.replica.fetch.in.flight",
+    "raft.raft.grpc.server.leader.outstanding.appends.max"
+  })
+  void shouldRefuseAnOwnWindowThatContradictsTheCommonOne(String key) {
+    assertThat(rvi(Map.of(), "plan", "-PreplicationWindow=4", "-P", key + "=4"))
+        .isEqualTo(ExitCode.FINE);
+    assertThat(rvi(Map.of(), "plan", "-PreplicationWindow=4", "-P", key + "=2"))
+        .isEqualTo(ExitCode.CONFIGURATION);
+    assertThat(err.toString(UTF_8)).contains(key, "2 contradicts replicationWindow=4");
   }
 
   @Test

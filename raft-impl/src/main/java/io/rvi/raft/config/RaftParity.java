@@ -49,8 +49,22 @@ public final class RaftParity {
             + RatisProperties.attemptTimeout(settings).toMillis()
             + " ms");
     stated.put(ParityItem.ACK_POINT, "a majority of the replicas, the leader among them");
-    stated.put(ParityItem.TRANSPORT, "gRPC over TCP, by Ratis");
+    stated.put(ParityItem.TRANSPORT, "gRPC over TCP, by Ratis with rvi's interceptors");
+    int window = CommonSettings.replicationWindow(settings, RaftSettings.APPENDS_IN_FLIGHT);
+    stated.put(ParityItem.REPLICATION_WINDOW, Integer.toString(window));
+    stated.put(ParityItem.IMPLEMENTATION, implementation(settings));
     return stated;
+  }
+
+  /** The changes on the measured path; docs/raft.md lists all of them. */
+  private static String implementation(Settings settings) {
+    return "Ratis 3.3.0, modified by rvi: its own client with batching, retries and deduplication; an appender that "
+        + (settings.get(RaftSettings.EAGER_APPENDER)
+            ? "sends without Ratis's minimum wait and "
+            : "")
+        + "resets its backoff when a follower responds; a fence between appends and votes; a flush"
+        + " check before acknowledgements; its own leadership check for linearizable reads; no"
+        + " metrics. Settings marked \"rvi default\" may differ from Ratis's defaults";
   }
 
   /** As the common setting has it, unless native timeouts say otherwise. */

@@ -1,5 +1,6 @@
 package io.rvi.raft.config;
 
+import io.rvi.raft.transport.PacedGrpc;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingType;
@@ -84,6 +85,17 @@ public final class RaftSettings {
           "raft.grpc.message.size.max",
           "64MiB",
           "Maximum gRPC message size; must exceed the appender buffer by 1 MiB.");
+  static final Setting<Integer> APPENDS_IN_FLIGHT =
+      count(
+          "raft.grpc.server.leader.outstanding.appends.max",
+          "8",
+          "Maximum messages in flight per follower; replicationWindow also sets it.");
+  static final Setting<Boolean> EAGER_APPENDER =
+      flag(
+          PacedGrpc.EAGER_KEY,
+          "true",
+          "Whether a message skips wait-time.min when no entries are in flight. Not a Ratis key;"
+              + " false restores Ratis's pacing.");
 
   /** Keys passed on as they are. */
   private static final List<Setting<?>> PLAIN =
@@ -154,10 +166,7 @@ public final class RaftSettings {
               "raft.server.retrycache.expirytime",
               "5000ms",
               "How long Ratis caches replies. Deduplication does not depend on it."),
-          count(
-              "raft.grpc.server.leader.outstanding.appends.max",
-              "8",
-              "Maximum messages in flight per follower."),
+          EAGER_APPENDER,
           flag(
               "raft.grpc.server.heartbeat.channel",
               "true",
@@ -177,7 +186,8 @@ public final class RaftSettings {
           APPENDER_BYTES,
           WRITE_BUFFER_BYTES,
           SEGMENT_BYTES,
-          MESSAGE_BYTES_MAX);
+          MESSAGE_BYTES_MAX,
+          APPENDS_IN_FLIGHT);
 
   private RaftSettings() {}
 

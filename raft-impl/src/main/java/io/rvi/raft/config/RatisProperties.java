@@ -56,6 +56,10 @@ public final class RatisProperties {
     RaftConfigKeys.Rpc.setType(properties, new PacedGrpc());
     putTimeouts(properties, settings, nodes);
     putFlush(properties, settings);
+    put(
+        properties,
+        RaftSettings.APPENDS_IN_FLIGHT,
+        CommonSettings.replicationWindow(settings, RaftSettings.APPENDS_IN_FLIGHT));
     RaftServerConfigKeys.Log.setCorruptionPolicy(
         properties, RaftServerConfigKeys.Log.CorruptionPolicy.EXCEPTION);
     GrpcConfigKeys.Server.setHost(properties, listen.host());

@@ -25,7 +25,8 @@ import org.slf4j.LoggerFactory;
  * <p>Ratis waits for {@code wait-time.min} after it has put a message together, so an entry that
  * arrives meanwhile waits for the next one, and it waits also behind a message that only told the
  * commit index. Here a message leaves at once unless another with entries is under way; else the
- * wait comes first, and the message takes all that has gathered.
+ * wait comes first, and the message takes all that has gathered. {@link PacedGrpc#EAGER_KEY} turns
+ * this off.
  *
  * <p>While a follower is down, each attempt is an error, and after some errors the appender sleeps
  * before it sends anything. Ratis counts the first answer of a follower that is back, that it lacks
@@ -34,6 +35,7 @@ import org.slf4j.LoggerFactory;
  */
 final class PacedAppender extends GrpcLogAppender {
   private final LeadershipChecks checks;
+  private final boolean isEager;
 
   PacedAppender(
       RaftServer.Division server,
@@ -42,6 +44,7 @@ final class PacedAppender extends GrpcLogAppender {
       LeadershipChecks checks) {
     super(server, new HeardReplies(state, checks), follower);
     this.checks = checks;
+    this.isEager = server.getRaftServer().getProperties().getBoolean(PacedGrpc.EAGER_KEY, true);
   }
 
   @Override
@@ -136,12 +139,12 @@ final class PacedAppender extends GrpcLogAppender {
 
   @Override
   protected TimeDuration getRemainingWaitTime() {
-    return TimeDuration.ZERO;
+    return isEager ? TimeDuration.ZERO : super.getRemainingWaitTime();
   }
 
   @Override
   public boolean shouldSendAppendEntries() {
-    if (hasAppendEntries() && hasPendingDataRequests()) {
+    if (isEager && hasAppendEntries() && hasPendingDataRequests()) {
       try {
         TimeDuration rest = super.getRemainingWaitTime();
         if (rest.isPositive()) {

@@ -14,6 +14,9 @@ import org.apache.ratis.server.leader.LogAppender;
  * follower. Ratis makes an instance by the name of this class.
  */
 public final class PacedGrpc implements RpcType {
+  /** The property that, when false, makes appenders wait between messages as Ratis's own do. */
+  public static final String EAGER_KEY = "appender.eager";
+
   /** Tries to make an appender while another of the same group is being ended. */
   private static final int TRIES = 20;
 

@@ -17,4 +17,14 @@ final class RaftParityTest {
     assertThat(stated("none")).containsEntry(ParityItem.UNAWAITED_FSYNC, "queued after each write");
     assertThat(stated("group")).doesNotContainKey(ParityItem.UNAWAITED_FSYNC);
   }
+
+  @Test
+  void shouldDiscloseTheEagerAppenderOnlyWhileItIsOn() {
+    Settings upstream = Settings.defaults().with(RaftSettings.EAGER_APPENDER, false);
+
+    assertThat(stated("group").get(ParityItem.IMPLEMENTATION)).contains("modified", "minimum wait");
+    assertThat(RaftParity.effective(upstream).get(ParityItem.IMPLEMENTATION))
+        .contains("modified")
+        .doesNotContain("minimum wait");
+  }
 }

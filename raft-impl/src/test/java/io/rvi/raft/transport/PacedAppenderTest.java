@@ -33,6 +33,8 @@ import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a leader makes of a follower's answers. */
 final class PacedAppenderTest {
@@ -49,7 +51,7 @@ final class PacedAppenderTest {
   @Test
   void shouldSendAtOnceWhatAFollowerThatIsBackSaysItLacks() throws Exception {
     // given a follower that was away for long
-    List<RaftServer> servers = startTwo();
+    List<RaftServer> servers = startTwo(Map.of());
     try {
       LogAppender appender = Objects.requireNonNull(MADE.poll(LEADER_MAX_S, TimeUnit.SECONDS));
       FollowerInfo.ErrorState errors = appender.getFollower().getErrorState();
@@ -69,7 +71,28 @@ final class PacedAppenderTest {
     }
   }
 
-  private List<RaftServer> startTwo() throws IOException {
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void shouldWaitBeforeEveryMessageOnlyWithThePacingOfRatis(boolean eager) throws Exception {
+    List<RaftServer> servers =
+        startTwo(
+            Map.of(
+                PacedGrpc.EAGER_KEY, "" + eager, "raft.server.log.appender.wait-time.min", "1h"));
+    try {
+      PacedAppender appender =
+          (PacedAppender) Objects.requireNonNull(MADE.poll(LEADER_MAX_S, TimeUnit.SECONDS));
+      appender.getFollower().updateLastRpcSendTime(false);
+
+      assertThat(appender.getRemainingWaitTime().isPositive()).isEqualTo(!eager);
+    } finally {
+      for (RaftServer server : servers) {
+        server.close();
+      }
+    }
+  }
+
+  private List<RaftServer> startTwo(Map<String, String> settings) throws IOException {
+    MADE.clear();
     List<Endpoint> endpoints = List.of(freeEndpoint(), freeEndpoint());
     List<RaftPeer> peers =
         endpoints.stream()
@@ -81,7 +104,7 @@ final class PacedAppenderTest {
     for (int i = 0; i < peers.size(); i++) {
       RaftProperties properties =
           RatisProperties.server(
-              Settings.resolve(RaftSettings.all(), Map.of()), peers.size(), endpoints.get(i));
+              Settings.resolve(RaftSettings.all(), settings), peers.size(), endpoints.get(i));
       RaftConfigKeys.Rpc.setType(properties, new Noting());
       RatisProperties.storage(properties, data.resolve(peers.get(i).getId().toString()));
       RaftServer server =

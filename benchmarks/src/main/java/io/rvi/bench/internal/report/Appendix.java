@@ -104,8 +104,8 @@ record Appendix(List<ExperimentReport> reports, ReportData data) {
   private Table parity() {
     Columns<ParityRow> columns = new Columns<>();
     columns.show("setting", ParityRow::key);
-    columns.show("values", ParityRow::values);
-    columns.show("equal", row -> row.isEqual() ? "yes" : row.isInherent() ? "no, by design" : "NO");
+    columns.show("values", ParityRow::text);
+    columns.show("equal", ParityRow::verdict);
     return columns.table("Settings compared across backends", data.parity());
   }
 

@@ -1,28 +1,67 @@
 package io.rvi.bench.internal.report;
 
+import io.rvi.spi.ParityItem;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
 /**
  * One setting of the parity check.
  *
- * @param values each backend's value, in words
- * @param isInherent whether no setting could make them equal
+ * @param byBackend each backend's value, in words
+ * @param isInherent whether a run accepts a difference in it
  */
-public record ParityRow(String key, String values, boolean isEqual, boolean isInherent) {
+public record ParityRow(
+    String key, SortedMap<String, String> byBackend, boolean isEqual, boolean isInherent) {
   static ParityRow of(Map.Entry<String, JsonNode> stored) {
     JsonNode row = stored.getValue();
-    String values =
-        row.propertyNames().stream()
-            .filter(name -> !name.equals("equal") && !name.equals("inherent"))
-            .sorted()
-            .map(backend -> backend + " " + row.path(backend).asString(""))
-            .collect(Collectors.joining(", "));
+    SortedMap<String, String> values = new TreeMap<>();
+    row.propertyNames().stream()
+        .filter(name -> !name.equals("equal") && !name.equals("inherent"))
+        .forEach(backend -> values.put(backend, row.path(backend).asString("")));
     return new ParityRow(
         stored.getKey(),
         values,
         row.path("equal").asBoolean(false),
         row.path("inherent").asBoolean(false));
+  }
+
+  /** Such as {@code isr 1, raft 8}. */
+  public String values() {
+    return byBackend.entrySet().stream()
+        .map(one -> one.getKey() + " " + one.getValue())
+        .collect(Collectors.joining(", "));
+  }
+
+  /** What each backend that states it says that it is; empty for any other row. */
+  SortedMap<String, String> implementations() {
+    SortedMap<String, String> stated = new TreeMap<>();
+    if (key.equals(ParityItem.IMPLEMENTATION.key())) {
+      stated.putAll(byBackend);
+      stated.values().removeIf("not stated"::equals);
+    }
+    return stated;
+  }
+
+  /** The cell of the values in the parity table. */
+  String text() {
+    return implementations().isEmpty()
+        ? values()
+        : implementations().entrySet().stream()
+            .map(one -> one.getKey() + " is " + one.getValue() + ".")
+            .collect(Collectors.joining(" "));
+  }
+
+  /** Whether the values are equal, in words. */
+  String verdict() {
+    if (isEqual) {
+      return "yes";
+    }
+    if (key.equals(ParityItem.REPLICATION_WINDOW.key())) {
+      return "no; set " + key + " to match them";
+    }
+    return isInherent ? "no, by design" : "NO";
   }
 }

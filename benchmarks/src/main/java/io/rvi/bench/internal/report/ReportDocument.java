@@ -69,9 +69,19 @@ public final class ReportDocument {
     Conditions.Standing standing = data.conditions().standing();
     Caveats caveats = new Caveats(data);
     List<Block> blocks = new ArrayList<>();
+    Sentence opening =
+        Sentence.of(
+            protocols()
+                + implementations()
+                + "Run "
+                + standing.id()
+                + ", "
+                + standing.citation()
+                + ".");
     blocks.add(
         new Paragraph(
-            Style.SOFT, protocols() + "Run " + standing.id() + ", " + standing.citation() + "."));
+            Style.SOFT,
+            implementations().isEmpty() ? opening : opening.link("Differences", "parity")));
     blocks.add(new Group("findings", List.of(new Items(outline.findings()))));
     blocks.add(
         new Paragraph(
@@ -79,6 +89,13 @@ public final class ReportDocument {
     blocks.add(caveats.isGrave() ? 0 : blocks.size(), caveats.status());
     blocks.add(new Group("overview", List.copyOf(outline.overview)));
     return blocks;
+  }
+
+  private String implementations() {
+    return data.parity().stream()
+        .flatMap(row -> row.implementations().entrySet().stream())
+        .map(one -> one.getKey() + " is " + one.getValue().split(":", 2)[0] + ". ")
+        .collect(Collectors.joining());
   }
 
   private String protocols() {
