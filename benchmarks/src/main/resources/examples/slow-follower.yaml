@@ -1,7 +1,7 @@
 # One and two of four followers slow, one paused again and again: whom does an append wait for?
 #   ./rvi run -c benchmarks/src/main/resources/examples/slow-follower.yaml
 # Decides claim C19. With slowFollowers 1, 2, 3 also C21.
-# About 45 min.
+# About 77 min.
 experiment: slow
 slowReplicas: 3, 5
 slowFollowers: 1, 2

@@ -167,7 +167,7 @@ public final class FigureBasis {
     return switch (id.experiment()) {
       case "throughput" -> "one producer at full speed (not a capacity)";
       case "outage", "timeline" -> rate(isOutageTrial(id) ? "outages" : "shape");
-      case "slow" -> rate("slow");
+      case "slow" -> rate("slow") + (group(id).endsWith("-matched") ? ", matched windows" : "");
       case "rate" ->
           group(id).equals("sustained")
               ? "p99 limit " + setting("rateLatencyMax")

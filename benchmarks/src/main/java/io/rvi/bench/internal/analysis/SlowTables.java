@@ -29,19 +29,24 @@ public final class SlowTables {
 
   /** The table of a run, which may be incomplete. */
   public static SlowTable of(Plan plan, Findings findings) {
+    return ofClusters(plan, findings.slow());
+  }
+
+  /** The table of some of a run's clusters. */
+  public static SlowTable ofClusters(Plan plan, List<SlowFinding> clusters) {
     SlowPlan slow = plan.slow();
     List<Row> rows = new ArrayList<>();
     if (slow != null) {
       for (Cell cell : slow.cells()) {
         for (SlowLevel level : slow.levels()) {
           List<Level> made =
-              findings.slow().stream()
+              clusters.stream()
                   .filter(found -> found.cell().equals(cell.name()))
                   .flatMap(found -> found.levels().stream())
                   .filter(found -> found.level().equals(level))
                   .toList();
           if (!made.isEmpty()) {
-            rows.add(row(cell.name(), level, made, marks(findings, cell, level), plan.seed()));
+            rows.add(row(cell.name(), level, made, marks(clusters, cell, level), plan.seed()));
           }
         }
       }
@@ -50,10 +55,10 @@ public final class SlowTables {
   }
 
   /** The marks of a median over the clusters on which a level counts. */
-  private static List<Mark> marks(Findings findings, Cell cell, SlowLevel level) {
+  private static List<Mark> marks(List<SlowFinding> clusters, Cell cell, SlowLevel level) {
     Predicate<Level> counts = made -> made.level().equals(level) && made.voidBecause() == null;
     return Mark.ofMedian(
-        findings.slow().stream()
+        clusters.stream()
             .filter(found -> found.cell().equals(cell.name()))
             .filter(found -> found.levels().stream().anyMatch(counts))
             .map(SlowFinding::marks)

@@ -184,7 +184,8 @@ public final class PlanDraft {
         needVolumes);
   }
 
-  private Shape shape() {
+  /** How cells are warmed up and loaded. */
+  public Shape shape() {
     LoadShape load = config.load();
     Workload.Rhythm rhythm = SettingType.oneOf(Workload.Rhythm.class).parse(load.arrivals());
     return new Shape(

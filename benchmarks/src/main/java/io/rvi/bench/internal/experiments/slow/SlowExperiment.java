@@ -3,8 +3,10 @@ package io.rvi.bench.internal.experiments.slow;
 import io.rvi.bench.config.ExperimentChoice;
 import io.rvi.bench.config.ExperimentKind;
 import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Claims.Claim;
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.SlowFinding;
 import io.rvi.bench.experiment.SlowLevel;
 import io.rvi.bench.experiment.SlowPlan;
@@ -29,9 +31,11 @@ import io.rvi.spi.Setting;
 import io.rvi.spi.SettingType;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Random;
 
 /** Delays, pauses or partitions followers under load while no node dies. */
 public final class SlowExperiment implements Experiment {
@@ -77,6 +81,13 @@ public final class SlowExperiment implements Experiment {
               + " skips this.",
           value -> value.toSeconds() > 600 ? "must be 0ms to 10min" : "");
 
+  public static final Setting<Boolean> MATCHED =
+      Setting.of(
+          "slowMatchedWindows",
+          SettingType.BOOLEAN,
+          "true",
+          "Whether to repeat the delays with wide, equal replication and client windows. Costs one more cluster per cell and repetition.");
+
   @Override
   public String name() {
     return "slow";
@@ -89,7 +100,7 @@ public final class SlowExperiment implements Experiment {
 
   @Override
   public List<Setting<?>> keys() {
-    return List.of(DELAYS, FOLLOWERS, PAUSE, TIME, REPLICAS, LINK_CUT);
+    return List.of(DELAYS, FOLLOWERS, PAUSE, TIME, REPLICAS, LINK_CUT, MATCHED);
   }
 
   private static String complainOfDelays(List<Duration> delays) {
@@ -136,6 +147,31 @@ public final class SlowExperiment implements Experiment {
             config.repetitions(),
             experiments.outageRatePerSecond());
     draft.trials(all -> new Plan.Trials(all.outages(), all.durability(), own, all.rate()));
+    if (config.value(MATCHED)) {
+      Shape shape = draft.shape();
+      List<Cell> cells = MatchedWindows.cells(own);
+      for (int fork = 0; fork < own.clusters(); fork++) {
+        for (Cell cell : cells) {
+          draft.trial(cell, fork, extra -> matchedTask(shape, own, extra));
+        }
+      }
+    }
+  }
+
+  private static Task matchedTask(Shape shape, SlowPlan slow, Plan.Extra extra) {
+    List<SlowLevel> levels = MatchedWindows.levels(slow, extra.cell());
+    return new Task(
+        levels.size() + " levels with matched windows",
+        seconds(shape, slow, extra.cell(), levels),
+        trial -> {
+          List<SlowLevel> order = new ArrayList<>(levels);
+          Collections.shuffle(order, new Random(trial.seed()));
+          Step.SlowStep step = new Step.SlowStep(extra.cell(), extra.fork(), order);
+          Step place = new Step.CellStep(extra.cell(), extra.fork());
+          SlowFinding found = new SlowRun(trial, step, place, slow, shape.warmUpLimits()).run();
+          trial.store(extra, found);
+          return "matched windows, " + progress(found);
+        });
   }
 
   private static void addLevel(SlowLevel.Kind kind, Duration time, List<SlowLevel> levels) {
@@ -169,18 +205,23 @@ public final class SlowExperiment implements Experiment {
     }
     SlowPlan slow = Objects.requireNonNull(plan.slow());
     double seconds =
-        Estimates.start(own.cell(), 1)
+        seconds(plan.shape(), slow, own.cell(), own.levels()) + Baselines.seconds(own, slow);
+    return Optional.of(
+        new Task(own.levels().size() + " levels", seconds, trial -> run(trial, plan, own)));
+  }
+
+  private static double seconds(Shape shape, SlowPlan slow, Cell cell, List<SlowLevel> levels) {
+    double seconds =
+        Estimates.start(cell, 1)
             + Estimates.READ_BACK_S
-            + Estimates.warmUp(plan.shape(), own.cell())
-            + Estimates.seconds(plan.shape().warmUp())
-            + Baselines.seconds(own, slow);
-    for (SlowLevel level : own.levels()) {
+            + Estimates.warmUp(shape, cell)
+            + Estimates.seconds(shape.warmUp());
+    for (SlowLevel level : levels) {
       seconds +=
           Estimates.seconds(SlowLevels.before(slow).plus(SlowLevels.length(slow, level)))
               + Estimates.HEAL_S;
     }
-    return Optional.of(
-        new Task(own.levels().size() + " levels", seconds, trial -> run(trial, plan, own)));
+    return seconds;
   }
 
   private static String run(TrialContext trial, Plan plan, Step.SlowStep step)
@@ -189,6 +230,10 @@ public final class SlowExperiment implements Experiment {
     SlowFinding found = new SlowRun(trial, step, slow, plan.shape().warmUpLimits()).run();
     trial.found().slow.add(found);
     trial.found().floors.addAll(new Baselines(trial.work()).measure(step, slow, trial.seed()));
+    return progress(found);
+  }
+
+  private static String progress(SlowFinding found) {
     long voids = found.levels().stream().filter(level -> level.voidBecause() != null).count();
     return LoadedCluster.progress(
         found.levels().size() + " levels", voids, found.audit(), found.failure());
@@ -216,6 +261,11 @@ public final class SlowExperiment implements Experiment {
         String reason = where + level.level().label() + " void: " + level.voidBecause();
         verdict.addIf(level.voidBecause() != null, Severity.DEGRADED, reason);
       }
+    }
+    // These trials only explain the others, so a mark or a void level stays with their figures.
+    for (SlowFinding found : SlowReporter.matched(run)) {
+      String where = "slow, " + found.cell() + ", matched windows, cluster " + (found.fork() + 1);
+      verdict.addTrial(where + ": ", found.failure(), found.audit());
     }
   }
 

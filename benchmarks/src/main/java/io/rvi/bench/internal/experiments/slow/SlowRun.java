@@ -54,6 +54,7 @@ public final class SlowRun {
 
   private final TrialContext context;
   private final Step.SlowStep step;
+  private final Step place;
   private final SlowPlan plan;
   private final WarmUpLimits limits;
   private final Duration detection;
@@ -65,6 +66,13 @@ public final class SlowRun {
 
   /** Prepares the step. */
   public SlowRun(TrialContext context, Step.SlowStep step, SlowPlan plan, WarmUpLimits limits) {
+    this(context, step, step, plan, limits);
+  }
+
+  /** Prepares a step whose raw files go to the directory of {@code place}. */
+  SlowRun(
+      TrialContext context, Step.SlowStep step, Step place, SlowPlan plan, WarmUpLimits limits) {
+    this.place = place;
     this.context = context;
     this.step = step;
     this.plan = plan;
@@ -151,7 +159,7 @@ public final class SlowRun {
         cell,
         TOPIC,
         new LoadedCluster.Load(plan.ratePerSecond(), length),
-        context.raw().file(step, "slow.history"));
+        context.raw().file(place, "slow.history"));
   }
 
   private Made make(SlowLevel level, LoadedCluster loaded, Scene scene)
@@ -250,7 +258,7 @@ public final class SlowRun {
             .map(level -> level.with(ended.load().operations(), detection.toNanos()))
             .toList();
     List<Long> eventsNs = made.stream().map(level -> level.times().injectedNs()).toList();
-    ended.files().write(context.raw(), step, "slow", eventsNs);
+    ended.files().write(context.raw(), place, "slow", eventsNs);
   }
 
   /**

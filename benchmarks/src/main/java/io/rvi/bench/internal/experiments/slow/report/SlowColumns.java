@@ -17,9 +17,13 @@ import org.jspecify.annotations.Nullable;
 final class SlowColumns {
   private SlowColumns() {}
 
-  /** One row per cell and level. */
-  static Columns<Row> levels() {
-    Columns<Row> c = new Columns<>(row -> "slow/" + row.cell() + "/" + row.level().label() + ".");
+  static String idPrefix(Row row, String suffix) {
+    return "slow/" + row.cell() + "/" + row.level().label() + suffix + ".";
+  }
+
+  /** One row per cell and level. In ids, the suffix follows the level. */
+  static Columns<Row> levels(String suffix) {
+    Columns<Row> c = new Columns<>(row -> idPrefix(row, suffix));
     c.show("cell", Row::cell).csv("cell");
     c.show("level", row -> row.level().label()).csv("level");
     c.csv("kind", row -> row.level().kind());

@@ -21,9 +21,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** Reports what slow followers, pauses and a cut link did. */
 public final class SlowReporter implements ExperimentReport {
+  static final String SLOW = "slow";
+
+  /** Follows the level in the ids of figures that were measured with matched windows. */
+  static final String MATCHED = "-matched";
+
   private static final List<String> LEGEND =
       List.of(
           "delay-D: one follower's links are delayed by D each way; xK: those of K"
@@ -38,21 +44,42 @@ public final class SlowReporter implements ExperimentReport {
     return run.derived(SlowTable.class, SlowTables::of).rows();
   }
 
+  /** The clusters with matched windows; none in a bundle from before rules version 5. */
+  public static List<SlowFinding> matched(RunData run) {
+    return run.stored(SLOW, SlowFinding.class);
+  }
+
+  private static List<SlowTable.Row> matchedRows(RunData run) {
+    return SlowTables.ofClusters(run.plan(), matched(run)).rows();
+  }
+
+  private static List<SlowTable.Row> counted(List<SlowTable.Row> rows) {
+    return rows.stream().filter(row -> row.trials() > 0).toList();
+  }
+
   @Override
   public List<CitedFigure> figures(RunData run) {
-    return SlowColumns.levels()
-        .figures(rows(run).stream().filter(row -> row.trials() > 0).toList());
+    List<SlowTable.Row> matched = matchedRows(run);
+    List<CitedFigure> figures = new ArrayList<>(SlowColumns.levels("").figures(counted(rows(run))));
+    figures.addAll(SlowColumns.levels(MATCHED).figures(counted(matched)));
+    figures.addAll(WindowSplit.columns().figures(WindowSplit.of(run.plan(), rows(run), matched)));
+    return figures;
   }
 
   @Override
   public Map<String, String> files(RunData run) {
-    return run.findings().slow().isEmpty()
-        ? Map.of()
-        : Map.of(
-            DerivedTables.SLOW,
-            SlowColumns.levels().csvText(rows(run)),
-            DerivedTables.SLOW_TRIALS,
-            SlowColumns.trialsCsv(run.findings().slow()));
+    Map<String, String> files = new TreeMap<>();
+    if (!run.findings().slow().isEmpty()) {
+      files.put(DerivedTables.SLOW, SlowColumns.levels("").csvText(rows(run)));
+      files.put(DerivedTables.SLOW_TRIALS, SlowColumns.trialsCsv(run.findings().slow()));
+    }
+    List<SlowTable.Row> matched = matchedRows(run);
+    if (!matched.isEmpty()) {
+      List<WindowSplit> splits = WindowSplit.of(run.plan(), rows(run), matched);
+      files.put("slow-matched.csv", SlowColumns.levels(MATCHED).csvText(matched));
+      files.put("slow-windows.csv", WindowSplit.columns().csvText(splits));
+    }
+    return files;
   }
 
   @Override
@@ -60,20 +87,44 @@ public final class SlowReporter implements ExperimentReport {
     if (run.findings().slow().isEmpty()) {
       return List.of();
     }
+    List<String> notes = problems(run.findings().slow());
+    List<SlowTable.Row> rows = rows(run);
+    rows.stream()
+        .filter(row -> row.level().kind() == SlowLevel.Kind.LINK_CUT && row.trials() > 0)
+        .forEach(row -> notes.add(linkCut(row)));
+    notes.addAll(LEGEND);
+    List<Section> sections = new ArrayList<>();
+    sections.add(SlowColumns.levels("").section("Slow followers", finding(rows), rows, notes));
+    if (!matched(run).isEmpty()) {
+      List<SlowTable.Row> matched = matchedRows(run);
+      sections.add(
+          SlowColumns.levels(MATCHED)
+              .section(
+                  "Slow followers with matched windows",
+                  finding(matched),
+                  matched,
+                  problems(matched(run))));
+      sections.add(
+          WindowSplit.columns()
+              .section(
+                  "Protocol and windows",
+                  "What a delay added to the median, by cause",
+                  WindowSplit.of(run.plan(), rows, matched),
+                  WindowSplit.LEGEND));
+    }
+    return sections;
+  }
+
+  private static List<String> problems(List<SlowFinding> clusters) {
     List<String> notes = new ArrayList<>();
-    for (SlowFinding one : run.findings().slow()) {
+    for (SlowFinding one : clusters) {
       notes.addAll(Figures.note(one.cell(), one.fork(), "FAILED", one.failure()));
       for (SlowFinding.Level level : one.levels()) {
         String what = level.level().label() + " void";
         notes.addAll(Figures.note(one.cell(), one.fork(), what, level.voidBecause()));
       }
     }
-    List<SlowTable.Row> rows = rows(run);
-    rows.stream()
-        .filter(row -> row.level().kind() == SlowLevel.Kind.LINK_CUT && row.trials() > 0)
-        .forEach(row -> notes.add(linkCut(row)));
-    notes.addAll(LEGEND);
-    return List.of(SlowColumns.levels().section("Slow followers", finding(rows), rows, notes));
+    return notes;
   }
 
   private static String finding(List<SlowTable.Row> rows) {
@@ -104,11 +155,16 @@ public final class SlowReporter implements ExperimentReport {
 
   @Override
   public void check(RunData run, RawCheck check) {
-    for (SlowFinding finding : run.findings().slow()) {
-      if (finding.audit() != null) {
-        check.audit(finding.raw() + "slow.history", finding.audit());
-        check.file(finding.raw() + "slow.csv.gz", file -> checkLevels(file, finding));
-      }
+    run.findings().slow().forEach(finding -> check(finding, finding.raw(), check));
+    for (SlowFinding finding : matched(run)) {
+      check(finding, "raw/" + RunData.place(finding.cell(), finding.fork()), check);
+    }
+  }
+
+  private static void check(SlowFinding finding, String directory, RawCheck check) {
+    if (finding.audit() != null) {
+      check.audit(directory + "slow.history", finding.audit());
+      check.file(directory + "slow.csv.gz", file -> checkLevels(file, finding));
     }
   }
 
