@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.rvi.spi.BackendCommand;
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -97,6 +98,7 @@ final class Cli {
             CommandLine.Help.defaultColorScheme(terminal.hasColour() ? Ansi.ON : Ansi.OFF))
         .setUsageHelpWidth(Math.min(Math.max(terminal.columns(), 60), 120))
         .setUsageHelpLongOptionsMaxWidth(32)
+        .registerConverter(Path.class, Failures::path)
         .setExecutionExceptionHandler(failures)
         .setParameterExceptionHandler(failures);
   }

@@ -7,6 +7,8 @@ import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.NoSuchBundleException;
 import io.rvi.spi.SettingException;
 import io.rvi.spi.StartException;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
 import java.util.Arrays;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
@@ -36,6 +38,15 @@ final class Failures implements IExecutionExceptionHandler, IParameterExceptionH
       e.printStackTrace(terminal.err());
     }
     return ExitCode.USAGE;
+  }
+
+  /** Converts an argument. picocli's own converter would quote the exception. */
+  static Path path(String text) {
+    try {
+      return Path.of(text);
+    } catch (InvalidPathException e) {
+      throw new CommandLine.TypeConversionException(firstLine(e));
+    }
   }
 
   private static String suggestion(ParameterException e) {
@@ -77,7 +88,7 @@ final class Failures implements IExecutionExceptionHandler, IParameterExceptionH
     if (e instanceof LabException lab) {
       return exitCodeOfLab(lab);
     }
-    if (e instanceof NoSuchBundleException) {
+    if (e instanceof NoSuchBundleException || e instanceof InvalidPathException) {
       return ExitCode.USAGE;
     }
     if (e instanceof BundleException bundle) {
@@ -99,7 +110,11 @@ final class Failures implements IExecutionExceptionHandler, IParameterExceptionH
   }
 
   private static String firstLine(Throwable e) {
-    String message = e.getMessage();
+    String message =
+        e instanceof InvalidPathException path
+            ? path.getInput()
+                + ": not a usable file name; use a UTF-8 locale, such as LC_ALL=C.UTF-8"
+            : e.getMessage();
     return Problems.oneLine(
         message == null ? e.toString() : message.lines().findFirst().orElse(e.toString()));
   }

@@ -130,9 +130,21 @@ public final class RunConfigReader {
         String own = name + "." + e.key();
         boolean shared = layers.origin(e.key()).isUsers() && !layers.origin(own).isUsers();
         boolean ofRun = e.key().equals(RunKeys.RECORD_BYTES.key());
-        problems.add(layers.at(shared || ofRun ? e.key() : own) + e.complaint());
+        String key = shared || ofRun ? e.key() : own;
+        problems.add(typedCause(layers, name, key, e.complaint()) + layers.at(key) + e.complaint());
       }
     }
     problems.throwIfAny();
+  }
+
+  /** A default has no line to show, so a complaint about one starts at the key that it names. */
+  private static String typedCause(
+      ConfigLayers layers, String backend, String key, String complaint) {
+    return layers.keysOf(backend).stream()
+        .filter(other -> !layers.origin(key).isUsers() && layers.origin(other).isUsers())
+        .filter(other -> complaint.contains(other.substring(backend.length() + 1)))
+        .findFirst()
+        .map(other -> layers.at(other) + "conflicts with ")
+        .orElse("");
   }
 }

@@ -61,7 +61,17 @@ final class RejectedInputTest {
   @Test
   void shouldRejectAMinimumTimeoutAboveTheDerivedMaximum() throws IOException {
     assertThat(error(write("backend: raft / raft.server.rpc.timeout.min: 4s")))
-        .contains("timeout.max", "timeout.min", "set both");
+        .contains("timeout.max", "timeout.min", "run.yaml, line 2", "set both");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"show", "cite", "verify", "report", "plan -c", "predict"})
+  void shouldRejectANameThatTheLocaleCannotEncode(String command) {
+    // No charset encodes a lone surrogate, so this fails like an accent under an ASCII locale.
+    Typed outcome = rvi((command + " caf\uD800").split(" ", -1));
+
+    assertThat(outcome.code()).as(outcome.err()).isEqualTo(2);
+    assertThat(outcome.err()).contains("UTF-8 locale").doesNotContain("Exception");
   }
 
   @Test
