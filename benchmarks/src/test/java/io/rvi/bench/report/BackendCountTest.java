@@ -2,10 +2,14 @@ package io.rvi.bench.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.DecisionTable.Row;
+import io.rvi.bench.internal.report.ReportData;
+import io.rvi.spi.ReplicationProtocol;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Element;
 import org.junit.jupiter.api.Test;
@@ -51,6 +55,16 @@ final class BackendCountTest {
         .hasSize(3)
         .noneMatch(text -> text.contains("(!)") || text.contains("-1"));
     assertThat(new DecisionText(Samples.table(other)).lines(200).get(3)).containsPattern(" - +1 ");
+  }
+
+  @Test
+  void shouldKeepTheColourOfABackendThatRunsAlone() {
+    Cell.Declaration majority = new Cell.Declaration(ReplicationProtocol.MAJORITY, false);
+    ReportData plain = Samples.data(Samples.table(Samples.row("raft", 3, 1, 1)));
+    ReportData alone = Samples.declaring(plain, Map.of("raft", majority));
+
+    assertThat(Samples.page(alone).select("#latency-by-replicas .m text").eachAttr("fill"))
+        .containsOnly("var(--s1)");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.rvi.bench.report;
 
+import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.DecisionTable.Faults;
 import io.rvi.bench.experiment.DecisionTable.Load;
@@ -74,6 +75,19 @@ final class Samples {
         List.of(),
         true,
         Map.of());
+  }
+
+  static ReportData declaring(ReportData data, Map<String, Cell.Declaration> declarations) {
+    return new ReportData(
+        data.table(),
+        data.book(),
+        data.conditions(),
+        data.parity(),
+        data.predictions(),
+        data.claims(),
+        data.tables(),
+        data.marksFigures(),
+        declarations);
   }
 
   static String file(ReportData data, String path) {

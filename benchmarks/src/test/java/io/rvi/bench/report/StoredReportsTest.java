@@ -67,6 +67,22 @@ final class StoredReportsTest {
   }
 
   @Test
+  void shouldShowLargeRatesWithThreeDigitsAndBreakIdsAtASlash() throws IOException {
+    Element answer = page(SharedRuns.STANDARD).expectFirst(".answer:has(#throughput-by-replicas)");
+
+    assertThat(answer.select("h2 a").eachText())
+        .containsExactly("168000 records/s", "18500 records/s");
+    assertThat(answer.select(".narrow text").eachText())
+        .contains("168k", "18.5k", "rvi:560f7540229d#throughput/isr-n3-none-1024/");
+  }
+
+  @Test
+  void shouldExplainARefutationThatDoesNotSeparateDirectionFromSize() throws IOException {
+    assertThat(page(SharedRuns.STANDARD).select("details:has(#claims) caption").text())
+        .contains("by the size of its effect alone");
+  }
+
+  @Test
   void shouldSwapTheFindingsWhenTheBackendsDataIsSwapped() throws IOException {
     List<String> original = findings(UnaryOperator.identity());
     List<String> swapped = findings(StoredReportsTest::swap);

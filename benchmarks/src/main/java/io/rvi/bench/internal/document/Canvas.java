@@ -13,16 +13,16 @@ final class Canvas {
 
   final int width;
   private final boolean isFile;
-  private final List<String> series;
+  private final Plot plot;
   private final Element svg =
       Jsoup.parse("<svg xmlns='http://www.w3.org/2000/svg' role='img'/>", Parser.xmlParser())
           .child(0);
   private int height = MARGIN;
 
-  Canvas(int width, boolean isFile, List<String> series) {
+  Canvas(int width, boolean isFile, Plot plot) {
     this.width = width;
     this.isFile = isFile;
-    this.series = series;
+    this.plot = plot;
     svg.attr("font-family", "Helvetica, Arial, sans-serif");
     svg.appendElement("rect")
         .attr("width", "100%")
@@ -58,8 +58,8 @@ final class Canvas {
 
   /** A group with the colour and symbol of a series. */
   Shapes series(String name) {
-    int index = series.indexOf(name);
-    int look = Math.floorMod(index, Shapes.SYMBOLS.size());
+    int index = plot.series.indexOf(name);
+    int look = Math.floorMod(plot.palette.indexOf(name), Shapes.SYMBOLS.size());
     Element group = svg.appendText("\n").appendElement("g").attr("class", "s" + index);
     return new Shapes(group, paint("s" + look), paint("paper"), look);
   }

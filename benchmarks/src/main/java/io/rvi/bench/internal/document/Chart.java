@@ -32,7 +32,7 @@ public record Chart(
 
   /** The chart as a standalone SVG file, on white. */
   public String svg() {
-    Canvas canvas = new Canvas(FILE_WIDTH, true, plot.series);
+    Canvas canvas = new Canvas(FILE_WIDTH, true, plot);
     canvas.paragraph("ink", Font.HEADLINE, finding.text());
     canvas.grow(4);
     canvas.paragraph("soft", Font.PLAIN, title);
@@ -48,7 +48,7 @@ public record Chart(
   }
 
   Element element(int width) {
-    Canvas canvas = new Canvas(width, false, plot.series);
+    Canvas canvas = new Canvas(width, false, plot);
     canvas.paragraph("ink", Font.TITLE, title);
     return draw(canvas);
   }

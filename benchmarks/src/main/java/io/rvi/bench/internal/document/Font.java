@@ -43,7 +43,7 @@ enum Font {
     return Character.isLowerCase(letter) || Character.isDigit(letter) ? 63 : 76;
   }
 
-  /** Breaks at spaces, and within a word only if it is longer than a line. */
+  /** Breaks at spaces. A word longer than a line breaks after a slash, as in an id, if it can. */
   List<String> wrap(String text, double pixels) {
     List<String> lines = new ArrayList<>();
     String rest = Renderer.printable(text).strip();
@@ -53,7 +53,8 @@ enum Font {
         end = rest.offsetByCodePoints(end, 1);
       }
       int space = rest.lastIndexOf(' ', end);
-      end = end < rest.length() && space > 0 ? space : end;
+      int preferred = space > 0 ? space : rest.lastIndexOf('/', end - 1) + 1;
+      end = end < rest.length() && preferred > 0 ? preferred : end;
       lines.add(rest.substring(0, end));
       rest = rest.substring(end).strip();
     }

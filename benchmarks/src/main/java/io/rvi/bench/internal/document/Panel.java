@@ -17,6 +17,9 @@ final class Panel {
 
   private static final int VALUED_CURVES_MAX = 3;
 
+  /** Keeps a wrapped name from reading on into the next one. */
+  private static final int NAME_GAP = 8;
+
   /** Where a value may stand, in order of preference: label widths across, pixels down. */
   private static final double[][] PLACES = {
     {0, -13},
@@ -131,7 +134,8 @@ final class Panel {
     rest.sort(Comparator.comparingDouble(this::end));
     int line = Font.PLAIN.height();
     int needed =
-        rest.stream().mapToInt(one -> Font.PLAIN.wrap(one.name(), width).size() * line).sum();
+        rest.stream().mapToInt(one -> Font.PLAIN.wrap(one.name(), width).size() * line).sum()
+            + (rest.size() - 1) * NAME_GAP;
     double free = 0;
     for (LinePlot.Curve curve : rest) {
       List<String> lines = Font.PLAIN.wrap(curve.name(), width);
@@ -139,8 +143,8 @@ final class Panel {
       double top = Math.max(free, Math.min(end(curve) - height / 2.0, box.getMaxY() + 6 - needed));
       canvas.series(curve.series()).lines(Font.PLAIN, box.getMaxX() + 3, top, "start", lines);
       taken.add(new Rectangle2D.Double(box.getMaxX() + 3, top, width, height));
-      free = top + height;
-      needed -= height;
+      free = top + height + NAME_GAP;
+      needed -= height + NAME_GAP;
     }
   }
 

@@ -8,11 +8,19 @@ import java.util.stream.Stream;
 
 /** The data of a chart, which can be laid out at any width. */
 public abstract sealed class Plot permits LinePlot, BarPlot {
-  /** Up to six series get a colour and a symbol of their own, by position. */
   final List<String> series;
+
+  /** Up to six series get a colour and a symbol of their own, by their position in this list. */
+  List<String> palette;
 
   Plot(List<String> series) {
     this.series = List.copyOf(series);
+    this.palette = this.series;
+  }
+
+  /** Assigns colours in another order than that of the series. An empty name skips a colour. */
+  public void colourAs(List<String> order) {
+    palette = List.copyOf(order);
   }
 
   /** A figure at a position, with the label of that position on the axis. */
@@ -39,7 +47,10 @@ public abstract sealed class Plot permits LinePlot, BarPlot {
 
   /** A value without its unit, followed by the letters of its marks. */
   public static String label(CitedFigure figure) {
-    String value = figure.bareText().replace(Mark.suffix(figure.marks()), "");
+    String value =
+        LargeRate.of(figure)
+            .map(rate -> (figure.atLeast() ? "≥ " : "") + Scale.Tick.of(rate).label())
+            .orElse(figure.bareText().replace(Mark.suffix(figure.marks()), ""));
     return value.replace(">=", "≥") + Mark.letters(figure.marks());
   }
 

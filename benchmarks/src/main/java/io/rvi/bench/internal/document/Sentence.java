@@ -65,9 +65,13 @@ public final class Sentence {
     return show(figure, figure.shortText());
   }
 
-  /** Appends a figure as a text whose first number is its value. */
+  /** Appends a figure as a text whose first number is its value. A large rate is rounded. */
   public Sentence show(CitedFigure figure, String text) {
-    return add(Kind.FIGURE, text, figure.id().toString());
+    String shown =
+        LargeRate.of(figure)
+            .map(rate -> text.replaceFirst("\\d{5,}", rate.toString()))
+            .orElse(text);
+    return add(Kind.FIGURE, shown, figure.id().toString());
   }
 
   /** Appends another sentence. */

@@ -150,7 +150,14 @@ record Appendix(List<ExperimentReport> reports, ReportData data) {
     columns.show("seen", Claims.Claim::seen);
     columns.show("trials", claim -> claim.trials() == 0 ? "-" : claim.trials());
     columns.show("data", claim -> String.join(", ", claim.data()));
-    return columns.table("All claims that this version knows", data.claims());
+    boolean hasSingleRefutation =
+        data.claims().stream()
+            .anyMatch(one -> one.status() == Claims.Status.REFUTED && one.direction() == null);
+    String caution =
+        ". Where direction and size are not judged separately, a claim can be refuted by the size"
+            + " of its effect alone: compare expected with seen.";
+    return columns.table(
+        "All claims that this version knows" + (hasSingleRefutation ? caution : ""), data.claims());
   }
 
   private Items commands() {

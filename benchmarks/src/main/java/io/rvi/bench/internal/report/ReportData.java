@@ -69,7 +69,7 @@ public record ReportData(
             .collect(Collectors.toMap(Cell::backend, Cell::declaration, (first, other) -> first)));
   }
 
-  /** The backends by name. A backend's position sets its colour and symbol. */
+  /** The backends by name. */
   public List<String> backends() {
     return Stream.concat(table.rows().stream().map(Row::backend), declarations.keySet().stream())
         .distinct()

@@ -98,6 +98,7 @@ public record Setup(ReportData data) {
    */
   public Chart chart(
       String id, Sentence finding, String title, Plot plot, String sample, String conditions) {
+    plot.colourAs(Palette.of(data));
     List<CitedFigure> figures = plot.figures();
     List<CitedFigure> drawn = plot.drawn().filter(one -> one.forks() > 0).toList();
     List<Row> rows = data.rows(figures);
