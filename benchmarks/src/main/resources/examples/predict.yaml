@@ -23,7 +23,12 @@ mttf: 1000h                    # of failures that last
 mttr: 1h
 commonShare: 0.01              # share of failures that hit all nodes at once
 commonMttr: 1h
-zookeeperServers: 3
+zookeeperServers: 3            # shown on dedicated machines and co-located with the replicas
 diskMttf: 438000h              # a yearly failure rate of 2 %
 diskRepair: 6h
 pageCacheAge: 30s              # what a power loss takes under flush none
+
+# Model only: any of these adds one row for each replica count. The sizes must fit every count, so try replicas: [5, 7].
+# writeQuorum: 2               # a number, majority or auto
+# electionQuorum: auto         # auto: the smallest that intersects the other quorum
+# witnesses: 1                 # of the replicas; they vote, but cannot lead and keep no full copy

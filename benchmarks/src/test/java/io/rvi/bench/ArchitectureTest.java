@@ -90,7 +90,7 @@ final class ArchitectureTest {
   static final ArchRule STATISTICS_AND_MODEL_ARE_ARITHMETIC =
       noClasses()
           .that()
-          .resideInAnyPackage("..bench.stats..", "..bench.model..")
+          .resideInAnyPackage("..bench.stats..", "..bench.model..", "..internal.model..")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage("..bench.lab..", "..bench.load..", "java.io..", "java.nio..");

@@ -5,6 +5,7 @@ import io.rvi.bench.internal.input.GivenValues;
 import io.rvi.bench.internal.input.Input;
 import io.rvi.bench.internal.input.KeyNames;
 import io.rvi.bench.internal.input.Problems;
+import io.rvi.bench.internal.model.QuorumKeys;
 import io.rvi.bench.model.Delay;
 import io.rvi.bench.model.Scenario;
 import io.rvi.spi.Setting;
@@ -178,6 +179,8 @@ public record ScenarioFile(
           MIN_IN_SYNC.key(),
           min.get() + " exceeds replicas " + replicas.get(0) + "; lower it or drop that count");
     }
+    // Resolved here only to refuse impossible sizes while their file and line are known.
+    replicas.forEach(count -> QuorumKeys.resolve(plain, count));
     Scenario scenario =
         new Scenario(
             min,
@@ -310,6 +313,9 @@ public record ScenarioFile(
     return List.of(
         REPLICAS,
         MIN_IN_SYNC,
+        QuorumKeys.WRITE,
+        QuorumKeys.ELECTION,
+        QuorumKeys.WITNESSES,
         RATE,
         RECORD_BYTES,
         FLUSH,

@@ -1,5 +1,6 @@
 package io.rvi.bench.model;
 
+import io.rvi.bench.internal.model.MarkovChain;
 import java.util.Arrays;
 import org.apache.commons.math3.util.CombinatoricsUtils;
 
@@ -102,37 +103,8 @@ public record Availability(double failureRate, double repairRate) {
         rates[state][state - 1] = others * failureRate;
       }
     }
-    double[] stationary = stationary(rates);
-    return Arrays.stream(stationary).skip(n - m + 1L).sum() / Arrays.stream(stationary).sum();
-  }
-
-  /**
-   * The stationary state of a Markov chain, not yet adding up to 1. States are taken out one by one
-   * and put back (Grassmann, Taksar and Heyman, 1985): nothing is subtracted, so that shares of
-   * 1e-27 keep their digits, which a solver of linear equations loses.
-   */
-  private static double[] stationary(double[][] rates) {
-    int states = rates.length;
-    for (int k = states - 1; k > 0; k--) {
-      double out = 0;
-      for (int j = 0; j < k; j++) {
-        out += rates[k][j];
-      }
-      for (int i = 0; i < k; i++) {
-        rates[i][k] /= out;
-        for (int j = 0; j < k; j++) {
-          rates[i][j] += i == j ? 0 : rates[i][k] * rates[k][j];
-        }
-      }
-    }
-    double[] weights = new double[states];
-    weights[0] = 1;
-    for (int k = 1; k < states; k++) {
-      for (int i = 0; i < k; i++) {
-        weights[k] += weights[i] * rates[i][k];
-      }
-    }
-    return weights;
+    double[] stationary = MarkovChain.stationary(rates);
+    return Arrays.stream(stationary).skip(n - m + 1L).sum();
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.rvi.bench.model;
 
+import io.rvi.bench.internal.model.AppendLatency;
 import io.rvi.bench.model.Scenario.Delays;
 import io.rvi.bench.model.Scenario.Failures;
 import io.rvi.bench.model.Scenario.Load;
@@ -10,6 +11,10 @@ import org.jspecify.annotations.Nullable;
  * What theory expects of one protocol with one number of replicas under a {@link Scenario}. Plain
  * data; serialises to JSON as it stands. Nodes are alike and independent but for the common share
  * of failures; nothing here knows what an implementation adds.
+ *
+ * <p>Two figures are pessimistic bounds, not forecasts: ISR's {@link #availability} assumes that
+ * writes always need ZooKeeper, and {@link Records#yearlyLossAtAck} that every record stays on the
+ * fewest replicas allowed. {@code rvi predict} prints them next to its forecasts.
  *
  * @param protocol how the log is replicated
  * @param replicas n
@@ -113,46 +118,8 @@ public record Outlook(
    * @param replicas n, 1 or more
    */
   public static Latency latency(Load load, Delays delays, Protocol protocol, int replicas) {
-    Spread fsync =
-        load.persistence() == Persistence.NONE ? Spread.none() : Spread.of(delays.fsync());
-    double leaderMax = 1 / delays.serviceS();
-    double linkMax =
-        replicas == 1
-            ? Double.POSITIVE_INFINITY
-            : LeaderQueue.linkRateMax(
-                delays.linkBytesPerSecond(), load.recordBytes(), replicas - 1);
-    double diskMax =
-        load.persistence() == Persistence.EACH ? 1 / fsync.mean() : Double.POSITIVE_INFINITY;
-    double rateMax = Math.min(leaderMax, Math.min(linkMax, diskMax));
-    String tightest = rateMax == leaderMax ? "leader" : rateMax == linkMax ? "link" : "disk";
-    if (load.ratePerSecond() >= rateMax) {
-      return new Latency(null, null, rateMax, tightest);
-    }
-    Spread persisted = fsync;
-    double queued = new LeaderQueue(delays.serviceS()).waitConstantS(load.ratePerSecond());
-    if (load.persistence() == Persistence.GROUP) {
-      persisted = fsync.behindOneUnderWay(load.ratePerSecond());
-    } else if (load.persistence() == Persistence.EACH) {
-      // The mean wait of a queue with any service time (Pollaczek and Khinchine).
-      double busy = load.ratePerSecond() * fsync.mean();
-      queued += load.ratePerSecond() * fsync.meanSquare() / (2 * (1 - busy));
-    }
-    Spread answer = persisted;
-    if (replicas > 1) {
-      Spread trip = Spread.of(delays.linkRtt());
-      boolean isPolled = protocol == Protocol.IN_SYNC_SET && !delays.isFetchPipelined();
-      answer = (isPolled ? trip.behindOneUnderWay(load.ratePerSecond()) : trip).plus(persisted);
-    }
-    AckWait followers = protocol.followers(replicas);
-    double own = delays.clientRtt() + delays.serviceS() + queued;
-    double p50 = own + wait(persisted, answer, followers, 0.5);
-    double p99 = own + wait(persisted, answer, followers, 0.99);
-    return new Latency(p50 * 1e3, p99 * 1e3, rateMax, tightest);
-  }
-
-  /** The leader's own copy and enough followers'. */
-  private static double wait(Spread leader, Spread follower, AckWait followers, double p) {
-    return Spread.quantile(leader, follower, (own, one) -> own * followers.cdf(one), p);
+    boolean isPolled = protocol == Protocol.IN_SYNC_SET && !delays.isFetchPipelined();
+    return AppendLatency.of(load, delays, replicas, protocol.followers(replicas), isPolled);
   }
 
   private static Writes writes(Failures failures, Protocol protocol, int replicas, int min) {

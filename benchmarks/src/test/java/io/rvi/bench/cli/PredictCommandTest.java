@@ -2,6 +2,8 @@ package io.rvi.bench.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+import static org.assertj.core.api.Assertions.within;
 
 import io.rvi.bench.result.Json;
 import java.io.ByteArrayOutputStream;
@@ -33,9 +35,66 @@ final class PredictCommandTest {
         .isEqualTo(ExitCode.FINE);
 
     assertThat(out.toString(UTF_8).lines().filter(line -> line.matches(" *[1-9]  .*")))
-        .hasSize(12)
+        .hasSize(18)
         .allSatisfy(line -> assertThat(line).containsAnyOf("isr m=1", "raft"));
-    assertThat(out.toString(UTF_8)).doesNotContain("SATURATED").doesNotContain("NaN");
+    assertThat(out.toString(UTF_8)).doesNotContain("SATURATED", "NaN", "Model only");
+    assertThat(out.toString(UTF_8).lines())
+        .hasSizeLessThanOrEqualTo(30)
+        .allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(120));
+  }
+
+  @Test
+  void shouldLabelCustomQuorumsAsModelOnlyWithin120Columns() throws Exception {
+    Path file =
+        Files.writeString(
+            temp.resolve("a.yaml"),
+            "{replicas: 5, Write_Quorum: 2, witnesses: 1, ratePerSecond: 1e6, mttr: 500h}");
+
+    assertThat(rvi("predict", file.toString())).isEqualTo(ExitCode.FINE);
+
+    List<String> lines = out.toString(UTF_8).lines().toList();
+    assertThat(lines.get(1)).matches("5  isr m=1 dedicated +8 +SATURATED .* leader +4 +2 +0 .*");
+    assertThat(lines.get(2)).matches("5  isr m=1 co-located +5 +SATURATED .* leader +4 +1 +0 .*");
+    assertThat(lines.get(4)).startsWith("Model only");
+    assertThat(lines.get(5)).matches("5  w=2 e=4 witness=1 +5 .* leader +1 +1 +1 .*");
+    assertThat(lines).allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(120));
+    assertThat(out.toString(UTF_8)).contains("loses 15000000 records", "pageCacheAge 30s.");
+  }
+
+  @Test
+  void shouldAddForecastsToJsonAndKeepTheReleasedFiguresAsBounds() throws Exception {
+    Path file =
+        Files.writeString(
+            temp.resolve("a.yaml"),
+            "{replicas: 3, witnesses: 1, linkRtt: {median: 1ms, sigma: 1}}");
+
+    assertThat(rvi("predict", file.toString(), "--json")).isEqualTo(ExitCode.FINE);
+
+    JsonNode answer = Json.parse(out.toString(UTF_8));
+    assertThat(answer.path("designs").values())
+        .extracting(
+            design -> design.path("design").asString(),
+            design -> design.path("modelOnly").asBoolean(),
+            design -> design.path("machines").asInt(),
+            design -> design.at("/cost/stored").asInt())
+        .containsExactly(
+            tuple("ISR_DEDICATED", false, 6, 3),
+            tuple("ISR_COLOCATED", false, 3, 3),
+            tuple("RAFT", false, 3, 3),
+            tuple("CUSTOM_QUORUMS", true, 3, 2));
+    assertThat(answer.at("/designs/3/latency")).isEqualTo(answer.at("/outlooks/1/latency"));
+    assertThat(answer.at("/designs/0/availability/minutesPerYear").asDouble())
+        .isCloseTo(5.65, within(0.005));
+    assertThat(answer.at("/designs/0/durability/yearlyLoss").asDouble())
+        .isCloseTo(2e-4, within(1e-6));
+    assertThat(answer.path("outlooks").size()).isEqualTo(2);
+    assertThat(answer.at("/outlooks/0/availability/minutesPerYear").asDouble())
+        .isCloseTo(7.19, within(0.005))
+        .isEqualTo(answer.at("/designs/0/bounds/minutesPerYear").asDouble());
+    assertThat(answer.at("/outlooks/0/durability/yearlyLossAtAck").asDouble())
+        .isCloseTo(0.0198, within(1e-4))
+        .isEqualTo(answer.at("/designs/0/bounds/yearlyLoss").asDouble());
+    assertThat(answer.path("notes").toString()).contains("outlooks holds pessimistic bounds");
   }
 
   @Test
@@ -77,6 +136,11 @@ final class PredictCommandTest {
           fsync: {p50: 5ms, p99: 6ms, sigma: 1}      | fsync: has quantiles and a median or sigma
           replicas: 10                               | replicas: "10": must be 1 to 9
           replicas: [1, 3], minInSync: 2             | minInSync: 2 exceeds replicas 1
+          replicas: [3, 5], writeQuorum: 2, electionQuorum: 3 | electionQuorum: 3 and writeQuorum 2 need not intersect at replicas 5
+          replicas: [3, 5], writeQuorum: 4           | writeQuorum: 4 exceeds replicas 3
+          replicas: 3, electionQuorum: 0             | electionQuorum: "0": must be 1 to 9, majority or auto
+          replicas: [2, 5], witnesses: 2             | witnesses: 2 leaves no full replica at replicas 2
+          witnesses: -1                              | witnesses: "-1": must be 0 or more
           mttf: 0h                                   | mttf: "0h": must be above 0
           commonShare: 2                             | commonShare: "2": must be 0.0 to 1.0
           commonShare: NaN                           | commonShare: "NaN": must be 0.0 to 1.0

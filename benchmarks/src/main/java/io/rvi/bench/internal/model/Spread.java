@@ -1,5 +1,6 @@
-package io.rvi.bench.model;
+package io.rvi.bench.internal.model;
 
+import io.rvi.bench.model.Delay;
 import java.util.Arrays;
 import java.util.function.DoubleBinaryOperator;
 
