@@ -40,6 +40,7 @@ public record OutageFinding(
    * @param victimControlled whether the leader that it took was the controller too
    * @param times when what happened
    * @param gap the outage, as the load's acknowledgements have it; null in a void trial
+   * @param setup what preceded it; null before rules 5
    */
   public record Trial(
       OutageEvent event,
@@ -48,7 +49,30 @@ public record OutageFinding(
       @Nullable String voidBecause,
       boolean victimControlled,
       Times times,
-      @Nullable Gap gap) {}
+      @Nullable Gap gap,
+      @Nullable Setup setup) {
+    /** A trial whose setup was not recorded. */
+    public Trial(
+        OutageEvent event,
+        String what,
+        String proof,
+        @Nullable String voidBecause,
+        boolean victimControlled,
+        Times times,
+        @Nullable Gap gap) {
+      this(event, what, proof, voidBecause, victimControlled, times, gap, null);
+    }
+  }
+
+  /**
+   * The conditions under which an event was injected.
+   *
+   * @param restarts how often the wait for a settled cluster had to start again
+   * @param phaseNs the seeded random wait between the settled cluster and the event
+   * @param timer the failure detector that writes wait for after this event, or {@code none}
+   * @param timerMs the mean time until it fires, from the settings in effect; null if unknown
+   */
+  public record Setup(int restarts, long phaseNs, String timer, @Nullable Double timerMs) {}
 
   /**
    * Nanoseconds after the begin of the load.

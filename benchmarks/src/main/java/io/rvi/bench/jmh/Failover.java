@@ -7,6 +7,7 @@ import io.rvi.bench.lab.Lab;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -36,10 +37,11 @@ import org.openjdk.jmh.annotations.Warmup;
  * <p>The other trap: the first failover of a JVM loads classes that later ones have. It is the
  * warm-up.
  *
- * <p>The method: each iteration waits until the cluster is level, lets the event happen, waits for
- * writes to resume, undoes it and waits again. The score contains all of that; the result is the
- * secondary {@code outage}, and {@code back}, until response times were in their band again. Where
- * writes do not resume, as with two replicas of a majority, the fork ends with an error. Links are
+ * <p>The method: each iteration waits until the cluster has settled and then for a random {@code
+ * phase}, lets the event happen, waits for writes to resume, undoes it and waits again. The score
+ * contains all of that; the result is the secondary {@code outage}, which is {@code timer} plus
+ * {@code overhead}, and {@code back}, until response times were in their band again. Where writes
+ * do not resume, as with two replicas of a majority, the fork ends with an error. Links are
  * proxies, as some events cut them.
  *
  * <p>How to run: {@code java -jar benchmarks/target/benchmarks.jar Failover -p event=LEADER_KILL -p
@@ -54,7 +56,7 @@ import org.openjdk.jmh.annotations.Warmup;
 public class Failover {
   private static final double NS_PER_MS = 1e6;
 
-  /** Picks among equals. */
+  /** Picks victims and phases. */
   private static final long SEED = 1;
 
   /**
@@ -74,6 +76,13 @@ public class Failover {
               + (gap == null ? trial.voidBecause() : "writes did not resume"));
     }
     TrialFigures.report("outage", gap.lengthNs() / NS_PER_MS, "ms");
+    OutageFinding.Setup setup = Objects.requireNonNull(trial.setup());
+    TrialFigures.report("phase", setup.phaseNs() / NS_PER_MS, "ms");
+    Double timerMs = setup.timerMs();
+    if (timerMs != null) {
+      TrialFigures.report("timer", timerMs, "ms");
+      TrialFigures.report("overhead", gap.lengthNs() / NS_PER_MS - timerMs, "ms");
+    }
     Long backNs = gap.backNs();
     if (backNs != null) {
       TrialFigures.report("back", backNs / NS_PER_MS, "ms");

@@ -5,8 +5,10 @@ import io.rvi.spi.StartException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -169,6 +171,26 @@ public final class ZooKeeperEnsemble {
   public OptionalLong session(NodeId node) throws StartException {
     try (ZooKeeperProbe probe = ZooKeeperProbe.connect(connect())) {
       return probe.owner(root + "/nodes/" + node.value());
+    }
+  }
+
+  /** The sessions that own {@code controller} and each {@code nodes/N}, by those paths. */
+  public Map<String, Long> sessions() throws StartException {
+    try (ZooKeeperProbe probe = ZooKeeperProbe.connect(connect())) {
+      List<String> paths = new ArrayList<>(List.of("controller"));
+      probe.children(root + "/nodes").forEach(node -> paths.add("nodes/" + node));
+      Map<String, Long> owners = new TreeMap<>();
+      paths.forEach(path -> probe.owner(root + "/" + path).ifPresent(id -> owners.put(path, id)));
+      return owners;
+    }
+  }
+
+  /**
+   * Waits until each server grants sessions; {@link #start(int)} returns before it has rejoined.
+   */
+  public void awaitServers() throws StartException {
+    for (ZooKeeperSpec server : servers) {
+      ZooKeeperProbe.connect(server.client().toString()).close();
     }
   }
 

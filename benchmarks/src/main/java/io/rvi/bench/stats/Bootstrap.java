@@ -87,16 +87,28 @@ public final class Bootstrap {
       throw new IllegalArgumentException("a bootstrap needs one fork or more");
     }
     SplittableRandom random = new SplittableRandom(seed);
+    return interval(pooledMean(forks), () -> drawMean(forks, random));
+  }
+
+  /** The ratio of two such means, each resampled on its own. */
+  public Interval ratioOfMeans(double[][] numerator, double[][] denominator) {
+    SplittableRandom random = new SplittableRandom(seed);
     return interval(
-        Arrays.stream(forks).flatMapToDouble(Arrays::stream).average().orElseThrow(),
-        () -> {
-          double sum = 0;
-          for (int i = 0; i < forks.length; i++) {
-            double[] fork = forks[random.nextInt(forks.length)];
-            sum += Arrays.stream(resample(fork, random)).average().orElseThrow();
-          }
-          return sum / forks.length;
-        });
+        pooledMean(numerator) / pooledMean(denominator),
+        () -> drawMean(numerator, random) / drawMean(denominator, random));
+  }
+
+  private static double pooledMean(double[][] forks) {
+    return Arrays.stream(forks).flatMapToDouble(Arrays::stream).average().orElseThrow();
+  }
+
+  private static double drawMean(double[][] forks, SplittableRandom random) {
+    double sum = 0;
+    for (int i = 0; i < forks.length; i++) {
+      double[] fork = forks[random.nextInt(forks.length)];
+      sum += Arrays.stream(resample(fork, random)).average().orElseThrow();
+    }
+    return sum / forks.length;
   }
 
   private Interval medianOf(Medians values, boolean drawsClusters) {

@@ -41,6 +41,8 @@ final class TrialsRunTest {
         .contains("memory-n3-none-1024,memory,3,1,2,1,1,1,1,2,2,2,true,1,1,0,0,");
     assertThat(bundle.read("derived/outages.csv"))
         .contains("memory-n3-none-1024,leader-kill,100,1");
+    assertThat(bundle.read("derived/outage-overheads.csv"))
+        .containsPattern("memory-n3-none-1024,leader-kill,.*,leader timeout,100");
     // No link carries a byte of the in-memory backend, so that no level can land.
     assertThat(bundle.read("derived/slow.csv"))
         .contains("memory-n3-none-1024,delay-1ms,DELAY,1,1,0,1,2,")

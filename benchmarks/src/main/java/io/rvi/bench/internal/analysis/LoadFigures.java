@@ -103,6 +103,11 @@ public record LoadFigures(long seed, boolean marksFigures) {
             interval.estimate(), unit, interval.low(), interval.high(), false, values.length, "");
   }
 
+  /** Whether trials that share clusters are enough for an interval. */
+  public static boolean hasInterval(int trials, int clusters) {
+    return trials >= TRIALS_FOR_INTERVAL && clusters >= CLUSTERS_FOR_INTERVAL;
+  }
+
   /**
    * The median of trials that share clusters, with an interval where there are enough of both.
    *
@@ -114,7 +119,7 @@ public record LoadFigures(long seed, boolean marksFigures) {
       return Figure.missing(unit, "not seen in any trial");
     }
     Interval interval = new Bootstrap(seed).medianOfTrials(clusters);
-    return trials < TRIALS_FOR_INTERVAL || clusters.length < CLUSTERS_FOR_INTERVAL
+    return !hasInterval(trials, clusters.length)
         ? Figure.of(interval.estimate(), unit, trials)
         : new Figure(interval.estimate(), unit, interval.low(), interval.high(), false, trials, "");
   }

@@ -145,10 +145,11 @@ final class OutageClaims {
         row.trials());
   }
 
-  private static String words(Interval ratio) {
+  private static String words(String statistic, Interval ratio) {
     return String.format(
         Locale.ROOT,
-        "ratio of medians %.2f, 95 %% %.2f to %.2f",
+        "ratio of %s %.2f, 95 %% %.2f to %.2f",
+        statistic,
         ratio.estimate(),
         ratio.low(),
         ratio.high());
@@ -164,14 +165,20 @@ final class OutageClaims {
     if (trials(inSync) < TRIALS_MIN || trials(majority) < TRIALS_MIN) {
       return Verdicts.notRun(id, claim, "fewer than " + TRIALS_MIN + " kills for each backend");
     }
-    Interval ratio = new Bootstrap(plan.seed()).ratioOfTrials(inSync, majority);
+    // The detectors are matched by their means, and their distributions differ in skew.
+    boolean byMeans = plan.rules() >= Overheads.RULES;
+    Bootstrap bootstrap = new Bootstrap(plan.seed());
+    Interval ratio =
+        byMeans
+            ? bootstrap.ratioOfMeans(inSync, majority)
+            : bootstrap.ratioOfTrials(inSync, majority);
     Claim bySize =
         new Claim(
             id,
             claim,
             Verdicts.within(ratio.low(), ratio.high(), 1, 3),
             "outage of the in-sync set 1 to 3 times that of the majority",
-            words(ratio),
+            words(byMeans ? "means" : "medians", ratio),
             trials(inSync) + trials(majority),
             DATA);
     Status longer = Verdicts.within(ratio.low(), ratio.high(), 1, Double.POSITIVE_INFINITY);
@@ -287,7 +294,12 @@ final class OutageClaims {
             ? Status.INCONCLUSIVE
             : ratio.low() > 1 ? Status.CONFIRMED : Status.REFUTED,
         "the outage is longer where the leader was the controller too",
-        words(ratio) + ", " + trials(both) + " kills with and " + trials(apart) + " without",
+        words("medians", ratio)
+            + ", "
+            + trials(both)
+            + " kills with and "
+            + trials(apart)
+            + " without",
         trials(both) + trials(apart),
         DATA);
   }

@@ -2,7 +2,6 @@ package io.rvi.bench.internal.experiments.outage;
 
 import io.rvi.api.LogClient;
 import io.rvi.api.NodeId;
-import io.rvi.api.TopicDescription;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellCluster;
 import io.rvi.bench.experiment.OutageEvent;
@@ -16,7 +15,6 @@ import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.LabException;
 import io.rvi.bench.lab.Wiring;
-import io.rvi.bench.lab.ZooKeeperEnsemble;
 import io.rvi.bench.lab.fault.Combined;
 import io.rvi.bench.lab.fault.FaultKind;
 import io.rvi.bench.lab.fault.FaultSpec;
@@ -32,20 +30,22 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Outages on one cluster under one open loop: event after event, each undone, and the cluster level
- * again, before the next. Every append is in a history that is judged at the end.
+ * Outages on one cluster under one open loop. Each event starts from a settled cluster, at a seeded
+ * random phase of its timers. Every append is in a history that is judged at the end.
  */
 public final class OutageCluster implements AutoCloseable {
   /** The topic under load. */
-  static final String TOPIC = "outage";
+  public static final String TOPIC = "outage";
 
   /** A load this long at most; a session ends before or is at fault. */
-  private static final Duration LOAD_MAX = Duration.ofMinutes(60);
+  public static final Duration LOAD_MAX = Duration.ofMinutes(60);
 
   /** What takes no leader away is watched for so many detection times. */
   private static final int DETECTIONS_WATCHED = 2;
@@ -53,20 +53,34 @@ public final class OutageCluster implements AutoCloseable {
   /** After writes have resumed: enough for the band to be seen to be met. */
   private static final long AFTER_MS = 450;
 
+  private static final Set<OutageEvent> KILL_ZOOKEEPER =
+      Set.of(
+          OutageEvent.ZOOKEEPER_SERVER_LOST,
+          OutageEvent.ZOOKEEPER_QUORUM_LOST,
+          OutageEvent.QUORUM_AND_FOLLOWER_LOST);
+
   private final LoadedCluster loaded;
   private final Cluster cluster;
   private final Cell cell;
   private final Duration resumeMax;
   private final Scene scene;
   private final Duration detection;
+  private final Timers timers;
+  private final Settling settling;
+  private final SplittableRandom phases;
 
-  private OutageCluster(LoadedCluster loaded, Cell cell, Duration resumeMax, long seed) {
+  private OutageCluster(
+      LoadedCluster loaded, LogClient client, Cell cell, Duration resumeMax, long seed) {
     this.loaded = loaded;
     this.cluster = loaded.cluster();
     this.cell = cell;
     this.resumeMax = resumeMax;
     this.detection = CellSettings.failureDetection(cell);
     this.scene = loaded.scene(seed);
+    this.timers = Timers.of(cell);
+    long quietNs = Math.max(timers.quiet().toNanos(), OutageTiming.BASE_NS);
+    this.settling = new Settling(loaded, client, Duration.ofNanos(quietNs));
+    this.phases = new SplittableRandom(seed).split();
   }
 
   /**
@@ -101,6 +115,7 @@ public final class OutageCluster implements AutoCloseable {
       LogClient client = cluster.connect("load", Map.of());
       return new OutageCluster(
           new LoadedCluster(cluster, client, cell, TOPIC, load, historyFile),
+          client,
           cell,
           resumeMax,
           seed);
@@ -114,36 +129,50 @@ public final class OutageCluster implements AutoCloseable {
    * Lets one event happen, measures it and undoes it.
    *
    * @return what it showed; void when it did not land or could not be done
-   * @throws TrialException when the cluster is not level before or afterwards, or writes do not go
-   *     on: no further trial would show anything
+   * @throws TrialException when the cluster does not settle or catch up, or writes do not go on: no
+   *     further trial would show anything
    * @throws StartException when a server does not start again
    */
   public OutageFinding.Trial trial(OutageEvent event)
       throws TrialException, StartException, InterruptedException {
-    loaded.awaitLevel("before " + event.label());
-    OpenLoop loop = loaded.loop();
-    long baseNs = loop.elapsedNs();
-    Thread.sleep(OutageTiming.BASE_NS / 1_000_000);
-    LoadedCluster.awaitAck(loop, baseNs, "no append was acknowledged before " + event.label());
-    boolean victimControlled = event.takesTheLeader() && leaderControls();
+    Settling.Settled settled = settling.await("before " + event.label());
+    Timers.Timer timer = timers.governing(event, settled.state().leaderControls());
+    OutageFinding.Setup setup =
+        new OutageFinding.Setup(settled.restarts(), awaitPhase(), timer.name(), timer.meanMs());
     if (event != OutageEvent.NONE) {
       loaded.faultBegins();
     }
     return event == OutageEvent.ROLLING_RESTART
-        ? rollingRestart(loop)
-        : single(event, loop, victimControlled);
+        ? rollingRestart(setup)
+        : single(event, settled.state(), setup);
   }
 
-  private OutageFinding.Trial single(OutageEvent event, OpenLoop loop, boolean victimControlled)
+  /**
+   * Waits for a seeded random time and returns it in nanoseconds. Recovery restarts the detectors'
+   * cycles, so after a fixed wait every fault would meet them at the same point.
+   */
+  public long awaitPhase() throws InterruptedException {
+    long phaseNs = phases.nextLong(timers.cycle().toNanos());
+    TimeUnit.NANOSECONDS.sleep(phaseNs);
+    return phaseNs;
+  }
+
+  /** The cluster and its load, for faults other than events. */
+  public LoadedCluster loaded() {
+    return loaded;
+  }
+
+  private OutageFinding.Trial single(
+      OutageEvent event, Settling.State before, OutageFinding.Setup setup)
       throws TrialException, StartException, InterruptedException {
-    long injectedNs = loop.elapsedNs();
-    try (Watched watched = watch(event, loop)) {
-      injectedNs = loop.elapsedNs();
+    OpenLoop loop = loaded.loop();
+    try (Watched watched = watch(event, before.epoch())) {
+      long injectedNs = loop.elapsedNs();
       Injected injected;
       try {
         injected = inject(event, scene);
       } catch (LabException e) {
-        return failed(event, injectedNs, loop, "could not be done: " + e.getMessage());
+        return failed(event, injectedNs, setup, "could not be done: " + e.getMessage());
       }
       long effectiveNs = loop.elapsedNs();
       boolean resumed = Waiting.until(() -> loop.committedSince(effectiveNs), resumeMax);
@@ -160,16 +189,20 @@ public final class OutageCluster implements AutoCloseable {
       Proof proof = injected.landed();
       long healedNs = loop.elapsedNs();
       injected.heal();
+      if (KILL_ZOOKEEPER.contains(event)) {
+        cluster.zooKeeper().orElseThrow().awaitServers();
+      }
       loaded.awaitLevel("after " + event.label());
       OutageFinding.Times times =
           watched.times(injectedNs, effectiveNs, healedNs, loop.elapsedNs());
-      return finding(event, injected.what(), proof, victimControlled, times, loop);
+      boolean victimControlled = event.takesTheLeader() && before.leaderControls();
+      return finding(event, injected.what(), proof, victimControlled, times, setup);
     }
   }
 
   private OutageFinding.Trial failed(
-      OutageEvent event, long injectedNs, OpenLoop loop, String reason) {
-    long nowNs = loop.elapsedNs();
+      OutageEvent event, long injectedNs, OutageFinding.Setup setup, String reason) {
+    long nowNs = loaded.loop().elapsedNs();
     return new OutageFinding.Trial(
         event,
         event.label(),
@@ -177,27 +210,30 @@ public final class OutageCluster implements AutoCloseable {
         reason,
         false,
         new OutageFinding.Times(injectedNs, nowNs, nowNs, nowNs, null, null, null),
-        null);
+        null,
+        setup);
   }
 
-  private static OutageFinding.Trial finding(
+  private OutageFinding.Trial finding(
       OutageEvent event,
       String what,
       Proof proof,
       boolean victimControlled,
       OutageFinding.Times times,
-      OpenLoop loop) {
-    OutageFinding.Gap gap = proof.landed() ? OutageTiming.of(loop.operations(), times) : null;
+      OutageFinding.Setup setup) {
+    OutageFinding.Gap gap =
+        proof.landed() ? OutageTiming.of(loaded.loop().operations(), times) : null;
     String reason =
         !proof.landed()
             ? "did not land"
             : gap == null ? "no append was acknowledged before it" : null;
     return new OutageFinding.Trial(
-        event, what, proof.evidence(), reason, victimControlled, times, gap);
+        event, what, proof.evidence(), reason, victimControlled, times, gap, setup);
   }
 
-  private OutageFinding.Trial rollingRestart(OpenLoop loop)
+  private OutageFinding.Trial rollingRestart(OutageFinding.Setup setup)
       throws TrialException, StartException, InterruptedException {
+    OpenLoop loop = loaded.loop();
     long injectedNs = loop.elapsedNs();
     List<String> evidence = new ArrayList<>();
     boolean landed = true;
@@ -221,28 +257,16 @@ public final class OutageCluster implements AutoCloseable {
         proof,
         false,
         times,
-        loop);
+        setup);
   }
 
-  private boolean leaderControls() throws StartException {
-    Optional<ZooKeeperEnsemble> ensemble = cluster.zooKeeper();
-    return ensemble.isPresent()
-        && cluster.leader(TOPIC, LoadedCluster.PARTITION).equals(ensemble.get().controller());
-  }
-
-  private Watched watch(OutageEvent event, OpenLoop loop) {
+  private Watched watch(OutageEvent event, long epoch) {
     // A frozen node answers a look only by its timeout, when writes have long resumed.
     boolean isSeen = event.takesTheLeader() && event != OutageEvent.LEADER_PAUSED;
     if (!isSeen || cell.replicas() < 2) {
       return new Watched(null);
     }
-    long epoch =
-        cluster
-            .describe(TOPIC)
-            .map(TopicDescription::partitions)
-            .map(partitions -> partitions.get(LoadedCluster.PARTITION).epoch())
-            .orElse(Long.MAX_VALUE);
-    return new Watched(new LeaderWatch(cluster, TOPIC, epoch, loop::elapsedNs));
+    return new Watched(new LeaderWatch(cluster, TOPIC, epoch, loaded.loop()::elapsedNs));
   }
 
   /**

@@ -58,7 +58,7 @@ public final class OutageExperiment implements Experiment {
           200,
           100,
           2_000,
-          "Append rate in the outage and slow experiments. It sets the resolution of"
+          "Append rate in the outage, detection and slow experiments. It sets the resolution of"
               + " outage times.");
 
   public static final Setting<List<String>> EVENTS =
@@ -89,8 +89,11 @@ public final class OutageExperiment implements Experiment {
   /** ZooKeeper servers beside the nodes: one for a cell, three for outages. */
   private static final int OUTAGE_ZOOKEEPERS = 3;
 
-  /** Settling, watching and settling again around one event. */
-  private static final double EVENT_S = 1.9;
+  /** Watching one event, and catching up after it. */
+  private static final double EVENT_S = 1.4;
+
+  /** Two ticks of quiet time, and reading the sessions before and after it. */
+  private static final double ZOOKEEPER_SETTLING_S = 0.4;
 
   /** Two ZooKeeper servers start and elect, and clients that back off find them. */
   private static final double ENSEMBLE_RESTART_S = 1.3;
@@ -201,6 +204,7 @@ public final class OutageExperiment implements Experiment {
     double seconds =
         Estimates.start(own.cell(), OUTAGE_ZOOKEEPERS)
             + Estimates.READ_BACK_S
+            + own.events().size() * settling(own.cell())
             + own.events().stream().mapToDouble(one -> event(plan.shape(), own.cell(), one)).sum();
     return Optional.of(
         new Task(own.events().size() + " events", seconds, trial -> run(trial, plan, own)));
@@ -213,6 +217,12 @@ public final class OutageExperiment implements Experiment {
     long voids = found.trials().stream().filter(one -> one.gap() == null).count();
     return LoadedCluster.progress(
         found.trials().size() + " events", voids, found.audit(), found.failure());
+  }
+
+  /** The quiet time and the mean random wait; a stored plan's backend may be absent. */
+  private static double settling(Cell cell) {
+    double detection = Estimates.seconds(CellSettings.failureDetection(cell));
+    return 1.5 * detection + (cell.declaration().zooKeeper() ? ZOOKEEPER_SETTLING_S : 0);
   }
 
   private static double event(Shape shape, Cell cell, OutageEvent event) {

@@ -69,6 +69,7 @@ record OutageAnswers(ReportData data, Outline outline) {
   void add() {
     Optional<OutageEvent> main = first(OF_REPLICAS);
     main.ifPresentOrElse(this::replicas, this::crashTrials);
+    main.ifPresent(this::overheads);
     if (medians(OutageEvent.FOLLOWER_KILL).isEmpty()) {
       outline.unmeasured(
           main.isEmpty() ? "Outages by kind of failure" : "Outage after a follower crash", RUN);
@@ -94,11 +95,10 @@ record OutageAnswers(ReportData data, Outline outline) {
 
   private Sentence finding(OutageEvent event) {
     Readings medians = medians(event);
-    String words = Character.toLowerCase(name(event).charAt(0)) + name(event).substring(1);
     Sentence finding =
-        medians.statement(
-            "After a " + words + " with " + medians.replicas() + ", the median gap in writes was",
-            TRIAL);
+        medians.statement(after(event, medians) + ", the median gap in writes was", TRIAL);
+    Readings timers = medians.with(OUTAGE, event.label() + ".timer").where(one -> one.value() > 0);
+    finding.append(timers.values().between("; the detection timer was set to ", ""));
     Readings usual = medians.where(this::isLikeControl);
     finding.say(
         usual.isEmpty() ? "" : "; " + usual.backends() + " had similar gaps without a failure");
@@ -107,6 +107,11 @@ record OutageAnswers(ReportData data, Outline outline) {
       finding.say("; on " + one.row().backend() + ", " + one.figure().note());
     }
     return finding;
+  }
+
+  private static String after(OutageEvent event, Readings readings) {
+    String words = Character.toLowerCase(name(event).charAt(0)) + name(event).substring(1);
+    return "After a " + words + " with " + readings.replicas();
   }
 
   private boolean isLikeControl(Reading gap) {
@@ -122,8 +127,10 @@ record OutageAnswers(ReportData data, Outline outline) {
         "Each trial records the longest gap between acknowledgements. Bars show the"
             + " median trial, and labels add the worst."
             + TIMER
-            + " Where intervals overlap, this run shows no clear difference. Trials share"
-            + " clusters, so one can affect the next.";
+            + " Where intervals overlap, this run shows no clear difference."
+            + (medians(main).with(OUTAGE, main.label() + ".mean").isEmpty()
+                ? " Trials share clusters, so one can affect the next."
+                : " Each trial starts from a settled cluster, at a random phase of its timers.");
     // A follower crash is where the protocols differ by design, so it takes precedence.
     Rank rank =
         main == OutageEvent.FOLLOWER_KILL || medians(OutageEvent.FOLLOWER_KILL).isEmpty()
@@ -134,6 +141,65 @@ record OutageAnswers(ReportData data, Outline outline) {
         QUESTION,
         chart(OUTAGE, "Write outage by event", main, OF_REPLICAS),
         Sentence.of(text));
+  }
+
+  /** Bundles under earlier rules have no timers, and so no such answer. */
+  private void overheads(OutageEvent main) {
+    Readings overheads = medians(main).with(OUTAGE, main.label() + ".overhead");
+    if (overheads.isEmpty()) {
+      return;
+    }
+    BarPlot plot = new BarPlot(data.backends(), AXIS);
+    for (OutageEvent event :
+        Stream.concat(OF_REPLICAS.stream(), Stream.of(OutageEvent.NONE)).toList()) {
+      for (Reading one : medians(main).with(OUTAGE, event.label() + ".overhead").all()) {
+        plot.add(splitBar(event, one));
+      }
+    }
+    Sentence finding =
+        overheads.statement(
+            after(main, overheads) + ", the mean outage exceeded the detection timer by", TRIAL);
+    String text =
+        "The timer is a setting: the mean time until the detector that writes wait for fires."
+            + " For a lost leader that is a session or election timeout. For a lost follower it is"
+            + " the lag limit of an in-sync set; a majority waits for none. The overhead is the"
+            + " measured rest: election, metadata writes, the client's retry and the usual gap"
+            + " between appends.";
+    Setup setup = new Setup(data);
+    String title = "Mean write outage: detection timer (dark) + overhead (light)";
+    outline.answer(
+        Rank.SUPPORTING,
+        "How much of an outage is the timer?",
+        setup.chart("outage-overhead", finding, title, plot, TRIAL, conditions(setup)),
+        Sentence.of(text));
+  }
+
+  private BarPlot.Bar splitBar(OutageEvent event, Reading overhead) {
+    Row row = overhead.row();
+    List<CitedFigure> figures =
+        data.book()
+            .find(
+                OUTAGE,
+                row,
+                event.label() + ".mean",
+                event.label() + ".timer",
+                event.label() + ".overhead");
+    String rest = Plot.label(overhead.figure());
+    String text =
+        Plot.label(figures.get(1))
+            + (rest.startsWith("-") ? " - " + rest.substring(1) : " + " + rest);
+    return new BarPlot.Bar(
+        name(event),
+        row.backend(),
+        Setup.join(row.backend(), data.minIsr(row)),
+        Figures.value(figures.get(0)),
+        text,
+        figures,
+        Figures.value(figures.get(1)));
+  }
+
+  private static String conditions(Setup setup) {
+    return Setup.join(setup.rate("outageRatePerSecond"), setup.detection(), "cold JVMs");
   }
 
   private void zooKeeper(OutageEvent main) {
@@ -162,19 +228,19 @@ record OutageAnswers(ReportData data, Outline outline) {
         List<CitedFigure> figures = Stream.concat(Stream.of(one.figure()), worst.stream()).toList();
         plot.add(
             new BarPlot.Bar(
-                name(event), one.row().backend(), one.row().backend(), one.value(), text, figures));
+                name(event),
+                one.row().backend(),
+                Setup.join(one.row().backend(), data.minIsr(one.row())),
+                one.value(),
+                text,
+                figures));
       }
     }
     Setup setup = new Setup(data);
     String bound =
         plot.figures().stream().anyMatch(CitedFigure::atLeast) ? "; ≥ means not resumed" : "";
     return setup.chart(
-        id,
-        finding(main),
-        title + " (median" + bound + ")",
-        plot,
-        TRIAL,
-        Setup.join(setup.rate("outageRatePerSecond"), setup.detection(), "cold JVMs"));
+        id, finding(main), title + " (median" + bound + ")", plot, TRIAL, conditions(setup));
   }
 
   /** Without outage trials, the leader kills of the crash trials give a first impression. */

@@ -3,11 +3,14 @@ package io.rvi.bench.internal.experiments.outage.report;
 import static io.rvi.bench.internal.report.Figures.ms;
 
 import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.experiment.OutageEvent;
 import io.rvi.bench.experiment.OutageFinding;
 import io.rvi.bench.experiment.OutageFinding.Gap;
+import io.rvi.bench.experiment.OutageFinding.Setup;
 import io.rvi.bench.experiment.OutageFinding.Trial;
 import io.rvi.bench.experiment.OutageTable.Row;
 import io.rvi.bench.internal.csv.Csv;
+import io.rvi.bench.internal.experiments.outage.Overheads;
 import io.rvi.bench.internal.raw.RawCheck;
 import io.rvi.bench.internal.report.Columns;
 import io.rvi.bench.internal.report.Figures;
@@ -56,6 +59,32 @@ public final class OutageColumns {
     return c;
   }
 
+  /** One row per cell and class of events, with the mean outage and its two parts. */
+  static Columns<Overheads.Row> overheads() {
+    Columns<Overheads.Row> c = new Columns<>(row -> prefix(row.cell(), row.event()));
+    c.show("cell", Overheads.Row::cell).csv("cell");
+    c.show("event", row -> row.event().label()).csv("event");
+    addMean(c, "mean", Overheads.Row::mean);
+    c.csv("at_least", row -> row.mean().atLeast());
+    c.show("waits for", Overheads.Row::timerName).csv("timer").dropOrder(1);
+    c.show("timer", Overheads.Row::timer).csv("timer_ms").cite("timer");
+    addMean(c, "overhead", Overheads.Row::overhead);
+    return c;
+  }
+
+  private static void addMean(
+      Columns<Overheads.Row> c, String name, Function<Overheads.Row, Figure> mean) {
+    c.show(name + " (95 %)", mean::apply)
+        .csv(name + "_ms")
+        .cite(name)
+        .text(
+            row ->
+                Figures.withInterval(
+                    Figures.cite(prefix(row.cell(), row.event()) + name, mean.apply(row))));
+    c.csv(name + "_low", row -> mean.apply(row).low());
+    c.csv(name + "_high", row -> mean.apply(row).high());
+  }
+
   /** A phase of a failover, which only events that remove the leader have. */
   private static void addPhase(Columns<Row> c, String name, Function<Row, Figure> time) {
     c.show("to " + name, time::apply)
@@ -68,7 +97,11 @@ public final class OutageColumns {
   }
 
   private static String prefix(Row row) {
-    return "outage/" + row.cell() + "/" + row.event().label() + ".";
+    return prefix(row.cell(), row.event());
+  }
+
+  private static String prefix(String cell, OutageEvent event) {
+    return "outage/" + cell + "/" + event.label() + ".";
   }
 
   /** What a class of events has no figure of is no gap in the measurement. */
@@ -77,30 +110,37 @@ public final class OutageColumns {
   }
 
   /** One row per event. */
-  static String trialsCsv(List<OutageFinding> clusters) {
-    return new Csv<TrialRow<OutageFinding, Trial>>()
-        .column("cell", row -> row.cluster().cell())
-        .column("fork", row -> row.cluster().fork())
-        .column("trial", TrialRow::number)
-        .column("event", row -> row.trial().event().label())
-        .column("seed", row -> row.cluster().seed())
-        .column("what", row -> row.trial().what())
-        .column("proof", row -> row.trial().proof())
-        .column("void", row -> row.trial().voidBecause())
-        .column("victim_controlled", row -> row.trial().victimControlled())
-        .column("injected_ms", row -> ms(row.trial().times().injectedNs()))
-        .column("resumed", ofGap(Gap::ended))
-        .column("outage_ms", ofGap(gap -> ms(gap.lengthNs())))
-        .column("back_ms", ofGap(gap -> ms(gap.backNs())))
-        .column("epoch_ms", row -> msAfter(row.trial(), row.trial().times().epochSeenNs()))
-        .column("leader_ms", row -> msAfter(row.trial(), row.trial().times().leaderSeenNs()))
-        .column(
-            "ack_ms",
-            row -> ofGap(gap -> gap.ended() ? msAfter(row.trial(), gap.toNs()) : null).of(row))
-        .column("look_every_max_ms", row -> ms(row.trial().times().lookEveryMaxNs()))
-        .column("heal_gap_ms", ofGap(gap -> ms(gap.healGapNs())))
-        .column("raw", row -> raw(row.cluster()) + "outage.csv.gz")
-        .text(TrialRow.of(clusters, OutageFinding::trials));
+  static String trialsCsv(List<OutageFinding> clusters, int rules) {
+    Csv<TrialRow<OutageFinding, Trial>> csv =
+        new Csv<TrialRow<OutageFinding, Trial>>()
+            .column("cell", row -> row.cluster().cell())
+            .column("fork", row -> row.cluster().fork())
+            .column("trial", TrialRow::number)
+            .column("event", row -> row.trial().event().label())
+            .column("seed", row -> row.cluster().seed())
+            .column("what", row -> row.trial().what())
+            .column("proof", row -> row.trial().proof())
+            .column("void", row -> row.trial().voidBecause())
+            .column("victim_controlled", row -> row.trial().victimControlled())
+            .column("injected_ms", row -> ms(row.trial().times().injectedNs()))
+            .column("resumed", ofGap(Gap::ended))
+            .column("outage_ms", ofGap(gap -> ms(gap.lengthNs())))
+            .column("back_ms", ofGap(gap -> ms(gap.backNs())))
+            .column("epoch_ms", row -> msAfter(row.trial(), row.trial().times().epochSeenNs()))
+            .column("leader_ms", row -> msAfter(row.trial(), row.trial().times().leaderSeenNs()))
+            .column(
+                "ack_ms",
+                row -> ofGap(gap -> gap.ended() ? msAfter(row.trial(), gap.toNs()) : null).of(row))
+            .column("look_every_max_ms", row -> ms(row.trial().times().lookEveryMaxNs()))
+            .column("heal_gap_ms", ofGap(gap -> ms(gap.healGapNs())))
+            .column("raw", row -> raw(row.cluster()) + "outage.csv.gz");
+    if (rules >= Overheads.RULES) {
+      csv.column("settle_restarts", ofSetup(Setup::restarts))
+          .column("phase_ms", ofSetup(setup -> ms(setup.phaseNs())))
+          .column("timer", ofSetup(Setup::timer))
+          .column("timer_ms", ofSetup(Setup::timerMs));
+    }
+    return csv.text(TrialRow.of(clusters, OutageFinding::trials));
   }
 
   static String raw(OutageFinding cluster) {
@@ -109,6 +149,10 @@ public final class OutageColumns {
 
   private static Csv.Field<TrialRow<OutageFinding, Trial>> ofGap(Csv.Field<Gap> field) {
     return row -> row.trial().gap() == null ? null : field.of(row.trial().gap());
+  }
+
+  private static Csv.Field<TrialRow<OutageFinding, Trial>> ofSetup(Csv.Field<Setup> field) {
+    return row -> row.trial().setup() == null ? null : field.of(row.trial().setup());
   }
 
   private static @Nullable Double msAfter(Trial trial, @Nullable Long timeNs) {

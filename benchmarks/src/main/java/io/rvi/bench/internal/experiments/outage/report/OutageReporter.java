@@ -7,6 +7,7 @@ import io.rvi.bench.experiment.Tables;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.document.Section;
 import io.rvi.bench.internal.experiments.outage.OutageTables;
+import io.rvi.bench.internal.experiments.outage.Overheads;
 import io.rvi.bench.internal.raw.OperationTimes;
 import io.rvi.bench.internal.raw.RawCheck;
 import io.rvi.bench.internal.report.Columns;
@@ -22,6 +23,7 @@ import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -41,13 +43,28 @@ public final class OutageReporter implements ExperimentReport {
               + " epoch, until a replica knew of a newer epoch; to leader, until that epoch"
               + " had a leader; to ack, until the next acknowledgement.");
 
+  private static final String OVERHEADS = "outage-overheads.csv";
+
+  private static final List<String> OVERHEADS_LEGEND =
+      List.of(
+          "timer: the mean time until the detector that writes wait for fires, computed from the"
+              + " settings in effect. overhead: the mean outage minus the timer. It includes the"
+              + " gap that the event none shows. A leader's detector fires after a random time,"
+              + " so a few trials can give a negative overhead.");
+
+  private static List<Overheads.Row> overheads(RunData run) {
+    return run.derived(Overheads.class, Overheads::of).rows();
+  }
+
   private static List<OutageTable.Row> rows(RunData run) {
     return run.derived(OutageTable.class, OutageTables::of).rows();
   }
 
   @Override
   public List<CitedFigure> headlineFigures(RunData run) {
-    return OutageColumns.events().figures(rows(run));
+    List<CitedFigure> figures = new ArrayList<>(OutageColumns.events().figures(rows(run)));
+    figures.addAll(OutageColumns.overheads().figures(overheads(run)));
+    return figures;
   }
 
   @Override
@@ -70,11 +87,16 @@ public final class OutageReporter implements ExperimentReport {
 
   @Override
   public Map<String, String> files(RunData run) {
-    return run.findings().outages().isEmpty()
-        ? Map.of()
-        : Map.of(
-            DerivedTables.OUTAGES, OutageColumns.events().csvText(rows(run)),
-            DerivedTables.OUTAGE_TRIALS, OutageColumns.trialsCsv(run.findings().outages()));
+    Map<String, String> files = new HashMap<>();
+    List<OutageFinding> clusters = run.findings().outages();
+    if (!clusters.isEmpty()) {
+      files.put(DerivedTables.OUTAGES, OutageColumns.events().csvText(rows(run)));
+      files.put(DerivedTables.OUTAGE_TRIALS, OutageColumns.trialsCsv(clusters, run.plan().rules()));
+    }
+    if (!overheads(run).isEmpty()) {
+      files.put(OVERHEADS, OutageColumns.overheads().csvText(overheads(run)));
+    }
+    return files;
   }
 
   @Override
@@ -88,9 +110,17 @@ public final class OutageReporter implements ExperimentReport {
       }
     }
     notes.addAll(LEGEND);
-    return run.findings().outages().isEmpty()
-        ? List.of()
-        : List.of(OutageColumns.events().section("Outages", finding(rows(run)), rows(run), notes));
+    List<Section> sections = new ArrayList<>();
+    if (!run.findings().outages().isEmpty()) {
+      sections.add(OutageColumns.events().section("Outages", finding(rows(run)), rows(run), notes));
+    }
+    if (!overheads(run).isEmpty()) {
+      String caption = "Each mean outage is a detection timer plus an overhead";
+      sections.add(
+          OutageColumns.overheads()
+              .section("Detection timer and overhead", caption, overheads(run), OVERHEADS_LEGEND));
+    }
+    return sections;
   }
 
   private static String finding(List<OutageTable.Row> rows) {
@@ -141,14 +171,17 @@ public final class OutageReporter implements ExperimentReport {
       if (cluster.audit() != null) {
         String raw = OutageColumns.raw(cluster);
         check.audit(raw + "outage.history", cluster.audit());
-        check.file(raw + "outage.csv.gz", file -> checkGaps(OperationTimes.acksNs(file), cluster));
+        check.file(
+            raw + "outage.csv.gz",
+            file -> checkGaps(OperationTimes.acksNs(file), cluster.trials()));
       }
     }
   }
 
-  private static List<String> checkGaps(long[] acksNs, OutageFinding cluster) {
+  /** Complains of each trial whose outage does not follow from the acknowledgements. */
+  public static List<String> checkGaps(long[] acksNs, List<OutageFinding.Trial> trials) {
     List<String> complaints = new ArrayList<>();
-    for (OutageFinding.Trial trial : cluster.trials()) {
+    for (OutageFinding.Trial trial : trials) {
       if (trial.gap() != null) {
         long stored = trial.gap().lengthNs();
         long again = longestGapNs(acksNs, trial.times().injectedNs(), trial.times().healedNs());
@@ -164,7 +197,7 @@ public final class OutageReporter implements ExperimentReport {
    * The longest time between two acknowledgements, from the last one before an event on; a pause
    * that lasts to the end counts as far as it was seen, if it is the longest.
    */
-  private static long longestGapNs(long[] acksNs, long eventNs, long untilNs) {
+  public static long longestGapNs(long[] acksNs, long eventNs, long untilNs) {
     long[] seen = Arrays.stream(acksNs).filter(ack -> ack <= untilNs).toArray();
     int first = (int) Arrays.stream(seen).filter(ack -> ack <= eventNs).count() - 1;
     long longest = untilNs - seen[seen.length - 1];

@@ -1,0 +1,94 @@
+package io.rvi.bench.internal.experiments.outage;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.CellCluster;
+import io.rvi.bench.experiment.OutageEvent;
+import io.rvi.bench.internal.trial.CellSettings;
+import io.rvi.bench.lab.ClusterSpec;
+import io.rvi.bench.lab.Lab;
+import io.rvi.bench.model.Detection;
+import io.rvi.spi.LogBackend;
+import io.rvi.spi.ParityItem;
+import io.rvi.spi.SettingType;
+import io.rvi.spi.Settings;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The failure detectors of a cell's cluster, from the settings in effect.
+ *
+ * @param leader detects a dead leader
+ * @param follower ends the wait for a dead follower
+ * @param cycle a whole number of the detectors' periods, so that a wait drawn uniformly from it
+ *     meets every phase equally often
+ * @param quiet by when a detector that was already running has fired
+ */
+public record Timers(Timer leader, Timer follower, Duration cycle, Duration quiet) {
+  private static final Timer NONE = new Timer("none", 0.0);
+  private static final Timer UNKNOWN = new Timer("unknown", null);
+
+  private static final int SIMULATED_CRASHES = 10_000;
+
+  /** A detector, and the mean time from a crash until it fires; null if that is unknown. */
+  public record Timer(String name, @Nullable Double meanMs) {}
+
+  /** Loads the cell's backend, so trials store what they need of the result. */
+  public static Timers of(Cell cell) {
+    ClusterSpec spec = CellCluster.spec(cell);
+    LogBackend backend = Lab.backend(cell.backend());
+    Settings settings = Settings.resolve(backend.settings(), spec.settings());
+    Map<String, String> derived = backend.derivedSettings(settings, cell.replicas());
+    String stated =
+        backend.effective(settings, cell.replicas()).getOrDefault(ParityItem.FAILURE_DETECTION, "");
+    // A backend states its mean first, unless its timeouts do not give a simple one.
+    Double meanMs = millis(stated.split(" ", 2)[0]).or(() -> ratis(derived, cell)).orElse(null);
+    Optional<Double> sessionMs = millis(derived.get("zookeeper.session.timeout"));
+    Timer leader = new Timer(sessionMs.isPresent() ? "session expiry" : "leader timeout", meanMs);
+    Timer follower =
+        switch (cell.declaration().protocol()) {
+          case MAJORITY -> NONE;
+          case IN_SYNC_SET ->
+              new Timer("lag limit", millis(derived.get("replica.lag.time.max")).orElse(meanMs));
+          case UNDECLARED -> UNKNOWN;
+        };
+    // A ZooKeeper client pings three times per session timeout.
+    long cycleMs =
+        Math.round(
+            sessionMs.orElse(
+                meanMs == null ? (double) CellSettings.failureDetection(cell).toMillis() : meanMs));
+    // Expiry is rounded up to a tick, and followers relay pings to their leader within another.
+    long ticksMs = sessionMs.isPresent() ? 2L * spec.services().tickMs() : 0;
+    return new Timers(
+        leader, follower, Duration.ofMillis(cycleMs), Duration.ofMillis(cycleMs + ticksMs));
+  }
+
+  /** The timer that writes wait for after an event. */
+  Timer governing(OutageEvent event, boolean leaderControls) {
+    return switch (event) {
+      case LEADER_KILL, LEADER_ISOLATED, LEADER_CUT_OFF, LEADER_PAUSED -> leader;
+      case FOLLOWER_KILL, QUORUM_AND_FOLLOWER_LOST -> follower;
+      case CONTROLLER_KILL -> leaderControls ? leader : follower;
+      case NONE, LEADER_STOP, ROLLING_RESTART, ZOOKEEPER_SERVER_LOST, ZOOKEEPER_QUORUM_LOST -> NONE;
+    };
+  }
+
+  private static Optional<Double> ratis(Map<String, String> derived, Cell cell) {
+    Optional<Double> min = millis(derived.get("raft.server.rpc.timeout.min"));
+    Optional<Double> max = millis(derived.get("raft.server.rpc.timeout.max"));
+    if (min.isEmpty() || max.isEmpty() || cell.replicas() < 2) {
+      return Optional.empty();
+    }
+    Detection.RatisLoop loop = new Detection.RatisLoop(min.get(), max.get(), cell.replicas(), 0);
+    return Optional.of(Math.rint(Detection.ofRatisLoop(loop, SIMULATED_CRASHES, 1).meanMs()));
+  }
+
+  private static Optional<Double> millis(@Nullable String text) {
+    try {
+      return Optional.ofNullable(text).map(one -> SettingType.DURATION.parse(one).toNanos() / 1e6);
+    } catch (IllegalArgumentException notADuration) {
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,62 @@
+package io.rvi.bench.internal.experiments.outage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rvi.api.Flush;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.OutageEvent;
+import io.rvi.bench.lab.Topology;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The timers that the real backends derive from their settings. */
+final class TimersTest {
+  private static Timers timers(String backend, Map<String, String> settings) {
+    return Timers.of(new Cell(backend, 3, Flush.NONE, 128, Topology.PROCESSES, settings, false));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "isr, failureDetection, 600ms, LEADER_KILL, true, session expiry, 600",
+    "isr, failureDetection, 600ms, FOLLOWER_KILL, true, lag limit, 660",
+    "isr, failureDetection, 600ms, CONTROLLER_KILL, true, session expiry, 600",
+    "isr, failureDetection, 600ms, CONTROLLER_KILL, false, lag limit, 660",
+    "isr, failureDetection, 600ms, LEADER_STOP, false, none, 0",
+    "isr, replica.lag.time.max, 30s, FOLLOWER_KILL, false, lag limit, 30000",
+    "isr, replica.lag.time.max, 300ms, LEADER_PAUSED, false, session expiry, 600",
+    "isr, zookeeper.session.timeout, 18s, LEADER_ISOLATED, false, session expiry, 15050",
+    "raft, failureDetection, 2s, LEADER_KILL, false, leader timeout, 2000",
+    "raft, failureDetection, 2s, FOLLOWER_KILL, false, none, 0"
+  })
+  void shouldNameTheTimerInEffectForAnEvent(
+      String backend,
+      String key,
+      String value,
+      OutageEvent event,
+      boolean leaderControls,
+      String name,
+      double meanMs) {
+    assertThat(timers(backend, Map.of(key, value)).governing(event, leaderControls))
+        .isEqualTo(new Timers.Timer(name, meanMs));
+  }
+
+  @Test
+  void shouldSimulateElectionTimeoutsThatTheBackendStatesNoMeanFor() {
+    Map<String, String> settings =
+        Map.of("raft.server.rpc.timeout.min", "1s", "raft.server.rpc.timeout.max", "1100ms");
+
+    // The first of two followers finishes its current sleep, and then sleeps once more.
+    assertThat(timers("raft", settings).leader().meanMs()).isBetween(1_350.0, 1_450.0);
+  }
+
+  @Test
+  void shouldSpanWholePingPeriodsAndOutlastASession() {
+    Timers timers = timers("isr", Map.of());
+
+    assertThat(timers.cycle()).isEqualTo(Duration.ofMillis(660));
+    assertThat(timers.quiet()).isEqualTo(Duration.ofMillis(860));
+  }
+}
