@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.rvi.bench.docs.DocumentedCommand;
+import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.lab.Lab;
 import java.io.ByteArrayOutputStream;
@@ -80,7 +81,8 @@ final class DocumentedUsageTest {
             .toArray(String[]::new));
     for (CommandSpec mixin : subcommand.getCommandSpec().mixins().values()) {
       if (mixin.userObject() instanceof ConfigOptions options) {
-        assertThat(PlanDraft.plan(options.read(context)).plan().steps()).isNotEmpty();
+        Plan plan = PlanDraft.plan(options.read(context)).plan();
+        assertThat(plan.steps().size() + plan.extras().size()).isPositive();
       }
     }
   }

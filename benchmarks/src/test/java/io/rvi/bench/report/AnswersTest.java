@@ -130,6 +130,41 @@ final class AnswersTest {
   }
 
   @Test
+  void shouldShowTheDetectionTimerApartFromTheOverhead() {
+    String kill = "outage/" + ISR + "follower-kill.";
+    ReportData data =
+        data(
+            figure(kill + "p50", 685),
+            figure(kill + "mean", 690),
+            figure(kill + "timer", 660),
+            figure(kill + "overhead", 30));
+
+    assertThat(findings(data))
+        .contains("685 ms for isr; the detection timer was set to 660 ms for isr")
+        .contains("exceeded the detection timer by 30 ms for isr");
+    assertThat(Samples.svg(data, "outage-overhead")).contains(">660 + 30</text>");
+  }
+
+  @Test
+  void shouldShowFalseAlarmsBesideTheOutageOfEachDetectionTime() {
+    ReportData data =
+        data(
+            figure("detection/" + ISR + "200ms.leader.false-alarms", 80),
+            figure("detection/" + ISR + "200ms.leader.outage", 310),
+            figure("detection/" + ISR + "600ms.leader.false-alarms", 0),
+            figure("detection/" + ISR + "600ms.leader.outage", 720),
+            figure("detection/" + ISR + "shortest-without-alarm", 600),
+            figure("detection/" + RAFT + "200ms.leader.false-alarms", 90),
+            figure("detection/" + RAFT + "600ms.leader.false-alarms", 10));
+
+    assertThat(findings(data))
+        .contains("or eviction was 600 ms for isr; raft had some even at the longest")
+        .contains("was 310 ms for isr; at 600 ms it was 720 ms for isr");
+    assertThat(Samples.svg(data, "detection-outage"))
+        .contains("310 (alarms 80 %)", "720 (alarms 0 %)");
+  }
+
+  @Test
   void shouldSayInAWordWhatMarksOfLoadsRestrict() {
     List<String> marks =
         List.of(

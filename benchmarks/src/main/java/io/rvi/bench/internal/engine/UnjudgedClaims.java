@@ -58,12 +58,7 @@ final class UnjudgedClaims {
           Verdicts.notRun(
               "C32",
               "a closed loop hides stalls that an open loop shows",
-              "no run applies both loops to one stall; docs/methodology.md has a simulated example"),
-          Verdicts.notRun(
-              "C39",
-              "a shorter lag limit shortens stalls but makes ISR membership flap",
-              "no run compares lag limits; experiment=slow with backend=isr, slowPause and"
-                  + " isr.replica.lag.time.max measures one"));
+              "no run applies both loops to one stall; docs/methodology.md has a simulated example"));
 
   private UnjudgedClaims() {}
 }
