@@ -22,7 +22,10 @@ record ComparisonText(Bundle a, Bundle b, BundleComparison comparison) {
 
   private static final int CONDITIONS_MAX = 5;
 
-  /** The conditions most likely to explain a change, which are listed first. */
+  /** Result ids do not show the workload, so these differences come first and are never cut. */
+  private static final Pattern WORKLOAD = Pattern.compile("(partitions|producers|consumers): .*");
+
+  /** The other conditions most likely to explain a change, which come next. */
   private static final Pattern MAIN_CONDITION =
       Pattern.compile(
           "(ratePerSecond|outageRatePerSecond|failureDetection|linkDelay|topology|warmupMax"
@@ -69,7 +72,9 @@ record ComparisonText(Bundle a, Bundle b, BundleComparison comparison) {
       lines.add("Conditions that differ and may affect the ratios" + part + ":");
     }
     comparison.differences().stream()
-        .sorted(Comparator.comparing(line -> !MAIN_CONDITION.matcher(line).matches()))
+        .sorted(
+            Comparator.comparing((String line) -> !WORKLOAD.matcher(line).matches())
+                .thenComparing(line -> !MAIN_CONDITION.matcher(line).matches()))
         .limit(conditionsMax)
         .forEach(line -> lines.add("  " + line));
     return lines;

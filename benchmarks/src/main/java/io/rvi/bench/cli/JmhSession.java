@@ -1,6 +1,7 @@
 package io.rvi.bench.cli;
 
 import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Workload.Layout;
 import io.rvi.bench.jmh.JmhCell;
 import io.rvi.bench.result.BundleWriter;
 import java.io.IOException;
@@ -34,12 +35,12 @@ final class JmhSession {
    *
    * @throws CliException when a benchmark failed: the figures are not all there
    */
-  void run(List<Cell> cells, RunProgress progress) throws IOException {
+  void run(List<Cell> cells, Layout layout, RunProgress progress) throws IOException {
     for (Cell cell : cells) {
       String place = String.format(Locale.ROOT, "%s/f%02d/", cell.name(), 0);
       Path log = writer.raw(place + "jmh.log");
       try {
-        String score = jmh.run(cell, writer.raw(place + "jmh.json"), log);
+        String score = jmh.run(cell, layout, writer.raw(place + "jmh.json"), log);
         progress.say("[jmh] " + cell.name() + ": append, closed loop, " + score);
       } catch (RunnerException e) {
         throw new CliException(

@@ -5,6 +5,7 @@ import io.rvi.bench.config.ParitySheet;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.analysis.Layouts;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.document.TextRenderer;
 import io.rvi.bench.internal.engine.PlanDraft;
@@ -142,7 +143,7 @@ final class RunSession {
         shareClasses(lab, progress);
         findings = runner.run(plan, progress);
         new JmhSession(writer, config.work(), JMH_FORKS, plan.shape().warmUpLimits().max())
-            .run(planned.jmhCells(), progress);
+            .run(planned.jmhCells(), Layouts.of(plan.shape()), progress);
         runExtras(plan, runner, progress);
       } catch (UncheckedIOException e) {
         throw new BundleException(

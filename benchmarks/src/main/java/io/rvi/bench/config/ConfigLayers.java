@@ -2,6 +2,7 @@ package io.rvi.bench.config;
 
 import io.rvi.bench.config.Origin.Kind;
 import io.rvi.bench.internal.backend.BackendPath;
+import io.rvi.bench.internal.engine.WorkloadKeys;
 import io.rvi.bench.internal.input.GivenValues;
 import io.rvi.bench.internal.input.GivenValues.Sourced;
 import io.rvi.bench.internal.input.Input;
@@ -16,6 +17,7 @@ import io.rvi.spi.SettingType;
 import io.rvi.spi.Settings;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -37,16 +39,28 @@ final class ConfigLayers {
   private final KeyNames names = new KeyNames().add("", RunKeys.all()).add("", COMMON);
   private final Set<String> backends = new TreeSet<>();
   private final Map<String, Sourced> given = new LinkedHashMap<>();
+  private final List<String> workloadNotes = new ArrayList<>();
   private final String home;
 
-  /** Reports unknown keys and invalid values to {@code problems}, and leaves them out. */
+  /**
+   * Reports unknown keys and invalid values to {@code problems}, and leaves them out.
+   *
+   * @param overridden keys that JMH parameters override, which a workload file must not set
+   */
   ConfigLayers(
       Collection<LogBackend> builtIn,
       ConfigSources sources,
       @Nullable ConfigFile file,
+      Set<Setting<?>> overridden,
       Problems problems) {
     home = UserPaths.home(sources.environment());
     List<Input> inputs = inputs(sources, file, problems);
+    if (file != null && inputs.stream().anyMatch(WorkloadFile::isField)) {
+      throw new ConfigException(
+          "file "
+              + file.path()
+              + ": is an OpenMessaging Benchmark workload; name it with the key workload, not with -c");
+    }
     loadBackends(inputs, problems);
     for (LogBackend backend : BackendPath.addTo(builtIn)) {
       backends.add(backend.name());
@@ -60,12 +74,43 @@ final class ConfigLayers {
     given.putAll(new GivenValues(names, inputs, problems, KEY_ADVICE).values());
     Preset preset = value(RunKeys.PRESET);
     Map<String, String> presets = new TreeMap<>(preset.texts());
-    if (isUsers(RunKeys.WARMUP)) {
-      // The user's warm-up length wins over the preset's automatic warm-up.
-      presets.remove(RunKeys.WARMUP_MAX.key());
-    }
     Origin origin = new Origin(Kind.PRESET, preset.label());
     presets.forEach((key, text) -> given.putIfAbsent(key, new Sourced(text, origin)));
+    loadWorkload(overridden, problems);
+    if (isUsers(RunKeys.WARMUP) && !isUsers(RunKeys.WARMUP_MAX)) {
+      // The user's warm-up length wins over the preset's automatic warm-up.
+      given.remove(RunKeys.WARMUP_MAX.key());
+    }
+  }
+
+  /** Lays the workload file, if there is one, over the preset and under the user's keys. */
+  private void loadWorkload(Set<Setting<?>> overridden, Problems problems) {
+    String path = value(WorkloadKeys.FILE);
+    if (path.equalsIgnoreCase(WorkloadKeys.NO_FILE)) {
+      return;
+    }
+    // JMH checks its own partition counts against the consumers.
+    int partitions =
+        overridden.contains(WorkloadKeys.PARTITIONS)
+            ? Integer.MAX_VALUE
+            : value(WorkloadKeys.PARTITIONS);
+    try {
+      WorkloadFile workload =
+          new WorkloadFile(
+              ConfigFile.read(Path.of(expand(path))),
+              key -> isUsers(key) || overridden.contains(key),
+              partitions,
+              problems);
+      given.putAll(workload.values());
+      workloadNotes.addAll(workload.notes());
+    } catch (ConfigException e) {
+      e.problems().forEach(problem -> problems.add(at(WorkloadKeys.FILE.key()) + problem));
+    }
+  }
+
+  /** The fields of the workload file that do not take effect as written. */
+  List<String> workloadNotes() {
+    return workloadNotes;
   }
 
   private static List<Setting<?>> withoutFlush(List<Setting<?>> settings) {

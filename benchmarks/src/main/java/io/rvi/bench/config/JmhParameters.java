@@ -1,9 +1,11 @@
 package io.rvi.bench.config;
 
+import io.rvi.bench.internal.engine.WorkloadKeys;
 import io.rvi.bench.internal.input.Problems;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingType;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -13,12 +15,24 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Translates the configuration keys that describe a cluster into JMH parameters. A key that the
  * user did not set leaves the benchmark's default alone, and an explicit {@code -p} wins.
  */
 public final class JmhParameters {
+  /** The parameters that stand for the keys of a workload file. */
+  private static final Map<String, Setting<?>> WORKLOAD =
+      Map.of(
+          "partitions", WorkloadKeys.PARTITIONS,
+          "producers", WorkloadKeys.PRODUCERS,
+          "consumers", WorkloadKeys.CONSUMERS,
+          "recordBytes", RunKeys.RECORD_BYTES,
+          "ratePerSecond", RunKeys.RATE_PER_SECOND,
+          "seconds", RunKeys.DURATION,
+          "warmUpSeconds", RunKeys.WARMUP);
+
   private final ConfigLayers layers;
   private final Function<String, Collection<String>> explicit;
   private final Map<String, List<String>> values = new TreeMap<>();
@@ -35,7 +49,14 @@ public final class JmhParameters {
       ConfigSources sources,
       Function<String, Collection<String>> explicit) {
     Problems problems = new Problems();
-    this.layers = new ConfigLayers(backends, sources, sources.readFile(), problems);
+    Set<Setting<?>> overridden = new HashSet<>();
+    WORKLOAD.forEach(
+        (parameter, key) -> {
+          if (!explicit.apply(parameter).isEmpty()) {
+            overridden.add(key);
+          }
+        });
+    this.layers = new ConfigLayers(backends, sources, sources.readFile(), overridden, problems);
     if (explicit.apply("backend").isEmpty()) {
       layers.checkBackends(problems);
     }
@@ -48,6 +69,7 @@ public final class JmhParameters {
     map("recordBytes", RunKeys.RECORD_BYTES, bytes -> texts(List.of(bytes)));
     map("topology", RunKeys.TOPOLOGY, topology -> texts(List.of(topology)));
     map("dataDir", RunKeys.WORK, work -> List.of(layers.expand(work)));
+    mapWorkload();
     mapSettings();
   }
 
@@ -58,10 +80,27 @@ public final class JmhParameters {
 
   /** One warning for each key that the user set and that does not take full effect. */
   public List<String> warnings() {
-    return layers.assignments(layers.backends()).stream()
-        .filter(given -> given.origin().isUsers() && !used.contains(given.key()))
-        .map(given -> layers.at(given.key()) + whyUnused(given.key()))
-        .toList();
+    Stream<String> unused =
+        layers.assignments(layers.backends()).stream()
+            .filter(given -> given.origin().isUsers() && !used.contains(given.key()))
+            .map(given -> layers.at(given.key()) + whyUnused(given.key()));
+    return Stream.concat(layers.workloadNotes().stream(), unused).toList();
+  }
+
+  /** Without a workload file, a run's rate and times leave the benchmarks' defaults alone. */
+  private void mapWorkload() {
+    WorkloadKeys.LAYOUT.forEach(key -> map(key.key(), key, count -> texts(List.of(count))));
+    used.add(WorkloadKeys.FILE.key());
+    if (!layers.value(WorkloadKeys.FILE).equalsIgnoreCase(WorkloadKeys.NO_FILE)) {
+      map("ratePerSecond", RunKeys.RATE_PER_SECOND, rate -> texts(List.of(rate)));
+      map("seconds", RunKeys.DURATION, JmhParameters::seconds);
+      map("warmUpSeconds", RunKeys.WARMUP, JmhParameters::seconds);
+    }
+  }
+
+  /** Rounded up. */
+  private static List<String> seconds(Duration time) {
+    return texts(List.of(time.plusSeconds(1).minusNanos(1).toSeconds()));
   }
 
   private String whyUnused(String key) {

@@ -3,6 +3,7 @@ package io.rvi.bench.config;
 import io.rvi.bench.internal.backend.BackendPath;
 import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.internal.engine.KeyChecks;
+import io.rvi.bench.internal.engine.WorkloadKeys;
 import io.rvi.bench.internal.input.Problems;
 import io.rvi.bench.lab.fault.FaultSchedule;
 import io.rvi.spi.CommonSettings;
@@ -15,6 +16,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -40,11 +42,12 @@ public final class RunConfigReader {
   /**
    * The same for a caller that has read the sources' file already.
    *
-   * @param notes told of keys that have no effect, because their backend is not selected
+   * @param notes told of keys that have no effect, because their backend is not selected, and of
+   *     the fields of a workload file that are not honoured
    */
   public RunConfig read(ConfigSources sources, @Nullable ConfigFile file, Consumer<String> notes) {
     Problems problems = new Problems();
-    ConfigLayers layers = new ConfigLayers(given, sources, file, problems);
+    ConfigLayers layers = new ConfigLayers(given, sources, file, Set.of(), problems);
     layers.checkBackends(problems);
     FaultSchedule faults = ReleasedFields.faults(layers, problems);
     // Combinations are checked only once every value is valid by itself.
@@ -71,6 +74,7 @@ public final class RunConfigReader {
             layers.assignments(grid.backends()));
     checkCombinations(layers, config, problems);
     ParitySheet.of(config, given).refuseUnless(config.allowed());
+    layers.workloadNotes().forEach(notes);
     for (String name : layers.backends()) {
       List<String> keys = layers.keysOf(name);
       if (!grid.backends().contains(name) && !keys.isEmpty()) {
@@ -118,6 +122,7 @@ public final class RunConfigReader {
     problems.check(() -> KeyChecks.requireAmongReplicas(config, RunKeys.FLUSH_REPLICAS, further));
     Duration load = config.load().warmup().plus(config.load().duration());
     problems.check(() -> KeyChecks.limitAppends(config, RunKeys.DURATION, load));
+    problems.check(() -> WorkloadKeys.layout(config));
     Experiments.all().forEach(experiment -> problems.check(() -> experiment.check(config)));
     for (LogBackend backend : selected(config.grid())) {
       String name = backend.name();

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.zookeeper.common.PathUtils;
 
 /** The keys of a run, beside those of {@link CommonSettings} and of each backend. */
@@ -191,7 +192,8 @@ public final class RunKeys {
   public static List<Setting<?>> all() {
     List<Setting<?>> all = new ArrayList<>(List.of(PRESET, BACKEND, BACKEND_PATH, ALLOW));
     all.addAll(List.of(REPLICAS, FLUSH, FLUSH_REPLICAS, RECORD_BYTES, RATE_PER_SECOND));
-    all.addAll(List.of(WorkloadKeys.PARTITIONS, WorkloadKeys.PRODUCERS, WorkloadKeys.CONSUMERS));
+    all.addAll(WorkloadKeys.LAYOUT);
+    all.add(WorkloadKeys.FILE);
     all.addAll(List.of(WARMUP, WARMUP_MAX, DURATION, RESUME_MAX, JMH, REPETITIONS));
     all.addAll(List.of(TOPOLOGY, ZOOKEEPER, NODE_HEAP, OPTIMIZING_COMPILER));
     all.addAll(List.of(SEED, OUTPUT, WORK, Experiments.KEY));
@@ -201,7 +203,8 @@ public final class RunKeys {
 
   /** Whether a key's value is a path of the machine. */
   public static boolean isPath(String key) {
-    return key.equals(OUTPUT.key()) || key.equals(WORK.key()) || key.equals(BACKEND_PATH.key());
+    return Stream.of(OUTPUT, WORK, BACKEND_PATH, WorkloadKeys.FILE)
+        .anyMatch(path -> path.key().equals(key));
   }
 
   private static String parityKey(String typed) {

@@ -16,7 +16,7 @@ import java.util.Map;
  * One combination to measure, each time on a fresh cluster.
  *
  * @param backend the backend's name
- * @param replicas replicas of the one partition, and nodes of the cluster, 1 or more
+ * @param replicas replicas of each partition, and nodes of the cluster, 1 or more
  * @param flush when a replica's copy counts
  * @param recordBytes payload bytes of a record, {@value #RECORD_BYTES_MIN} or more
  * @param topology where the nodes run

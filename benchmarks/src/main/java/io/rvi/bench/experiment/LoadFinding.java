@@ -32,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  *     else null
  * @param warmUp the warm-up before the open loop; null if not recorded
  * @param throughputWarmUp the warm-up before the throughput load; null if not recorded
+ * @param endToEnd the same appends timed to their receipt by a consumer, where committed means
+ *     received; it repeats neither conditions nor warm-up. Null without consumers
  */
 public record LoadFinding(
     double targetPerSecond,
@@ -51,10 +53,53 @@ public record LoadFinding(
     @Nullable LoadBytes bytes,
     @Nullable List<Long> ownNs,
     @Nullable WarmUpCurve warmUp,
-    @Nullable WarmUpCurve throughputWarmUp) {
+    @Nullable WarmUpCurve throughputWarmUp,
+    @Nullable LoadFinding endToEnd) {
   /** Copies the list. */
   public LoadFinding {
     ownNs = ownNs == null ? null : List.copyOf(ownNs);
+  }
+
+  /** A finding without consumers. */
+  public LoadFinding(
+      double targetPerSecond,
+      double achievedPerSecond,
+      Percentile p50,
+      Percentile p99,
+      Percentile p999,
+      long serviceP50Ns,
+      long latenessP99Ns,
+      OutcomeCounts counts,
+      boolean saturated,
+      boolean senderLate,
+      boolean unsteady,
+      double throughputPerSecond,
+      OutcomeCounts throughputCounts,
+      @Nullable LoadConditions conditions,
+      @Nullable LoadBytes bytes,
+      @Nullable List<Long> ownNs,
+      @Nullable WarmUpCurve warmUp,
+      @Nullable WarmUpCurve throughputWarmUp) {
+    this(
+        targetPerSecond,
+        achievedPerSecond,
+        p50,
+        p99,
+        p999,
+        serviceP50Ns,
+        latenessP99Ns,
+        counts,
+        saturated,
+        senderLate,
+        unsteady,
+        throughputPerSecond,
+        throughputCounts,
+        conditions,
+        bytes,
+        ownNs,
+        warmUp,
+        throughputWarmUp,
+        null);
   }
 
   /** A finding without warm-up curves. */

@@ -1,6 +1,8 @@
 package io.rvi.bench.experiment;
 
 import io.rvi.bench.internal.analysis.CellFilter;
+import io.rvi.bench.internal.analysis.Layouts;
+import io.rvi.bench.internal.analysis.Loads;
 import io.rvi.bench.internal.analysis.Predictions;
 import io.rvi.bench.internal.analysis.Repetitions;
 import io.rvi.bench.internal.engine.Experiments;
@@ -184,15 +186,20 @@ public record Plan(
   public List<String> circumstances() {
     boolean inOneJvm =
         CellFilter.cells(this).anyMatch(cell -> cell.topology() == Topology.EMBEDDED);
-    if (inOneJvm) {
-      return List.of("all nodes in one JVM");
-    }
     String delay = shape.linkDelay();
-    return List.of(
-        "all nodes on one host, its processors and its disk",
-        delay == null
-            ? "links over loopback"
-            : "links over loopback, delayed by " + delay + " each way under load");
+    List<String> phrases =
+        new ArrayList<>(
+            inOneJvm
+                ? List.of("all nodes in one JVM")
+                : List.of(
+                    "all nodes on one host, its processors and its disk",
+                    delay == null
+                        ? "links over loopback"
+                        : "links over loopback, delayed by " + delay + " each way under load"));
+    if (!Layouts.isSingle(shape) && (Loads.hasLoad(shape) || rate != null)) {
+      phrases.add("latency and throughput with " + Layouts.inWords(Layouts.of(shape)));
+    }
+    return List.copyOf(phrases);
   }
 
   /** The same plan, with what theory expects of each cell's latency on this machine. */

@@ -6,7 +6,7 @@ public enum RungVerdict {
   HELD,
   /** It kept the rate with a p99 above the bound: too many appends were late, or failed. */
   ABOVE_BOUND,
-  /** It missed the rate. */
+  /** It missed the rate, or its consumers fell behind. */
   MISSED;
 
   /**
@@ -17,7 +17,7 @@ public enum RungVerdict {
    * @param plan says the bound
    */
   public static RungVerdict of(LoadFinding load, RatePlan plan) {
-    if (load.saturated()) {
+    if (load.saturated() || (load.endToEnd() != null && load.endToEnd().saturated())) {
       return MISSED;
     }
     boolean late = load.p99().valueNs() > plan.latencyMax().toNanos();

@@ -1,14 +1,52 @@
 package io.rvi.bench.experiment;
 
+import java.util.Objects;
+
 /**
  * What an open loop asks of a log, and in which rhythm.
  *
  * @param kind the operations
  * @param rhythm when they start
+ * @param layout over how many partitions and clients
  */
-public record Workload(Kind kind, Rhythm rhythm) {
+public record Workload(Kind kind, Rhythm rhythm, Layout layout) {
   /** Evenly spaced appends. */
   public static final Workload APPENDS = new Workload(Kind.APPEND, Rhythm.CONSTANT);
+
+  /** Older plans have no layout. Only appends can be spread. */
+  public Workload {
+    layout = Objects.requireNonNullElse(layout, Layout.SINGLE);
+    if (kind != Kind.APPEND && !layout.equals(Layout.SINGLE)) {
+      throw new IllegalArgumentException(
+          "partitions, producers and consumers apply only to operation=append");
+    }
+  }
+
+  /** On one partition, from one producer. */
+  public Workload(Kind kind, Rhythm rhythm) {
+    this(kind, rhythm, Layout.SINGLE);
+  }
+
+  /**
+   * The partitions of a topic and its clients.
+   *
+   * @param producers clients that share the rate; each writes to every partition
+   * @param consumers clients in one group; consumer i reads the partitions p with {@code p %
+   *     consumers == i}
+   */
+  public record Layout(int partitions, int producers, int consumers) {
+    /** One partition, one producer and no consumer. */
+    public static final Layout SINGLE = new Layout(1, 1, 0);
+
+    /** Checks the ranges. */
+    public Layout {
+      if (partitions < 1 || producers < 1 || consumers < 0 || consumers > partitions) {
+        throw new IllegalArgumentException(
+            "a load needs 1 or more partitions and producers, and at most one consumer per"
+                + (" partition, not " + partitions + ", " + producers + " and " + consumers));
+      }
+    }
+  }
 
   /** Operations. */
   public enum Kind {

@@ -37,11 +37,11 @@ import org.openjdk.jmh.annotations.Warmup;
 @Fork(3)
 @Threads(1)
 @State(Scope.Benchmark)
-public class AppendLatency {
+public class AppendLatency extends LayoutParams {
   /** Warms the cluster until it is steady under this load. */
   @Setup(Level.Trial)
   public void warm(LogUnderTest under) {
-    under.warm(index -> under.log().append(under.payload()), 1);
+    under.warm(under.open(layout())::append, 1);
   }
 
   /**
@@ -51,6 +51,6 @@ public class AppendLatency {
    */
   @Benchmark
   public Appended append(LogUnderTest under) {
-    return under.log().append(under.payload()).join();
+    return under.clients().append(0).join();
   }
 }

@@ -1,6 +1,7 @@
 package io.rvi.bench.jmh;
 
 import io.rvi.api.Appended;
+import io.rvi.bench.internal.analysis.Layouts;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -21,7 +22,7 @@ import org.openjdk.jmh.annotations.Threads;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * The question: how many appends a second does one client get acknowledged?
+ * The question: how many appends a second do the producers get acknowledged?
  *
  * <p>The trap: an asynchronous call returns before anything was replicated, so that a benchmark of
  * the call measures the queue in front of the log and fills the heap. Here an append may start only
@@ -40,11 +41,12 @@ import org.openjdk.jmh.annotations.Warmup;
 @Fork(3)
 @Threads(1)
 @State(Scope.Benchmark)
-public class AppendThroughput {
+public class AppendThroughput extends LayoutParams {
   /** Warms the cluster until it is steady under this load. */
   @Setup(Level.Trial)
   public void warm(LogUnderTest under, Window window) {
-    under.warm(index -> under.log().append(under.payload()), window.depth);
+    window.spreadDepth = Layouts.inFlight(window.depth, layout(), under.cell());
+    under.warm(under.open(layout())::append, window.total());
   }
 
   /**
@@ -57,7 +59,7 @@ public class AppendThroughput {
   @Benchmark
   public void append(LogUnderTest under, Window window) throws InterruptedException {
     window.enter();
-    var unused = under.log().append(under.payload()).whenComplete(window::leave);
+    var unused = under.clients().append(0).whenComplete(window::leave);
   }
 
   /** The appends under way. */
@@ -66,17 +68,22 @@ public class AppendThroughput {
     /** How long the last appends of an iteration may take: beyond any deadline of a client. */
     private static final int DRAIN_MAX_S = 30;
 
-    /** Appends under way at the most. */
+    /** Appends in flight for each producer and partition; the total of several is capped. */
     @Param("256")
     public int depth;
 
     private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
     private Semaphore room = new Semaphore(0);
+    private int spreadDepth;
+
+    private int total() {
+      return Math.max(depth, spreadDepth);
+    }
 
     /** Opens the window. */
     @Setup(Level.Iteration)
     public void open() {
-      room = new Semaphore(depth);
+      room = new Semaphore(total());
     }
 
     void enter() throws InterruptedException {
@@ -98,7 +105,7 @@ public class AppendThroughput {
      */
     @TearDown(Level.Iteration)
     public void drain() throws InterruptedException {
-      if (!room.tryAcquire(depth, DRAIN_MAX_S, TimeUnit.SECONDS)) {
+      if (!room.tryAcquire(total(), DRAIN_MAX_S, TimeUnit.SECONDS)) {
         throw new IllegalStateException("appends did not end within " + DRAIN_MAX_S + " s");
       }
       throwFailure();

@@ -22,7 +22,7 @@ public class ClusterParams {
   @Param({"isr", "raft"})
   public String backend = "";
 
-  /** Replicas of the one partition, and nodes of the cluster. */
+  /** Replicas of each partition, and nodes of the cluster. */
   @Param("3")
   public int replicas;
 

@@ -1,6 +1,7 @@
 package io.rvi.bench.jmh;
 
 import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Workload.Layout;
 import io.rvi.bench.stats.Mark;
 import io.rvi.spi.CommonSettings;
 import java.nio.file.Path;
@@ -63,12 +64,20 @@ public final class JmhCell {
    * @throws RunnerException when the benchmark failed; the log says why
    */
   public String run(Cell cell, Path json, Path log) throws RunnerException {
+    return run(cell, Layout.SINGLE, json, log);
+  }
+
+  /** The same with appends that go to the partitions and producers of a layout in turn. */
+  public String run(Cell cell, Layout layout, Path json, Path log) throws RunnerException {
     ChainedOptionsBuilder options =
         new OptionsBuilder()
             .include("^" + Pattern.quote(AppendLatency.class.getName() + ".append") + "$")
             .param("backend", cell.backend())
             .param("replicas", Integer.toString(cell.replicas()))
             .param("recordBytes", Integer.toString(cell.recordBytes()))
+            .param("partitions", Integer.toString(layout.partitions()))
+            .param("producers", Integer.toString(layout.producers()))
+            .param("consumers", Integer.toString(layout.consumers()))
             .param("flush", CommonSettings.FLUSH.type().writer().apply(cell.flush()))
             .param("topology", cell.topology().name().toLowerCase(Locale.ROOT))
             .param("dataDir", work.toString())

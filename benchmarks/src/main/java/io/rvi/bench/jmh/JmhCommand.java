@@ -30,9 +30,13 @@ public final class JmhCommand {
   private static final String HELP =
       """
         -c, --config <file>         Read backend, backend settings, replicas, flush,
-                                    recordBytes, topology and work from a YAML file, as
+                                    recordBytes, partitions, producers, consumers,
+                                    workload, topology and work from a YAML file, as
                                     "rvi run" does. RVI_* variables override the file,
                                     and -p overrides both.
+
+        -p workload=<file>          Set the parameters from an OpenMessaging Benchmark
+                                    workload file.
       """;
 
   private final PrintStream out;

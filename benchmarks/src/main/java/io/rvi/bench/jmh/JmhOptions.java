@@ -3,6 +3,7 @@ package io.rvi.bench.jmh;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.ConfigSources;
 import io.rvi.bench.config.JmhParameters;
+import io.rvi.bench.internal.engine.WorkloadKeys;
 import io.rvi.bench.internal.input.UserPaths;
 import io.rvi.bench.lab.Lab;
 import java.nio.file.Path;
@@ -29,6 +30,9 @@ final class JmhOptions extends CommandLineOptions {
   private static final long serialVersionUID = 1;
   private static final String WARM_UP_MAX = "warmUpMaxSeconds";
 
+  /** Given with {@code -p}, but it sets other parameters and is not one itself. */
+  private static final String WORKLOAD = WorkloadKeys.FILE.key();
+
   private final TreeMap<String, List<String>> configured = new TreeMap<>();
   private final TreeSet<String> explicitNames = new TreeSet<>();
   private String home = "";
@@ -38,7 +42,7 @@ final class JmhOptions extends CommandLineOptions {
     // JMH does not list the names that it parsed, but it answers for any candidate.
     for (String argument : arguments) {
       String name = argument.replaceFirst("^--?p=?", "").split("=", 2)[0];
-      if (!explicit(name).isEmpty()) {
+      if (!explicit(name).isEmpty() && !name.equals(WORKLOAD)) {
         explicitNames.add(name);
       }
     }
@@ -81,9 +85,13 @@ final class JmhOptions extends CommandLineOptions {
 
   /** Applies a configuration, and returns a warning for each key that JMH cannot use. */
   List<String> configure(@Nullable Path file, Map<String, String> environment) {
+    if (explicit(WORKLOAD).size() > 1) {
+      throw new ConfigException("-p workload: give one file, without a comma in its path");
+    }
+    List<String> keys = explicit(WORKLOAD).stream().map(path -> WORKLOAD + "=" + path).toList();
     JmhParameters parameters =
         new JmhParameters(
-            Lab.backends(), new ConfigSources(file, environment, List.of()), this::explicit);
+            Lab.backends(), new ConfigSources(file, environment, keys), this::explicit);
     home = UserPaths.home(environment);
     configured.putAll(parameters.values());
     boolean ownWarmUp = getWarmupIterations().hasValue() || getWarmupTime().hasValue();

@@ -4,8 +4,12 @@ import io.rvi.api.LogClient;
 import io.rvi.api.ReplicatedLog;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellCluster;
+import io.rvi.bench.experiment.TrialException;
+import io.rvi.bench.experiment.Workload.Layout;
 import io.rvi.bench.internal.trial.CellSettings;
 import io.rvi.bench.internal.trial.ClusterWarmUp;
+import io.rvi.bench.internal.trial.StepWork;
+import io.rvi.bench.internal.trial.TopicClients;
 import io.rvi.bench.internal.trial.Topics;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.CompilationWatch;
@@ -16,12 +20,13 @@ import io.rvi.bench.load.warmup.WarmUp;
 import io.rvi.bench.load.warmup.WarmUpCurve;
 import io.rvi.bench.load.warmup.WarmUpLimits;
 import io.rvi.bench.load.warmup.WarmUpLoad;
+import io.rvi.spi.StartException;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.Param;
@@ -30,7 +35,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
-/** A fresh cluster with one empty topic of one partition, for the length of a fork. */
+/** A fresh cluster with one empty topic, for the length of a fork. */
 @State(Scope.Benchmark)
 public class LogUnderTest {
   private static final String TOPIC = "jmh";
@@ -49,8 +54,8 @@ public class LogUnderTest {
   private @Nullable CompilationWatch compilation;
   private @Nullable Cluster cluster;
   private @Nullable Lab lab;
-  private @Nullable ReplicatedLog log;
-  private byte[] payload = {};
+  private @Nullable Cell cell;
+  private @Nullable TopicClients clients;
 
   /**
    * Starts the cluster.
@@ -64,21 +69,50 @@ public class LogUnderTest {
       throw new IllegalArgumentException(
           "warmUpMaxSeconds must be 0 or more, not " + warmUpMaxSeconds);
     }
-    Cell cell = params.cell(false);
+    cell = params.cell(false);
     lab = Lab.open(params.base());
     try {
       cluster = lab.start(CellCluster.spec(cell));
       deadline = CellSettings.deadline(cell);
-      LogClient client = cluster.connect("jmh", Map.of());
-      Topics.create(client, TOPIC, cell.replicas());
-      log = client.open(TOPIC, 0);
-      payload = new byte[cell.recordBytes()];
-      new SplittableRandom(1).nextBytes(payload);
     } catch (Exception e) {
       // JMH tears down only what was set up.
       stop();
       throw e;
     }
+  }
+
+  /** Creates the topic and its clients, unless they exist. */
+  synchronized TopicClients open(Layout layout) {
+    if (clients == null) {
+      Cluster started = Objects.requireNonNull(cluster, "the cluster was not started");
+      orStop(
+          () -> {
+            LogClient client = started.connect("jmh", Map.of());
+            Topics.create(client, TOPIC, layout.partitions(), cell().replicas());
+            clients = new TopicClients(started, client, TOPIC, layout, cell().recordBytes(), 1);
+          });
+    }
+    return Objects.requireNonNull(clients);
+  }
+
+  private void orStop(StepWork work) {
+    try {
+      work.run();
+    } catch (StartException
+        | TrialException
+        | IOException
+        | InterruptedException
+        | RuntimeException e) {
+      if (e instanceof InterruptedException) {
+        Thread.currentThread().interrupt();
+      }
+      stop();
+      throw new IllegalStateException(e.getMessage(), e);
+    }
+  }
+
+  Cell cell() {
+    return Objects.requireNonNull(cell);
   }
 
   /**
@@ -102,6 +136,7 @@ public class LogUnderTest {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("the warm-up was interrupted", e);
     }
+    orStop(clients()::spreadLeaders);
     JmhWarmUp.print(curve);
   }
 
@@ -131,21 +166,26 @@ public class LogUnderTest {
   /** Ends the cluster and its processes. */
   @TearDown(Level.Trial)
   public void stop() {
+    if (clients != null) {
+      clients.close();
+    }
     if (lab != null) {
       lab.close();
     }
   }
 
-  /** The partition. */
+  /** The topic's clients; it has one partition unless the benchmark opened it otherwise. */
+  TopicClients clients() {
+    return clients == null ? open(Layout.SINGLE) : clients;
+  }
+
+  /** The first partition. */
   ReplicatedLog log() {
-    if (log == null) {
-      throw new IllegalStateException("the cluster was not started");
-    }
-    return log;
+    return clients().partitions().get(0);
   }
 
   /** A payload of the size asked for; appends copy it. */
   byte[] payload() {
-    return payload;
+    return clients().payload();
   }
 }

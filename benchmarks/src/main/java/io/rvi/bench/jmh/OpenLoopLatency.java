@@ -6,6 +6,7 @@ import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.PacedFloor;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Workload;
+import io.rvi.bench.internal.report.EndToEnd;
 import io.rvi.bench.internal.trial.BaselineTrials;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.load.LoadResult;
@@ -63,6 +64,9 @@ import org.slf4j.LoggerFactory;
  * read of one record anywhere in the log. {@code arrivals} are {@code constant}, {@code poisson} as
  * of independent users, or {@code bursts} of ten.
  *
+ * <p>{@code partitions} and {@code producers} spread the appends. With {@code consumers}, {@code
+ * end-to-end.p50} and {@code end-to-end.p99} time the same appends to their receipt.
+ *
  * <p>How to run: {@code java -jar benchmarks/target/benchmarks.jar OpenLoopLatency -p
  * backend=isr,raft -p replicas=3 -f 3}.
  */
@@ -108,9 +112,15 @@ public class OpenLoopLatency {
 
   private static void report(LoadFinding load) {
     JmhWarmUp.report(Objects.requireNonNull(load.warmUp()));
-    report("p50", load, load.p50());
-    report("p99", load, load.p99());
-    report("p99.9", load, load.p999());
+    report("p50", load.p50(), load.marks(load.p50()));
+    report("p99", load.p99(), load.marks(load.p99()));
+    report("p99.9", load.p999(), load.marks(load.p999()));
+    LoadFinding received = load.endToEnd();
+    if (received != null) {
+      report(EndToEnd.P50, received.p50(), EndToEnd.marks(load, LoadFinding::p50));
+      report(EndToEnd.P99, received.p99(), EndToEnd.marks(load, LoadFinding::p99));
+      TrialFigures.count(EndToEnd.UNRECEIVED, received.counts().failures(), "records");
+    }
     TrialFigures.report("achieved", load.achievedPerSecond(), "records/s");
     TrialFigures.report("lateness.p99", load.latenessP99Ns() / NS_PER_MS, "ms");
     addConditions(load.conditions());
@@ -157,6 +167,14 @@ public class OpenLoopLatency {
                 + ": appends failed");
       }
     }
+    LoadFinding received = load.endToEnd();
+    if (received != null
+        && (received.saturated() || (received.p99().carried() && received.p99().atLeast()))) {
+      throw new IllegalStateException(
+          "the consumers fell behind and never received "
+              + received.counts().failures()
+              + " records; lower ratePerSecond or add consumers");
+    }
   }
 
   private static void report(PacedFloor floor, LoadFinding load) {
@@ -171,10 +189,10 @@ public class OpenLoopLatency {
     }
   }
 
-  private static void report(String name, LoadFinding load, Percentile percentile) {
+  private static void report(String name, Percentile percentile, List<Mark> marks) {
     if (percentile.carried()) {
       TrialFigures.report(name, percentile.valueNs() / NS_PER_MS, "ms");
-      for (Mark mark : load.marks(percentile)) {
+      for (Mark mark : marks) {
         String label = mark.label().toLowerCase(Locale.ROOT).replace(' ', '-');
         TrialFigures.count("mark." + name + "." + label, 1, "marked");
       }
@@ -183,7 +201,7 @@ public class OpenLoopLatency {
 
   /** The load. */
   @State(Scope.Benchmark)
-  public static class Load {
+  public static class Load extends LayoutParams {
     /** Intended appends per second. At 1,000, three Raft nodes fill two cores. */
     @Param("250")
     public int ratePerSecond;
@@ -217,7 +235,10 @@ public class OpenLoopLatency {
 
     /** The floor at the same rate; empty where none is wanted, stands beside it or can be had. */
     Optional<LoadResult> floor(Cell cell, Path base) throws InterruptedException {
-      if (floorSeconds == 0 || !operation.equals("append") || !arrivals.equals("constant")) {
+      if (floorSeconds == 0
+          || !operation.equals("append")
+          || !arrivals.equals("constant")
+          || !layout().equals(Workload.Layout.SINGLE)) {
         return Optional.empty();
       }
       try {
@@ -242,7 +263,8 @@ public class OpenLoopLatency {
           .with(
               new Workload(
                   SettingType.oneOf(Workload.Kind.class).parse(operation),
-                  SettingType.oneOf(Workload.Rhythm.class).parse(arrivals)));
+                  SettingType.oneOf(Workload.Rhythm.class).parse(arrivals),
+                  layout()));
     }
   }
 }

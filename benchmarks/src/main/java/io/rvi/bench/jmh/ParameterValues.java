@@ -5,6 +5,7 @@ import io.rvi.api.Flush;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.OutageEvent;
 import io.rvi.bench.experiment.Workload;
+import io.rvi.bench.internal.engine.WorkloadKeys;
 import io.rvi.bench.internal.input.UserPaths;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.Lab;
@@ -29,6 +30,9 @@ final class ParameterValues {
       case "backend" -> Lab.backend(SettingType.NAME.parse(text)).name();
       case "replicas" -> value.number(SettingType.INT, 1, ClusterSpec.NODES_MAX);
       case "recordBytes" -> value.size(Cell.RECORD_BYTES_MIN);
+      case "partitions" -> WorkloadKeys.PARTITIONS.normalize(text);
+      case "producers" -> WorkloadKeys.PRODUCERS.normalize(text);
+      case "consumers" -> WorkloadKeys.CONSUMERS.normalize(text);
       case "readBytes" -> value.size(1);
       case "ratePerSecond" -> value.number(SettingType.INT, 1, (int) Arrivals.RATE_MAX);
       case "depth", "filled" -> value.atLeast(1, SettingType.INT);

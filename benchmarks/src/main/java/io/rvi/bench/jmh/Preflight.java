@@ -5,12 +5,14 @@ import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.OutageEvent;
 import io.rvi.bench.internal.engine.KeyChecks;
+import io.rvi.bench.internal.engine.WorkloadKeys;
 import io.rvi.bench.internal.experiments.outage.OutageExperiment;
 import io.rvi.bench.internal.input.Problems;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.LogBackend;
+import io.rvi.spi.Setting;
 import io.rvi.spi.SettingException;
 import io.rvi.spi.SettingType;
 import io.rvi.spi.Settings;
@@ -46,6 +48,7 @@ final class Preflight {
     preflight.problems.throwIfAny();
     preflight.checkClusters();
     preflight.checkOpenLoop();
+    preflight.checkWorkload(selection);
     preflight.problems.throwIfAny();
     if (options.getJvmArgs().hasValue()
         || options.getJvmArgsAppend().hasValue()
@@ -126,6 +129,39 @@ final class Preflight {
           "ratePerSecond and seconds exceed "
               + KeyChecks.APPENDS_MAX
               + " operations; lower either");
+    }
+  }
+
+  private void checkWorkload(Selection selection) {
+    boolean isSpread = false;
+    for (Setting<Integer> key : WorkloadKeys.LAYOUT) {
+      if (largest(key.key()) > key.parse(key.defaultText())) {
+        isSpread = true;
+        warnUnused(selection, key.key());
+      }
+    }
+    // A workload file sets these; given with -p, they are meant for the benchmarks that have them.
+    for (String name : List.of("ratePerSecond", "seconds", "warmUpSeconds")) {
+      if (options.getParameter(name).hasValue() && options.explicit(name).isEmpty()) {
+        warnUnused(selection, name);
+      }
+    }
+    int consumers = largest("consumers");
+    int partitions = values("partitions").stream().mapToInt(Integer::parseInt).min().orElse(1);
+    if (defaults.containsKey("consumers") && consumers > partitions) {
+      impossible("consumers: " + WorkloadKeys.tooManyConsumers(consumers, partitions));
+    }
+    if (isSpread && values("operation").stream().anyMatch(kind -> !kind.equals("append"))) {
+      impossible(
+          "-p operation: partitions, producers and consumers apply only to append; with"
+              + " consumers, it also reports when records become visible");
+    }
+  }
+
+  private void warnUnused(Selection selection, String parameter) {
+    List<String> benchmarks = selection.without(parameter);
+    if (!benchmarks.isEmpty()) {
+      warnings.add(parameter + ": not used by " + String.join(", ", benchmarks));
     }
   }
 

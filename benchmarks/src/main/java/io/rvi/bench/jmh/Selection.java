@@ -52,6 +52,16 @@ final class Selection {
     return parameters(selected);
   }
 
+  /** The selected benchmarks that do not have a parameter. */
+  List<String> without(String parameter) {
+    return selected.stream()
+        .filter(entry -> !entry.getParams().orElse(Map.of()).containsKey(parameter))
+        .map(Selection::name)
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
   /** Reports options that the selected benchmarks cannot honour. */
   void check(JmhOptions options, Problems problems) {
     Set<String> known = parameters(all).keySet();

@@ -1,6 +1,8 @@
 package io.rvi.bench.jmh;
 
 import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.internal.engine.WorkloadKeys;
+import io.rvi.bench.internal.report.EndToEnd;
 import io.rvi.bench.report.TextTable;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -74,12 +76,20 @@ final class SummaryTable {
     columns.add(new Column("backend", run -> param(run, "backend")));
     for (String key : runs.get(0).getParams().getParamsKeys()) {
       List<String> values = runs.stream().map(run -> param(run, key)).distinct().toList();
-      if (values.size() > 1 && !key.equals("replicas") && !key.equals("backend")) {
+      if ((values.size() > 1 || isSpread(key, values))
+          && !key.equals("replicas")
+          && !key.equals("backend")) {
         columns.add(new Column(key, run -> param(run, key)));
       } else if (key.equals("settings") && !values.get(0).isBlank()) {
         notes.add("Settings: " + values.get(0));
       }
     }
+  }
+
+  /** Whether a parameter is one of partitions, producers and consumers, and is not the default. */
+  private static boolean isSpread(String key, List<String> values) {
+    return WorkloadKeys.LAYOUT.stream()
+        .anyMatch(one -> one.key().equals(key) && !values.contains(one.defaultText()));
   }
 
   private void addTrialFigures() {
@@ -90,6 +100,9 @@ final class SummaryTable {
         notes.add("n/a: too few operations for this percentile; raise -p seconds.");
       }
     }
+    addMean("end-to-end p50", EndToEnd.P50);
+    addMean("end-to-end p99", EndToEnd.P99);
+    addCount("not received", EndToEnd.UNRECEIVED, Statistics::getSum);
     addMean("baseline p50", "floor.p50");
     addMean("achieved", "achieved");
     addCount("failed", "failed", Statistics::getSum);

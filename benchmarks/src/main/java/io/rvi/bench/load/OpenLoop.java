@@ -1,10 +1,13 @@
 package io.rvi.bench.load;
 
 import java.util.Arrays;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -152,6 +155,28 @@ public final class OpenLoop {
    */
   public boolean committedSince(long timeNs) {
     return latestCommittedSendNs.get() > timeNs;
+  }
+
+  /**
+   * The finished load with its operations timed to another end, such as a record's receipt by a
+   * consumer. One that never reached that end keeps its failure, or else has timed out.
+   *
+   * @param endNs the clock's reading at an operation's other end, by index
+   */
+  public OperationLog timedTo(IntFunction<OptionalLong> endNs) {
+    OperationLog other =
+        new OperationLog(IntStream.range(0, log.size()).mapToLong(log::intendedNs).toArray());
+    for (int index = 0; index < log.size(); index++) {
+      other.sent(index, log.sentNs(index));
+      OptionalLong end = endNs.apply(index);
+      Outcome outcome = log.outcome(index);
+      if (end.isPresent()) {
+        other.ended(index, end.getAsLong() - startNs, Outcome.COMMITTED);
+      } else if (outcome != Outcome.COMMITTED && outcome != Outcome.TIMED_OUT) {
+        other.ended(index, log.endedNs(index), outcome);
+      }
+    }
+    return other;
   }
 
   /** The operations so far. */

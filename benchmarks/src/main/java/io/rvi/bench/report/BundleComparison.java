@@ -1,6 +1,7 @@
 package io.rvi.bench.report;
 
 import io.rvi.bench.internal.engine.RunReport;
+import io.rvi.bench.internal.engine.WorkloadKeys;
 import io.rvi.bench.internal.experiments.latency.report.ForkLatencies;
 import io.rvi.bench.internal.report.FigureBook;
 import io.rvi.bench.result.Bundle;
@@ -124,6 +125,8 @@ public record BundleComparison(List<String> differences, List<Row> rows) {
   /** What figures depend on, by name; what changes from run to run by itself is left out. */
   private static Map<String, String> conditions(Bundle bundle) throws BundleException {
     Map<String, String> conditions = new TreeMap<>();
+    // Bundles that predate these keys had their defaults.
+    WorkloadKeys.LAYOUT.forEach(key -> conditions.put(key.key(), key.defaultText()));
     RunReport.parse(bundle, Conditions.CONFIG_PATH, Json::parse)
         .properties()
         .forEach(

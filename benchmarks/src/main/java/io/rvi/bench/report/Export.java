@@ -2,6 +2,7 @@ package io.rvi.bench.report;
 
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.analysis.Layouts;
 import io.rvi.bench.internal.engine.RunReport;
 import io.rvi.bench.internal.raw.OperationLines;
 import io.rvi.bench.result.Bundle;
@@ -98,6 +99,7 @@ public final class Export {
         parts[1].substring(cell.backend().length() + 1) + "-" + parts[2],
         cell.backend(),
         cell.recordBytes(),
+        Layouts.of(plan.shape()),
         plan.shape().warmUp().toNanos(),
         plan.shape().measured().toNanos());
   }

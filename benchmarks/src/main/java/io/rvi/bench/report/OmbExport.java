@@ -1,11 +1,14 @@
 package io.rvi.bench.report;
 
+import io.rvi.bench.experiment.Workload.Layout;
+import io.rvi.bench.internal.analysis.Layouts;
 import io.rvi.bench.internal.raw.OperationLines;
 import io.rvi.bench.result.Json;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
@@ -20,7 +23,7 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * <p>As there: {@code publishLatency*} is the time from the actual send, in milliseconds; {@code
  * publishDelayLatency*} how much later than intended a record was sent, in microseconds; lists have
- * one entry for each {@value #INTERVAL_S} s. Nothing was consumed, so consumer fields are 0; the
+ * one entry for each {@value #INTERVAL_S} s. Without consumers their fields are 0, because the
  * chart script fails on empty lists. Warm-up is left out. Records that were not committed are in
  * {@code publishErrorRate} and in no latency: the headline figures of a bundle count them, this
  * format cannot.
@@ -43,7 +46,13 @@ final class OmbExport {
    * @param warmUpNs what was meant to start before this is left out
    * @param measuredNs how long the part after it is
    */
-  record Subject(String workload, String driver, int recordBytes, long warmUpNs, long measuredNs) {
+  record Subject(
+      String workload,
+      String driver,
+      int recordBytes,
+      Layout layout,
+      long warmUpNs,
+      long measuredNs) {
     /** Seconds of a sample: the last one may be short. */
     double seconds(long sample) {
       return Math.min(INTERVAL_NS, Math.max(1, measuredNs - sample * INTERVAL_NS)) / 1e9;
@@ -54,7 +63,9 @@ final class OmbExport {
   private static final class Sample {
     private final Histogram publishUs = new Histogram(5);
     private final Histogram delayUs = new Histogram(5);
+    private final Histogram endToEndUs = new Histogram(5);
     private long errors;
+    private long backlog;
 
     void add(OperationLines.Line line) {
       delayUs.recordValue(Math.max(0, (line.sentNs() - line.intendedNs()) / 1_000));
@@ -74,7 +85,7 @@ final class OmbExport {
    */
   static String json(Path file, Subject subject, boolean isStrict) throws IOException {
     Sample all = new Sample();
-    Map<Long, Sample> samples = new TreeMap<>();
+    NavigableMap<Long, Sample> samples = new TreeMap<>();
     OperationLines.read(
         file,
         line -> {
@@ -86,25 +97,46 @@ final class OmbExport {
                 .add(line);
           }
         });
+    if (subject.layout().consumers() > 0) {
+      OperationLines.read(
+          file.resolveSibling("latency" + Layouts.END_TO_END_FILE),
+          line -> addReceipt(line, all, samples, subject));
+    }
     ObjectNode root = Json.object();
     root.put("workload", subject.workload());
     root.put("driver", subject.driver());
     root.put("messageSize", subject.recordBytes());
-    for (String one : List.of("topics", "partitions", "producersPerTopic")) {
-      root.put(one, 1);
-    }
-    root.put("consumersPerTopic", 0);
+    root.put("topics", 1);
+    root.put("partitions", subject.layout().partitions());
+    root.put("producersPerTopic", subject.layout().producers());
+    root.put("consumersPerTopic", subject.layout().consumers());
     addRates(root, samples, subject);
     Stream<Histogram> publish = samples.values().stream().map(sample -> sample.publishUs);
     Stream<Histogram> delay = samples.values().stream().map(sample -> sample.delayUs);
     addLatency(root, "publishLatency", publish, all.publishUs, true);
     addLatency(root, "publishDelayLatency", delay, all.delayUs, false);
-    Histogram none = new Histogram(1);
-    addLatency(root, "endToEndLatency", samples.values().stream().map(sample -> none), none, true);
+    Stream<Histogram> received = samples.values().stream().map(sample -> sample.endToEndUs);
+    addLatency(root, "endToEndLatency", received, all.endToEndUs, true);
     if (isStrict) {
       root.remove(root.propertyNames().stream().filter(name -> name.endsWith("99999pct")).toList());
     }
     return Json.text(root);
+  }
+
+  /** A record is in the backlog of every sample that ends before its receipt. */
+  private static void addReceipt(
+      OperationLines.Line line, Sample all, NavigableMap<Long, Sample> samples, Subject subject) {
+    long own = Math.floorDiv(line.intendedNs() - subject.warmUpNs(), INTERVAL_NS);
+    Sample sample = samples.get(own);
+    if (sample != null && line.isCommitted()) {
+      long us = Math.max(0, (line.endedNs() - line.sentNs()) / 1_000);
+      all.endToEndUs.recordValue(us);
+      sample.endToEndUs.recordValue(us);
+      long receipt = Math.max(own, (line.endedNs() - subject.warmUpNs()) / INTERVAL_NS);
+      samples.subMap(own, receipt).values().forEach(waiting -> waiting.backlog++);
+    } else if (sample != null && line.outcome().equals("timed_out")) {
+      samples.tailMap(own).values().forEach(waiting -> waiting.backlog++);
+    }
   }
 
   private static void addRates(ObjectNode root, Map<Long, Sample> samples, Subject subject) {
@@ -116,8 +148,8 @@ final class OmbExport {
         (number, sample) -> {
           rates.add(sample.publishUs.getTotalCount() / subject.seconds(number));
           errors.add(sample.errors / subject.seconds(number));
-          consumed.add(0.0);
-          backlog.add(0);
+          consumed.add(sample.endToEndUs.getTotalCount() / subject.seconds(number));
+          backlog.add(sample.backlog);
         });
   }
 

@@ -1,5 +1,6 @@
 package io.rvi.bench.result;
 
+import io.rvi.bench.internal.analysis.Layouts;
 import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -135,6 +136,9 @@ public final class FigureBasis {
     List<String> conditions = new ArrayList<>();
     conditions.add(load(id));
     JsonNode shape = plan.path("shape");
+    if (isOfLoad(id) || id.experiment().equals("rate")) {
+      conditions.add(workload());
+    }
     if (isOfLoad(id)
         && shape.hasNonNull("linkDelay")
         && cell.path("replicas").asInt(0) > 1
@@ -165,7 +169,8 @@ public final class FigureBasis {
       return rate("shape") + (rhythm.matches("|constant") ? "" : " (" + rhythm + ")");
     }
     return switch (id.experiment()) {
-      case "throughput" -> "one producer at full speed (not a capacity)";
+      case "throughput" ->
+          (workload().isEmpty() ? "one producer at " : "") + "full speed (not a capacity)";
       case "outage", "timeline" -> rate(isOutageTrial(id) ? "outages" : "shape");
       case "slow" -> rate("slow") + (group(id).endsWith("-matched") ? ", matched windows" : "");
       case "rate" ->
@@ -233,6 +238,14 @@ public final class FigureBasis {
         "n" + cell.path("replicas").asInt(0) + (minInSync.equals("1") ? "" : "-m" + minInSync),
         cell.path("flush").asString("").toLowerCase(Locale.ROOT),
         cell.path("recordBytes").asString(""));
+  }
+
+  private String workload() {
+    JsonNode layout = plan.at("/shape/workload/layout");
+    return Layouts.inWords(
+        layout.path("partitions").asInt(1),
+        layout.path("producers").asInt(1),
+        layout.path("consumers").asInt(0));
   }
 
   private String rate(String part) {

@@ -111,7 +111,9 @@ final class AcceptedInputTest {
         String[] command =
             example.endsWith("predict.yaml")
                 ? new String[] {"predict", "--json", copy.toString()}
-                : new String[] {"config", "--json", "-c", copy.toString()};
+                : example.endsWith("workload.yaml")
+                    ? new String[] {"config", "--json", "-P", "workload=" + copy}
+                    : new String[] {"config", "--json", "-c", copy.toString()};
         String text = Files.readString(example).replace("[1, 2, 3, 5, 7, 9]", "[1]");
         Files.writeString(copy, text);
         JsonNode expected = rvi(command).json();

@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 public record DocumentedCommand(
     Page page, Map<String, String> environment, List<String> arguments) {
   private static final String WORD = "(?:'[^']*'|\"[^\"]*\"|[^\\s'\"#|&;<>()]|(?<=\\S)#)+";
+  private static final String WORKLOAD = "workload=";
   private static final Pattern COMMAND =
       Pattern.compile(
           "(?:^|[ (])((?:RVI_\\w+=\\S+ )*)(\\./rvi|^rvi|-jar \\S*benchmarks\\.jar)((?: +"
@@ -64,6 +65,11 @@ public record DocumentedCommand(
    */
   public List<String> options() {
     List<String> options = new ArrayList<>(arguments.subList(1, arguments.size()));
+    options.replaceAll(
+        word ->
+            word.startsWith(WORKLOAD) && word.contains("/")
+                ? WORKLOAD + Page.ROOT.resolve(word.substring(WORKLOAD.length()))
+                : word);
     int flag = options.indexOf("-c");
     if (flag >= 0) {
       String file = options.get(flag + 1);

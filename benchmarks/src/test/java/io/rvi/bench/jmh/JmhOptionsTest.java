@@ -145,6 +145,31 @@ final class JmhOptionsTest {
     assertThat(new JmhOptions(List.of("-lp")).getIncludes()).isEmpty();
   }
 
+  @Test
+  void shouldSetParametersFromAWorkloadFileUnlessTheyAreExplicit() throws Exception {
+    String workload = "-p workload=src/main/resources/examples/workload.yaml";
+
+    JmhOptions options = options("producers: 3", Map.of(), workload + " -p ratePerSecond=30000");
+
+    assertThat(
+            List.of(
+                "partitions", "producers", "consumers", "recordBytes", "ratePerSecond", "seconds"))
+        .map(name -> String.join(",", options.getParameter(name).get()))
+        .containsExactly("6", "3", "2", "512", "30000", "60");
+    assertThat(warnings).hasSize(2).allMatch(warning -> warning.contains("overridden by"));
+  }
+
+  @Test
+  void shouldNameBenchmarksThatIgnoreTheWorkloadAndRefuseAnImpossibleOne() throws Exception {
+    options("partitions: 4", Map.of(), "AppendLatency ReadLatency");
+
+    assertThat(warnings).containsExactly("partitions: not used by ReadLatency");
+    assertThatThrownBy(() -> options("consumers: 2", Map.of(), "-p partitions=1,4"))
+        .hasMessageContaining("2 exceeds partitions, 1");
+    assertThatThrownBy(() -> options("", Map.of(), "-p partitions=4 -p operation=read"))
+        .hasMessageContaining("apply only to append");
+  }
+
   private JmhOptions options(String yaml, Map<String, String> environment, String line)
       throws Exception {
     List<String> arguments = new ArrayList<>(List.of(line.split(" ", -1)));

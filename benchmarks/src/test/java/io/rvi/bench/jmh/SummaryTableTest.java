@@ -83,6 +83,18 @@ final class SummaryTableTest {
         .contains("n|backend|crashes tolerated|records lost", "3|isr|1|7");
   }
 
+  @Test
+  void shouldShowAWorkloadThatIsNotTheDefaultWithItsEndToEndLatency() {
+    Map<String, Integer> figures =
+        Map.of("p50", 1, "p99", 2, "end-to-end.p50", 3, "mark.end-to-end.p50.cpu-starved", 1);
+    Map<String, String> layout = Map.of("partitions", "6", "producers", "1", "consumers", "2");
+
+    assertThat(table(run("3", layout, List.of(figures))))
+        .contains(
+            "n|backend|consumers|partitions|p50|p99|end-to-end p50",
+            "3|isr|2|6|1.00 ms|2.00 ms|3.00 ms [CPU STARVED]");
+  }
+
   private static List<String> table(RunResult... runs) {
     return SummaryTable.lines(List.of(runs)).stream()
         .map(line -> line.replaceAll(" {2,}", "|"))
@@ -90,10 +102,15 @@ final class SummaryTableTest {
   }
 
   private static RunResult run(String replicas, String flush, List<Map<String, Integer>> forks) {
+    return run(replicas, Map.of("flush", flush), forks);
+  }
+
+  private static RunResult run(
+      String replicas, Map<String, String> others, List<Map<String, Integer>> forks) {
     WorkloadParams workload = new WorkloadParams();
     workload.put("backend", "isr", 0);
     workload.put("replicas", replicas, 0);
-    workload.put("flush", flush, 0);
+    others.forEach((name, value) -> workload.put(name, value, 0));
     BenchmarkParams params =
         new BenchmarkParams(
             "io.rvi.Example.trial",

@@ -184,7 +184,7 @@ public final class ConditionMarks {
 
   /** The marks of one of a load's percentiles. */
   public static List<Mark> ofPercentile(LoadFinding load, Percentile percentile) {
-    List<Mark> marks = new ArrayList<>(ofWarmUp(load.warmUp()));
+    List<Mark> marks = new ArrayList<>();
     if (load.saturated()) {
       marks.add(Mark.SATURATED);
     } else if (load.unsteady()) {
@@ -193,8 +193,13 @@ public final class ConditionMarks {
     if (percentile.senderLate()) {
       marks.add(Mark.SENDER_LATE);
     }
+    return Mark.union(marks, ofConditions(load, percentile.quantile()));
+  }
+
+  /** The marks that a load's warm-up and conditions leave on any latency at a quantile. */
+  public static List<Mark> ofConditions(LoadFinding load, double quantile) {
     return Mark.union(
-        marks,
-        load.conditions() == null ? List.of() : marks(load.conditions(), percentile.quantile()));
+        ofWarmUp(load.warmUp()),
+        load.conditions() == null ? List.of() : marks(load.conditions(), quantile));
   }
 }

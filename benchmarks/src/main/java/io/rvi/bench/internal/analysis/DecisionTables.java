@@ -145,7 +145,10 @@ public final class DecisionTables {
   private DecisionTable.Load load(Cell cell, List<LoadFinding> loads) {
     Figure p50 = figures.percentile(loads, LoadFinding::p50);
     List<FloorFinding> floors = Floors.measured(cell, plan.shape(), findings);
-    Figure floor = figures.median(floors, DecisionTables::floorMs, "ms");
+    Figure floor =
+        Layouts.isSingle(plan.shape())
+            ? figures.median(floors, DecisionTables::floorMs, "ms")
+            : Figure.missing("ms", "not measured: the baseline " + Layouts.SINGLE_ONLY);
     if (!repetitions.loads(cell)) {
       return notLoaded(floor);
     }

@@ -5,6 +5,7 @@ import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.experiment.Workload;
 import io.rvi.bench.load.warmup.WarmUpCurve;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -29,9 +30,20 @@ public final class LoadNotes {
             shape.ratePerSecond(),
             Loads.rhythmInWords(shape),
             seconds(shape.measured())));
-    if (!shape.saturation().isZero()) {
+    Workload.Layout layout = Layouts.of(shape);
+    if (!Layouts.isSingle(shape)) {
       notes.add(
-          "Throughput: closed loop with " + LoadFigures.PIPELINE_DEPTH + " appends in flight.");
+          "Latency and throughput: "
+              + Layouts.inWords(layout)
+              + ". Crash trials use one partition and one producer.");
+    }
+    if (!shape.saturation().isZero()) {
+      int inFlight =
+          plan.cells().stream()
+              .mapToInt(cell -> Layouts.inFlight(LoadFigures.PIPELINE_DEPTH, layout, cell))
+              .max()
+              .orElse(LoadFigures.PIPELINE_DEPTH);
+      notes.add("Throughput: closed loop with " + inFlight + " appends in flight.");
     }
     if (Loads.delay(shape).isPresent()) {
       notes.add("Delayed links apply to latency and throughput, not to crash trials.");
@@ -54,8 +66,10 @@ public final class LoadNotes {
     }
     notes.add(warmUp(plan, findings));
     notes.add(
-        "Each repetition measures all replica counts of a backend on one cluster, in interleaved"
-            + " rounds. Crash trials use separate clusters.");
+        layout.partitions() > 1
+            ? "Each replica count, repetition and crash trial has its own cluster."
+            : "Each repetition measures all replica counts of a backend on one cluster, in interleaved"
+                + " rounds. Crash trials use separate clusters.");
     return notes;
   }
 

@@ -60,6 +60,7 @@ public final class Predictions {
     if (!Loads.hasLoad(shape)
         || !cell.declaresProtocol()
         || workload.kind() != Workload.Kind.APPEND
+        || !Layouts.isSingle(shape)
         || (isDelayed && !isEven)
         || cell.topology() != Topology.PROCESSES
         || (isDelayed && Loads.appendsPerRoundTrip(shape) >= Loads.APART_BELOW)) {

@@ -48,11 +48,22 @@ public final class PlanDraft {
   /** Plans a run, or throws a {@code ConfigException}. */
   public static PlannedRun plan(RunConfig config) {
     PlanDraft draft = new PlanDraft(config);
+    List<String> single = new ArrayList<>();
     for (Experiment one : Experiments.all()) {
       if (!one.isSelectable() || config.value(Experiments.KEY).contains(one.name())) {
         draft.experiment = one.name();
+        int before = draft.extras.size();
         one.plan(draft);
+        if (!one.usesWorkloadKeys() && (one.isSelectable() || draft.extras.size() > before)) {
+          single.add(one.name());
+        }
       }
+    }
+    if (!single.isEmpty() && !WorkloadKeys.layout(config).equals(Workload.Layout.SINGLE)) {
+      draft.note(
+          "partitions, producers and consumers do not apply to "
+              + String.join(", ", single)
+              + ": one producer writes to one partition there");
     }
     return draft.finish();
   }
@@ -188,6 +199,7 @@ public final class PlanDraft {
   public Shape shape() {
     LoadShape load = config.load();
     Workload.Rhythm rhythm = SettingType.oneOf(Workload.Rhythm.class).parse(load.arrivals());
+    Workload workload = new Workload(Workload.Kind.APPEND, rhythm, WorkloadKeys.layout(config));
     return new Shape(
         load.ratePerSecond(),
         load.warmup(),
@@ -197,7 +209,7 @@ public final class PlanDraft {
         config.experiments().lossRecords(),
         load.linkDelay().orElse(null),
         load.warmupMax().isZero() ? null : load.warmupMax(),
-        rhythm == Workload.Rhythm.CONSTANT ? null : new Workload(Workload.Kind.APPEND, rhythm),
+        workload.equals(Workload.APPENDS) ? null : workload,
         ROUNDS);
   }
 }

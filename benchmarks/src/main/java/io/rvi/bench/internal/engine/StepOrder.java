@@ -6,6 +6,7 @@ import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Replication;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.internal.analysis.Floors;
+import io.rvi.bench.internal.analysis.Layouts;
 import io.rvi.bench.internal.analysis.Repetitions;
 import io.rvi.bench.load.floor.FloorSpec;
 import java.util.ArrayList;
@@ -41,6 +42,10 @@ public final class StepOrder {
         order.repetitions.sharesClusters()
             ? order.onSharedClusters(plan.cells())
             : order.onOwnClusters(plan.cells());
+    if (!Layouts.isSingle(plan.shape())) {
+      // The baseline replicates one log for one sender.
+      steps.removeIf(Step.FloorStep.class::isInstance);
+    }
     steps.addAll(Experiments.collect(experiment -> experiment.steps(plan, order)));
     return steps;
   }
@@ -66,9 +71,7 @@ public final class StepOrder {
       List<Step> crashes = new ArrayList<>();
       for (Cell cell : shuffled(cells)) {
         if (repetitions.loads(cell, fork)) {
-          clusters
-              .computeIfAbsent(withoutReplicaCount(cell), absent -> new ArrayList<>())
-              .add(cell);
+          clusters.computeIfAbsent(clusterOf(cell), absent -> new ArrayList<>()).add(cell);
           Arrays.stream(Replication.values()).map(Group.of(cell)::floor).forEach(floors::add);
         }
         if (repetitions.crashes(cell, fork)) {
@@ -85,8 +88,14 @@ public final class StepOrder {
     return steps;
   }
 
-  /** Equal for cells that can share a cluster. */
-  private static Cell withoutReplicaCount(Cell cell) {
+  /**
+   * Equal for cells that can share a cluster. Several partitions cannot: they would spread over the
+   * nodes of the widest cell, and the idle ones of other cells would take CPU time.
+   */
+  private Cell clusterOf(Cell cell) {
+    if (Layouts.of(repetitions.shape()).partitions() > 1) {
+      return cell;
+    }
     return new Cell(
         cell.backend(),
         1,

@@ -13,7 +13,14 @@ public final class UserPaths {
 
   /** A key whose value is a directory; {@link #expand} gives its path. */
   public static Setting<String> directory(String key, String defaultText, String meaning) {
-    return new Setting<>(key, SettingType.TEXT, defaultText, meaning, UserPaths::complaint);
+    return new Setting<>(
+        key, SettingType.TEXT, defaultText, meaning, text -> complaint(text, "directory"));
+  }
+
+  /** The same for a file. */
+  public static Setting<String> file(String key, String defaultText, String meaning) {
+    return new Setting<>(
+        key, SettingType.TEXT, defaultText, meaning, text -> complaint(text, "file"));
   }
 
   /** The home directory that an environment names; empty if it names none. */
@@ -32,9 +39,9 @@ public final class UserPaths {
     return home + text.substring(1);
   }
 
-  private static String complaint(String text) {
+  private static String complaint(String text, String kind) {
     if (text.isBlank()) {
-      return "must name a directory";
+      return "must name a " + kind;
     }
     try {
       return Path.of(expand(text, "/")).toString().matches("[~$].*")

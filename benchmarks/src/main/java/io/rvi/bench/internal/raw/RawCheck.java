@@ -5,6 +5,7 @@ import io.rvi.bench.experiment.AckAudit;
 import io.rvi.bench.experiment.JvmPauses;
 import io.rvi.bench.experiment.LoadConditions;
 import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.internal.analysis.Layouts;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.audit.Audits;
 import io.rvi.bench.load.LoadResult;
@@ -17,6 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
@@ -117,6 +119,24 @@ public final class RawCheck {
     return expect(
         latenessMatches(times, load, percentiles),
         "the sender's lateness of " + RunJson.FINDINGS_PATH + " is not this");
+  }
+
+  /**
+   * Checks a load's end-to-end figures, which it has exactly if the plan has consumers.
+   *
+   * @param name the path of the load's operations without its extension
+   * @param ofTimes checks them against their file like those of any other load
+   */
+  public void endToEnd(String name, LoadFinding load, Function<LoadFinding, FileCheck> ofTimes) {
+    String path = name + Layouts.END_TO_END_FILE;
+    LoadFinding received = load.endToEnd();
+    if ((received != null) != (Layouts.of(run.plan().shape()).consumers() > 0)) {
+      complain(path, "the consumers of " + RunJson.PLAN_PATH + " do not match the findings");
+    } else if (received != null && received.counts().total() != load.counts().total()) {
+      complain(path, "does not account for every append");
+    } else if (received != null) {
+      file(path, ofTimes.apply(received));
+    }
   }
 
   private boolean latenessMatches(OperationTimes times, LoadFinding load, List<Percentile> all) {

@@ -1,6 +1,7 @@
 package io.rvi.bench.internal.report;
 
 import io.rvi.bench.experiment.DecisionTable.Row;
+import io.rvi.bench.internal.analysis.Layouts;
 import io.rvi.bench.internal.document.Chart;
 import io.rvi.bench.internal.document.Plot;
 import io.rvi.bench.internal.document.Sentence;
@@ -18,7 +19,16 @@ public record Setup(ReportData data) {
 
   /** The load of the latency experiment, with the link delay that applies to it alone. */
   public String latencyLoad() {
-    return join(rate("ratePerSecond"), linkDelay());
+    return join(rate("ratePerSecond"), workload(), linkDelay());
+  }
+
+  /** Such as {@code 12 partitions, 2 producers}; empty for one of each and no consumer. */
+  public String workload() {
+    return Layouts.inWords(number("partitions", 1), number("producers", 1), number("consumers", 0));
+  }
+
+  private int number(String key, int absent) {
+    return data.conditions().value(key).map(Integer::parseInt).orElse(absent);
   }
 
   /** The delay of links during the latency experiment; empty if there was none. */

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 
-/** The operations of a {@link Workload} on one partition, and whom they take. */
+/** The operations of a {@link Workload} on one topic, and the clients that they need. */
 record Asked(Operation operation, Runnable end) implements Operation, AutoCloseable {
   /** Records to read from, where a log has fewer. */
   private static final int FILLED = 1_000;
@@ -24,15 +24,15 @@ record Asked(Operation operation, Runnable end) implements Operation, AutoClosea
   /**
    * Prepares operations.
    *
-   * @param log the partition, of the client that sends
-   * @param payload of each record
    * @throws StartException when a consumer cannot be connected
    * @throws TrialException when the log cannot be read or filled
    */
-  static Asked of(Workload.Kind kind, Cluster cluster, ReplicatedLog log, byte[] payload)
+  static Asked of(Workload.Kind kind, Cluster cluster, TopicClients clients)
       throws StartException, TrialException, InterruptedException {
+    ReplicatedLog log = clients.partitions().get(0);
+    byte[] payload = clients.payload();
     return switch (kind) {
-      case APPEND -> new Asked(index -> log.append(payload), () -> {});
+      case APPEND -> new Asked(clients::append, () -> {});
       case VISIBLE -> visible(cluster, log, payload);
       case READ -> reads(log, payload);
     };

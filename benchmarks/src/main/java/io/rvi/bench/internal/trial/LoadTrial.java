@@ -1,6 +1,5 @@
 package io.rvi.bench.internal.trial;
 
-import io.rvi.api.ReplicatedLog;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.LoadBytes;
 import io.rvi.bench.experiment.LoadConditions;
@@ -9,6 +8,7 @@ import io.rvi.bench.experiment.RawFiles;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.TrialException;
+import io.rvi.bench.internal.analysis.Layouts;
 import io.rvi.bench.internal.analysis.LoadFigures;
 import io.rvi.bench.internal.analysis.Loads;
 import io.rvi.bench.lab.Cluster;
@@ -21,6 +21,7 @@ import io.rvi.bench.load.OpenLoop;
 import io.rvi.bench.load.OpenLoopPlan;
 import io.rvi.bench.load.Operation;
 import io.rvi.bench.load.OperationLog;
+import io.rvi.bench.load.OperationsFile;
 import io.rvi.bench.load.Outcome;
 import io.rvi.bench.load.OutcomeCounts;
 import io.rvi.bench.load.Rounds;
@@ -29,21 +30,20 @@ import io.rvi.bench.load.warmup.WarmUpCurve;
 import io.rvi.bench.load.warmup.WarmUpLoad;
 import io.rvi.spi.StartException;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The loads of one shape on one partition: an open loop for latency and a full pipeline for
- * throughput. The caller warms the cluster and then runs the rounds, between those of other
- * partitions.
+ * The loads of one shape on one topic: an open loop for latency and a full pipeline for throughput.
+ * The caller warms the cluster and then runs the rounds, between those of other topics.
  */
 public final class LoadTrial implements AutoCloseable {
   public static final String TOPIC = "load";
@@ -54,7 +54,11 @@ public final class LoadTrial implements AutoCloseable {
   /** Over delayed links a full pipeline completes in waves, and a rate needs many of them. */
   private static final int SATURATION_ROUND_TRIPS = 30;
 
+  /** The same for the time that an append waits in the deeper pipeline of several partitions. */
+  private static final int SATURATION_WAITS = 9;
+
   private static final int BURST_ROUND_TRIPS = 8;
+  private static final int BURST_WAITS = 4;
 
   private static final int OWN_QUANTILES = 200;
   private static final double PERCENT = 100;
@@ -70,19 +74,21 @@ public final class LoadTrial implements AutoCloseable {
   private final Duration deadline;
   private final Duration roundTrip;
   private final long seed;
+  private final TopicClients clients;
+  private final int inFlight;
   private final Operation append;
   private final Asked asked;
   private final LoadWatch watch;
   private final List<LoadResult> rounds = new ArrayList<>();
+  private final List<LoadResult> receipts = new ArrayList<>();
   private final List<ClosedLoop.Result> saturations = new ArrayList<>();
   private long startEpochMs;
+  private Duration pipelineWait = Duration.ZERO;
   private @Nullable List<Long> ownNs;
 
   /** Prepares loads on an existing topic. */
-  public LoadTrial(Cluster cluster, ReplicatedLog log, Cell cell, Shape shape, long seed)
+  public LoadTrial(Cluster cluster, TopicClients clients, Cell cell, Shape shape, long seed)
       throws StartException, TrialException, InterruptedException {
-    byte[] payload = new byte[cell.recordBytes()];
-    new SplittableRandom(seed).nextBytes(payload);
     this.cluster = cluster;
     this.shape = shape;
     this.deadline = CellSettings.deadline(cell);
@@ -90,9 +96,11 @@ public final class LoadTrial implements AutoCloseable {
         Duration.ofNanos(
             Loads.delay(shape, cell).map(delay -> Math.round(2 * delay.meanNs())).orElse(0L));
     this.seed = seed;
-    this.append = index -> log.append(payload);
-    this.watch = new LoadWatch(cluster, log.topic());
-    this.asked = Asked.of(Loads.workload(shape).kind(), cluster, log, payload);
+    this.clients = clients;
+    this.inFlight = Layouts.inFlight(LoadFigures.PIPELINE_DEPTH, clients.layout(), cell);
+    this.append = clients::append;
+    this.watch = new LoadWatch(cluster, clients.topic());
+    this.asked = Asked.of(Loads.workload(shape).kind(), cluster, clients);
   }
 
   /** A warm-up load with one operation in flight. */
@@ -107,8 +115,21 @@ public final class LoadTrial implements AutoCloseable {
 
   /** A warm-up load at full speed. */
   public WarmUpLoad saturation() {
-    return WarmUpLoad.saturation(append, LoadFigures.PIPELINE_DEPTH, deadline)
-        .lasting(roundTrip.multipliedBy(BURST_ROUND_TRIPS));
+    WarmUpLoad bursts =
+        WarmUpLoad.saturation(append, inFlight, deadline)
+            .lasting(roundTrip.multipliedBy(BURST_ROUND_TRIPS));
+    if (inFlight == LoadFigures.PIPELINE_DEPTH) {
+      return bursts;
+    }
+    return new WarmUpLoad(
+        bursts.name(),
+        length -> {
+          WarmUpLoad.Sample sample =
+              bursts.lasting(pipelineWait.multipliedBy(BURST_WAITS)).driver().run(length);
+          // A burst that acknowledged nothing in its time was shorter than the wait.
+          pipelineWait = sample.operations() == 0 ? length : Duration.ofNanos(sample.p50Ns());
+          return sample;
+        });
   }
 
   /**
@@ -128,11 +149,13 @@ public final class LoadTrial implements AutoCloseable {
 
   /** Runs one round of the open loop and returns its operations. */
   public OperationLog latencyRound() throws IOException, InterruptedException {
+    clients.awaitConsumers(deadline);
     if (rounds.isEmpty()) {
       watch.beforeFirstRound();
       startEpochMs = System.currentTimeMillis();
     }
     OpenLoopPlan plan = plan(perRound(shape.warmUp()), perRound(shape.measured()));
+    clients.startTiming();
     try (RunningLoad running = RunningLoad.start(plan, asked)) {
       LoadClock clock = LoadClock.system();
       long leadInLeftNs = plan.warmUp().toNanos() - running.loop().elapsedNs();
@@ -142,6 +165,10 @@ public final class LoadTrial implements AutoCloseable {
       watch.stop();
       ClusterWarmUp.requireAllNodes(cluster);
       rounds.add(round);
+      Receipts received = clients.stopTiming(deadline);
+      if (clients.layout().consumers() > 0) {
+        receipts.add(new LoadResult(plan, running.loop().timedTo(received::of), round.sender()));
+      }
       return round.operations();
     }
   }
@@ -150,11 +177,14 @@ public final class LoadTrial implements AutoCloseable {
   public void throughputRound() throws InterruptedException {
     Duration length =
         Collections.max(
-            List.of(perRound(shape.saturation()), roundTrip.multipliedBy(SATURATION_ROUND_TRIPS)));
+            List.of(
+                perRound(shape.saturation()),
+                roundTrip.multipliedBy(SATURATION_ROUND_TRIPS),
+                pipelineWait.multipliedBy(SATURATION_WAITS)));
     Duration leadIn = length.dividedBy(SATURATION_LEAD_IN_PART);
-    ClosedLoopPlan plan =
-        new ClosedLoopPlan(LoadFigures.PIPELINE_DEPTH, leadIn, length.minus(leadIn), deadline);
+    ClosedLoopPlan plan = new ClosedLoopPlan(inFlight, leadIn, length.minus(leadIn), deadline);
     saturations.add(new ClosedLoop(plan, append).saturate());
+    clients.awaitConsumers(deadline);
     ClusterWarmUp.requireAllNodes(cluster);
   }
 
@@ -208,7 +238,29 @@ public final class LoadTrial implements AutoCloseable {
         bytes,
         ownNs,
         warmUp,
-        throughputWarmUp);
+        throughputWarmUp,
+        receipts.isEmpty() ? null : endToEnd(raw.file(step, name + Layouts.END_TO_END_FILE)));
+  }
+
+  private LoadFinding endToEnd(Path file) throws IOException {
+    Rounds all = new Rounds(receipts);
+    LoadResult load = all.joined(plan(shape.warmUp(), shape.measured()));
+    OperationsFile.write(load.operations(), file);
+    return new LoadFinding(
+        load.plan().arrivals().ratePerSecond(),
+        all.achievedPerSecond(),
+        load.percentile(0.5),
+        load.percentile(0.99),
+        load.percentile(0.999),
+        load.service(Outcome.COMMITTED).getValueAtPercentile(50),
+        load.latenessNs(0.99),
+        load.counts(),
+        all.saturated(),
+        load.senderLate(),
+        !load.steady(),
+        0,
+        new OutcomeCounts(Map.of()),
+        null);
   }
 
   private static TrialException nothingCommitted(String load, OutcomeCounts counts) {

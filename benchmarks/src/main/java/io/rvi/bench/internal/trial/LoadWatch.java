@@ -29,8 +29,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records the {@link LoadConditions} of one partition's load, summed over its rounds. It samples
- * the client and the replicas at the start and end of each round, never in between.
+ * Records the {@link LoadConditions} of one topic's load, summed over its rounds. It samples the
+ * client and the replicas at the start and end of each round, never in between.
  */
 final class LoadWatch {
   /** Far above what a JVM says of its safepoints in the longest load. */
@@ -62,13 +62,12 @@ final class LoadWatch {
     this.topic = topic;
   }
 
-  /** Notes the partition's epoch and replicas. */
+  /** Notes the partitions' epochs and replicas. */
   void beforeFirstRound() {
-    Optional<TopicDescription.Partition> partition = partition();
-    epochBefore = partition.map(TopicDescription.Partition::epoch).orElse(null);
+    Optional<TopicDescription> description = describe();
+    epochBefore = description.map(LoadWatch::epochs).orElse(null);
     pids.put(JvmPauses.HARNESS, ProcessHandle.current().pid());
-    for (NodeId node :
-        partition.map(TopicDescription.Partition::replicas).orElse(cluster.nodes())) {
+    for (NodeId node : description.map(Topics::replicas).orElse(cluster.nodes())) {
       cluster
           .pid(node)
           .ifPresent(
@@ -104,7 +103,7 @@ final class LoadWatch {
       NodeId node = offset.getKey();
       pauseLogs.merge(node, part(PauseLog.of(cluster, node), offset.getValue()), String::concat);
     }
-    epochAfter = partition().map(TopicDescription.Partition::epoch).orElse(null);
+    epochAfter = describe().map(LoadWatch::epochs).orElse(null);
   }
 
   /** Sums up the rounds, and keeps each replica's pause log as a raw file. */
@@ -145,13 +144,18 @@ final class LoadWatch {
             sum.waitedNs() + spent.waitedNs()));
   }
 
-  /** Empty if the cluster names no leader, which marks the load. */
-  private Optional<TopicDescription.Partition> partition() {
+  /** Epochs only grow, so their sum grows when any leader moves. */
+  private static long epochs(TopicDescription topic) {
+    return topic.partitions().stream().mapToLong(TopicDescription.Partition::epoch).sum();
+  }
+
+  /** Empty if a partition has no leader, which marks the load. */
+  private Optional<TopicDescription> describe() {
     try {
       return cluster
           .describe(topic)
-          .flatMap(description -> description.partitions().stream().findFirst())
-          .filter(partition -> partition.leader().isPresent());
+          .filter(found -> !found.partitions().isEmpty())
+          .filter(found -> found.partitions().stream().allMatch(one -> one.leader().isPresent()));
     } catch (LabException e) {
       return Optional.empty();
     }

@@ -81,6 +81,11 @@ public final class Topics {
     }
   }
 
+  /** The nodes that hold a replica of any partition. */
+  public static List<NodeId> replicas(TopicDescription topic) {
+    return topic.partitions().stream().flatMap(one -> one.replicas().stream()).distinct().toList();
+  }
+
   private static <T> T retry(Supplier<CompletableFuture<T>> request, String what)
       throws TrialException, InterruptedException {
     long endNs = System.nanoTime() + PATIENCE.toNanos();

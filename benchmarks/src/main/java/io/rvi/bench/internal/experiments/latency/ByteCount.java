@@ -5,6 +5,8 @@ import io.rvi.api.NodeId;
 import io.rvi.api.ReplicatedLog;
 import io.rvi.bench.experiment.LoadBytes;
 import io.rvi.bench.experiment.TrialException;
+import io.rvi.bench.internal.trial.TopicClients;
+import io.rvi.bench.internal.trial.Topics;
 import io.rvi.bench.internal.trial.Waiting;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.LabException;
@@ -27,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * Bytes that a cluster has stored, sent and taken so far: the difference of two is {@link
  * LoadBytes}.
  *
- * @param records in the partition under load
+ * @param records in the topic under load
  * @param storedBytes in the files of all nodes, without preallocated space
  * @param sentBytes between nodes; null without links that count
  */
@@ -42,13 +44,15 @@ record ByteCount(long records, long storedBytes, @Nullable Long sentBytes) {
    *
    * @return null when the log does not say how long it is, as one may not that was overloaded
    */
-  static @Nullable ByteCount of(Cluster cluster, ReplicatedLog log)
+  static @Nullable ByteCount of(Cluster cluster, TopicClients clients)
       throws IOException, InterruptedException {
-    long records;
+    long records = 0;
     try {
-      records =
-          Waiting.result(
-              log.highWatermark(Consistency.COMMITTED), PATIENCE, "asking for the log's end");
+      for (ReplicatedLog log : clients.partitions()) {
+        records +=
+            Waiting.result(
+                log.highWatermark(Consistency.COMMITTED), PATIENCE, "asking for the log's end");
+      }
     } catch (TrialException e) {
       return null;
     }
@@ -57,7 +61,9 @@ record ByteCount(long records, long storedBytes, @Nullable Long sentBytes) {
       stored += bytesUnder(cluster.dataDir(node));
     }
     return new ByteCount(
-        records, stored, cluster.links().map(links -> sent(cluster, log, links)).orElse(null));
+        records,
+        stored,
+        cluster.links().map(links -> sent(cluster, clients.topic(), links)).orElse(null));
   }
 
   /** Adds the growth between two counts; nothing if one of them is missing. */
@@ -80,13 +86,13 @@ record ByteCount(long records, long storedBytes, @Nullable Long sentBytes) {
         : new LoadBytes(records * recordBytes, storedBytes, sentBytes);
   }
 
-  /** Between the partition's replicas only, as other topics share the cluster. */
-  private static long sent(Cluster cluster, ReplicatedLog log, Links links) {
+  /** Between the topic's replicas only, as other topics share the cluster. */
+  private static long sent(Cluster cluster, String topic, Links links) {
     List<NodeId> replicas =
         cluster
-            .describe(log.topic())
-            .map(topic -> topic.partitions().get(0).replicas())
-            .orElseThrow(() -> new LabException("cannot describe topic " + log.topic()));
+            .describe(topic)
+            .map(Topics::replicas)
+            .orElseThrow(() -> new LabException("cannot describe topic " + topic));
     long bytes = 0;
     for (NodeId from : replicas) {
       for (NodeId to : replicas) {

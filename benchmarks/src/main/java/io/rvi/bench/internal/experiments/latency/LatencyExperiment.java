@@ -12,9 +12,12 @@ import io.rvi.bench.experiment.LoadScope;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
+import io.rvi.bench.experiment.Workload;
+import io.rvi.bench.internal.analysis.Layouts;
 import io.rvi.bench.internal.analysis.Loads;
 import io.rvi.bench.internal.analysis.Repetitions;
 import io.rvi.bench.internal.analysis.RunData;
+import io.rvi.bench.internal.analysis.Verdicts;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.KeyChecks;
 import io.rvi.bench.internal.engine.PlanDraft;
@@ -22,6 +25,7 @@ import io.rvi.bench.internal.engine.StepOrder;
 import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.internal.engine.Verdict;
 import io.rvi.bench.internal.engine.Verdict.Severity;
+import io.rvi.bench.internal.engine.WorkloadKeys;
 import io.rvi.bench.internal.experiments.latency.report.LatencyReporter;
 import io.rvi.bench.internal.experiments.latency.report.LatencyVerdicts;
 import io.rvi.bench.internal.report.ExperimentReport;
@@ -29,6 +33,7 @@ import io.rvi.bench.internal.trial.Baselines;
 import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.lab.link.Delay;
+import io.rvi.bench.load.Outcome;
 import io.rvi.bench.stats.Mark;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Setting;
@@ -106,6 +111,11 @@ public final class LatencyExperiment implements Experiment {
   }
 
   @Override
+  public boolean usesWorkloadKeys() {
+    return true;
+  }
+
+  @Override
   public List<Setting<?>> keys() {
     return List.of(SATURATION, LINK_DELAY, REPLICAS, REPETITIONS, ARRIVALS);
   }
@@ -175,6 +185,9 @@ public final class LatencyExperiment implements Experiment {
   public void plan(PlanDraft draft) {
     RunConfig config = draft.config();
     ExperimentChoice.Latency chosen = config.experiments().latency();
+    if (!WorkloadKeys.layout(config).equals(Workload.Layout.SINGLE)) {
+      draft.note("latency gets no baseline, prediction or claim: each " + Layouts.SINGLE_ONLY);
+    }
     draft.points().forEach(point -> draft.grid(point, List.of(draft.cell(point, Map.of()))));
     List<String> backends = draft.grid().stream().map(Cell::backend).toList();
     List<String> plain = draft.grid().stream().map(Cell::name).toList();
@@ -258,6 +271,10 @@ public final class LatencyExperiment implements Experiment {
     List<Claim> claims = new ArrayList<>(new LinkClaims(run.plan(), run.findings()).judge());
     claims.add(new ThroughputClaim(run.plan(), run.findings()).judge());
     claims.add(new ShareClaim(run.plan(), run.findings()).judge());
+    if (!Layouts.isSingle(run.plan().shape())) {
+      claims.replaceAll(
+          claim -> Verdicts.notRun(claim.id(), claim.claim(), "it " + Layouts.SINGLE_ONLY));
+    }
     return claims;
   }
 
@@ -266,6 +283,15 @@ public final class LatencyExperiment implements Experiment {
     run.derived(LatencyVerdicts.class, LatencyVerdicts::new)
         .doubts()
         .forEach(doubt -> verdict.add(Severity.DEGRADED, doubt));
+    for (CellFinding found : run.findings().cells()) {
+      LoadFinding received = found.load() == null ? null : found.load().endToEnd();
+      if (received != null) {
+        verdict.addIf(
+            received.saturated() || received.counts().of(Outcome.TIMED_OUT) > 0,
+            Severity.DEGRADED,
+            found.cell() + ": consumers fell behind or missed records");
+      }
+    }
   }
 
   @Override

@@ -1,7 +1,6 @@
 package io.rvi.bench.internal.experiments.latency;
 
 import io.rvi.api.LogClient;
-import io.rvi.api.ReplicatedLog;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellFinding;
 import io.rvi.bench.experiment.LoadBytes;
@@ -9,12 +8,15 @@ import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.TrialException;
+import io.rvi.bench.experiment.Workload;
+import io.rvi.bench.internal.analysis.Layouts;
 import io.rvi.bench.internal.analysis.Loads;
 import io.rvi.bench.internal.trial.ClusterWarmUp;
 import io.rvi.bench.internal.trial.Clusters;
 import io.rvi.bench.internal.trial.LoadTrial;
 import io.rvi.bench.internal.trial.LoadedCluster;
 import io.rvi.bench.internal.trial.StepWork;
+import io.rvi.bench.internal.trial.TopicClients;
 import io.rvi.bench.internal.trial.Topics;
 import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.lab.Cluster;
@@ -45,7 +47,8 @@ import java.util.function.Function;
  *
  * <p>Each count has its own topic, and one node leads them all. They are measured in interleaved
  * rounds, so that a drift of the machine affects every count. Throughput comes last, because the
- * write-back of its data would disturb the latencies.
+ * write-back of its data would disturb the latencies. A topic of several partitions has the cluster
+ * to itself.
  */
 final class LatencyRun {
   private final TrialContext context;
@@ -85,7 +88,9 @@ final class LatencyRun {
         createTopics(cluster, client);
         WarmUp warmUp =
             ClusterWarmUp.of(
-                cluster, shape.warmUpLimits(), topics.stream().map(topic -> topic.log).toList());
+                cluster,
+                shape.warmUpLimits(),
+                topics.stream().map(topic -> topic.clients.partitions().get(0)).toList());
         warmUp.prime(onAllTopics(LoadTrial::openLoop), closedLoop(cluster));
         Heaps.collect(cluster);
         if (delay.isPresent()) {
@@ -94,22 +99,25 @@ final class LatencyRun {
           measure(cluster, warmUp);
         }
       } finally {
-        topics.forEach(topic -> topic.trial.close());
+        topics.forEach(Topic::close);
       }
     }
   }
 
   private void createTopics(Cluster cluster, LogClient client)
       throws StartException, TrialException, InterruptedException {
+    Workload.Layout layout = Layouts.of(shape);
     for (Cell cell : step.cells()) {
       String name = topics.isEmpty() ? LoadTrial.TOPIC : LoadTrial.TOPIC + "-" + topics.size();
       if (topics.isEmpty()) {
-        Topics.create(client, name, cell.replicas());
+        Topics.create(client, name, layout.partitions(), cell.replicas());
       } else {
         Topics.createBeside(cluster, client, name, cell.replicas(), LoadTrial.TOPIC);
       }
-      ReplicatedLog log = client.open(name, 0);
-      topics.add(new Topic(cell, log, new LoadTrial(cluster, log, cell, shape, context.seed())));
+      TopicClients clients =
+          new TopicClients(cluster, client, name, layout, cell.recordBytes(), context.seed());
+      topics.add(
+          new Topic(cell, clients, new LoadTrial(cluster, clients, cell, shape, context.seed())));
     }
   }
 
@@ -165,17 +173,19 @@ final class LatencyRun {
       throws StartException, TrialException, IOException, InterruptedException {
     List<Topic> shuffled = new ArrayList<>(topics);
     for (Topic topic : topics) {
-      LoadedCluster.awaitLevel(cluster, topic.log.topic(), "after the warm-up");
+      LoadedCluster.awaitLevel(cluster, topic.clients.topic(), "after the warm-up");
+      topic.clients.spreadLeaders();
     }
     for (int i = 0; i < Loads.rounds(shape); i++) {
       Collections.shuffle(shuffled, order);
       for (Topic topic : shuffled) {
         DirtyPages.writeBack(cluster);
-        ByteCount before = ByteCount.of(cluster, topic.log);
+        ByteCount before = ByteCount.of(cluster, topic.clients);
         round.apply(topic.trial).run();
         // A follower that is still catching up would work during the next topic's round.
-        LoadedCluster.awaitLevel(cluster, topic.log.topic(), "after load on " + topic.cell.name());
-        topic.bytes = topic.bytes.plusGrowth(before, ByteCount.of(cluster, topic.log));
+        LoadedCluster.awaitLevel(
+            cluster, topic.clients.topic(), "after load on " + topic.cell.name());
+        topic.bytes = topic.bytes.plusGrowth(before, ByteCount.of(cluster, topic.clients));
       }
     }
   }
@@ -183,14 +193,19 @@ final class LatencyRun {
   /** One cell's topic, and what was measured on it besides the trial's own figures. */
   private static final class Topic {
     private final Cell cell;
-    private final ReplicatedLog log;
+    private final TopicClients clients;
     private final LoadTrial trial;
     private ByteCount bytes = ByteCount.ZERO;
 
-    Topic(Cell cell, ReplicatedLog log, LoadTrial trial) {
+    Topic(Cell cell, TopicClients clients, LoadTrial trial) {
       this.cell = cell;
-      this.log = log;
+      this.clients = clients;
       this.trial = trial;
+    }
+
+    void close() {
+      trial.close();
+      clients.close();
     }
   }
 }

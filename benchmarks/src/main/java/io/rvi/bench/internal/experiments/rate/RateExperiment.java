@@ -11,6 +11,7 @@ import io.rvi.bench.experiment.RatePlan;
 import io.rvi.bench.experiment.RateTable;
 import io.rvi.bench.experiment.RungVerdict;
 import io.rvi.bench.experiment.Step;
+import io.rvi.bench.internal.analysis.Layouts;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.KeyChecks;
@@ -85,6 +86,11 @@ public final class RateExperiment implements Experiment {
   @Override
   public String summary() {
     return "rate sweep";
+  }
+
+  @Override
+  public boolean usesWorkloadKeys() {
+    return true;
   }
 
   @Override
@@ -164,7 +170,13 @@ public final class RateExperiment implements Experiment {
     Task.Work work =
         trial -> {
           RateFinding found =
-              new RateRun(trial, own, rates, plan.shape().warmUpLimits(rates.warmUp())).run();
+              new RateRun(
+                      trial,
+                      own,
+                      rates,
+                      plan.shape().warmUpLimits(rates.warmUp()),
+                      Layouts.of(plan.shape()))
+                  .run();
           trial.found().rate.add(found);
           return progress(found, rates);
         };

@@ -1,7 +1,6 @@
 package io.rvi.bench.internal.experiments.rate;
 
 import io.rvi.api.LogClient;
-import io.rvi.api.ReplicatedLog;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.RateFinding;
 import io.rvi.bench.experiment.RatePlan;
@@ -9,10 +8,12 @@ import io.rvi.bench.experiment.RungVerdict;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.TrialException;
+import io.rvi.bench.experiment.Workload.Layout;
 import io.rvi.bench.internal.trial.ClusterWarmUp;
 import io.rvi.bench.internal.trial.LoadTrial;
 import io.rvi.bench.internal.trial.LoadedCluster;
 import io.rvi.bench.internal.trial.StepWork;
+import io.rvi.bench.internal.trial.TopicClients;
 import io.rvi.bench.internal.trial.Topics;
 import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.internal.trial.Waiting;
@@ -46,13 +47,16 @@ final class RateRun {
   private final Step.RateStep step;
   private final RatePlan plan;
   private final WarmUpLimits limits;
+  private final Layout layout;
   private final List<RateFinding.Rung> rungs = new ArrayList<>();
 
-  RateRun(TrialContext context, Step.RateStep step, RatePlan plan, WarmUpLimits limits) {
+  RateRun(
+      TrialContext context, Step.RateStep step, RatePlan plan, WarmUpLimits limits, Layout layout) {
     this.context = context;
     this.step = step;
     this.plan = plan;
     this.limits = limits;
+    this.layout = layout;
   }
 
   /** Runs the step; whatever fails is in the finding, beside the rates offered before. */
@@ -64,14 +68,21 @@ final class RateRun {
   private void measure() throws StartException, TrialException, IOException, InterruptedException {
     ClusterSpec spec = context.spec(step.cell());
     try (Cluster cluster = context.lab().start(spec);
-        LogClient client = cluster.connect("load", Map.of())) {
-      Topics.create(client, LoadTrial.TOPIC, step.cell().replicas());
-      ReplicatedLog log = client.open(LoadTrial.TOPIC, 0);
-      WarmUp warmUp = ClusterWarmUp.of(cluster, limits, List.of(log));
+        LogClient client = cluster.connect("load", Map.of());
+        TopicClients clients =
+            new TopicClients(
+                cluster,
+                client,
+                LoadTrial.TOPIC,
+                layout,
+                step.cell().recordBytes(),
+                context.seed())) {
+      Topics.create(client, LoadTrial.TOPIC, layout.partitions(), step.cell().replicas());
+      WarmUp warmUp = ClusterWarmUp.of(cluster, limits, clients.partitions().subList(0, 1));
       RateClimb climb = new RateClimb(plan.ladder(), plan.steps());
       for (OptionalInt next = climb.next(); next.isPresent(); next = climb.next()) {
         int rate = next.getAsInt();
-        climb.took(rate, offer(cluster, log, warmUp, rate, climb.isStep(rate)));
+        climb.took(rate, offer(cluster, clients, warmUp, rate, climb.isStep(rate)));
         // After the last one too: a rate at which a replica was lost for good was not sustained.
         LoadedCluster.awaitLevel(cluster, LoadTrial.TOPIC, "after " + rate + "/s");
       }
@@ -79,12 +90,12 @@ final class RateRun {
   }
 
   private RungVerdict offer(
-      Cluster cluster, ReplicatedLog log, WarmUp warmUp, int rate, boolean isStep)
+      Cluster cluster, TopicClients clients, WarmUp warmUp, int rate, boolean isStep)
       throws StartException, TrialException, IOException, InterruptedException {
     String prefix = RateFinding.Rung.raw(rate);
     Shape shape =
         new Shape(rate, plan.uncounted(), plan.counted(), Duration.ZERO, Duration.ZERO, 0);
-    try (LoadTrial trial = new LoadTrial(cluster, log, step.cell(), shape, context.seed())) {
+    try (LoadTrial trial = new LoadTrial(cluster, clients, step.cell(), shape, context.seed())) {
       if (rungs.isEmpty()) {
         warmUp.prime(trial.openLoop(), trial.closedLoop());
       }
@@ -92,6 +103,7 @@ final class RateRun {
       WarmUpCurve curve =
           (rungs.isEmpty() ? warmUp : warmUp.forFurtherShape()).apply(trial.openLoop());
       LoadedCluster.awaitLevel(cluster, LoadTrial.TOPIC, "before " + rate + "/s");
+      clients.spreadLeaders();
       DirtyPages.writeBack(cluster);
       OperationLog operations = trial.latencyRound();
       // What ends late is counted as it ended, in findings and raw files alike.

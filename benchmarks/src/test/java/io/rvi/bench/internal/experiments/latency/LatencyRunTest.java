@@ -15,10 +15,12 @@ import io.rvi.bench.experiment.Progress;
 import io.rvi.bench.experiment.Runner;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
+import io.rvi.bench.experiment.Workload.Layout;
 import io.rvi.bench.internal.analysis.Repetitions;
 import io.rvi.bench.internal.engine.StepOrder;
 import io.rvi.bench.internal.trial.ClusterWarmUp;
 import io.rvi.bench.internal.trial.LoadTrial;
+import io.rvi.bench.internal.trial.TopicClients;
 import io.rvi.bench.internal.trial.Topics;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.Heaps;
@@ -116,7 +118,8 @@ final class LatencyRunTest {
       Heaps.collect(cluster);
       assertThat(PauseLog.of(cluster, wide.replicas().get(0))).content().contains("System.gc()");
 
-      try (LoadTrial trial = new LoadTrial(cluster, client.open("wide", 0), cell, SHAPE, 1)) {
+      try (TopicClients clients = new TopicClients(cluster, client, "wide", Layout.SINGLE, 64, 1);
+          LoadTrial trial = new LoadTrial(cluster, clients, cell, SHAPE, 1)) {
         WarmUpCurve cold =
             ClusterWarmUp.of(cluster, SHAPE.warmUpLimits()).apply(trial.closedLoop());
         assertThat(cold.windows().get(0).compilationMs()).isPositive();

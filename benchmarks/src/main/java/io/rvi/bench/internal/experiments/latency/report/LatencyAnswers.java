@@ -8,6 +8,7 @@ import io.rvi.bench.internal.document.LinePlot;
 import io.rvi.bench.internal.document.Plot;
 import io.rvi.bench.internal.document.Plot.Point;
 import io.rvi.bench.internal.document.Sentence;
+import io.rvi.bench.internal.report.EndToEnd;
 import io.rvi.bench.internal.report.Figures;
 import io.rvi.bench.internal.report.Outline;
 import io.rvi.bench.internal.report.Outline.Rank;
@@ -55,6 +56,7 @@ record LatencyAnswers(ReportData data, Outline outline) {
       outline.unmeasured("Append latency", RUN);
     } else {
       overview(medians);
+      endToEnd();
       percentiles(medians);
       baseline(medians);
     }
@@ -91,6 +93,27 @@ record LatencyAnswers(ReportData data, Outline outline) {
         "Append latency "
             + (plot.hasOnePosition() ? "with " + medians.replicas() : "by replica count");
     outline.overview(chart("latency-by-replicas", finding, title, plot));
+  }
+
+  private void endToEnd() {
+    Readings medians = Readings.of(data, "latency", EndToEnd.P50).where(one -> one.value() > 0);
+    if (medians.isEmpty()) {
+      return;
+    }
+    LinePlot plot = new LinePlot(data.backends(), REPLICAS, TIME);
+    byReplicas(plot, "Median", "latency", EndToEnd.P50);
+    byReplicas(plot, "p99", "latency", EndToEnd.P99);
+    Sentence finding =
+        medians.statement("Median end-to-end latency" + under(medians) + " was", CLUSTER);
+    String text =
+        "Each record is timed from when its append was due until a consumer with its own client"
+            + " had read it. Consumers poll, with a pause of 1 ms after an empty read. A record that"
+            + " no consumer received counts as infinitely slow.";
+    outline.answer(
+        Rank.MAJOR,
+        "How soon does a consumer have a record?",
+        chart("end-to-end", finding, "End-to-end latency", plot),
+        Sentence.of(text));
   }
 
   /** Adds a curve for each backend, flush class and record size. */
@@ -215,19 +238,23 @@ record LatencyAnswers(ReportData data, Outline outline) {
     Sentence finding = rates.statement("Burst throughput" + under(rates) + " was", CLUSTER);
     String length = data.conditions().value("saturation").map(time -> " for " + time).orElse("");
     Setup setup = new Setup(data);
+    boolean isSingle = setup.workload().isEmpty();
     Chart chart =
         setup.chart(
             "throughput-by-replicas",
             finding,
-            "Burst throughput of one producer",
+            isSingle ? "Burst throughput of one producer" : "Burst throughput",
             plot,
             CLUSTER,
-            Setup.join("full speed" + length, setup.linkDelay()));
+            Setup.join("full speed" + length, setup.workload(), setup.linkDelay()));
     String text =
-        "One pipelined producer wrote to one partition at full speed"
+        (isSingle
+                ? "One pipelined producer wrote to one partition at full speed"
+                : "With " + setup.workload() + ", appends were pipelined at full speed")
             + length
-            + ". This is not a capacity figure: the replicas and the producer compete for"
+            + ". This is not a capacity figure: the replicas and the clients compete for"
             + " the same CPUs and disk, and latency is not bounded.";
-    outline.answer(Rank.MINOR, "How fast can one producer write?", chart, Sentence.of(text));
+    String question = "How fast can " + (isSingle ? "one producer" : "this workload") + " write?";
+    outline.answer(Rank.MINOR, question, chart, Sentence.of(text));
   }
 }

@@ -1,9 +1,12 @@
 package io.rvi.bench.internal.experiments.latency.report;
 
+import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellFinding;
 import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.internal.analysis.CellFilter;
+import io.rvi.bench.internal.analysis.Layouts;
 import io.rvi.bench.internal.analysis.LoadNotes;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.document.Section;
@@ -12,11 +15,13 @@ import io.rvi.bench.internal.raw.RawCheck;
 import io.rvi.bench.internal.raw.StoredValues;
 import io.rvi.bench.internal.report.Columns;
 import io.rvi.bench.internal.report.DecisionView;
+import io.rvi.bench.internal.report.EndToEnd;
 import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.report.FigureBook;
 import io.rvi.bench.internal.report.Figures;
 import io.rvi.bench.internal.report.Outline;
 import io.rvi.bench.internal.report.ReportData;
+import io.rvi.bench.load.Outcome;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
 import java.io.IOException;
@@ -49,6 +54,7 @@ public final class LatencyReporter implements ExperimentReport {
   @Override
   public List<CitedFigure> figures(RunData run) throws IOException {
     List<CitedFigure> figures = new ArrayList<>(PercentileFigures.of(run));
+    figures.addAll(endToEnd(run).figures());
     figures.addAll(BaselineSection.figures(run));
     figures.addAll(ResourceSections.figures(run));
     figures.addAll(run.derived(LatencyVerdicts.class, LatencyVerdicts::new).figures(run.table()));
@@ -57,7 +63,20 @@ public final class LatencyReporter implements ExperimentReport {
 
   @Override
   public List<Section> tables(RunData run) {
-    return run.derived(LatencyVerdicts.class, LatencyVerdicts::new).sections(run.table());
+    List<Section> sections = new ArrayList<>(endToEnd(run).sections("End-to-end latency"));
+    sections.addAll(run.derived(LatencyVerdicts.class, LatencyVerdicts::new).sections(run.table()));
+    return sections;
+  }
+
+  private static EndToEnd endToEnd(RunData run) {
+    EndToEnd table = new EndToEnd(run.plan());
+    for (Cell cell : run.plan().cells()) {
+      table.add(
+          "latency/" + cell.name() + "/",
+          cell.name(),
+          CellFilter.found(run.findings(), cell, CellFinding::load));
+    }
+    return table;
   }
 
   @Override
@@ -83,7 +102,7 @@ public final class LatencyReporter implements ExperimentReport {
     c.show("records/s", row -> row.load().throughput())
         .text(row -> row.load().throughput().briefText().replace(" records/s", ""))
         .links(row -> book.find("throughput", row, "append.saturation"))
-        .legend("one pipelined producer at full speed, not a capacity")
+        .legend("pipelined appends at full speed, not a capacity")
         .dropOrder(1);
   }
 
@@ -97,6 +116,7 @@ public final class LatencyReporter implements ExperimentReport {
     Shape shape = run.plan().shape();
     String conditions =
         ("Latency at " + Figures.plain(shape.ratePerSecond()) + "/s, records/s at full speed; ")
+            + (Layouts.isSingle(shape) ? "" : Layouts.inWords(Layouts.of(shape)) + ", ")
             + (DecisionView.varies(rows, Row::recordBytes)
                 ? ""
                 : first.recordBytes() + " B records, ")
@@ -136,8 +156,20 @@ public final class LatencyReporter implements ExperimentReport {
         String raw = RawCheck.directory(finding.cell(), finding.fork());
         check.file(
             raw + "latency.csv.gz", file -> check.load(OperationTimes.read(file, warmUpNs), load));
+        check.endToEnd(
+            raw + "latency",
+            load,
+            received ->
+                file -> checkReceipts(check, OperationTimes.read(file, warmUpNs), received));
         check.pauses(raw, load);
       }
     }
+  }
+
+  private static List<String> checkReceipts(
+      RawCheck check, OperationTimes times, LoadFinding received) {
+    return times.of("committed") == received.counts().of(Outcome.COMMITTED)
+        ? check.load(times, received)
+        : List.of("the number of records received is not that of the findings");
   }
 }

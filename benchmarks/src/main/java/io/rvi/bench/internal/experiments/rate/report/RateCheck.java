@@ -24,6 +24,10 @@ record RateCheck(RatePlan plan, RawCheck check) {
     for (RateFinding.Rung rung : finding.rungs()) {
       String prefix = finding.raw() + RateFinding.Rung.raw(rung.rate()) + ".";
       check.file(prefix + "csv.gz", file -> complaints(file, rung.rate(), rung.load()));
+      check.endToEnd(
+          finding.raw() + RateFinding.Rung.raw(rung.rate()),
+          rung.load(),
+          received -> file -> complaints(file, rung.rate(), received));
       check.pauses(prefix, rung.load());
     }
     // The order depends on the results, so it can be judged only if they are right.

@@ -52,8 +52,9 @@ record RateCurves(ReportData data, Outline outline) {
         "Append latency "
             + (plot.hasOnePosition() ? "at " + only + " appends/s" : "by offered rate");
     String length = data.conditions().value("rateTime").map(time -> time + " per rate").orElse("");
-    Chart chart =
-        new Setup(data).chart("offered-rate", finding(limits), title, plot, "cluster", length);
+    Setup setup = new Setup(data);
+    String load = Setup.join(length, setup.workload());
+    Chart chart = setup.chart("offered-rate", finding(limits), title, plot, "cluster", load);
     outline.answer(Rank.SUPPORTING, "What rate can it sustain?", chart, text);
   }
 

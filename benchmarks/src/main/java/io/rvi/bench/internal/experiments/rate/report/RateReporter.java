@@ -4,10 +4,13 @@ import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.experiment.RateFinding;
 import io.rvi.bench.experiment.RatePlan;
 import io.rvi.bench.experiment.RateTable;
+import io.rvi.bench.experiment.Workload.Layout;
+import io.rvi.bench.internal.analysis.Layouts;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.document.Section;
 import io.rvi.bench.internal.experiments.rate.RateTables;
 import io.rvi.bench.internal.raw.RawCheck;
+import io.rvi.bench.internal.report.EndToEnd;
 import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.report.Figures;
 import io.rvi.bench.internal.report.Outline;
@@ -49,7 +52,26 @@ public final class RateReporter implements ExperimentReport {
 
   @Override
   public List<CitedFigure> figures(RunData run) {
-    return figures(run.derived(RateTable.class, RateTables::of));
+    List<CitedFigure> figures =
+        new ArrayList<>(figures(run.derived(RateTable.class, RateTables::of)));
+    figures.addAll(endToEnd(run).figures());
+    return figures;
+  }
+
+  private static EndToEnd endToEnd(RunData run) {
+    EndToEnd table = new EndToEnd(run.plan());
+    for (RateTable.Row row : run.derived(RateTable.class, RateTables::of).rows()) {
+      table.add(
+          "rate/" + row.cell() + "/" + row.rate() + ".",
+          row.cell(),
+          run.findings().rate().stream()
+              .filter(found -> found.cell().equals(row.cell()))
+              .flatMap(found -> found.rungs().stream())
+              .filter(rung -> rung.rate() == row.rate())
+              .map(RateFinding.Rung::load)
+              .toList());
+    }
+    return table;
   }
 
   /** The figures of a table. */
@@ -95,7 +117,16 @@ public final class RateReporter implements ExperimentReport {
     }
     String warmed = run.plan().rules() == 1 ? "warmed at full speed" : "warmed up";
     notes.addAll(List.of("Each trial uses a fresh cluster, " + warmed + METHOD, HELD));
-    return List.of(RateColumns.rates(table).section(TITLE, finding(table), table.rows(), notes));
+    Layout layout = Layouts.of(run.plan().shape());
+    if (!layout.equals(Layout.SINGLE)) {
+      String consumers =
+          layout.consumers() == 0 ? "" : " A rate is also missed if the consumers fall behind.";
+      notes.add("Workload: " + Layouts.inWords(layout) + "." + consumers);
+    }
+    List<Section> sections = new ArrayList<>();
+    sections.add(RateColumns.rates(table).section(TITLE, finding(table), table.rows(), notes));
+    sections.addAll(endToEnd(run).sections("End-to-end latency by rate"));
+    return sections;
   }
 
   private static String finding(RateTable table) {

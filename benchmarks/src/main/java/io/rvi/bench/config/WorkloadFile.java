@@ -1,0 +1,222 @@
+package io.rvi.bench.config;
+
+import io.rvi.bench.internal.engine.WorkloadKeys;
+import io.rvi.bench.internal.input.GivenValues.Sourced;
+import io.rvi.bench.internal.input.Input;
+import io.rvi.bench.internal.input.Problems;
+import io.rvi.bench.internal.input.YamlNode;
+import io.rvi.spi.Setting;
+import io.rvi.spi.SettingException;
+import io.rvi.spi.SettingType;
+import io.rvi.spi.Settings;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Translates an OpenMessaging Benchmark workload into run keys, and names what it cannot. */
+final class WorkloadFile {
+  private static final String TOPICS = "topics";
+  private static final String PARTITIONS = "partitionsPerTopic";
+  private static final String PRODUCERS = "producersPerTopic";
+  private static final String SUBSCRIPTIONS = "subscriptionsPerTopic";
+  private static final String CONSUMERS = "consumerPerSubscription";
+  private static final String SIZE = "messageSize";
+  private static final String RATE = "producerRate";
+  private static final String DURATION = "testDurationMinutes";
+  private static final String WARMUP = "warmupDurationMinutes";
+
+  private static final List<String> NUMBERS =
+      List.of(
+          TOPICS, PARTITIONS, PRODUCERS, SUBSCRIPTIONS, CONSUMERS, SIZE, RATE, DURATION, WARMUP);
+
+  private static final String PAYLOAD = "payloads are always random bytes";
+  private static final String BACKLOG = "consumers read from the start and build no backlog";
+
+  /** A field without a key. Values that match {@code harmless} ask for what rvi does anyway. */
+  private record Unsupported(String field, String harmless, String reason) {}
+
+  private static final List<Unsupported> UNSUPPORTED =
+      List.of(
+          new Unsupported("payloadFile", "", PAYLOAD),
+          new Unsupported("useRandomizedPayloads", "true|false", PAYLOAD),
+          new Unsupported("randomBytesRatio", "1(\\.0*)?", PAYLOAD),
+          new Unsupported("randomizedPayloadPoolSize", "0|1", "all records share one payload"),
+          new Unsupported(
+              "keyDistributor", "NO_KEY", "records have no keys, and go to the partitions in turn"),
+          new Unsupported("consumerBacklogSizeGB", "0", BACKLOG),
+          new Unsupported("backlogDrainRatio", "1(\\.0*)?", BACKLOG));
+
+  private static final List<String> FIELDS =
+      Stream.of(List.of("name"), NUMBERS, UNSUPPORTED.stream().map(Unsupported::field).toList())
+          .flatMap(List::stream)
+          .toList();
+
+  private final Map<String, Input> fields = new LinkedHashMap<>();
+  private final Map<String, Sourced> values = new LinkedHashMap<>();
+  private final List<String> notes = new ArrayList<>();
+  private final Predicate<Setting<?>> isExplicit;
+  private final Problems problems;
+
+  /**
+   * Reads a file and reports its invalid values to {@code problems}.
+   *
+   * @param isExplicit whether the user set a key, which then wins over the file
+   * @param partitions the partitions if the file sets none or is overridden
+   */
+  WorkloadFile(
+      ConfigFile file, Predicate<Setting<?>> isExplicit, int partitions, Problems problems) {
+    this.isExplicit = isExplicit;
+    this.problems = problems;
+    Input.of(file).forEach(this::add);
+    if (NUMBERS.stream().noneMatch(fields::containsKey)) {
+      throw new ConfigException(
+          "file "
+              + file.path()
+              + ": is not an OpenMessaging Benchmark workload, which has fields such as "
+              + (PARTITIONS + " and " + RATE + "; give a file of rvi's own keys with -c"));
+    }
+    mapLayout(partitions);
+    number(SIZE).ifPresent(bytes -> set(RunKeys.RECORD_BYTES, SIZE, bytes + "B"));
+    number(RATE).ifPresent(this::mapRate);
+    number(DURATION).ifPresent(minutes -> set(RunKeys.DURATION, DURATION, minutes + "min"));
+    number(WARMUP).ifPresent(minutes -> set(RunKeys.WARMUP, WARMUP, minutes + "min"));
+    for (Unsupported one : UNSUPPORTED) {
+      if (fields.containsKey(one.field()) && !text(one.field()).matches("(?i)" + one.harmless())) {
+        note(one.field(), "not honoured: " + one.reason());
+      }
+    }
+  }
+
+  /** Whether a key of a configuration file shows that the file is a workload instead. */
+  static boolean isField(Input input) {
+    return input.origin().kind() == Origin.Kind.FILE && input.key().equals(PARTITIONS);
+  }
+
+  /** The texts that it sets, by key. */
+  Map<String, Sourced> values() {
+    return values;
+  }
+
+  /** One line for each field that does not take effect as written. */
+  List<String> notes() {
+    return notes;
+  }
+
+  private void add(Input input) {
+    String field = FIELDS.stream().filter(input.key()::equalsIgnoreCase).findAny().orElse("");
+    if (field.isEmpty()) {
+      // Forks of the benchmark add fields of their own.
+      String hint = Settings.suggestion(input.key(), FIELDS).replaceFirst("; known: .*", "");
+      note(input, "not honoured: unknown field" + hint);
+    } else if (!(input.value() instanceof YamlNode.Empty) && fields.put(field, input) != null) {
+      problems.add(input.key(), input.origin(), "is given twice; remove one");
+    }
+  }
+
+  /** Backends replicate each partition by itself, so one topic can stand for several. */
+  private void mapLayout(int otherwise) {
+    long topics = number(TOPICS).orElse(1);
+    if (topics > 1) {
+      note(
+          TOPICS,
+          "not honoured: one topic gets the partitions, producers and consumers of all " + topics);
+    }
+    number(PARTITIONS)
+        .ifPresent(each -> set(WorkloadKeys.PARTITIONS, PARTITIONS, "" + topics * each));
+    number(PRODUCERS).ifPresent(each -> set(WorkloadKeys.PRODUCERS, PRODUCERS, "" + topics * each));
+    long groups = number(SUBSCRIPTIONS).orElse(1);
+    if (groups > 1) {
+      note(SUBSCRIPTIONS, "not honoured: there is one consumer group, so each record is read once");
+    }
+    OptionalLong each = number(CONSUMERS);
+    if (groups == 0) {
+      set(WorkloadKeys.CONSUMERS, SUBSCRIPTIONS, "0");
+    } else if (each.isPresent()) {
+      Sourced own = values.get(WorkloadKeys.PARTITIONS.key());
+      long partitions = own == null ? otherwise : Long.parseLong(own.text());
+      long wanted = topics * each.getAsLong();
+      set(WorkloadKeys.CONSUMERS, CONSUMERS, "" + Math.min(wanted, partitions));
+      if (wanted > partitions && !isExplicit.test(WorkloadKeys.CONSUMERS)) {
+        note(
+            CONSUMERS,
+            "not honoured: each partition has one consumer, so "
+                + partitions
+                + " of "
+                + wanted
+                + " run");
+      }
+    }
+  }
+
+  /** Most published rates are meant for several machines, so those files must still be usable. */
+  private void mapRate(long rate) {
+    Setting<Integer> key = RunKeys.RATE_PER_SECOND;
+    String complaint = key.check().apply((int) rate);
+    if (complaint.isEmpty() || isExplicit.test(key)) {
+      set(key, RATE, "" + rate);
+    } else {
+      String reason =
+          rate == 0
+              ? "0 asks for the highest sustainable rate, which experiment=rate finds"
+              : "ratePerSecond " + complaint + ", not " + rate;
+      note(
+          RATE,
+          "not honoured: " + reason + "; the default rate applies unless you set ratePerSecond");
+    }
+  }
+
+  private void set(Setting<?> key, String field, String text) {
+    if (isExplicit.test(key)) {
+      note(field, "overridden by " + key.key());
+      return;
+    }
+    try {
+      values.put(key.key(), new Sourced(key.normalize(text), input(field).origin()));
+    } catch (SettingException e) {
+      problems.add(
+          field,
+          input(field).origin(),
+          "as " + key.key() + ", " + e.complaint() + "; change it or set " + key.key());
+    }
+  }
+
+  private OptionalLong number(String field) {
+    if (!fields.containsKey(field)) {
+      return OptionalLong.empty();
+    }
+    int min = field.equals(TOPICS) ? 1 : 0;
+    Setting<Integer> setting =
+        new Setting<>(
+            field, SettingType.INT, "1", "", n -> n < min ? "must be at least " + min : "");
+    try {
+      return OptionalLong.of(setting.parse(text(field)));
+    } catch (SettingException e) {
+      problems.add(field, input(field).origin(), e.complaint());
+      return OptionalLong.empty();
+    }
+  }
+
+  private String text(String field) {
+    YamlNode value = input(field).value();
+    return value instanceof YamlNode.Scalar scalar
+        ? scalar.text().strip()
+        : value.toJson().toString();
+  }
+
+  private Input input(String field) {
+    return Objects.requireNonNull(fields.get(field));
+  }
+
+  private void note(String field, String text) {
+    note(input(field), text);
+  }
+
+  private void note(Input input, String text) {
+    notes.add(Problems.oneLine(Problems.at(input.key(), input.origin()) + text));
+  }
+}

@@ -1,0 +1,66 @@
+package io.rvi.bench.internal.analysis;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.experiment.Workload.Layout;
+import io.rvi.spi.CommonSettings;
+import io.rvi.spi.Setting;
+
+/** What follows from the partitions and clients of a load. */
+public final class Layouts {
+  /** Why the baseline, the predictions and the claims about latency do not apply to a layout. */
+  public static final String SINGLE_ONLY =
+      "applies only to one partition with one producer and no consumer";
+
+  /** How the name of the file of a load's operations, timed to their receipt, ends. */
+  public static final String END_TO_END_FILE = ".end-to-end.csv.gz";
+
+  /** At 1,000 appends a second, this many still drain within the default request deadline. */
+  private static final int IN_FLIGHT_MAX = 8_192;
+
+  private Layouts() {}
+
+  /** The layout of a shape's loads. */
+  public static Layout of(Shape shape) {
+    return Loads.workload(shape).layout();
+  }
+
+  /** Whether a shape has the default layout. */
+  public static boolean isSingle(Shape shape) {
+    return of(shape).equals(Layout.SINGLE);
+  }
+
+  /** Such as {@code 12 partitions, 2 producers, 1 consumer}; empty for the default layout. */
+  public static String inWords(Layout layout) {
+    return inWords(layout.partitions(), layout.producers(), layout.consumers());
+  }
+
+  /** The same from stored numbers. */
+  public static String inWords(int partitions, int producers, int consumers) {
+    if (partitions == 1 && producers == 1 && consumers == 0) {
+      return "";
+    }
+    return count(partitions, "partition")
+        + (", " + count(producers, "producer"))
+        + (consumers == 0 ? "" : ", " + count(consumers, "consumer"));
+  }
+
+  private static String count(int number, String noun) {
+    return number + " " + noun + (number == 1 ? "" : "s");
+  }
+
+  /**
+   * The appends that a load at full speed keeps in flight. Clients batch per partition, so a fixed
+   * total would shrink the batches as partitions are added, and measure that instead. All appends
+   * can pile up at the slowest producer, so they must fit into one client's buffer.
+   *
+   * @param depth for each producer and partition; the total is never lower
+   */
+  public static int inFlight(int depth, Layout layout, Cell cell) {
+    Setting<? extends Number> key = CommonSettings.PENDING_BYTES;
+    long buffer = key.parse(cell.settings().getOrDefault(key.key(), key.defaultText())).longValue();
+    long max = Math.min(IN_FLIGHT_MAX, buffer / 2 / cell.recordBytes());
+    long wanted = (long) depth * layout.partitions() * layout.producers();
+    return (int) Math.max(depth, Math.min(wanted, max));
+  }
+}

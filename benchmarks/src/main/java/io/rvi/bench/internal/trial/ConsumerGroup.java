@@ -1,0 +1,158 @@
+package io.rvi.bench.internal.trial;
+
+import io.rvi.api.Appended;
+import io.rvi.api.Batch;
+import io.rvi.api.Consistency;
+import io.rvi.api.ErrorCode;
+import io.rvi.api.LogClient;
+import io.rvi.api.LogException;
+import io.rvi.api.ReplicatedLog;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.ObjLongConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Consumers that share the partitions of a new topic, each with its own client and thread.
+ *
+ * <p>Reads do not wait for records, so consumers poll. Polling every idle partition each
+ * millisecond would take more CPU time than the load itself. A partition is therefore polled only
+ * while a record is on its way, starting at a random point of the polling interval. A record then
+ * waits as long as it would for a consumer that never stops polling.
+ */
+final class ConsumerGroup implements AutoCloseable {
+  /** The pause after an empty read, as in the backends' own consumers. */
+  private static final int PAUSE_NS = 1_000_000;
+
+  /** Per partition, all of which may be read at once. */
+  private static final int BYTES_MAX = 256 << 10;
+
+  private final List<ScheduledExecutorService> threads = new ArrayList<>();
+  private final List<Cursor> cursors = new ArrayList<>();
+  private final ObjLongConsumer<byte[]> receiver;
+  private final Random phases;
+
+  /**
+   * Assigns partition p to consumer {@code p % clients.size()}. The caller closes the clients.
+   *
+   * @param receiver is given each payload, and {@link System#nanoTime} at its receipt
+   */
+  ConsumerGroup(
+      List<LogClient> clients,
+      String topic,
+      int partitions,
+      long seed,
+      ObjLongConsumer<byte[]> receiver) {
+    this.receiver = receiver;
+    this.phases = new Random(seed);
+    for (int i = 0; i < clients.size(); i++) {
+      // Reads that complete after the close are dropped.
+      threads.add(
+          new ScheduledThreadPoolExecutor(
+              1, ConsumerGroup::daemon, new ThreadPoolExecutor.DiscardPolicy()));
+    }
+    for (int partition = 0; partition < partitions; partition++) {
+      int owner = partition % clients.size();
+      cursors.add(new Cursor(clients.get(owner).open(topic, partition), threads.get(owner)));
+    }
+  }
+
+  private static Thread daemon(Runnable work) {
+    Thread thread = new Thread(work, "load-consumer");
+    thread.setDaemon(true);
+    return thread;
+  }
+
+  /** Polls a partition until an append has failed or its record has been received. */
+  CompletableFuture<Appended> expect(int partition, CompletableFuture<Appended> append) {
+    Cursor cursor = cursors.get(partition);
+    cursor.appending.incrementAndGet();
+    cursor.poll(phases.nextInt(PAUSE_NS));
+    return append.whenComplete(cursor::appended);
+  }
+
+  /** Whether every append has ended and every acknowledged record has been received. */
+  boolean isCaughtUp() {
+    return cursors.stream().noneMatch(Cursor::isBehind);
+  }
+
+  @Override
+  public void close() {
+    threads.forEach(ScheduledExecutorService::shutdownNow);
+  }
+
+  /** The position in one partition, with at most one read scheduled or in flight. */
+  private final class Cursor {
+    private final ReplicatedLog log;
+    private final ScheduledExecutorService thread;
+    private final AtomicInteger appending = new AtomicInteger();
+
+    /** The offset after the last acknowledged record; grows before {@link #appending} falls. */
+    private final AtomicLong acknowledged = new AtomicLong();
+
+    private final AtomicBoolean polling = new AtomicBoolean();
+    private volatile long next;
+
+    Cursor(ReplicatedLog log, ScheduledExecutorService thread) {
+      this.log = log;
+      this.thread = thread;
+    }
+
+    void appended(@Nullable Appended appended, @Nullable Throwable error) {
+      if (appended != null) {
+        acknowledged.accumulateAndGet(appended.offset() + 1, Math::max);
+      }
+      appending.decrementAndGet();
+    }
+
+    boolean isBehind() {
+      return appending.get() > 0 || next < acknowledged.get();
+    }
+
+    void poll(long afterNs) {
+      if (isBehind() && polling.compareAndSet(false, true)) {
+        var unused = thread.schedule(this::read, afterNs, TimeUnit.NANOSECONDS);
+      }
+    }
+
+    private void read() {
+      var unused =
+          log.read(next, BYTES_MAX, Consistency.COMMITTED)
+              .exceptionallyCompose(this::skipDeleted)
+              .whenCompleteAsync(this::received, thread);
+    }
+
+    /** Records that retention deleted are never received, but later ones can be. */
+    private CompletableFuture<Batch> skipDeleted(Throwable error) {
+      Throwable cause = error instanceof CompletionException ? error.getCause() : error;
+      if (cause instanceof LogException failure
+          && failure.code() == ErrorCode.OFFSET_OUT_OF_RANGE) {
+        return log.startOffset()
+            .thenApply(start -> Math.max(start, next))
+            .thenApply(from -> new Batch(from, List.of(), from));
+      }
+      return CompletableFuture.failedFuture(error);
+    }
+
+    /** A failed read is retried, so its records count as late. */
+    private void received(@Nullable Batch batch, @Nullable Throwable error) {
+      if (batch != null) {
+        long nowNs = System.nanoTime();
+        batch.records().forEach(record -> receiver.accept(record.payload(), nowNs));
+        next = batch.nextOffset();
+      }
+      polling.set(false);
+      poll(batch == null || batch.records().isEmpty() ? PAUSE_NS : 0);
+    }
+  }
+}

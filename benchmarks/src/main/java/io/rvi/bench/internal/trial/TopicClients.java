@@ -1,0 +1,153 @@
+package io.rvi.bench.internal.trial;
+
+import io.rvi.api.Appended;
+import io.rvi.api.LogClient;
+import io.rvi.api.ReplicatedLog;
+import io.rvi.bench.experiment.TrialException;
+import io.rvi.bench.experiment.Workload.Layout;
+import io.rvi.bench.lab.Cluster;
+import io.rvi.spi.StartException;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** The producers and consumers of one new topic. */
+public final class TopicClients implements AutoCloseable {
+  private final Cluster cluster;
+  private final LogClient first;
+  private final Layout layout;
+  private final byte[] payload;
+  private final List<LogClient> connected = new ArrayList<>();
+
+  /** By producer, then by partition. */
+  private final List<List<ReplicatedLog>> logs = new ArrayList<>();
+
+  /** Spans all loads, so that even the shortest ones reach every partition in turn. */
+  private final AtomicLong turn = new AtomicLong();
+
+  /** After this many appends, partitions and producers would repeat the same pairs. */
+  private final long cycle;
+
+  private final @Nullable ConsumerGroup consumers;
+  private volatile Receipts receipts = Receipts.NONE;
+  private Receipts latest = Receipts.NONE;
+
+  /**
+   * Connects the clients of an empty topic. If that fails, closing the cluster closes them.
+   *
+   * @param first the first producer, which the caller closes
+   */
+  public TopicClients(
+      Cluster cluster, LogClient first, String topic, Layout layout, int recordBytes, long seed)
+      throws StartException {
+    this.cluster = cluster;
+    this.first = first;
+    this.layout = layout;
+    this.payload = new byte[recordBytes];
+    new SplittableRandom(seed).nextBytes(payload);
+    for (int i = 0; i < layout.producers(); i++) {
+      LogClient producer = i == 0 ? first : connect(topic + "-producer-" + i);
+      logs.add(
+          IntStream.range(0, layout.partitions()).mapToObj(p -> producer.open(topic, p)).toList());
+    }
+    BigInteger common =
+        BigInteger.valueOf(layout.partitions()).gcd(BigInteger.valueOf(layout.producers()));
+    this.cycle = layout.partitions() / common.longValue() * layout.producers();
+    List<LogClient> readers = new ArrayList<>();
+    for (int i = 0; i < layout.consumers(); i++) {
+      readers.add(connect(topic + "-consumer-" + i));
+    }
+    this.consumers =
+        readers.isEmpty()
+            ? null
+            : new ConsumerGroup(
+                readers,
+                topic,
+                layout.partitions(),
+                seed,
+                (record, nowNs) -> receipts.received(record, nowNs));
+  }
+
+  private LogClient connect(String id) throws StartException {
+    LogClient client = cluster.connect(id, Map.of());
+    connected.add(client);
+    return client;
+  }
+
+  /**
+   * Appends to the next partition through the next producer. Thread-safe.
+   *
+   * @param index the append's position in its load
+   */
+  public CompletableFuture<Appended> append(long index) {
+    long number = cycle == 1 ? 0 : turn.getAndIncrement();
+    int partition = (int) (number % layout.partitions());
+    // One producer is skipped after each cycle, so that each of them writes to every partition.
+    int producer = (int) ((number + number / cycle) % layout.producers());
+    ReplicatedLog log = logs.get(producer).get(partition);
+    return consumers == null
+        ? log.append(payload)
+        : consumers.expect(partition, log.append(receipts.stamp(payload, index)));
+  }
+
+  /** The first producer's partitions. */
+  public List<ReplicatedLog> partitions() {
+    return logs.get(0);
+  }
+
+  /** The topic's name. */
+  public String topic() {
+    return partitions().get(0).topic();
+  }
+
+  /** The payload of every record, which must not be changed. */
+  public byte[] payload() {
+    return payload;
+  }
+
+  Layout layout() {
+    return layout;
+  }
+
+  /** Evens out the leaders, if there are several partitions. */
+  public void spreadLeaders() throws TrialException, InterruptedException {
+    if (layout.partitions() > 1) {
+      Topics.spreadLeaders(cluster, first, topic());
+    }
+  }
+
+  /** Records when consumers receive the appends that follow. */
+  void startTiming() {
+    latest = latest.next();
+    receipts = latest;
+  }
+
+  /** Waits for the consumers, and returns what they received in that time or before. */
+  Receipts stopTiming(Duration patience) throws InterruptedException {
+    awaitConsumers(patience);
+    receipts = Receipts.NONE;
+    return latest;
+  }
+
+  /** Gives the consumers time to catch up. What they still lack then shows in their figures. */
+  void awaitConsumers(Duration patience) throws InterruptedException {
+    if (consumers != null) {
+      var unused = Waiting.until(consumers::isCaughtUp, patience);
+    }
+  }
+
+  @Override
+  public void close() {
+    if (consumers != null) {
+      consumers.close();
+    }
+    connected.forEach(LogClient::close);
+  }
+}

@@ -1,0 +1,142 @@
+package io.rvi.bench.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.rvi.bench.experiment.Workload.Layout;
+import io.rvi.bench.internal.engine.WorkloadKeys;
+import io.rvi.bench.lab.Lab;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** How a workload file becomes keys, notes and errors. */
+final class WorkloadFileTest {
+  private static final Path EXAMPLE = Path.of("src/main/resources/examples/workload.yaml");
+
+  private final List<String> notes = new ArrayList<>();
+
+  @TempDir private Path directory;
+
+  @Test
+  void shouldHonourEveryFieldOfTheExample() throws IOException {
+    RunConfig config = read(Files.readString(EXAMPLE), "preset=standard");
+
+    assertThat(WorkloadKeys.layout(config)).isEqualTo(new Layout(6, 2, 2));
+    assertThat(config.load().recordBytes()).isEqualTo(512);
+    assertThat(config.load().ratePerSecond()).isEqualTo(150);
+    assertThat(config.load().duration()).isEqualTo(Duration.ofMinutes(1));
+    assertThat(config.load().warmupMax()).isPositive();
+    assertThat(config.origin(WorkloadKeys.PARTITIONS).toString()).endsWith("load.yaml");
+    assertThat(notes).isEmpty();
+  }
+
+  @Test
+  void shouldLetExplicitKeysWinEvenOverValuesOutOfRange() throws IOException {
+    RunConfig config =
+        read(
+            "partitionsPerTopic: 10000\nconsumerPerSubscription: 4\nproducerRate: 500000",
+            "partitions=3",
+            "ratePerSecond=100");
+
+    assertThat(WorkloadKeys.layout(config)).isEqualTo(new Layout(3, 1, 3));
+    assertThat(config.load().ratePerSecond()).isEqualTo(100);
+    assertThat(notes)
+        .satisfiesExactly(
+            note -> assertThat(note).endsWith("line 1): overridden by partitions"),
+            note -> assertThat(note).contains("consumerPerSubscription", "3 of 4 run"),
+            note -> assertThat(note).endsWith("line 3): overridden by ratePerSecond"));
+  }
+
+  @Test
+  void shouldRunSeveralTopicsAsOneAndFixTheWarmUp() throws IOException {
+    RunConfig config =
+        read(
+            "topics: 3\npartitionsPerTopic: 4\nproducersPerTopic: 2\nconsumerPerSubscription: 1\n"
+                + "warmupDurationMinutes: 2");
+
+    assertThat(WorkloadKeys.layout(config)).isEqualTo(new Layout(12, 6, 3));
+    assertThat(config.load().warmup()).isEqualTo(Duration.ofMinutes(2));
+    assertThat(config.load().warmupMax()).isZero();
+    assertThat(notes).singleElement().asString().startsWith("topics (");
+  }
+
+  @Test
+  void shouldBeSilentAboutValuesThatAskForNothing() throws IOException {
+    RunConfig config =
+        read(
+            "subscriptionsPerTopic: 0\nconsumerPerSubscription: 1\nkeyDistributor: NO_KEY\n"
+                + "consumerBacklogSizeGB: 0\nbacklogDrainRatio: 1.0\npayloadFile:");
+
+    assertThat(WorkloadKeys.layout(config)).isEqualTo(Layout.SINGLE);
+    assertThat(notes).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "payloadFile, payload/1k.data, random bytes",
+    "randomBytesRatio, 0.5, random bytes",
+    "randomizedPayloadPoolSize, 100, one payload",
+    "keyDistributor, RANDOM_NANO, no keys",
+    "consumerBacklogSizeGB, 10, no backlog",
+    "backlogDrainRatio, 0.9, no backlog",
+    "subscriptionsPerTopic, 3, one consumer group",
+    "producerRate, 0, experiment=rate",
+    "producerRate, 50000, must be 1 to 20000",
+    "partitionPerTopic, 4, did you mean partitionsPerTopic?"
+  })
+  void shouldNameAFieldThatItCannotHonour(String field, String value, String reason)
+      throws IOException {
+    RunConfig config = read("messageSize: 100\n" + field + ": " + value);
+
+    assertThat(config.origin(RunKeys.RATE_PER_SECOND).isUsers()).isFalse();
+    assertThat(notes)
+        .singleElement()
+        .asString()
+        .startsWith(field)
+        .contains("line 2", "not honoured", reason);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'partitionsPerTopic: 10000', 'must be 1 to 1000; change it or set partitions'",
+    "'messageSize: 20', set recordBytes",
+    "'producerRate: fast', producerRate (file",
+    "'producerRate: [1, 2]', producerRate (file",
+    "'topics: 0', must be at least 1",
+    "'{topics: 1, Topics: 2}', given twice",
+    "'driverClass: KafkaBenchmarkDriver', is not an OpenMessaging Benchmark workload",
+    "'', is not an OpenMessaging Benchmark workload",
+    "'topics: [', not YAML"
+  })
+  void shouldRefuseAFileThatCannotRun(String yaml, String complaint) {
+    assertThatThrownBy(() -> read(yaml))
+        .isInstanceOf(ConfigException.class)
+        .hasMessageContainingAll("load.yaml", complaint);
+  }
+
+  @Test
+  void shouldSayHowToGiveAWorkloadThatIsMissingOrGivenAsAConfiguration() {
+    RunConfigReader reader = new RunConfigReader(Lab.backends());
+
+    assertThatThrownBy(() -> read("", "workload=absent.yaml"))
+        .hasMessageContaining("workload (command line): file absent.yaml: no such file");
+    assertThatThrownBy(() -> reader.read(new ConfigSources(EXAMPLE, Map.of(), List.of())))
+        .hasMessageContaining("name it with the key workload");
+  }
+
+  private RunConfig read(String yaml, String... keys) throws IOException {
+    Path file = Files.writeString(directory.resolve("load.yaml"), yaml);
+    ConfigSources sources =
+        new ConfigSources(null, Map.of("RVI_WORKLOAD", file.toString()), List.of(keys));
+    return new RunConfigReader(Lab.backends()).read(sources, null, notes::add);
+  }
+}
