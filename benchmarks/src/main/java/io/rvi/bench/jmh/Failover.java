@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -119,7 +120,8 @@ public class Failover {
     public void start(ClusterParams params) throws Exception {
       lab = Lab.open(params.base());
       try {
-        history = Files.createTempFile(params.base(), "outage-", ".history");
+        // Only a name: the history's writer refuses a file that exists.
+        history = params.base().resolve("outage-" + UUID.randomUUID() + ".history");
         session =
             OutageCluster.start(
                 lab,

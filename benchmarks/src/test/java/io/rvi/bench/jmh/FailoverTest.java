@@ -1,0 +1,40 @@
+package io.rvi.bench.jmh;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rvi.bench.experiment.OutageFinding;
+import java.nio.file.Path;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** One iteration of the benchmark, called as JMH calls it. */
+final class FailoverTest {
+  @TempDir private Path directory;
+
+  @Test
+  void shouldKillALeaderAtARandomPhaseAndRemoveItsHistory() throws Exception {
+    ClusterParams params = new ClusterParams();
+    params.backend = "memory";
+    params.replicas = 3;
+    params.recordBytes = 128;
+    params.flush = "none";
+    params.topology = "embedded";
+    params.settings = "failureDetection=100ms";
+    params.dataDir = directory.toString();
+    Failover.UnderLoad under = new Failover.UnderLoad();
+    under.ratePerSecond = 100;
+    under.resumeMaxMs = 30_000;
+
+    under.start(params);
+    try {
+      OutageFinding.Setup setup = Objects.requireNonNull(new Failover().event(under).setup());
+
+      assertThat(setup.phaseNs()).isPositive();
+      assertThat(setup.timerMs()).isEqualTo(100);
+    } finally {
+      under.stop();
+    }
+    assertThat(directory).isDirectoryNotContaining("glob:**.history");
+  }
+}
