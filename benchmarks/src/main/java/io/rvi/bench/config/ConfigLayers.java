@@ -23,6 +23,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -45,13 +46,13 @@ final class ConfigLayers {
   /**
    * Reports unknown keys and invalid values to {@code problems}, and leaves them out.
    *
-   * @param overridden keys that JMH parameters override, which a workload file must not set
+   * @param overridden the JMH option that overrides each key, which a workload file must not set
    */
   ConfigLayers(
       Collection<LogBackend> builtIn,
       ConfigSources sources,
       @Nullable ConfigFile file,
-      Set<Setting<?>> overridden,
+      Map<Setting<?>, String> overridden,
       Problems problems) {
     home = UserPaths.home(sources.environment());
     List<Input> inputs = inputs(sources, file, problems);
@@ -84,21 +85,23 @@ final class ConfigLayers {
   }
 
   /** Lays the workload file, if there is one, over the preset and under the user's keys. */
-  private void loadWorkload(Set<Setting<?>> overridden, Problems problems) {
+  private void loadWorkload(Map<Setting<?>, String> overridden, Problems problems) {
     String path = value(WorkloadKeys.FILE);
     if (path.equalsIgnoreCase(WorkloadKeys.NO_FILE)) {
       return;
     }
     // JMH checks its own partition counts against the consumers.
     int partitions =
-        overridden.contains(WorkloadKeys.PARTITIONS)
+        overridden.containsKey(WorkloadKeys.PARTITIONS)
             ? Integer.MAX_VALUE
             : value(WorkloadKeys.PARTITIONS);
     try {
       WorkloadFile workload =
           new WorkloadFile(
               ConfigFile.read(Path.of(expand(path))),
-              key -> isUsers(key) || overridden.contains(key),
+              key ->
+                  Optional.ofNullable(
+                      overridden.getOrDefault(key, isUsers(key) ? key.key() : null)),
               partitions,
               problems);
       given.putAll(workload.values());

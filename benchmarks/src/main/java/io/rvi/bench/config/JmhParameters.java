@@ -8,6 +8,7 @@ import io.rvi.spi.SettingType;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -49,11 +50,11 @@ public final class JmhParameters {
       ConfigSources sources,
       Function<String, Collection<String>> explicit) {
     Problems problems = new Problems();
-    Set<Setting<?>> overridden = new HashSet<>();
+    Map<Setting<?>, String> overridden = new HashMap<>();
     WORKLOAD.forEach(
         (parameter, key) -> {
           if (!explicit.apply(parameter).isEmpty()) {
-            overridden.add(key);
+            overridden.put(key, "-p " + parameter);
           }
         });
     this.layers = new ConfigLayers(backends, sources, sources.readFile(), overridden, problems);

@@ -16,7 +16,6 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -47,7 +46,7 @@ public final class RunConfigReader {
    */
   public RunConfig read(ConfigSources sources, @Nullable ConfigFile file, Consumer<String> notes) {
     Problems problems = new Problems();
-    ConfigLayers layers = new ConfigLayers(given, sources, file, Set.of(), problems);
+    ConfigLayers layers = new ConfigLayers(given, sources, file, Map.of(), problems);
     layers.checkBackends(problems);
     FaultSchedule faults = ReleasedFields.faults(layers, problems);
     // Combinations are checked only once every value is valid by itself.

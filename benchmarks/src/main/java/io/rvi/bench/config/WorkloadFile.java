@@ -14,8 +14,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Translates an OpenMessaging Benchmark workload into run keys, and names what it cannot. */
@@ -59,18 +60,21 @@ final class WorkloadFile {
   private final Map<String, Input> fields = new LinkedHashMap<>();
   private final Map<String, Sourced> values = new LinkedHashMap<>();
   private final List<String> notes = new ArrayList<>();
-  private final Predicate<Setting<?>> isExplicit;
+  private final Function<Setting<?>, Optional<String>> override;
   private final Problems problems;
 
   /**
    * Reads a file and reports its invalid values to {@code problems}.
    *
-   * @param isExplicit whether the user set a key, which then wins over the file
+   * @param override the key or parameter with which the user set a key, if any; it wins
    * @param partitions the partitions if the file sets none or is overridden
    */
   WorkloadFile(
-      ConfigFile file, Predicate<Setting<?>> isExplicit, int partitions, Problems problems) {
-    this.isExplicit = isExplicit;
+      ConfigFile file,
+      Function<Setting<?>, Optional<String>> override,
+      int partitions,
+      Problems problems) {
+    this.override = override;
     this.problems = problems;
     Input.of(file).forEach(this::add);
     if (NUMBERS.stream().noneMatch(fields::containsKey)) {
@@ -141,7 +145,7 @@ final class WorkloadFile {
       long partitions = own == null ? otherwise : Long.parseLong(own.text());
       long wanted = topics * each.getAsLong();
       set(WorkloadKeys.CONSUMERS, CONSUMERS, "" + Math.min(wanted, partitions));
-      if (wanted > partitions && !isExplicit.test(WorkloadKeys.CONSUMERS)) {
+      if (wanted > partitions && override.apply(WorkloadKeys.CONSUMERS).isEmpty()) {
         note(
             CONSUMERS,
             "not honoured: each partition has one consumer, so "
@@ -157,7 +161,7 @@ final class WorkloadFile {
   private void mapRate(long rate) {
     Setting<Integer> key = RunKeys.RATE_PER_SECOND;
     String complaint = key.check().apply((int) rate);
-    if (complaint.isEmpty() || isExplicit.test(key)) {
+    if (complaint.isEmpty() || override.apply(key).isPresent()) {
       set(key, RATE, "" + rate);
     } else {
       String reason =
@@ -171,8 +175,9 @@ final class WorkloadFile {
   }
 
   private void set(Setting<?> key, String field, String text) {
-    if (isExplicit.test(key)) {
-      note(field, "overridden by " + key.key());
+    Optional<String> winner = override.apply(key);
+    if (winner.isPresent()) {
+      note(field, "overridden by " + winner.get());
       return;
     }
     try {

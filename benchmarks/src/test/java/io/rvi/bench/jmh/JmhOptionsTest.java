@@ -156,7 +156,9 @@ final class JmhOptionsTest {
                 "partitions", "producers", "consumers", "recordBytes", "ratePerSecond", "seconds"))
         .map(name -> String.join(",", options.getParameter(name).get()))
         .containsExactly("6", "3", "2", "512", "30000", "60");
-    assertThat(warnings).hasSize(2).allMatch(warning -> warning.contains("overridden by"));
+    assertThat(warnings)
+        .map(warning -> warning.replaceFirst(".*: ", ""))
+        .containsExactly("overridden by producers", "overridden by -p ratePerSecond");
   }
 
   @Test
