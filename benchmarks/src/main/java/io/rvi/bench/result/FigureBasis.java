@@ -172,7 +172,7 @@ public final class FigureBasis {
       case "throughput" ->
           (workload().isEmpty() ? "one producer at " : "") + "full speed (not a capacity)";
       case "outage", "timeline" -> rate(isOutageTrial(id) ? "outages" : "shape");
-      case "slow" -> rate("slow") + (group(id).endsWith("-matched") ? ", matched windows" : "");
+      case "slow" -> rate("slow") + (isMatched(id) ? ", matched windows" : "");
       case "rate" ->
           group(id).equals("sustained")
               ? "p99 limit " + setting("rateLatencyMax")
@@ -224,10 +224,23 @@ public final class FigureBasis {
   }
 
   private JsonNode planned(FigureId id) {
-    return plan.findParents("backend").stream()
+    // A cell with matched windows has the name of the configured one, but other settings.
+    List<JsonNode> cells =
+        isMatched(id)
+            ? plan.path("extras")
+                .valueStream()
+                .filter(trial -> trial.path("experiment").asString("").equals("slow"))
+                .map(trial -> trial.path("cell"))
+                .toList()
+            : plan.findParents("backend");
+    return cells.stream()
         .filter(cell -> name(cell).equals(id.cell()))
         .findFirst()
         .orElseGet(Json::object);
+  }
+
+  private static boolean isMatched(FigureId id) {
+    return id.experiment().equals("slow") && group(id).endsWith("-matched");
   }
 
   private static String name(JsonNode cell) {

@@ -7,6 +7,7 @@ import io.rvi.bench.lab.Lab;
 import io.rvi.bench.report.Rederivation;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleShelf;
+import io.rvi.bench.result.FigureBasis;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -51,6 +52,12 @@ final class MatchedWindowsRunTest {
         .contains("; with matched windows,", "is the protocol's round trip")
         .contains("slow/isr-n3-none-1024/delay-50ms-matched.p50.settled")
         .doesNotContain("(default)");
+    assertThat(bundle.figures())
+        .filteredOn(figure -> figure.id().metric().equals("delay-50ms-matched.p50.settled"))
+        .singleElement()
+        .extracting(new FigureBasis(bundle)::conditions)
+        .asString()
+        .contains("matched windows", "replicationWindow=8");
     assertThat(bundle.verify()).isEmpty();
     assertThat(new Rederivation(bundle).verify()).isEmpty();
 
