@@ -52,6 +52,8 @@ public record DurabilityFinding(
    * @param nodesCountCut the records that they said they cut, those among them: no more than these
    *     are lost; null likewise
    * @param remarks what else was seen, such as a replica that refused to start
+   * @param lostSeconds from sending the first lost record to acknowledging the last, 0 if none was
+   *     lost; null unless power was cut, and in bundles older than rules version 5
    */
   public record Trial(
       List<NodeId> acknowledging,
@@ -66,7 +68,39 @@ public record DurabilityFinding(
       long countedLost,
       @Nullable Long nodesCountLost,
       @Nullable Long nodesCountCut,
-      List<String> remarks) {
+      List<String> remarks,
+      @Nullable Double lostSeconds) {
+    /** A trial without the seconds of writes lost. */
+    public Trial(
+        List<NodeId> acknowledging,
+        List<NodeId> victims,
+        List<String> proofs,
+        long acked,
+        Map<String, Long> heldByVictims,
+        @Nullable Boolean servedWithoutRest,
+        boolean served,
+        @Nullable Long outageMs,
+        AckAudit audit,
+        long countedLost,
+        @Nullable Long nodesCountLost,
+        @Nullable Long nodesCountCut,
+        List<String> remarks) {
+      this(
+          acknowledging,
+          victims,
+          proofs,
+          acked,
+          heldByVictims,
+          servedWithoutRest,
+          served,
+          outageMs,
+          audit,
+          countedLost,
+          nodesCountLost,
+          nodesCountCut,
+          remarks,
+          null);
+    }
 
     /** Copies the collections. */
     public Trial {

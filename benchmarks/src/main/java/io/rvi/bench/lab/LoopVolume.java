@@ -31,6 +31,7 @@ public final class LoopVolume {
   private final Path image;
   private final Path mountPoint;
   private int powerLosses;
+  private boolean isFailed;
 
   private LoopVolume(Path image, Path mountPoint) {
     this.image = image;
@@ -134,7 +135,15 @@ public final class LoopVolume {
 
   /** Fails it: from now on each write and sync ends in an input/output error. */
   public void fail() {
-    Posix.ioctl(mountPoint.toString(), IOCTL_SHUTDOWN, NO_FLUSH);
+    if (!isFailed) {
+      Posix.ioctl(mountPoint.toString(), IOCTL_SHUTDOWN, NO_FLUSH);
+      isFailed = true;
+    }
+  }
+
+  /** Writes all its dirty pages to the device, as the kernel's write-back does. */
+  public void writeBack() {
+    Commands.run("sync", "-f", mountPoint.toString());
   }
 
   /**
@@ -143,6 +152,7 @@ public final class LoopVolume {
   public void remount() {
     Commands.run("umount", mountPoint.toString());
     mount();
+    isFailed = false;
   }
 
   /**

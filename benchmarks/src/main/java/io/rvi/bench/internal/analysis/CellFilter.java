@@ -46,7 +46,8 @@ public final class CellFilter {
                 only(o.cells(), scope -> keep.test(scope.cell())), o.ratePerSecond(), o.events()),
         d == null
             ? null
-            : new DurabilityPlan(kept.apply(d.cells()), d.events(), d.trials(), d.records()),
+            : new DurabilityPlan(
+                kept.apply(d.cells()), d.events(), d.trials(), d.records(), d.writeBack()),
         s == null
             ? null
             : new SlowPlan(

@@ -1,12 +1,16 @@
 package io.rvi.bench.lab.fault;
 
+import io.rvi.api.Flush;
 import io.rvi.api.NodeId;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.LabException;
 import io.rvi.bench.lab.LoopVolume;
+import io.rvi.bench.lab.Topology;
 import io.rvi.bench.lab.Volumes;
+import io.rvi.spi.CommonSettings;
 import io.rvi.spi.NodeStatus;
+import io.rvi.spi.Setting;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -97,10 +101,26 @@ record DiskFault(Kind kind, Aim aim) implements Fault {
    */
   static Injected powerLossOf(Cluster cluster, List<NodeId> nodes) {
     Map<NodeId, LoopVolume> disks = disks(cluster, nodes);
-    // All processes first: none may write after another's power is gone.
+    // An fsync that overlaps the shutdown of its ext4 can succeed although its data is discarded,
+    // so a node that acknowledges after an fsync must not run on. An embedded one cannot be frozen.
+    boolean awaitsFsync = awaitsFsync(cluster);
+    boolean canFreeze = cluster.spec().topology() == Topology.PROCESSES;
+    if (awaitsFsync && canFreeze) {
+      nodes.stream().filter(node -> !cluster.isPaused(node)).forEach(cluster::pause);
+    }
+    // All disks before any kill: a dying process would still finish its fsync in flight.
+    if (!awaitsFsync || canFreeze) {
+      disks.values().forEach(LoopVolume::fail);
+    }
     Downed downed = Downed.kill(POWER_LOSS_NAME, cluster, nodes);
     disks.values().forEach(LoopVolume::losePower);
     return downed;
+  }
+
+  private static boolean awaitsFsync(Cluster cluster) {
+    Setting<Flush> flush = CommonSettings.FLUSH;
+    return flush.parse(cluster.spec().settings().getOrDefault(flush.key(), flush.defaultText()))
+        != Flush.NONE;
   }
 
   /** Disks that are hurt under running nodes. */

@@ -7,6 +7,7 @@ import io.rvi.bench.experiment.Claims.Claim;
 import io.rvi.bench.experiment.DurabilityEvent;
 import io.rvi.bench.experiment.DurabilityFinding;
 import io.rvi.bench.experiment.DurabilityPlan;
+import io.rvi.bench.experiment.DurabilityPlan.WriteBack;
 import io.rvi.bench.experiment.DurabilityTable;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Replication;
@@ -26,6 +27,7 @@ import io.rvi.bench.internal.trial.CellSettings;
 import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingType;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -58,6 +60,30 @@ public final class DurabilityExperiment implements Experiment {
               + " acker-with-laggards, last-standing, unclean-election, truncation.",
           KeyChecks::complainOfList);
 
+  private static final String KERNEL = "kernel";
+
+  public static final Setting<Optional<Duration>> WRITE_BACK =
+      new Setting<>(
+          "writeBack",
+          new SettingType<>(
+              KERNEL + ", or " + SettingType.DURATION.expected(),
+              text ->
+                  text.equalsIgnoreCase(KERNEL)
+                      ? Optional.empty()
+                      : Optional.of(SettingType.DURATION.parse(text)),
+              value -> value.map(SettingType.DURATION.writer()).orElse(KERNEL)),
+          KERNEL,
+          "Write-back period that power-loss trials without fsync outlast: kernel, or a duration"
+              + " after which the harness flushes the disks itself.",
+          value ->
+              value
+                      .filter(
+                          period ->
+                              period.toMillis() < 1 || period.compareTo(Duration.ofHours(1)) > 0)
+                      .isPresent()
+                  ? "must be 1ms to 1h"
+                  : "");
+
   /** Records acknowledged before the fault, and as many again by those that count. */
   private static final int DURABILITY_RECORDS = 100;
 
@@ -76,7 +102,7 @@ public final class DurabilityExperiment implements Experiment {
 
   @Override
   public List<Setting<?>> keys() {
-    return List.of(TRIALS, REPLICAS, FLUSH, EVENTS);
+    return List.of(TRIALS, REPLICAS, FLUSH, EVENTS, WRITE_BACK);
   }
 
   @Override
@@ -97,13 +123,45 @@ public final class DurabilityExperiment implements Experiment {
         draft.needsVolumes();
       }
     }
+    cells.removeIf(cell -> !cell.declaresProtocol());
+    boolean waits =
+        cells.stream()
+            .anyMatch(
+                cell ->
+                    events.stream()
+                        .anyMatch(
+                            event -> event.appliesTo(cell) && WriteBacks.matter(cell, event)));
     DurabilityPlan own =
         new DurabilityPlan(
-            cells.stream().filter(Cell::declaresProtocol).toList(),
-            events,
-            chosen.trials(),
-            DURABILITY_RECORDS);
+            cells, events, chosen.trials(), DURABILITY_RECORDS, waits ? writeBack(draft) : null);
     draft.trials(all -> new Plan.Trials(all.outages(), own, all.slow(), all.rate()));
+  }
+
+  private static WriteBack writeBack(PlanDraft draft) {
+    Optional<Duration> kernel = WriteBacks.ofKernel();
+    Optional<Duration> given = draft.config().value(WRITE_BACK);
+    Duration period = given.or(() -> kernel).orElse(WriteBacks.LINUX_DEFAULT);
+    if (kernel.isEmpty() && given.isEmpty()) {
+      draft.note(
+          "the kernel reports no write-back period: power-loss trials simulate Linux's default, 35 s");
+    } else if (kernel.isPresent() && period.compareTo(kernel.get()) > 0) {
+      if (!draft.config().origin(WRITE_BACK).isUsers()) {
+        return new WriteBack(kernel.get(), false);
+      }
+      throw draft
+          .config()
+          .refusal(
+              WRITE_BACK,
+              "exceeds the kernel's write-back period, "
+                  + kernel.get().toMillis()
+                  + "ms; lower it or use kernel");
+    } else if (given.isEmpty() && period.compareTo(WriteBacks.LINUX_DEFAULT) > 0) {
+      draft.note(
+          "power-loss trials without fsync outlast this kernel's write-back period of "
+              + period.toSeconds()
+              + " s; writeBack=30s simulates a default kernel");
+    }
+    return new WriteBack(period, given.isPresent() || kernel.isEmpty());
   }
 
   @Override
@@ -129,15 +187,22 @@ public final class DurabilityExperiment implements Experiment {
     if (!(step instanceof Step.DurabilityStep own)) {
       return Optional.empty();
     }
-    int records = Objects.requireNonNull(plan.durability()).records();
+    DurabilityPlan durability = Objects.requireNonNull(plan.durability());
     Task.Work work =
         trial -> {
           DurabilityFinding found =
-              new DurabilityRun(trial, own, records, plan.shape().resumeMax()).run();
+              new DurabilityRun(trial, own, durability, plan.shape().resumeMax()).run();
           trial.found().durability.add(found);
           return progress(found);
         };
-    return Optional.of(new Task("", seconds(plan.shape(), own.cell(), own.event()), work));
+    double seconds = seconds(plan.shape(), own.cell(), own.event());
+    WriteBack writeBack = durability.writeBack();
+    if (writeBack == null || !WriteBacks.matter(own.cell(), own.event())) {
+      return Optional.of(new Task("", seconds, work));
+    }
+    // One period, and half of the next on average.
+    double writing = 1.5 * Estimates.seconds(writeBack.period());
+    return Optional.of(new Task(WriteBacks.words(writeBack), seconds + writing, work));
   }
 
   private static double seconds(Shape shape, Cell cell, DurabilityEvent event) {
@@ -165,10 +230,12 @@ public final class DurabilityExperiment implements Experiment {
         ? "FAILED: " + finding.failure()
         : String.format(
             Locale.ROOT,
-            "%d of %d acked records lost (%d counted by payload), %d unavailable, %s",
+            "%d of %d acked records lost%s; %d unavailable; %s",
             trial.audit().lost(),
             trial.audit().atRisk(),
-            trial.countedLost(),
+            trial.lostSeconds() == null
+                ? ""
+                : String.format(Locale.ROOT, " (%.3f s)", trial.lostSeconds()),
             trial.audit().unavailable(),
             trial.outageMs() == null
                 ? "no append acknowledged afterwards"

@@ -2,6 +2,7 @@ package io.rvi.bench.internal.experiments.durability;
 
 import io.rvi.bench.experiment.DurabilityEvent;
 import io.rvi.bench.experiment.DurabilityFinding;
+import io.rvi.bench.experiment.DurabilityPlan;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.TrialException;
 import io.rvi.bench.internal.trial.StepWork;
@@ -23,16 +24,16 @@ import org.jspecify.annotations.Nullable;
 public final class DurabilityRun {
   private final TrialContext context;
   private final Step.DurabilityStep step;
-  private final int records;
+  private final DurabilityPlan plan;
   private final Duration resumeMax;
   private DurabilityFinding.@Nullable Trial trial;
 
   /** Prepares the step. */
   public DurabilityRun(
-      TrialContext context, Step.DurabilityStep step, int records, Duration resumeMax) {
+      TrialContext context, Step.DurabilityStep step, DurabilityPlan plan, Duration resumeMax) {
     this.context = context;
     this.step = step;
-    this.records = records;
+    this.plan = plan;
     this.resumeMax = resumeMax;
   }
 
@@ -59,8 +60,7 @@ public final class DurabilityRun {
         throw new TrialException(
             "backend " + step.cell().backend() + " cannot read a stopped replica", null);
       }
-      return new DurabilityTrial(cluster, step, records, resumeMax, directory, context.seed())
-          .run();
+      return new DurabilityTrial(cluster, step, plan, resumeMax, directory, context.seed()).run();
     }
   }
 

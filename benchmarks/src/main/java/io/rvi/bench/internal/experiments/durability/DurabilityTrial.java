@@ -2,6 +2,7 @@ package io.rvi.bench.internal.experiments.durability;
 
 import io.rvi.api.Appended;
 import io.rvi.api.Consistency;
+import io.rvi.api.Flush;
 import io.rvi.api.LogClient;
 import io.rvi.api.NodeId;
 import io.rvi.api.RequestFailedException;
@@ -14,6 +15,8 @@ import io.rvi.bench.experiment.AckAudit;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.DurabilityEvent;
 import io.rvi.bench.experiment.DurabilityFinding;
+import io.rvi.bench.experiment.DurabilityPlan;
+import io.rvi.bench.experiment.DurabilityPlan.WriteBack;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.TrialException;
 import io.rvi.bench.internal.audit.Audits;
@@ -65,6 +68,8 @@ final class DurabilityTrial {
   private final Cell cell;
   private final DurabilityEvent event;
   private final int records;
+  private final @Nullable WriteBack writeBack;
+  private final long seed;
   private final Duration resumeMax;
   private final Path directory;
   private final Random random;
@@ -77,21 +82,23 @@ final class DurabilityTrial {
    * Prepares a trial.
    *
    * @param cluster on which; all its nodes are up
-   * @param records acknowledged before the others go down, and as many again after
+   * @param plan how much is written before the fault
    * @param resumeMax how long writes may take to resume, and the log to be read
    * @param directory where its files are written, existing
    */
   DurabilityTrial(
       Cluster cluster,
       Step.DurabilityStep step,
-      int records,
+      DurabilityPlan plan,
       Duration resumeMax,
       Path directory,
       long seed) {
     this.cluster = cluster;
     this.cell = step.cell();
     this.event = step.event();
-    this.records = records;
+    this.records = plan.records();
+    this.writeBack = WriteBacks.matter(cell, event) ? plan.writeBack() : null;
+    this.seed = seed;
     this.resumeMax = resumeMax.plus(CellSettings.recoveryWait(cell));
     this.directory = directory;
     this.random = new Random(seed);
@@ -118,7 +125,8 @@ final class DurabilityTrial {
       readBack(scan);
       readDisks(scan);
     }
-    count.write(directory.resolve("acked.csv"));
+    Path ledger = directory.resolve("acked.csv");
+    count.write(ledger);
     AckAudit audit = Audits.of(file, seen.faultNs());
     NodeLosses said = event == DurabilityEvent.UNCLEAN_ELECTION ? NodeLosses.of(cluster) : null;
     return new DurabilityFinding.Trial(
@@ -134,7 +142,8 @@ final class DurabilityTrial {
         count.lost(),
         said == null ? null : (Long) said.least(),
         said == null ? null : (Long) said.most(),
-        remarks);
+        remarks,
+        event.takesPower() ? (Double) AckLedger.lostSeconds(ledger, file) : null);
   }
 
   /** What was seen until all replicas had come back. */
@@ -166,6 +175,12 @@ final class DurabilityTrial {
       append(producer, records);
       if (others.isEmpty()) {
         requireLevel();
+      }
+      if (writeBack != null) {
+        Duration phase = WriteBacks.phase(writeBack.period(), seed);
+        WriteBacks.outlast(
+            writeBack, phase, cluster, cell.recordBytes(), () -> append(producer, 1));
+        remark("wrote for " + phase.toMillis() + " ms beyond the write-back period");
       }
       List<NodeId> victims = victims(acknowledging);
       long faultNs = takeDownUnderLoad(producer, acknowledging, victims);
@@ -254,6 +269,10 @@ final class DurabilityTrial {
 
   private void takeDown(List<NodeId> acknowledging, List<NodeId> victims) throws TrialException {
     if (event == DurabilityEvent.ACKER_WITH_LAGGARDS) {
+      if (cell.flush() == Flush.NONE) {
+        // Killing the others takes long enough for a background fsync on the victim to finish.
+        victims.forEach(node -> cluster.volume(node).orElseThrow().fail());
+      }
       prove(
           Harm.kill(
               cluster, acknowledging.stream().filter(node -> !victims.contains(node)).toList()));

@@ -1,22 +1,33 @@
 package io.rvi.bench.internal.experiments.durability.report;
 
 import io.rvi.bench.experiment.AckAudit;
+import io.rvi.bench.experiment.DurabilityEvent.Promise;
 import io.rvi.bench.experiment.DurabilityFinding;
 import io.rvi.bench.experiment.DurabilityFinding.Trial;
+import io.rvi.bench.experiment.DurabilityPlan.WriteBack;
 import io.rvi.bench.experiment.DurabilityTable.Row;
+import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.csv.Csv;
+import io.rvi.bench.internal.experiments.durability.WriteBacks;
 import io.rvi.bench.internal.raw.RawCheck;
+import io.rvi.bench.internal.report.Column;
 import io.rvi.bench.internal.report.Columns;
 import io.rvi.bench.internal.report.Figures;
 import java.util.Collection;
+import java.util.DoubleSummaryStatistics;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The columns of the durability tables. */
 final class DurabilityColumns {
   private DurabilityColumns() {}
 
   /** One row per cell and event. */
-  static Columns<Row> events() {
+  static Columns<Row> events(RunData run) {
     Columns<Row> c =
         new Columns<>(row -> "durability/" + row.cell() + "/" + row.event().label() + ".");
     c.show("cell", Row::cell).csv("cell");
@@ -29,6 +40,10 @@ final class DurabilityColumns {
     c.csv("voids", Row::voids);
     c.show("acked", Row::acked).csv("acked").cite("acked", "records");
     c.show("lost", Row::lost).csv("lost").cite("lost", "records");
+    if (run.plan().rules() >= 5) {
+      seconds(c, run, "mean", DoubleSummaryStatistics::getAverage).wide();
+      seconds(c, run, "max", DoubleSummaryStatistics::getMax);
+    }
     c.csv("lost_most", Row::lostMost);
     c.csv("losing_trials", Row::losing).cite("losing", "trials");
     c.show("by payload", Row::countedLost).csv("counted_lost").cite("lost.by-payload", "records");
@@ -62,6 +77,36 @@ final class DurabilityColumns {
     c.show("verdict", Row::broken).csv("broken_trials").text(DurabilityColumns::verdict);
     c.csv("losing_share_max95", Row::losingShareMax95);
     return c;
+  }
+
+  /** A statistic of the seconds of writes that each trial of a row lost. */
+  private static Column<Row> seconds(
+      Columns<Row> c,
+      RunData run,
+      String name,
+      ToDoubleFunction<DoubleSummaryStatistics> statistic) {
+    return c.show("s lost, " + name, row -> seconds(run, row, statistic))
+        .csv("lost_s_" + name)
+        .cite("lost-seconds." + name);
+  }
+
+  private static @Nullable Figure seconds(
+      RunData run, Row row, ToDoubleFunction<DoubleSummaryStatistics> statistic) {
+    DoubleSummaryStatistics lost =
+        run.findings().durability().stream()
+            .filter(found -> found.cell().equals(row.cell()) && found.event() == row.event())
+            .flatMap(found -> Stream.ofNullable(found.trial()))
+            .flatMap(trial -> Stream.ofNullable(trial.lostSeconds()))
+            .mapToDouble(Double::doubleValue)
+            .summaryStatistics();
+    WriteBack writeBack = Objects.requireNonNull(run.plan().durability()).writeBack();
+    String remark =
+        writeBack != null && row.promise() == Promise.MAY_BE_LOST
+            ? WriteBacks.words(writeBack)
+            : "";
+    return lost.getCount() == 0
+        ? null
+        : Figure.of(statistic.applyAsDouble(lost), "s", (int) lost.getCount()).withRemark(remark);
   }
 
   private static String promise(Row row) {
@@ -101,7 +146,8 @@ final class DurabilityColumns {
         .column(
             "at_risk",
             ifRun(
-                trial -> trial.audit().lastFault() == null ? null : (Long) trial.audit().atRisk()));
+                trial -> trial.audit().lastFault() == null ? null : (Long) trial.audit().atRisk()))
+        .column("lost_s", ifRun(Trial::lostSeconds));
   }
 
   private static Csv.Field<DurabilityFinding> ifRun(Csv.Field<Trial> field) {

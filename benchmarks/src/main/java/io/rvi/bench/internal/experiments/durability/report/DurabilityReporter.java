@@ -2,11 +2,14 @@ package io.rvi.bench.internal.experiments.durability.report;
 
 import io.rvi.bench.experiment.DurabilityEvent.Promise;
 import io.rvi.bench.experiment.DurabilityFinding;
+import io.rvi.bench.experiment.DurabilityPlan;
 import io.rvi.bench.experiment.DurabilityTable;
+import io.rvi.bench.experiment.Replication;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.document.Section;
 import io.rvi.bench.internal.experiments.durability.AckLedger;
 import io.rvi.bench.internal.experiments.durability.DurabilityTables;
+import io.rvi.bench.internal.experiments.durability.WriteBacks;
 import io.rvi.bench.internal.raw.RawCheck;
 import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.report.Figures;
@@ -15,17 +18,19 @@ import io.rvi.bench.internal.report.ReportData;
 import io.rvi.bench.report.DerivedTables;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 
 /** Reports which acknowledged records power losses and unsafe settings took. */
 public final class DurabilityReporter implements ExperimentReport {
   private static final List<String> LEGEND =
       List.of(
-          "Each trial uses a fresh cluster. A power loss kills the processes and"
-              + " discards unflushed data; unclean-election and truncation only kill"
+          "Each trial uses a fresh cluster. A power loss discards unflushed data and"
+              + " kills the processes; unclean-election and truncation only kill"
               + " processes. ack-set: the majority that acknowledged while the others were"
               + " down. acker-with-laggards: one of that majority loses power and restarts"
               + " with the replicas that were down. last-standing: only the leader"
@@ -41,7 +46,7 @@ public final class DurabilityReporter implements ExperimentReport {
 
   @Override
   public List<CitedFigure> figures(RunData run) {
-    return DurabilityColumns.events()
+    return DurabilityColumns.events(run)
         .figures(rows(run).stream().filter(row -> row.trials() > 0).toList());
   }
 
@@ -51,7 +56,7 @@ public final class DurabilityReporter implements ExperimentReport {
     return trials.isEmpty()
         ? Map.of()
         : Map.of(
-            DerivedTables.DURABILITY, DurabilityColumns.events().csvText(rows(run)),
+            DerivedTables.DURABILITY, DurabilityColumns.events(run).csvText(rows(run)),
             DerivedTables.DURABILITY_TRIALS, DurabilityColumns.trials().text(trials));
   }
 
@@ -63,9 +68,35 @@ public final class DurabilityReporter implements ExperimentReport {
     }
     notes.addAll(LEGEND);
     List<DurabilityTable.Row> rows = rows(run);
+    DurabilityPlan plan = run.plan().durability();
+    if (run.plan().rules() >= 5) {
+      notes.add(
+          "acked: records acknowledged before the fault. s lost: from sending the first lost record to acknowledging the last.");
+    }
+    if (plan != null && plan.writeBack() != null) {
+      notes.add(
+          "Where a power loss may lose records, it came at a random time after the first write-back ("
+              + WriteBacks.words(plan.writeBack())
+              + ").");
+    }
+    if (rows.stream()
+        .anyMatch(
+            row ->
+                row.served() < row.trials()
+                    && usesInSyncSet(run, row)
+                    && LossAnswer.hitsAllInSync(row.flush(), row.event()))) {
+      notes.add(LossAnswer.OFFLINE_POLICY);
+    }
     return rows.isEmpty()
         ? List.of()
-        : List.of(DurabilityColumns.events().section("Power loss", finding(rows), rows, notes));
+        : List.of(DurabilityColumns.events(run).section("Power loss", finding(rows), rows, notes));
+  }
+
+  private static boolean usesInSyncSet(RunData run, DurabilityTable.Row row) {
+    return Objects.requireNonNull(run.plan().durability()).cells().stream()
+        .anyMatch(
+            cell ->
+                cell.name().equals(row.cell()) && Replication.of(cell) == Replication.IN_SYNC_SET);
   }
 
   private static String finding(List<DurabilityTable.Row> rows) {
@@ -108,6 +139,16 @@ public final class DurabilityReporter implements ExperimentReport {
         check.audit(raw + "durability.history", trial.audit());
         check.file(
             raw + "acked.csv", file -> RawCheck.lost(AckLedger.lostOf(file), trial.countedLost()));
+        Double seconds = trial.lostSeconds();
+        if (seconds != null) {
+          Path history = run.path(raw + "durability.history");
+          check.file(
+              raw + "acked.csv",
+              file ->
+                  RawCheck.expect(
+                      AckLedger.lostSeconds(file, history) == seconds,
+                      "does not show " + seconds + " s of writes lost"));
+        }
       }
     }
   }

@@ -5,7 +5,7 @@ import io.rvi.bench.experiment.DurabilityEvent;
 import io.rvi.bench.internal.document.BarPlot;
 import io.rvi.bench.internal.document.Chart;
 import io.rvi.bench.internal.document.Sentence;
-import io.rvi.bench.internal.report.CellName;
+import io.rvi.bench.internal.report.DecisionView;
 import io.rvi.bench.internal.report.Figures;
 import io.rvi.bench.internal.report.Outline;
 import io.rvi.bench.internal.report.Outline.Rank;
@@ -15,17 +15,31 @@ import io.rvi.bench.internal.report.Setup;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.stats.ZeroEvents;
 import io.rvi.spi.ParityItem;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Describes which events lost acknowledged records. It counts trials, because the number of records
- * lost follows from the length of a trial.
+ * Describes which events lost acknowledged records. It counts trials and seconds, because the
+ * number of records lost follows from the rate.
  */
 record LossAnswer(ReportData data, Outline outline) {
   private static final String DURABILITY = "durability";
+
+  static final String OFFLINE_POLICY =
+      "Staying offline is the backend's own policy; Kafka would serve the shortened log. To"
+          + " recover isr, restart with unclean.leader.election.enable=true (docs/isr-protocol.md).";
+
+  /** Whether the event can take acknowledged records from every in-sync replica. */
+  static boolean hitsAllInSync(String flush, DurabilityEvent event) {
+    return flush.equals("none")
+        && List.of(DurabilityEvent.ACK_SET, DurabilityEvent.ALL, DurabilityEvent.LAST_STANDING)
+            .contains(event);
+  }
 
   private static String name(DurabilityEvent event) {
     return switch (event) {
@@ -58,15 +72,11 @@ record LossAnswer(ReportData data, Outline outline) {
   }
 
   private void answer(List<CitedFigure> losing, BarPlot plot) {
-    int fewest =
-        data.book()
-            .matching(DURABILITY, ".*\\.trials")
-            .mapToInt(one -> (int) Figures.value(one))
-            .min()
-            .orElse(1);
+    int fewest = fewestTrials();
     String trials = Figures.count(fewest, "trial", "trials");
     // The finding covers every replica count, so that a loss outside the chart is not hidden.
     String losses = losses(losing);
+    String offline = offlineByPolicy(losing);
     String finding =
         losses.isEmpty()
             ? "No durability trial lost an acknowledged record, but "
@@ -84,8 +94,7 @@ record LossAnswer(ReportData data, Outline outline) {
         .anyMatch(row -> row.flush().equals("none"))) {
       title += " (without an fsync wait, it depends on background flushing)";
       text.say(
-          "Without an fsync wait, what survives depends on background flushing, not on"
-              + " the protocol"
+          "Without an fsync wait, loss depends on background flushing, not on the protocol"
               + flushing()
               + ". ");
     }
@@ -95,22 +104,83 @@ record LossAnswer(ReportData data, Outline outline) {
             + trials
             + " is consistent with a loss in up to "
             + percent
-            + "% of such events (95% confidence). Offline: at least one trial never served"
-            + " the log again.");
+            + "% of events (95% confidence). Offline: never served again.");
+    text.say(offline.isEmpty() ? "" : " " + OFFLINE_POLICY);
+    Sentence seconds = seconds();
     Chart chart =
         new Setup(data)
             .chart(
                 "data-loss",
-                Sentence.of(finding),
+                Sentence.of(finding)
+                    .append(seconds)
+                    .say(
+                        offline.isEmpty()
+                            ? ""
+                            : ". Unlike Kafka, " + offline + " then stays offline by policy"),
                 title,
                 plot,
                 "",
-                "a fresh cluster and a short load per trial");
+                seconds.isEmpty()
+                    ? "a fresh cluster and a short load per trial"
+                    : "a fresh cluster per trial");
     outline.answer(
         losses.isEmpty() ? Rank.SUPPORTING : Rank.MAJOR,
         "Can acknowledged records be lost?",
         chart,
         text);
+  }
+
+  /** The longest loss of each cell whose trials outlasted write-back; may be empty. */
+  private Sentence seconds() {
+    List<CitedFigure> figures =
+        data.book()
+            .matching(DURABILITY, ".*\\.lost-seconds\\.max")
+            .filter(one -> !one.note().isEmpty())
+            .toList();
+    List<Row> rows = data.rows(figures);
+    List<Sentence> parts = new ArrayList<>();
+    for (Row row : rows) {
+      CitedFigure most =
+          figures.stream()
+              .filter(one -> one.id().cell().equals(row.cell()))
+              .max(Comparator.comparingDouble(Figures::value))
+              .orElseThrow();
+      String replicas = DecisionView.varies(rows, Row::replicas) ? " at n = " + row.replicas() : "";
+      parts.add(new Sentence().show(most).say(" on " + data.name(row) + replicas));
+    }
+    return parts.isEmpty()
+        ? new Sentence()
+        : Sentence.list(parts)
+            .between(
+                ". Without fsync, the most writes lost were ", ", with " + figures.get(0).note());
+  }
+
+  /** The in-sync backends that a power loss left offline; may be empty. */
+  private String offlineByPolicy(List<CitedFigure> losing) {
+    List<DurabilityEvent> events = List.of(DurabilityEvent.values());
+    return Sentence.names(
+        data.rows(losing).stream()
+            .filter(row -> data.usesInSyncSet(row.backend()))
+            .filter(
+                row ->
+                    events.stream()
+                        .anyMatch(
+                            event -> hitsAllInSync(row.flush(), event) && isOffline(row, event)))
+            .map(Row::backend));
+  }
+
+  private int fewestTrials() {
+    return data.book()
+        .matching(DURABILITY, ".*\\.trials")
+        .mapToInt(one -> (int) Figures.value(one))
+        .min()
+        .orElse(1);
+  }
+
+  private boolean isOffline(Row row, DurabilityEvent event) {
+    List<CitedFigure> counts =
+        data.book().find(DURABILITY, row, event.label() + ".served", event.label() + ".trials");
+    return counts.size() == 2 && Figures.value(counts.get(0)) < Figures.value(counts.get(1));
   }
 
   private static boolean isPowerLoss(CitedFigure figure) {
@@ -163,12 +233,17 @@ record LossAnswer(ReportData data, Outline outline) {
     if (figures.size() == 3) {
       CitedFigure losing = figures.get(0);
       CitedFigure trials = figures.get(1);
-      boolean isOffline = Figures.value(figures.get(2)) < Figures.value(trials);
-      String text = losing.bareText() + " of " + trials.bareText() + (isOffline ? ", offline" : "");
-      String minIsr = CellName.of(row).minInSync() > 1 ? data.minIsr(row) : "";
-      String name = Setup.join(row.backend(), minIsr, ReportData.differences(row, rows));
+      Optional<CitedFigure> seconds =
+          data.book().positive(DURABILITY, row.cell(), prefix + ".lost-seconds.max");
+      String text =
+          Setup.join(
+              losing.bareText() + " of " + trials.bareText(),
+              seconds.map(one -> "up to " + one.shortText()).orElse(""),
+              isOffline(row, event) ? "offline" : "");
+      List<CitedFigure> shown = Stream.concat(figures.stream(), seconds.stream()).toList();
+      String name = Setup.join(row.backend(), data.minIsr(row), ReportData.differences(row, rows));
       plot.add(
-          new BarPlot.Bar(name(event), row.backend(), name, Figures.value(losing), text, figures));
+          new BarPlot.Bar(name(event), row.backend(), name, Figures.value(losing), text, shown));
     }
   }
 }

@@ -1,0 +1,104 @@
+package io.rvi.bench.internal.experiments.durability;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.DurabilityEvent;
+import io.rvi.bench.experiment.DurabilityPlan.WriteBack;
+import io.rvi.bench.experiment.TrialException;
+import io.rvi.bench.internal.host.Linux;
+import io.rvi.bench.internal.report.Figures;
+import io.rvi.bench.internal.trial.StepWork;
+import io.rvi.bench.lab.Cluster;
+import io.rvi.spi.StartException;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+
+/** Places a power loss relative to the kernel's write-back, which decides what it destroys. */
+public final class WriteBacks {
+  /** The period under Linux's default settings. */
+  static final Duration LINUX_DEFAULT = Duration.ofSeconds(35);
+
+  private static final Duration APPEND_INTERVAL_MIN = Duration.ofMillis(10);
+
+  /** A quarter of a loop volume. */
+  private static final long BYTES_MAX = 256 << 20;
+
+  private WriteBacks() {}
+
+  /**
+   * Whether the outcome depends on write-back. Where nothing may be lost, an early power loss is
+   * the harder test, because it destroys everything that was not synced.
+   */
+  public static boolean matter(Cell cell, DurabilityEvent event) {
+    return event.takesPower() && event.promise(cell) == DurabilityEvent.Promise.MAY_BE_LOST;
+  }
+
+  /** This kernel's period; empty if it is unknown or periodic write-back is off. */
+  static Optional<Duration> ofKernel() {
+    return Linux.file("/proc/sys/vm").flatMap(WriteBacks::ofKernel);
+  }
+
+  /** Dirty data is written at the first wake-up of the flusher after it has expired. */
+  static Optional<Duration> ofKernel(Path settings) {
+    try {
+      Duration wakeUp = centiseconds(settings.resolve("dirty_writeback_centisecs"));
+      Duration expiry = centiseconds(settings.resolve("dirty_expire_centisecs"));
+      return wakeUp.isZero() ? Optional.empty() : Optional.of(expiry.plus(wakeUp));
+    } catch (IOException | NumberFormatException unknown) {
+      return Optional.empty();
+    }
+  }
+
+  private static Duration centiseconds(Path file) throws IOException {
+    // A sysctl file must be read in one call, which Files.readString does not do.
+    try (BufferedReader reader = Files.newBufferedReader(file)) {
+      return Duration.ofMillis(10 * Long.parseLong(String.valueOf(reader.readLine()).strip()));
+    }
+  }
+
+  /** How long to go on writing after the first period: uniform over a second one. */
+  static Duration phase(Duration period, long seed) {
+    // The seeds of a run are consecutive, for which Random's first draws are almost equal.
+    return Duration.ofNanos(new SplittableRandom(seed).nextLong(period.toNanos()));
+  }
+
+  /** Repeats an append for one write-back period, and then for the phase. */
+  static void outlast(
+      WriteBack writeBack, Duration phase, Cluster cluster, int recordBytes, StepWork append)
+      throws StartException, TrialException, IOException, InterruptedException {
+    Duration interval = appendInterval(writeBack.period(), recordBytes);
+    repeat(append, interval, writeBack.period());
+    if (writeBack.simulated()) {
+      cluster.nodes().forEach(node -> cluster.volume(node).orElseThrow().writeBack());
+    }
+    repeat(append, interval, phase);
+  }
+
+  private static void repeat(StepWork append, Duration interval, Duration length)
+      throws StartException, TrialException, IOException, InterruptedException {
+    long endNs = System.nanoTime() + length.toNanos();
+    for (long nowNs = System.nanoTime(); nowNs < endNs; nowNs = System.nanoTime()) {
+      append.run();
+      TimeUnit.NANOSECONDS.sleep(Math.min(nowNs + interval.toNanos(), endNs) - System.nanoTime());
+    }
+  }
+
+  /** The time between appends, longer where two periods of them could fill the disk. */
+  static Duration appendInterval(Duration period, int recordBytes) {
+    Duration fitting = period.multipliedBy(2L * recordBytes).dividedBy(BYTES_MAX);
+    return fitting.compareTo(APPEND_INTERVAL_MIN) > 0 ? fitting : APPEND_INTERVAL_MIN;
+  }
+
+  /** Such as {@code kernel write-back within 35 s}. */
+  public static String words(WriteBack writeBack) {
+    String seconds = Figures.plain(writeBack.period().toMillis() / 1e3) + " s";
+    return writeBack.simulated()
+        ? "simulated write-back after " + seconds
+        : "kernel write-back within " + seconds;
+  }
+}
