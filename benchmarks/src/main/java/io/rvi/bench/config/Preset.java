@@ -79,6 +79,7 @@ public enum Preset {
           Map.entry("rateTime", "4s"),
           Map.entry("rateSteps", "1"),
           Map.entry("durabilityFlush", "none, group"),
+          Map.entry("writeBack", "30s"),
           Map.entry("durabilityEvents", "ack-set, all"));
 
   private static final Map<String, String> ALL_EXPERIMENTS =
@@ -104,6 +105,7 @@ public enum Preset {
           Map.entry("linkCut", "60s"),
           Map.entry("rateReplicas", "3, 5"),
           Map.entry("durabilityReplicas", "3, 5"),
+          Map.entry("writeBack", "30s"),
           Map.entry("durabilityTrials", "5"));
 
   /** The texts that it sets, by key. */
@@ -118,6 +120,7 @@ public enum Preset {
               "duration", "3s",
               "saturation", "1s",
               "resumeMax", "3s",
+              "colocatedReplicas", "none",
               "lossRecords", "0");
       case QUICK ->
           Map.ofEntries(

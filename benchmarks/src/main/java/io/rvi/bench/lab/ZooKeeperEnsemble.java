@@ -85,8 +85,28 @@ public final class ZooKeeperEnsemble {
       new ExternalZooKeeper(external).prepare();
       return;
     }
-    Starting.all(slots);
+    startStopped();
+  }
+
+  /**
+   * Starts every server that is down, and returns when the ensemble serves.
+   *
+   * @throws StartException when it does not
+   */
+  public void startStopped() throws StartException {
+    Starting.all(slots.stream().filter(slot -> !slot.alive()).toList());
     ZooKeeperProbe.connect(connect()).close();
+  }
+
+  /** The numbers of the running servers, the ensemble's leader first if it has one. */
+  public List<Integer> leaderFirst() {
+    List<Integer> running = new ArrayList<>();
+    for (ZooKeeperSpec server : servers) {
+      if (alive(server.id())) {
+        running.add(ZooKeeperProbe.leads(server.client()) ? 0 : running.size(), server.id());
+      }
+    }
+    return running;
   }
 
   /** The connect string, past all links. */

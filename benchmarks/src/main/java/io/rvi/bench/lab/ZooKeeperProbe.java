@@ -1,5 +1,6 @@
 package io.rvi.bench.lab;
 
+import io.rvi.spi.Endpoint;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -15,7 +16,9 @@ import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.ZKUtil;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.client.FourLetterWordMain;
 import org.apache.zookeeper.client.ZKClientConfig;
+import org.apache.zookeeper.common.X509Exception;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
 import org.apache.zookeeper.data.Stat;
@@ -71,6 +74,16 @@ final class ZooKeeperProbe implements AutoCloseable {
           null);
     }
     return probe;
+  }
+
+  /** Whether a server says that it leads its ensemble. One that does not answer does not. */
+  static boolean leads(Endpoint server) {
+    try {
+      return FourLetterWordMain.send4LetterWord(server.host(), server.port(), "srvr")
+          .contains("Mode: leader");
+    } catch (IOException | X509Exception.SSLContextException silent) {
+      return false;
+    }
   }
 
   private static ZooKeeper open(String connect, int sessionMs, CountDownLatch connected)

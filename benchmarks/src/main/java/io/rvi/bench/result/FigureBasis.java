@@ -124,16 +124,17 @@ public final class FigureBasis {
         cell.path("settings")
             .propertyStream()
             .map(entry -> entry.getKey() + "=" + entry.getValue().asString(""))
-            .filter(setting -> !setting.matches("min.insync.replicas=1|failureDetection=.*"))
+            .filter(setting -> !setting.matches("(min.insync.replicas|failureDetection)=.*"))
             .sorted()
             .toList();
     if (settings.size() > SETTINGS_MAX) {
       settings = List.of(settings.size() + " custom settings");
     }
+    List<String> conditions = new ArrayList<>(replication(id, cell));
     if (!isMeasured(figure)) {
-      return settings;
+      conditions.addAll(settings);
+      return conditions;
     }
-    List<String> conditions = new ArrayList<>();
     conditions.add(load(id));
     JsonNode shape = plan.path("shape");
     if (isOfLoad(id) || id.experiment().equals("rate")) {
@@ -160,6 +161,23 @@ public final class FigureBasis {
             : "one host");
     conditions.addAll(settings);
     conditions.removeIf(String::isEmpty);
+    return conditions;
+  }
+
+  /** What an in-sync set's figures mean nothing without. Early plans store no declaration. */
+  private static List<String> replication(FigureId id, JsonNode cell) {
+    boolean isIsr = cell.path("backend").asString("").equals("isr");
+    JsonNode minInSync = cell.at("/settings/min.insync.replicas");
+    List<String> conditions = new ArrayList<>();
+    if (isIsr
+        || !minInSync.isMissingNode()
+        || cell.at("/declaration/protocol").asString("").equals("IN_SYNC_SET")) {
+      conditions.add("min.insync.replicas=" + minInSync.asString("1"));
+    }
+    if (id.metric().startsWith("writes-resume.")
+        && cell.at("/declaration/zooKeeper").asBoolean(isIsr)) {
+      conditions.add("separate ZooKeeper kept running");
+    }
     return conditions;
   }
 

@@ -54,16 +54,26 @@ final class RunOutputTest {
     summary.forEach(terminal::print);
     Verdict.of(new RunData(plan, findings, null), config(), false).lines().forEach(terminal::say);
 
-    // The session adds the step count, an empty line and the path of the report.
+    // The session adds the step count, a line per extra trial, an empty line and the path of the
+    // report.
     assertThat(screen.toString(UTF_8).lines())
-        .hasSizeLessThanOrEqualTo(40 - 3)
+        .hasSizeLessThanOrEqualTo(40 - 3 - plan.extras().size())
         .allMatch(line -> line.length() <= 120);
     assertThat(summary.get(0).split(" {2,}", -1))
         .containsSubsequence(
-            "n", "backend", "p50", "p99", "records/s", "crashes", "disk losses", "failover");
+            "n",
+            "backend",
+            "p50",
+            "p99",
+            "records/s",
+            "crashes",
+            "machines",
+            "co-located",
+            "disk losses",
+            "failover");
     assertThat(summary.get(1)).contains("1.00 ms [l]", "10.0 ms [l]", "12345");
     assertThat(summary.subList(summary.indexOf("") + 1, summary.size()))
-        .hasSize(4)
+        .hasSize(5)
         .contains("[l] SENDER LATE");
   }
 

@@ -10,6 +10,7 @@ import io.rvi.bench.internal.experiments.outage.OutageCluster;
 import io.rvi.bench.internal.experiments.slow.SlowRun;
 import io.rvi.bench.internal.experiments.tolerance.CrashTrial;
 import io.rvi.bench.internal.experiments.tolerance.LossTrial;
+import io.rvi.bench.internal.experiments.tolerance.Machines;
 import io.rvi.bench.internal.experiments.tolerance.Variants;
 import io.rvi.bench.internal.trial.FindingsLog;
 import io.rvi.bench.internal.trial.TrialContext;
@@ -70,7 +71,10 @@ class RealTrialsTest {
     try (Lab lab = Lab.open(directory.resolve("lab"));
         Cluster cluster = lab.start(CellCluster.spec(cell))) {
       Path history = directory.resolve("history");
-      finding = new CrashTrial(cluster, cell, SHAPE, variant, history, 5).run().finding();
+      finding =
+          new CrashTrial(new Machines(cluster, false), cell, SHAPE, variant, history, 5)
+              .run()
+              .finding();
     }
 
     assertThat(finding.writesResume())
@@ -125,7 +129,8 @@ class RealTrialsTest {
     try (Lab lab = Lab.open(directory.resolve("lab"))) {
       Step.DurabilityStep step = new Step.DurabilityStep(cell, event, 0);
       Duration resumeMax = Duration.ofSeconds(20);
-      finding = new DurabilityRun(context(lab, raw), step, 100, resumeMax).run();
+      DurabilityPlan plan = new DurabilityPlan(List.of(cell), List.of(event), 1, 100);
+      finding = new DurabilityRun(context(lab, raw), step, plan, resumeMax).run();
     }
 
     assertThat(finding.failure()).isNull();

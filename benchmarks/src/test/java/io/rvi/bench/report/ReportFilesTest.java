@@ -172,7 +172,8 @@ final class ReportFilesTest {
     String svg = bundle.read("report/figures/offered-rate.svg");
 
     assertThat(svg)
-        .contains("2828 records/s for isr and 2828 records/s for raft", ">limit 50 ms</text>")
+        .contains(
+            "2828 records/s for isr (min ISR 1) and 2828 records/s for raft", ">limit 50 ms</text>")
         .contains("data-id=\"rate/isr-n3-none-1024/500.p50\"")
         .contains("data-id=\"rate/raft-n3-none-1024/2828.p99\"")
         .doesNotContain("/500.p99\"", "/4000.p50\"", "/8000.p50\"");

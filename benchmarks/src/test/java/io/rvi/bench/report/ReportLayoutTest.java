@@ -98,13 +98,13 @@ final class ReportLayoutTest {
   void shouldShowWhichConfigurationsQualifyAndCountZooKeeper() throws IOException {
     open(SharedRuns.rendered(SharedRuns.DEFAULT, ReportFiles.HTML), 1440);
     String machines = "[data-verdict=yes] [data-label=Machines]";
-    assertThat(texts(machines).get(0)).isEqualTo("5\n2 + 3 ZooKeeper; 3 if co-located");
+    assertThat(texts(machines).get(0)).isEqualTo("5\n2 + 3 ZooKeeper");
 
     require("crashes", "2");
     assertThat(judged("yes"))
         .containsExactly(
             "isr, 3 replicas, min ISR 1", "isr, 5 replicas, min ISR 1", "raft, 5 replicas");
-    assertThat(texts(machines)).startsWith("8\n3 + 5 ZooKeeper; 5 if co-located").endsWith("5");
+    assertThat(texts(machines)).startsWith("8\n3 + 5 ZooKeeper").endsWith("5");
 
     require("budget", "3");
     assertThat(judged("yes")).containsExactly("isr, 3 replicas, min ISR 1");

@@ -50,10 +50,11 @@ final class StoredReportsTest {
     Element page = page(SharedRuns.STANDARD);
 
     assertThat(page.select(FINDINGS).text())
-        .contains("0.452 ms for isr and 2.59 ms for raft (cold JVMs, SENDER LATE, NOT STEADY)")
+        .contains(
+            "0.452 ms for isr (min ISR 1) and 2.59 ms for raft (cold JVMs, SENDER LATE, NOT STEADY)")
         .contains("on isr, writes resumed in 29 of 30")
-        .contains("756 ms for isr and 711 ms for raft (no clear difference")
-        .contains("469 ms for isr and 3.31 ms for raft (3 clusters each, cold JVMs)")
+        .contains("756 ms for isr (min ISR 1) and 711 ms for raft (no clear difference")
+        .contains("469 ms for isr (min ISR 1) and 3.31 ms for raft (3 clusters each, cold JVMs)")
         .contains("on isr with no fsync wait; 3 trials per case cannot show");
     assertThat(page.select("#latency-by-replicas text").text())
         .contains("cold JVMs, SENDER LATE, NOT STEADY")

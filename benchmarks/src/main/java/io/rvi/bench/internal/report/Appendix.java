@@ -86,7 +86,8 @@ record Appendix(List<ExperimentReport> reports, ReportData data) {
 
   private Section decision() {
     List<Row> rows = data.table().rows();
-    Columns<Row> columns = DecisionView.REPORT.columns(reports, rows, data.book());
+    Columns<Row> columns =
+        DecisionView.REPORT.columns(reports, rows, data.book(), data::usesInSyncSet);
     return new Section(
         "decision",
         "All configurations",

@@ -26,8 +26,8 @@ public record CellName(String cell, String backend, int replicas, int minInSync,
     return new CellName(row.cell(), row.backend(), row.replicas(), minInSync, row.flush());
   }
 
-  /** Such as {@code isr} or {@code isr, m = 2}. */
-  public String variant() {
-    return backend + (minInSync > 1 ? ", m = " + minInSync : "");
+  /** Such as {@code raft} or {@code isr, m = 1}. */
+  String variant(boolean usesInSyncSet) {
+    return backend + (usesInSyncSet || minInSync > 1 ? ", m = " + minInSync : "");
   }
 }

@@ -1,7 +1,10 @@
 package io.rvi.bench.internal.report;
 
+import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.DecisionTable.Row;
+import io.rvi.bench.experiment.Replication;
+import io.rvi.bench.internal.analysis.DecisionTables;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.document.Block;
 import io.rvi.bench.internal.document.Block.Items;
@@ -9,6 +12,7 @@ import io.rvi.bench.internal.document.Block.Paragraph;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * The forms of the decision table: a row per cell, with the columns that experiments contribute.
@@ -21,13 +25,17 @@ public enum DecisionView {
   /** At the end of a run. */
   SUMMARY;
 
-  Columns<Row> columns(List<ExperimentReport> reports, List<Row> rows, FigureBook book) {
+  Columns<Row> columns(
+      List<ExperimentReport> reports,
+      List<Row> rows,
+      FigureBook book,
+      Predicate<String> usesInSyncSet) {
     Columns<Row> columns = new Columns<>();
     columns.showsIntervals = true;
     columns.show("n", Row::replicas).number().legend("replicas");
     columns
-        .show("backend", row -> CellName.of(row).variant())
-        .legend("m is min.insync.replicas, 1 unless named");
+        .show("backend", row -> CellName.of(row).variant(usesInSyncSet.test(row.backend())))
+        .legend("m is min.insync.replicas");
     if (this != SUMMARY || varies(rows, Row::flush)) {
       columns.show("flush", Row::flush);
     }
@@ -59,7 +67,8 @@ public enum DecisionView {
     if (!table.stamp().isEmpty()) {
       blocks.addAll(List.of(new Paragraph(table.stamp()), new Paragraph("")));
     }
-    SHOW.addTable(reports, rows, new FigureBook(List.of()), blocks);
+    // A stored table does not hold the declared protocols.
+    SHOW.addTable(reports, rows, new FigureBook(List.of()), "isr"::equals, blocks);
     for (Row row : rows) {
       row.marks().forEach(mark -> blocks.add(new Paragraph("! " + row.cell() + ": " + mark)));
     }
@@ -73,22 +82,35 @@ public enum DecisionView {
     if (!run.plan().differences().isEmpty()) {
       blocks.add(new Paragraph(run.table().stamp()));
     }
+    List<String> inSync =
+        DecisionTables.tabled(run.plan()).stream()
+            .filter(cell -> Replication.of(cell) == Replication.IN_SYNC_SET)
+            .map(Cell::backend)
+            .toList();
     List<Row> rows = run.table().rows().stream().filter(Row::tried).toList();
     if (!rows.isEmpty() && !run.findings().cells().isEmpty()) {
       FigureBook book =
           new FigureBook(
               reports.stream().flatMap(one -> one.headlineFigures(run).stream()).toList());
-      SUMMARY.addTable(reports, rows, book, blocks);
+      SUMMARY.addTable(reports, rows, book, inSync::contains, blocks);
       reports.forEach(
           one -> one.summaryNotes(run).forEach(note -> blocks.add(new Paragraph(note))));
     }
-    reports.forEach(report -> blocks.addAll(report.tables(run)));
+    if (blocks.addAll(reports.stream().flatMap(report -> report.tables(run).stream()).toList())
+        && !inSync.isEmpty()) {
+      blocks.add(
+          new Paragraph("min.insync.replicas is 1 unless the cell's name has it, as in -m2."));
+    }
     return blocks;
   }
 
   private void addTable(
-      List<ExperimentReport> reports, List<Row> rows, FigureBook book, List<Block> blocks) {
-    Columns<Row> columns = columns(reports, rows, book);
+      List<ExperimentReport> reports,
+      List<Row> rows,
+      FigureBook book,
+      Predicate<String> usesInSyncSet,
+      List<Block> blocks) {
+    Columns<Row> columns = columns(reports, rows, book, usesInSyncSet);
     blocks.addAll(List.of(columns.table("", rows), new Paragraph("")));
     columns.markLegend(rows).ifPresent(legend -> blocks.add(new Paragraph(legend)));
   }

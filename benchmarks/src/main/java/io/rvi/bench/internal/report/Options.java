@@ -21,8 +21,6 @@ import java.util.stream.Stream;
 
 /** The configurations that a reader can choose between, as a short list and as the chooser. */
 record Options(ReportData data) {
-  /** The ensemble that survives one failure. {@code page.js} resizes it for the reader's needs. */
-  private static final int ZOOKEEPER_SERVERS = 3;
 
   private static final String CRASHES = "writes-resume";
   private static final String LOSSES = "permanent-loss";
@@ -49,13 +47,14 @@ record Options(ReportData data) {
     return data.table().rows().stream().filter(chosen::contains).toList();
   }
 
-  private Table.Cell configuration(Row row) {
+  private Table.Cell configuration(Row row, String deployment) {
     String name =
         Setup.join(
             row.backend(),
             Figures.count(row.replicas(), "replica", "replicas"),
             data.minIsr(row),
-            ReportData.differences(row, data.table().rows()));
+            ReportData.differences(row, data.table().rows()),
+            deployment);
     Caveats caveats = new Caveats(data);
     Set<String> notes = new LinkedHashSet<>(caveats.marks(row));
     notes.addAll(
@@ -65,42 +64,89 @@ record Options(ReportData data) {
 
   /** The table of the given options, without the columns that none of them has. */
   Table table(List<Row> rows) {
-    Map<String, Function<Row, Table.Cell>> columns = common();
+    Map<String, Function<Row, Table.Cell>> columns = new LinkedHashMap<>();
+    columns.put("Configuration", row -> configuration(row, ""));
+    columns.put("Machines", this::machines);
+    columns.put("Crashes tolerated", this::crashes);
+    if (rows.stream().anyMatch(row -> Deployments.colocated(data.book(), row).isPresent())) {
+      columns.put(
+          "Crashes, ZooKeeper co-located",
+          row -> colocated(row, Figures.count(row.replicas(), "machine", "machines")));
+    }
+    columns.put("Disk losses tolerated", this::diskLosses);
     columns.put("Median latency", row -> latencyCell(row, "p50"));
     columns.put("p99 latency", row -> latencyCell(row, "p99"));
     columns.put("Leader failover", this::failover);
-    return build(rows, columns);
+    return build(rows, Function.identity(), columns);
   }
+
+  /** A row of the chooser: a cell, and where its ZooKeeper runs. */
+  private record Choice(Row row, boolean isColocated) {}
 
   Chooser chooser() {
-    List<Row> rows =
-        data.table().rows().stream().sorted(Comparator.comparingInt(Row::replicas)).toList();
-    Map<String, Function<Row, Table.Cell>> columns = common();
-    columns.put("p99 latency", row -> latencyCell(row, "p99"));
-    return new Chooser(build(rows, columns), rows.stream().map(this::facts).toList());
-  }
-
-  private Map<String, Function<Row, Table.Cell>> common() {
-    Map<String, Function<Row, Table.Cell>> columns = new LinkedHashMap<>();
-    columns.put("Configuration", this::configuration);
-    columns.put("Machines", this::machines);
-    columns.put("Crashes tolerated", row -> tolerated(row, CRASHES, row.faults().writesResume()));
+    List<Choice> choices = new ArrayList<>();
+    for (Row row :
+        data.table().rows().stream().sorted(Comparator.comparingInt(Row::replicas)).toList()) {
+      choices.add(new Choice(row, false));
+      Deployments.colocated(data.book(), row)
+          .ifPresent(unused -> choices.add(new Choice(row, true)));
+    }
+    Map<String, Function<Choice, Table.Cell>> columns = new LinkedHashMap<>();
     columns.put(
-        "Disk losses tolerated", row -> tolerated(row, LOSSES, row.faults().permanentLoss()));
-    return columns;
+        "Configuration",
+        one -> configuration(one.row(), one.isColocated() ? "ZooKeeper co-located" : ""));
+    columns.put(
+        "Machines",
+        one ->
+            one.isColocated()
+                ? Table.Cell.of(Integer.toString(one.row().replicas()))
+                : machines(one.row()));
+    columns.put(
+        "Crashes tolerated",
+        one -> one.isColocated() ? colocated(one.row(), "") : crashes(one.row()));
+    columns.put("Disk losses tolerated", one -> diskLosses(one.row()));
+    columns.put("p99 latency", one -> latencyCell(one.row(), "p99"));
+    return new Chooser(
+        build(choices, Choice::row, columns), choices.stream().map(this::facts).toList());
   }
 
-  private static Table build(List<Row> rows, Map<String, Function<Row, Table.Cell>> columns) {
+  private Table.Cell crashes(Row row) {
+    return tolerated(row, CRASHES, row.faults().writesResume());
+  }
+
+  private Table.Cell diskLosses(Row row) {
+    return tolerated(row, LOSSES, row.faults().permanentLoss());
+  }
+
+  private Table.Cell colocated(Row row, String machines) {
+    String theory =
+        Deployments.contradicted(data.book(), row)
+            .map(one -> "theory: " + one.bareText())
+            .orElse("");
+    return Deployments.colocated(data.book(), row)
+        .map(
+            one ->
+                new Table.Cell(
+                    one.bareText(),
+                    List.of(one.id()),
+                    Setup.join(machines, Deployments.isMeasured(one) ? theory : "theory only")))
+        .orElse(data.needsZooKeeper(row.backend()) ? missing() : Table.Cell.of("no ZooKeeper"));
+  }
+
+  private static <T> Table build(
+      List<T> rows, Function<T, Row> cell, Map<String, Function<T, Table.Cell>> columns) {
     columns.values().removeIf(column -> rows.stream().map(column).allMatch(missing()::equals));
     List<Table.Heading> headings = new ArrayList<>();
     columns
         .keySet()
         .forEach(title -> headings.add(new Table.Heading(title, !headings.isEmpty(), 0)));
     List<Table.Row> lines = new ArrayList<>();
-    for (Row row : rows) {
+    for (T row : rows) {
       lines.add(
           new Table.Row(
-              row.backend(), "", columns.values().stream().map(one -> one.apply(row)).toList()));
+              cell.apply(row).backend(),
+              "",
+              columns.values().stream().map(one -> one.apply(row)).toList()));
     }
     return new Table("", headings, lines);
   }
@@ -113,11 +159,11 @@ record Options(ReportData data) {
     if (!data.needsZooKeeper(row.backend())) {
       return Table.Cell.of(Integer.toString(row.replicas()));
     }
-    int shared = Math.max(row.replicas(), ZOOKEEPER_SERVERS);
+
     return new Table.Cell(
-        Integer.toString(row.replicas() + ZOOKEEPER_SERVERS),
+        Integer.toString(row.replicas() + Deployments.ZOOKEEPER_MACHINES),
         List.of(),
-        row.replicas() + " + " + ZOOKEEPER_SERVERS + " ZooKeeper; " + shared + " if co-located");
+        row.replicas() + " + " + Deployments.ZOOKEEPER_MACHINES + " ZooKeeper");
   }
 
   private Table.Cell tolerated(Row row, String metric, Tolerance of) {
@@ -188,12 +234,20 @@ record Options(ReportData data) {
         Setup.join(spread, remark) + marks);
   }
 
-  private Map<String, String> facts(Row row) {
+  private Map<String, String> facts(Choice choice) {
+    Row row = choice.row();
     Caveats caveats = new Caveats(data);
     Map<String, String> facts = new HashMap<>();
     facts.put("replicas", Integer.toString(row.replicas()));
-    facts.put("zookeeper", Boolean.toString(data.needsZooKeeper(row.backend())));
-    addTolerance(facts, "crashes", row.faults().writesResume());
+    facts.put(
+        "zookeeper", Boolean.toString(data.needsZooKeeper(row.backend()) && !choice.isColocated()));
+    if (choice.isColocated()) {
+      CitedFigure crashes = Deployments.colocated(data.book(), row).orElseThrow();
+      facts.put("crashes", crashes.bareText());
+      facts.put("crashes-measured", Boolean.toString(Deployments.isMeasured(crashes)));
+    } else {
+      addTolerance(facts, "crashes", row.faults().writesResume());
+    }
     addTolerance(facts, "losses", row.faults().permanentLoss());
     facts.put("failed", failure(row));
     latency(row, "p99")
@@ -224,8 +278,8 @@ record Options(ReportData data) {
   String legend() {
     String minIsr = " Min ISR is min.insync.replicas; raising it trades crashes for disk losses.";
     String zooKeeper =
-        " Crash counts assume that ZooKeeper stays up; the three servers counted here"
-            + " survive only one failure.";
+        " Crash counts assume that ZooKeeper stays up on three more machines, which survive only"
+            + " one failure. Co-located, it runs on the replicas' machines and fails with them.";
     return "Crashes: replicas that can be down while writes continue. Disk losses:"
         + " replicas that can be lost for good, in the worst case, without losing an"
         + " acknowledged record."

@@ -81,7 +81,7 @@ public record Readings(ReportData data, List<Reading> all) {
   /** Such as {@code 0.6 ms for isr and 3.1 ms for raft}. */
   public Sentence values() {
     if (all.size() <= LISTED_MAX) {
-      return Sentence.list(all.stream().map(Readings::value).toList());
+      return Sentence.list(all.stream().map(this::value).toList());
     }
     List<Reading> sorted = sorted();
     return value(sorted.get(0))
@@ -89,10 +89,10 @@ public record Readings(ReportData data, List<Reading> all) {
         .append(value(sorted.get(all.size() - 1)));
   }
 
-  private static Sentence value(Reading one) {
+  private Sentence value(Reading one) {
     return new Sentence()
         .show(one.figure(), one.figure().shortText().replace(">=", "at least"))
-        .say(" for " + one.row().backend());
+        .say(" for " + data.name(one.row()));
   }
 
   private List<Reading> sorted() {

@@ -101,6 +101,11 @@ public record ReportData(
     return least > 1 || usesInSyncSet(row.backend()) ? "min ISR " + least : "";
   }
 
+  /** Such as {@code raft} or {@code isr (min ISR 1)}. */
+  public String name(Row row) {
+    return row.backend() + (minIsr(row).isEmpty() ? "" : " (" + minIsr(row) + ")");
+  }
+
   /** The rows that these figures belong to, in the order of the table. */
   public List<Row> rows(List<CitedFigure> figures) {
     Set<String> cells = figures.stream().map(one -> one.id().cell()).collect(Collectors.toSet());

@@ -65,8 +65,22 @@ public record Setup(ReportData data) {
             host(),
             hasLatency && !latencyLoad().isEmpty() ? "latency test at " + latencyLoad() : "",
             records(rows),
+            minInSync(rows),
             detection())
         + ".";
+  }
+
+  /** The setting of these cells; where it varies, the one that labels and cell names may omit. */
+  private String minInSync(List<Row> rows) {
+    List<Integer> values =
+        rows.stream()
+            .filter(row -> !data.minIsr(row).isEmpty())
+            .map(row -> CellName.of(row).minInSync())
+            .distinct()
+            .toList();
+    return values.isEmpty()
+        ? ""
+        : "min.insync.replicas=" + (values.size() == 1 ? values.get(0) : "1 unless stated");
   }
 
   private String host() {
@@ -127,7 +141,10 @@ public record Setup(ReportData data) {
     String more = figures.size() > 1 ? " and " + (figures.size() - 1) + " more" : "";
     List<String> footer =
         List.of(
-            size + "Conditions: " + join(replicas, conditions, records(rows), host()) + ".",
+            size
+                + "Conditions: "
+                + join(replicas, conditions, records(rows), minInSync(rows), host())
+                + ".",
             data.conditions().standing().citation() + "#" + figures.get(0).id() + more);
     return new Chart(id, finding, title, new Caveats(data).warning(figures), footer, plot);
   }

@@ -121,7 +121,7 @@
     var servers = 2 * failures + 1;
     var cell = row.querySelector('[data-label=Machines]');
     cell.firstChild.textContent = replicas + servers;
-    cell.lastChild.textContent = replicas + ' + ' + servers + ' ZooKeeper; ' + Math.max(replicas, servers) + ' if co-located';
+    cell.lastChild.textContent = replicas + ' + ' + servers + ' ZooKeeper';
   }
 
   function choose() {

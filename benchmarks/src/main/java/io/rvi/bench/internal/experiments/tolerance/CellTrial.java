@@ -56,7 +56,7 @@ final class CellTrial {
     try (Cluster cluster = context.lab().start(context.spec(cell).startingOften())) {
       CrashTrial.Result crashed =
           new CrashTrial(
-                  cluster,
+                  new Machines(cluster, false),
                   cell,
                   shape,
                   Variants.crash(step.fork(), cell.replicas()),

@@ -4,11 +4,9 @@ import io.rvi.api.NodeId;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.TrialException;
-import io.rvi.bench.internal.trial.Clusters;
 import io.rvi.bench.internal.trial.LoadedCluster;
 import io.rvi.bench.internal.trial.Waiting;
 import io.rvi.bench.lab.Cluster;
-import io.rvi.bench.lab.fault.Harm;
 import io.rvi.bench.load.OpenLoop;
 import io.rvi.bench.load.OperationLog;
 import io.rvi.bench.load.Outage;
@@ -20,13 +18,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * Where replicas are killed under load.
  *
- * @param loaded on which cluster
+ * @param machines what a kill takes down
+ * @param loaded the load on them
  * @param cell which cell it is of
  * @param shape how it is measured
  * @param topic the topic under load, of one partition
  * @param random picks among equals
  */
-record CrashScene(LoadedCluster loaded, Cell cell, Shape shape, String topic, Random random) {
+record CrashScene(
+    Machines machines, LoadedCluster loaded, Cell cell, Shape shape, String topic, Random random) {
 
   /** Healthy load around each kill, so that its outage stands out. */
   private static final Duration SETTLE = Duration.ofMillis(300);
@@ -55,7 +55,7 @@ record CrashScene(LoadedCluster loaded, Cell cell, Shape shape, String topic, Ra
   /** Kills nodes at once; returns how it is known that they are down. */
   String kill(List<NodeId> nodes) throws TrialException {
     loaded.faultBegins();
-    return Clusters.evidence(Harm.kill(cluster(), nodes));
+    return machines.kill(nodes);
   }
 
   /** Whether an append that was sent since a time is committed in time. */

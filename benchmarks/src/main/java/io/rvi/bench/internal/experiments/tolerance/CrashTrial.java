@@ -6,7 +6,6 @@ import io.rvi.bench.experiment.CrashFinding;
 import io.rvi.bench.experiment.CrashVariant;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.TrialException;
-import io.rvi.bench.internal.trial.Clusters;
 import io.rvi.bench.internal.trial.LoadedCluster;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.load.OpenLoop;
@@ -23,7 +22,7 @@ import java.util.Random;
  * Then restarts all of them and reads the whole log back.
  */
 public record CrashTrial(
-    Cluster cluster, Cell cell, Shape shape, CrashVariant variant, Path historyFile, long seed) {
+    Machines machines, Cell cell, Shape shape, CrashVariant variant, Path historyFile, long seed) {
   private static final String TOPIC = "crash";
 
   /** The trial stops the load itself; this bounds one that went wrong. */
@@ -35,10 +34,11 @@ public record CrashTrial(
   /** Runs it on a cluster whose nodes are all up. */
   public Result run() throws TrialException, InterruptedException, StartException, IOException {
 
+    Cluster cluster = machines.cluster();
     LoadedCluster.Load load = new LoadedCluster.Load(shape.ratePerSecond(), LOAD_MAX);
     try (LogClient client = cluster.connect("crash", Map.of());
         LoadedCluster loaded = new LoadedCluster(cluster, client, cell, TOPIC, load, historyFile)) {
-      CrashScene scene = new CrashScene(loaded, cell, shape, TOPIC, new Random(seed));
+      CrashScene scene = new CrashScene(machines, loaded, cell, shape, TOPIC, new Random(seed));
       KillSequence sequence = new KillSequence(scene, variant == CrashVariant.IN_TURN_LEADER_FIRST);
       KillCrowds crowds = new KillCrowds(scene, variant == CrashVariant.AT_ONCE_WITH_LEADER);
       OpenLoop loop = loaded.loop();
@@ -50,7 +50,7 @@ public record CrashTrial(
         sequence.run(loop);
       }
       long restartNs = loop.elapsedNs();
-      Clusters.start(cluster, cluster.nodes());
+      machines.restart(cluster.nodes());
       LoadedCluster.awaitAck(
           loop, restartNs, "writes did not resume after all replicas were restarted");
       long restartedMs = (loop.elapsedNs() - restartNs) / 1_000_000;

@@ -3,7 +3,6 @@ package io.rvi.bench.internal.experiments.tolerance;
 import io.rvi.api.NodeId;
 import io.rvi.bench.experiment.CrashFinding;
 import io.rvi.bench.experiment.TrialException;
-import io.rvi.bench.internal.analysis.Predictions;
 import io.rvi.bench.internal.trial.Clusters;
 import io.rvi.bench.internal.trial.LoadedCluster;
 import io.rvi.bench.load.OpenLoop;
@@ -30,7 +29,7 @@ final class KillCrowds {
 
   void run(OpenLoop loop) throws TrialException, InterruptedException, StartException {
     int most = scene.cell().replicas() - 1;
-    int theory = Predictions.tolerance(scene.cell()).writesResume();
+    int theory = scene.machines().theory(scene.cell());
     int size = Math.min(Math.max(theory, 1), most);
     boolean resumed = kill(loop, size);
     int step = resumed ? 1 : -1;
@@ -57,7 +56,7 @@ final class KillCrowds {
     boolean resumed = scene.resumes(loop, downNs);
     long untilNs = loop.elapsedNs();
     crowds.add(new PendingCrowd(victims, atNs, untilNs, resumed, proof));
-    Clusters.start(scene.cluster(), victims);
+    scene.machines().restart(victims);
     LoadedCluster.awaitAck(loop, loop.elapsedNs(), "writes did not resume after a restart");
     Clusters.awaitCaughtUp(
         scene.cluster(), scene.topic(), LoadedCluster.SERVING_MAX, "after a restart");

@@ -31,6 +31,8 @@ import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.bench.lab.Lab;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingType;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -66,6 +68,18 @@ public final class ToleranceExperiment implements Experiment {
           10_000,
           "Records written to each topic of a disk-loss trial; 0 skips these trials.");
 
+  private static final String NONE = "none";
+  private static final String EVERY = "every";
+
+  public static final Setting<List<String>> COLOCATED =
+      new Setting<>(
+          "colocatedReplicas",
+          KeyChecks.listOf(SettingType.NAME),
+          "3",
+          "Replica counts at which crashes are also measured with ZooKeeper on the replicas'"
+              + " machines: numbers, every or none.",
+          ToleranceExperiment::complainOfColocated);
+
   /** A kill after which writes resume, with the load around it. */
   private static final double KILL_S = 1.2;
 
@@ -84,7 +98,29 @@ public final class ToleranceExperiment implements Experiment {
 
   @Override
   public List<Setting<?>> keys() {
-    return List.of(CRASHES, MIN_IN_SYNC, LOSS_RECORDS);
+    return List.of(CRASHES, MIN_IN_SYNC, LOSS_RECORDS, COLOCATED);
+  }
+
+  private static String complainOfColocated(List<String> values) {
+    boolean areKnown =
+        values.equals(List.of(NONE))
+            || values.equals(List.of(EVERY))
+            || values.stream().allMatch(text -> text.matches("[1-9]"));
+    return areKnown
+        ? KeyChecks.complainOfList(values)
+        : "must be numbers from 1 to 9, every, or none";
+  }
+
+  @Override
+  public void check(RunConfig config) {
+    KeyChecks.requireAmongReplicas(config, COLOCATED, colocatedReplicas(config));
+  }
+
+  private static List<Integer> colocatedReplicas(RunConfig config) {
+    List<String> values = config.value(COLOCATED);
+    return values.contains(EVERY)
+        ? config.grid().replicas()
+        : values.stream().filter(text -> !text.equals(NONE)).map(Integer::valueOf).toList();
   }
 
   private static String complainOfMinInSync(List<String> values) {
@@ -111,7 +147,44 @@ public final class ToleranceExperiment implements Experiment {
         if (!cells.get(0).declaresProtocol() && config.experiments().lossRecords() > 0) {
           draft.note(point.backend() + " skips disk losses: they need a declared protocol");
         }
+        if (cells.get(0).declaration().zooKeeper()
+            && colocatedReplicas(config).contains(point.replicas())) {
+          cells.forEach(cell -> planColocated(draft, cell));
+        }
       }
+    }
+  }
+
+  private static void planColocated(PlanDraft draft, Cell cell) {
+    RunConfig config = draft.config();
+    if (!config.ownsZooKeeper()) {
+      draft.note(
+          cell.backend() + " skips machine failures: an external ZooKeeper cannot be co-located");
+      return;
+    }
+    Shape shape =
+        new Shape(
+            config.load().ratePerSecond(),
+            Duration.ZERO,
+            Duration.ZERO,
+            Duration.ZERO,
+            config.load().resumeMax(),
+            0);
+    int servers = Colocation.servers(cell.replicas());
+    double seconds =
+        Estimates.start(cell, servers)
+            + 2 * Estimates.READ_BACK_S
+            + crash(shape, cell, Colocation.theory(cell))
+            + Estimates.SERVER_S * servers;
+    for (int fork = 0; fork < config.repetitions(); fork++) {
+      draft.trial(
+          cell,
+          fork,
+          extra ->
+              new Task(
+                  Colocation.machines(cell),
+                  seconds,
+                  trial -> progress(new ColocatedTrial(trial, shape, extra).run())));
     }
   }
 
@@ -128,7 +201,19 @@ public final class ToleranceExperiment implements Experiment {
 
   @Override
   public List<Prediction> predictions(Plan plan) {
-    return plan.cells().stream().flatMap(cell -> Predictions.of(cell).stream()).toList();
+    List<Prediction> predictions = new ArrayList<>();
+    for (Cell cell : plan.cells()) {
+      predictions.addAll(Predictions.of(cell));
+      int theory = Colocation.theory(cell);
+      if (cell.crashes()
+          && cell.declaration().zooKeeper()
+          && theory != DecisionTable.Tolerance.NO_THEORY) {
+        String basis =
+            "min(n - m, floor(z/2)), m = " + cell.minInSync() + ", " + Colocation.machines(cell);
+        predictions.add(new Prediction(cell.name(), "W_colocated", theory, "crashes", basis));
+      }
+    }
+    return predictions;
   }
 
   @Override
@@ -142,7 +227,7 @@ public final class ToleranceExperiment implements Experiment {
     double seconds =
         Estimates.start(cell, 1)
             + 2 * Estimates.READ_BACK_S
-            + crash(shape, cell)
+            + crash(shape, cell, Predictions.tolerance(cell).writesResume())
             + (CellTrial.triesLosses(shape, cell) ? loss(shape, cell, own.fork()) : 0);
     return Optional.of(
         new Task(
@@ -151,8 +236,7 @@ public final class ToleranceExperiment implements Experiment {
             trial -> progress(new CellTrial(trial, shape, own).run())));
   }
 
-  private static double crash(Shape shape, Cell cell) {
-    int writesResume = Predictions.tolerance(cell).writesResume();
+  private static double crash(Shape shape, Cell cell, int writesResume) {
     boolean stops = writesResume < cell.replicas() - 1;
     return KILL_S * cell.replicas()
         + (stops ? Estimates.seconds(shape.resumeMax()) : 0)
@@ -174,22 +258,26 @@ public final class ToleranceExperiment implements Experiment {
             : 0);
   }
 
-  private static String progress(CellFinding finding) {
-    StringBuilder line = new StringBuilder();
-    CrashFinding crash = finding.crash();
-    if (crash != null) {
+  private static String progress(CrashFinding crash) {
+    return String.format(
+        Locale.ROOT,
+        "writes resumed after %d %s, %d of %d acked records lost",
+        crash.writesResume(),
+        crash.kills().isEmpty()
+            ? "replicas killed at once"
+            : "of " + crash.kills().size() + " kills",
+        crash.audit().lost(),
+        crash.audit().atRisk());
+  }
 
-      line.append(
-          String.format(
-              Locale.ROOT,
-              "writes resumed after %d %s, %d of %d acked records lost",
-              crash.writesResume(),
-              crash.kills().isEmpty()
-                  ? "replicas killed at once"
-                  : "of " + crash.kills().size() + " kills",
-              crash.audit().lost(),
-              crash.audit().atRisk()));
-    }
+  private static String progress(Colocation.Finding found) {
+    return "co-located, "
+        + (found.crash() == null ? "FAILED: " + found.failure() : progress(found.crash()));
+  }
+
+  private static String progress(CellFinding finding) {
+    StringBuilder line =
+        new StringBuilder(finding.crash() == null ? "" : progress(finding.crash()));
     LossFinding loss = finding.loss();
     if (loss != null) {
       line.append(
@@ -225,6 +313,18 @@ public final class ToleranceExperiment implements Experiment {
               .anyMatch(DecisionTable.Tolerance::contradicted),
           Severity.CONTRADICTED,
           row.cell() + ": the failures tolerated contradict the declared protocol");
+    }
+    for (Colocation.Finding found : Colocation.findings(run)) {
+      verdict.addTrial(
+          found.cell() + ": co-located: ",
+          found.failure(),
+          found.crash() == null ? null : found.crash().audit());
+    }
+    for (Cell cell : run.plan().cells()) {
+      verdict.addIf(
+          Colocation.tolerance(run, cell).contradicted(),
+          Severity.CONTRADICTED,
+          cell.name() + ": the machine failures tolerated contradict theory");
     }
   }
 

@@ -40,7 +40,8 @@ class CrashTrialTest {
             true);
     try (Lab lab = Lab.open(directory.resolve("lab"));
         Cluster cluster = lab.start(CellCluster.spec(cell))) {
-      return new CrashTrial(cluster, cell, SHAPE, variant, directory.resolve("history"), 3)
+      return new CrashTrial(
+              new Machines(cluster, false), cell, SHAPE, variant, directory.resolve("history"), 3)
           .run()
           .finding();
     }

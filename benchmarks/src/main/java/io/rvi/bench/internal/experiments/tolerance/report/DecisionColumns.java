@@ -5,6 +5,7 @@ import io.rvi.bench.experiment.DecisionTable.Tolerance;
 import io.rvi.bench.internal.report.Column;
 import io.rvi.bench.internal.report.Columns;
 import io.rvi.bench.internal.report.DecisionView;
+import io.rvi.bench.internal.report.Deployments;
 import io.rvi.bench.internal.report.FigureBook;
 import io.rvi.bench.result.CitedFigure;
 import java.util.function.Function;
@@ -16,6 +17,9 @@ record DecisionColumns(DecisionView view, Columns<Row> c, FigureBook book) {
     tolerance(isSummary ? "crashes" : "W", "writes-resume", 0, row -> row.faults().writesResume())
         .legend(
             "crashes after which writes resume; in parentheses theory only, (!) against theory");
+    if (book.matching("tolerance", "colocated.*").findAny().isPresent()) {
+      deployments();
+    }
     if (!isSummary) {
       c.show("lost acked", DecisionColumns::lost)
           .links(row -> book.find("tolerance", row, "acked.lost", "acked.checked"))
@@ -33,6 +37,31 @@ record DecisionColumns(DecisionView view, Columns<Row> c, FigureBook book) {
       count("stored", "cost", "copies.stored").legend("bytes on disks per byte appended (theory)");
       count("sent", "cost", "copies.sent").legend("bytes that the leader sends per byte (theory)");
     }
+  }
+
+  private void deployments() {
+    c.show(
+            "machines",
+            row ->
+                row.replicas()
+                    + Deployments.colocated(book, row)
+                        .map(unused -> "+" + Deployments.ZOOKEEPER_MACHINES)
+                        .orElse(""))
+        .number()
+        .dropOrder(1)
+        .legend("replicas + a separate ZooKeeper ensemble, which trials keep running");
+    c.show("co-located", this::colocated)
+        .links(row -> Deployments.colocated(book, row).stream().toList())
+        .dropOrder(1)
+        .legend("W, of the n machines, when they also run ZooKeeper");
+  }
+
+  private String colocated(Row row) {
+    return Deployments.colocated(book, row)
+        .map(one -> Deployments.isMeasured(one) ? one.bareText() : "(" + one.bareText() + ")")
+        .map(count -> count + " of " + row.replicas())
+        .map(text -> text + (Deployments.contradicted(book, row).isPresent() ? " (!)" : ""))
+        .orElse("-");
   }
 
   private Column<Row> tolerance(

@@ -10,6 +10,7 @@ import io.rvi.bench.internal.document.Plot.Point;
 import io.rvi.bench.internal.document.Sentence;
 import io.rvi.bench.internal.report.CellName;
 import io.rvi.bench.internal.report.DecisionView;
+import io.rvi.bench.internal.report.Deployments;
 import io.rvi.bench.internal.report.Figures;
 import io.rvi.bench.internal.report.Outline;
 import io.rvi.bench.internal.report.Outline.Rank;
@@ -33,6 +34,7 @@ import java.util.stream.Stream;
 record ToleranceAnswers(ReportData data, Outline outline) {
   private static final String CRASHES = "writes-resume.measured";
   private static final String LOSSES = "permanent-loss.measured";
+  private static final String COLOCATED = Deployments.COLOCATED + ".measured";
   private static final String RUN = "-P experiment=tolerance";
 
   /** Failures to survive. */
@@ -63,11 +65,19 @@ record ToleranceAnswers(ReportData data, Outline outline) {
             new LinePlot.Axis("Replicas", false),
             new LinePlot.Axis("Failures tolerated", false));
     curves(plot, "Crashes (writes resume)", CRASHES, rows);
+    curves(plot, "Crashes (writes resume)", COLOCATED, rows);
     curves(plot, "Disk losses (worst case)", LOSSES, rows);
     String title =
         "Failures tolerated "
             + (plot.hasOnePosition() ? "with " + crashes.replicas() : "by replica count");
-    outline.overview(chart("tolerance", finding(crashes, rows), title, plot));
+    Sentence finding = finding(crashes, rows).append(colocated(first.replicas(), rows));
+    outline.overview(
+        new Setup(data).chart("tolerance", finding, title, plot, "trial", machines(rows)));
+    if (!zooKeeper().isEmpty() && rows.stream().allMatch(row -> find(row, COLOCATED).isEmpty())) {
+      outline.unmeasured(
+          "Machine failures tolerated with ZooKeeper co-located",
+          RUN + " -P colocatedReplicas=every");
+    }
     if (crashes.with("tolerance", LOSSES).isEmpty()) {
       outline.unmeasured("Disk losses tolerated", RUN);
     }
@@ -92,15 +102,53 @@ record ToleranceAnswers(ReportData data, Outline outline) {
     return data.backends().stream().anyMatch(data::needsZooKeeper) ? "ZooKeeper kept running" : "";
   }
 
+  private String machines(List<Row> rows) {
+    boolean hasColocated = rows.stream().anyMatch(row -> find(row, COLOCATED).isPresent());
+    return Setup.join(
+        zooKeeper().isEmpty()
+            ? ""
+            : "one machine per replica plus "
+                + Deployments.ZOOKEEPER_MACHINES
+                + " for ZooKeeper (kept running)",
+        hasColocated ? "or none if co-located" : "");
+  }
+
+  /** What remains when the machines of the replicas also run ZooKeeper; may be empty. */
+  private Sentence colocated(int replicas, List<Row> rows) {
+    List<Sentence> parts = new ArrayList<>();
+    for (Row row : rows.stream().filter(one -> one.replicas() == replicas).toList()) {
+      Deployments.colocated(data.book(), row)
+          .ifPresent(
+              one ->
+                  parts.add(
+                      Sentence.of(
+                              data.name(row)
+                                  + (Deployments.isMeasured(one)
+                                      ? " tolerated "
+                                      : " in theory tolerates "))
+                          .show(one, crashText((int) Figures.value(one)))));
+    }
+    String machines =
+        Figures.count(replicas, "machine", "machines")
+            + " instead of "
+            + (replicas + Deployments.ZOOKEEPER_MACHINES);
+    return Sentence.list(parts).between(". With ZooKeeper co-located, on " + machines + ", ", "");
+  }
+
   private void violations() {
-    violation("Crash trials lost acknowledged records in ", row -> row.faults().lost() > 0);
+    violation(
+        "Crash trials lost acknowledged records in ",
+        row ->
+            row.faults().lost() > 0
+                || find(row, "colocated.lost.measured").map(Figures::value).orElse(0.0) > 0);
     violation(
         "The failures tolerated differ from theory in ",
         row ->
-            Stream.concat(
-                    Stream.of(row.faults().writesResume(), row.faults().permanentLoss()),
-                    Stream.ofNullable(row.faults().permanentLossFull()))
-                .anyMatch(Tolerance::contradicted));
+            Deployments.contradicted(data.book(), row).isPresent()
+                || Stream.concat(
+                        Stream.of(row.faults().writesResume(), row.faults().permanentLoss()),
+                        Stream.ofNullable(row.faults().permanentLossFull()))
+                    .anyMatch(Tolerance::contradicted));
   }
 
   private void violation(String opening, Predicate<Row> condition) {
@@ -127,9 +175,11 @@ record ToleranceAnswers(ReportData data, Outline outline) {
         curves.values().removeIf(majority::containsAll);
         curves.put("min ISR majority", majority);
       }
+      String placement = metric.equals(COLOCATED) ? "co-located" : "";
       curves.forEach(
           (name, cells) ->
-              plot.curve(panel, backend, Setup.join(backend, name), points(cells, metric)));
+              plot.curve(
+                  panel, backend, Setup.join(backend, name, placement), points(cells, metric)));
     }
   }
 
@@ -167,12 +217,7 @@ record ToleranceAnswers(ReportData data, Outline outline) {
   }
 
   private String names(List<Row> rows) {
-    return Sentence.names(
-        rows.stream()
-            .map(
-                row ->
-                    row.backend()
-                        + (data.minIsr(row).isEmpty() ? "" : " (" + data.minIsr(row) + ")")));
+    return Sentence.names(rows.stream().map(data::name));
   }
 
   private Sentence tolerated(Row row) {

@@ -8,10 +8,13 @@ import io.rvi.bench.experiment.DecisionTable.Tolerance;
 import io.rvi.bench.experiment.LossFinding;
 import io.rvi.bench.experiment.ToleranceTable;
 import io.rvi.bench.internal.analysis.RunData;
+import io.rvi.bench.internal.document.Section;
+import io.rvi.bench.internal.experiments.tolerance.Colocation;
 import io.rvi.bench.internal.experiments.tolerance.ToleranceTables;
 import io.rvi.bench.internal.raw.RawCheck;
 import io.rvi.bench.internal.report.Columns;
 import io.rvi.bench.internal.report.DecisionView;
+import io.rvi.bench.internal.report.Deployments;
 import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.report.FigureBook;
 import io.rvi.bench.internal.report.Outline;
@@ -30,7 +33,15 @@ import org.jspecify.annotations.Nullable;
 public final class ToleranceReporter implements ExperimentReport {
   @Override
   public List<CitedFigure> headlineFigures(RunData run) {
-    return run.table().rows().stream().flatMap(row -> ToleranceFigures.of(row).stream()).toList();
+    List<CitedFigure> figures = new ArrayList<>();
+    run.table().rows().forEach(row -> figures.addAll(ToleranceFigures.of(row)));
+    figures.addAll(ColocatedColumns.figures(run));
+    return figures;
+  }
+
+  @Override
+  public List<Section> supportingTables(RunData run) {
+    return ColocatedColumns.sections(run);
   }
 
   @Override
@@ -73,11 +84,19 @@ public final class ToleranceReporter implements ExperimentReport {
     notes.add(
         "Crashes and disk losses: the number tolerated (in parentheses: theory only)."
             + " Failover: a leader kill on cold JVMs.");
+    List<ColocatedColumns.Row> colocated = ColocatedColumns.rows(run);
+    if (!colocated.isEmpty()) {
+      notes.add(
+          "m: min.insync.replicas. +3: ZooKeeper, kept running. Co-located: crashes of the n machines if they also run it.");
+    }
+    for (ColocatedColumns.Row row : colocated) {
+      addContradiction(row.cell().name(), "machine failures", row.tolerance(), notes);
+    }
     for (Row row : run.table().rows()) {
-      addContradiction(row, "crashes", row.faults().writesResume(), notes);
-      addContradiction(row, "disk losses", row.faults().permanentLoss(), notes);
+      addContradiction(row.cell(), "crashes", row.faults().writesResume(), notes);
+      addContradiction(row.cell(), "disk losses", row.faults().permanentLoss(), notes);
       addContradiction(
-          row, "disk losses once fully replicated", row.faults().permanentLossFull(), notes);
+          row.cell(), "disk losses once fully replicated", row.faults().permanentLossFull(), notes);
       if (row.faults().lost() > 0) {
         notes.add("(!) " + row.cell() + " lost " + row.faults().lost() + " acked records.");
       }
@@ -86,9 +105,9 @@ public final class ToleranceReporter implements ExperimentReport {
   }
 
   private static void addContradiction(
-      Row row, String what, @Nullable Tolerance seen, List<String> notes) {
+      String cell, String what, @Nullable Tolerance seen, List<String> notes) {
     if (seen != null && seen.contradicted()) {
-      String tolerated = row.cell() + " tolerated " + seen.measured() + " " + what;
+      String tolerated = cell + " tolerated " + seen.measured() + " " + what;
       notes.add("(!) " + tolerated + "; theory says " + seen.theory() + ".");
     }
   }
@@ -101,10 +120,16 @@ public final class ToleranceReporter implements ExperimentReport {
   @Override
   public Map<String, String> predictedMetrics() {
     return Map.of(
-        "W", "writes-resume.measured",
-        "L", "permanent-loss.measured",
-        "L_full", "permanent-loss-full.measured",
-        "lost", "acked.lost");
+        "W",
+        "writes-resume.measured",
+        "W_colocated",
+        Deployments.COLOCATED + ".measured",
+        "L",
+        "permanent-loss.measured",
+        "L_full",
+        "permanent-loss-full.measured",
+        "lost",
+        "acked.lost");
   }
 
   @Override
@@ -115,7 +140,11 @@ public final class ToleranceReporter implements ExperimentReport {
           List.of(
               id.metric().endsWith(".theory")
                   ? RunJson.PLAN_PATH
-                  : RawCheck.files(id.cell(), "(crash|loss).*"));
+                  : RawCheck.files(
+                      id.cell(),
+                      id.metric().startsWith("colocated.")
+                          ? "(colocated|tolerance).*"
+                          : "(crash|loss).*"));
       case "outage", "timeline" -> List.of(RawCheck.files(id.cell(), "crash.*"));
       default -> List.of();
     };
@@ -123,6 +152,13 @@ public final class ToleranceReporter implements ExperimentReport {
 
   @Override
   public void check(RunData run, RawCheck check) {
+    for (Colocation.Finding found : Colocation.findings(run)) {
+      if (found.crash() != null) {
+        check.audit(
+            RawCheck.directory(found.cell(), found.fork()) + Colocation.HISTORY,
+            found.crash().audit());
+      }
+    }
     for (CellFinding finding : run.findings().cells()) {
       String raw = RawCheck.directory(finding.cell(), finding.fork());
       if (finding.crash() != null) {

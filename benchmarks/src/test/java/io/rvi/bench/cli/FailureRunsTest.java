@@ -1,0 +1,127 @@
+package io.rvi.bench.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rvi.bench.lab.LoopVolume;
+import io.rvi.bench.lab.Waits;
+import io.rvi.bench.report.Rederivation;
+import io.rvi.bench.result.Bundle;
+import io.rvi.bench.result.BundleShelf;
+import io.rvi.bench.result.FigureId;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Machine failures and power losses, from their keys to the report. */
+final class FailureRunsTest {
+  private static final String ISR = "/isr-n3-none-1024/";
+
+  @TempDir private Path temp;
+
+  private SmallRun tolerance(String command, String... more) {
+    return SmallRun.of(
+        command,
+        temp,
+        Stream.concat(Stream.of("experiment=tolerance", "crashes=true"), Stream.of(more))
+            .toArray(String[]::new));
+  }
+
+  private SmallRun durability(String command, String flush, String writeBack) {
+    return SmallRun.of(
+        command,
+        temp,
+        "experiment=durability",
+        "durabilityEvents=all",
+        "durabilityTrials=1",
+        "resumeMax=1s",
+        "isr.replica.recovery.wait.max=500ms",
+        "durabilityFlush=" + flush,
+        "writeBack=" + writeBack);
+  }
+
+  private Bundle verified() throws IOException {
+    Bundle bundle = Bundle.open(new BundleShelf(temp.resolve("results")).directories().get(0));
+    assertThat(new Rederivation(bundle).verify()).isEmpty();
+    return bundle;
+  }
+
+  private static double value(Bundle bundle, String id) throws IOException {
+    return bundle.figures().stream()
+        .filter(one -> one.id().equals(FigureId.parse(id)))
+        .map(one -> Objects.requireNonNull(one.value()))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  @Test
+  void shouldPlanAndPredictMachineFailures() {
+    SmallRun plan = tolerance("plan", "replicas=3,4,5", "colocatedReplicas=4,5");
+
+    plan.expect(
+        ExitCode.FINE,
+        "repetition 1, 4 machines, 3 with ZooKeeper",
+        "repetition 1, 5 machines, 5 with ZooKeeper",
+        "isr-n3-none-1024  W_colocated = 1",
+        "isr-n5-none-1024  W_colocated = 2");
+    assertThat(plan.output()).doesNotContain("isr-n3-none-1024 under tolerance");
+  }
+
+  @Test
+  void shouldSayWhatCannotBeColocated() {
+    SmallRun external =
+        tolerance("plan", "replicas=3", "colocatedReplicas=3", "zookeeper=127.0.0.1:2181");
+
+    external.expect(ExitCode.FINE, "an external ZooKeeper cannot be co-located");
+    assertThat(external.output()).doesNotContain("under tolerance");
+    tolerance("plan", "replicas=3", "colocatedReplicas=5")
+        .expect(ExitCode.CONFIGURATION, "colocatedReplicas", "must be among replicas");
+    tolerance("plan", "colocatedReplicas=none,1")
+        .expect(ExitCode.CONFIGURATION, "colocatedReplicas", "every, or none");
+  }
+
+  @Test
+  void shouldWaitForWriteBackOnlyWithoutFsync() {
+    durability("plan", "none", "20ms").expect(ExitCode.FINE, "simulated write-back after 0.02 s");
+    assertThat(durability("plan", "group", "20ms").output())
+        .contains("-all")
+        .doesNotContain("write-back");
+    durability("plan", "none", "0s").expect(ExitCode.CONFIGURATION, "writeBack", "1ms to 1h");
+  }
+
+  @Test
+  @Tag("clusters")
+  void shouldTolerateOneOfThreeMachinesWithZooKeeperColocated() throws IOException {
+    tolerance("run", "replicas=3", "colocatedReplicas=3", "resumeMax=8s")
+        .expect(ExitCode.FINE, "isr, m = 1", "3+3", "1 of 3");
+
+    Bundle bundle = verified();
+    assertThat(value(bundle, "tolerance" + ISR + "writes-resume.measured")).isEqualTo(2);
+    assertThat(value(bundle, "tolerance" + ISR + "colocated.writes-resume.measured")).isEqualTo(1);
+    assertThat(value(bundle, "tolerance" + ISR + "colocated.lost.measured")).isZero();
+    assertThat(bundle.read(Rederivation.HTML_PATH))
+        .contains(
+            "on 3 machines instead of 6",
+            "isr, min ISR 1, co-located",
+            "Crashes, ZooKeeper co-located",
+            "min ISR 1, ZooKeeper co-located");
+  }
+
+  @Test
+  @Tag("clusters")
+  void shouldLoseOnlyWhatWasWrittenAfterTheWriteBack() throws IOException {
+    Waits.assume(LoopVolume.unavailable(temp));
+    durability("run", "none", "2s").expect(ExitCode.FINE, "Kafka");
+
+    Bundle bundle = verified();
+    // The first 200 records precede the write-back.
+    assertThat(value(bundle, "durability" + ISR + "all.lost"))
+        .isBetween(1.0, value(bundle, "durability" + ISR + "all.acked") - 200);
+    assertThat(value(bundle, "durability" + ISR + "all.lost-seconds.max")).isPositive();
+    assertThat(bundle.read(Rederivation.HTML_PATH))
+        .contains("simulated write-back after 2 s", "unclean.leader.election.enable=true");
+  }
+}
