@@ -2,6 +2,7 @@ package io.rvi.bench.internal.trial;
 
 import io.rvi.api.LogClient;
 import io.rvi.api.NodeId;
+import io.rvi.api.ReplicatedLog;
 import io.rvi.bench.check.HistoryClock;
 import io.rvi.bench.check.HistoryEvent;
 import io.rvi.bench.check.HistoryWriter;
@@ -102,6 +103,11 @@ public final class LoadedCluster implements AutoCloseable {
   /** To be called before each fault: only records acknowledged until then count as at risk. */
   public void faultBegins() {
     lastFaultNs = HistoryClock.nowNs();
+  }
+
+  /** A second producer in the same history, for one caller. Close it before {@link #end}. */
+  public RecordedProducer probe(ReplicatedLog log, int recordBytes) {
+    return new RecordedProducer(log, 1, recordBytes, history, HistoryClock::nowNs);
   }
 
   /** Where faults happen to it. */

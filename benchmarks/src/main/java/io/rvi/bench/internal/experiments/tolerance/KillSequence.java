@@ -5,6 +5,8 @@ import io.rvi.api.LogClient;
 import io.rvi.api.LogException;
 import io.rvi.api.NodeId;
 import io.rvi.api.ReplicatedLog;
+import io.rvi.bench.check.HistoryClock;
+import io.rvi.bench.check.RecordedProducer;
 import io.rvi.bench.experiment.CrashFinding;
 import io.rvi.bench.experiment.TrialException;
 import io.rvi.bench.load.OpenLoop;
@@ -85,7 +87,11 @@ final class KillSequence {
                 "refused",
                 Map.of(CommonSettings.REQUEST_DEADLINE.key(), REFUSAL_MAX.toMillis() + "ms"))) {
       ReplicatedLog log = client.open(scene.topic(), 0);
-      String append = code(log.append(new byte[scene.cell().recordBytes()]));
+      String append;
+      // An append that times out may still commit later, so the history has to know it.
+      try (RecordedProducer probe = scene.loaded().probe(log, scene.cell().recordBytes())) {
+        append = code(probe.append(HistoryClock.nowNs()));
+      }
       String read = code(log.read(0, READ_BYTES, Consistency.COMMITTED));
       return new CrashFinding.Refusal(down, append, read);
     }
