@@ -60,13 +60,14 @@ public record Setup(ReportData data) {
   String line() {
     List<Row> rows = data.table().rows();
     boolean hasLatency = rows.stream().anyMatch(row -> row.load().p50().value() != null);
+    boolean isSwept = data.book().matching("detection", ".*").findAny().isPresent();
     return "Conditions: "
         + join(
             host(),
             hasLatency && !latencyLoad().isEmpty() ? "latency test at " + latencyLoad() : "",
             records(rows),
             minInSync(rows),
-            detection())
+            detection() + (isSwept && !detection().isEmpty() ? " except where swept" : ""))
         + ".";
   }
 
