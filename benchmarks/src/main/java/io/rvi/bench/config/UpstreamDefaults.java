@@ -29,8 +29,9 @@ final class UpstreamDefaults {
   /** Apache Ratis 3.3.0. */
   static final Map<String, String> RATIS =
       Map.ofEntries(
-          // Ratis acknowledges after an fsync unless unsafe-flush is enabled.
-          Map.entry("flush", "group"),
+          // Ratis acknowledges after an fsync unless unsafe-flush is enabled. The second class
+          // keeps the result ids that this preset has always produced.
+          Map.entry("flush", "group, none"),
           Map.entry("raft.appender.eager", "false"),
           Map.entry("raft.raft.server.log.segment.size.max", "32MiB"),
           Map.entry("raft.raft.server.rpc.timeout.min", "150ms"),

@@ -56,7 +56,7 @@ final class UpstreamDefaultsTest {
                   .isEqualTo(setting.parse(jar.getOrDefault(setting.key(), "")));
             });
     assertThat(jar).containsEntry("raft.server.log.unsafe-flush.enabled", "false");
-    assertThat(config.grid().flushes()).containsExactly(Flush.GROUP);
+    assertThat(config.grid().flushes()).containsExactly(Flush.GROUP, Flush.NONE);
     assertThat(config.settingsOf("raft").given()).containsEntry("appender.eager", "false");
   }
 
