@@ -106,7 +106,11 @@ record DiskFault(Kind kind, Aim aim) implements Fault {
     boolean awaitsFsync = awaitsFsync(cluster);
     boolean canFreeze = cluster.spec().topology() == Topology.PROCESSES;
     if (awaitsFsync && canFreeze) {
-      nodes.stream().filter(node -> !cluster.isPaused(node)).forEach(cluster::pause);
+      nodes.stream()
+          .filter(
+              node -> cluster.pid(node).stream().anyMatch(pid -> ProcessHandle.of(pid).isPresent()))
+          .filter(node -> !cluster.isPaused(node))
+          .forEach(cluster::pause);
     }
     // All disks before any kill: a dying process would still finish its fsync in flight.
     if (!awaitsFsync || canFreeze) {

@@ -41,6 +41,9 @@ import java.util.stream.Stream;
 
 /** Counts the crashes and disk losses that each cell of the grid tolerates. */
 public final class ToleranceExperiment implements Experiment {
+  /** After a machine failure, failover may first have to wait for a new ZooKeeper leader. */
+  private static final Duration ZOOKEEPER_ELECTION = Duration.ofSeconds(3);
+
   /** The value of {@code minInSync} that leaves it to the backend's own key. */
   public static final String AS_SET = "as-set";
 
@@ -168,7 +171,7 @@ public final class ToleranceExperiment implements Experiment {
             Duration.ZERO,
             Duration.ZERO,
             Duration.ZERO,
-            config.load().resumeMax(),
+            config.load().resumeMax().plus(ZOOKEEPER_ELECTION),
             0);
     int servers = Colocation.servers(cell.replicas());
     double seconds =
