@@ -28,7 +28,32 @@ public enum Preset {
    */
   KAFKA_DEFAULTS,
   /** As {@link #PARITY}, but with the defaults of Apache Ratis 3.3.0 for raft. A DEGRADED pair. */
-  RATIS_DEFAULTS;
+  RATIS_DEFAULTS,
+  /**
+   * What people deploy: three zones, twelve partitions, and two copies before an acknowledgement.
+   */
+  THREE_ZONES;
+
+  private static final Map<String, String> ZONES =
+      Map.ofEntries(
+          Map.entry("experiment", "deployment"),
+          Map.entry("replicas", "3"),
+          Map.entry("flush", "none, group"),
+          Map.entry("flushReplicas", "2, 3, 4, 5, 6, 7, 8, 9"),
+          Map.entry("deployments", "raft/group"),
+          Map.entry("isr.min.insync.replicas", "2"),
+          // The proxies add the rest of a round trip of about 1 ms.
+          Map.entry("linkDelay", "lognormal(0.4ms, 0.3)"),
+          Map.entry("partitions", "12"),
+          Map.entry("producers", "3"),
+          Map.entry("consumers", "3"),
+          Map.entry("repetitions", "2"),
+          Map.entry("ratePerSecond", "100"),
+          Map.entry("warmup", "600ms"),
+          Map.entry("warmupMax", "12min"),
+          // A p99 needs 3,000 appends to the two thirds of the partitions that a node follows.
+          Map.entry("duration", "48s"),
+          Map.entry("resumeMax", "10s"));
 
   private static final Map<String, String> LATENCY_AT_THREE =
       Map.of(
@@ -136,6 +161,7 @@ public enum Preset {
               Map.entry("resumeMax", "3s"));
       case STANDARD -> ONE_TO_FIVE_REPLICAS;
       case FULL -> ALL_EXPERIMENTS;
+      case THREE_ZONES -> ZONES;
       case PARITY -> LATENCY_AT_THREE;
       case KAFKA_DEFAULTS -> with(LATENCY_AT_THREE, UpstreamDefaults.KAFKA);
       case RATIS_DEFAULTS -> with(LATENCY_AT_THREE, UpstreamDefaults.RATIS);

@@ -196,7 +196,10 @@ public record Plan(
                     delay == null
                         ? "links over loopback"
                         : "links over loopback, delayed by " + delay + " each way under load"));
-    if (!Layouts.isSingle(shape) && (Loads.hasLoad(shape) || rate != null)) {
+    if (!Layouts.isSingle(shape)
+        && (Loads.hasLoad(shape)
+            || rate != null
+            || extras.stream().anyMatch(trial -> trial.experiment().equals("deployment")))) {
       phrases.add("latency and throughput with " + Layouts.inWords(Layouts.of(shape)));
     }
     return List.copyOf(phrases);

@@ -31,8 +31,7 @@ public record Workload(Kind kind, Rhythm rhythm, Layout layout) {
    * The partitions of a topic and its clients.
    *
    * @param producers clients that share the rate; each writes to every partition
-   * @param consumers clients in one group; consumer i reads the partitions p with {@code p %
-   *     consumers == i}
+   * @param consumers clients in one group; each reads a range of partitions
    */
   public record Layout(int partitions, int producers, int consumers) {
     /** One partition, one producer and no consumer. */

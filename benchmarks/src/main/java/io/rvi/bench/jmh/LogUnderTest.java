@@ -90,6 +90,7 @@ public class LogUnderTest {
             LogClient client = started.connect("jmh", Map.of());
             Topics.create(client, TOPIC, layout.partitions(), cell().replicas());
             clients = new TopicClients(started, client, TOPIC, layout, cell().recordBytes(), 1);
+            clients.spreadLeaders();
           });
     }
     return Objects.requireNonNull(clients);

@@ -156,6 +156,21 @@ public final class ZooKeeperEnsemble {
     slots.get(id - 1).kill();
   }
 
+  /** Pauses a server (SIGSTOP). */
+  public void pause(int id) {
+    slots.get(id - 1).pause();
+  }
+
+  /** Whether the kernel shows a server as stopped. */
+  public boolean isPaused(int id) {
+    return slots.get(id - 1).pid().stream().anyMatch(Posix::isStopped);
+  }
+
+  /** Resumes a paused server. */
+  public void resume(int id) {
+    slots.get(id - 1).resume();
+  }
+
   /**
    * Starts a server that is down, on the data it left.
    *

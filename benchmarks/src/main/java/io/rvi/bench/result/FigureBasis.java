@@ -14,7 +14,8 @@ import tools.jackson.databind.JsonNode;
  * so a figure can be cited without the backend or experiment that produced it.
  */
 public final class FigureBasis {
-  private static final Set<String> OPEN_LOOP = Set.of("latency", "floor", "verdict", "cost");
+  private static final Set<String> OPEN_LOOP =
+      Set.of("latency", "floor", "verdict", "cost", "deployment");
   private static final Set<String> FAULTS =
       Set.of("outage", "tolerance", "timeline", "durability", "slow");
 
@@ -53,6 +54,17 @@ public final class FigureBasis {
     }
     if (id.experiment().equals("floor") || isBaseline(id)) {
       return count(figure.forks(), "repetition");
+    }
+    if (isDeployedFailure(id)) {
+      long clusters =
+          figures.stream()
+              .filter(
+                  other ->
+                      other.id().equals(new FigureId(id.experiment(), id.cell(), "records.lost")))
+              .mapToLong(CitedFigure::forks)
+              .sum();
+      return count(figure.forks(), "trial")
+          + (clusters == 0 ? "" : " on " + count(clusters, "cluster"));
     }
     if (FAULTS.contains(id.experiment()) || id.experiment().equals("rate")) {
       long trials = trials(figure);
@@ -151,7 +163,7 @@ public final class FigureBasis {
     }
     // A backend's own timeouts can override the key, so the parity sheet has the value in effect.
     String detection = parity.at("/failureDetection/" + id.cell().split("-", 2)[0]).asString("");
-    if (FAULTS.contains(id.experiment()) && !detection.isEmpty()) {
+    if (isOfFaults(id) && !detection.isEmpty()) {
       conditions.add("failure detection " + detection);
     }
     conditions.add(setting("optimizingCompiler").equals("false") ? "C2 off" : "");
@@ -220,7 +232,7 @@ public final class FigureBasis {
   private boolean applies(Caveat caveat, FigureId id) {
     if (caveat.cell().isEmpty()) {
       // PREVIEW alone is about repetitions under load.
-      return !caveat.label().startsWith("PREVIEW,") || !FAULTS.contains(id.experiment());
+      return !caveat.label().startsWith("PREVIEW,") || !isOfFaults(id);
     }
     // A ratio such as p50.against-isr depends on the other backend's cell too.
     String other = id.cell().replaceFirst("[^-]+", id.metric().replaceFirst(".*against-", ""));
@@ -233,7 +245,7 @@ public final class FigureBasis {
     // From rules 2, these figures carry their own marks, and a reason may be about another metric.
     if (plan.path("rules").asInt(1) > 1
         && caveat.isMark()
-        && id.experiment().matches("latency|throughput|rate|floor|verdict")) {
+        && id.experiment().matches("latency|throughput|rate|floor|verdict|deployment")) {
       return false;
     }
     return caveat.scope().isEmpty()
@@ -306,6 +318,14 @@ public final class FigureBasis {
         .path("floors")
         .valueStream()
         .anyMatch(floor -> floor.path("floor").asString("").endsWith("-delayed"));
+  }
+
+  private static boolean isOfFaults(FigureId id) {
+    return FAULTS.contains(id.experiment()) || isDeployedFailure(id);
+  }
+
+  private static boolean isDeployedFailure(FigureId id) {
+    return id.experiment().equals("deployment") && group(id).matches("node-kill|zone-loss");
   }
 
   private static boolean isOfLoad(FigureId id) {

@@ -35,6 +35,11 @@ public interface Experiment {
     return false;
   }
 
+  /** Whether its load runs over links delayed by key {@code linkDelay}. */
+  default boolean delaysLinks() {
+    return false;
+  }
+
   /** Its configuration keys. */
   List<Setting<?>> keys();
 

@@ -197,13 +197,18 @@ public final class PlanDraft {
 
   /** How cells are warmed up and loaded. */
   public Shape shape() {
+    return shape(scope == null ? Duration.ZERO : config.load().duration());
+  }
+
+  /** The same for an experiment that measures a load of its own for so long. */
+  public Shape shape(Duration measured) {
     LoadShape load = config.load();
     Workload.Rhythm rhythm = SettingType.oneOf(Workload.Rhythm.class).parse(load.arrivals());
     Workload workload = new Workload(Workload.Kind.APPEND, rhythm, WorkloadKeys.layout(config));
     return new Shape(
         load.ratePerSecond(),
         load.warmup(),
-        scope == null ? Duration.ZERO : load.duration(),
+        measured,
         load.saturation(),
         load.resumeMax(),
         config.experiments().lossRecords(),

@@ -4,9 +4,11 @@ import io.rvi.api.Flush;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.experiment.AckAudit;
 import io.rvi.bench.experiment.DecisionTable;
+import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.internal.analysis.CellWarnings;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.analysis.Warning;
+import io.rvi.bench.load.Outcome;
 import io.rvi.bench.result.Validity;
 import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
@@ -77,6 +79,15 @@ public final class Verdict {
   public void addTrial(String where, @Nullable String failure, @Nullable AckAudit audit) {
     addIf(failure != null, Severity.INVALID, where + "FAILED: " + failure);
     addIf(audit != null && !audit.clean(), Severity.UNSAFE, where + "PROMISE BROKEN");
+  }
+
+  /** Records whether the consumers of a load, if it has any, kept up. */
+  public void addConsumers(String where, @Nullable LoadFinding load) {
+    LoadFinding received = load == null ? null : load.endToEnd();
+    addIf(
+        received != null && (received.saturated() || received.counts().of(Outcome.TIMED_OUT) > 0),
+        Severity.DEGRADED,
+        where + "consumers fell behind or missed records");
   }
 
   /** The gravest problem that fails the run; empty if it passed. */

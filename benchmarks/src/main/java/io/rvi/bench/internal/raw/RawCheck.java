@@ -9,6 +9,7 @@ import io.rvi.bench.internal.analysis.Layouts;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.audit.Audits;
 import io.rvi.bench.load.LoadResult;
+import io.rvi.bench.load.Outcome;
 import io.rvi.bench.load.Percentile;
 import io.rvi.bench.report.RunJson;
 import java.io.IOException;
@@ -121,6 +122,12 @@ public final class RawCheck {
         "the sender's lateness of " + RunJson.FINDINGS_PATH + " is not this");
   }
 
+  /** Checks the end-to-end figures of a load with an uncounted lead-in of this length. */
+  public void endToEnd(String name, LoadFinding load, long warmUpNs) {
+    endToEnd(
+        name, load, received -> file -> receipts(OperationTimes.read(file, warmUpNs), received));
+  }
+
   /**
    * Checks a load's end-to-end figures, which it has exactly if the plan has consumers.
    *
@@ -169,5 +176,11 @@ public final class RawCheck {
     return expect(
         JvmPauses.of(stored.process(), text).equals(stored),
         "pauses of " + RunJson.FINDINGS_PATH + " are not these");
+  }
+
+  private List<String> receipts(OperationTimes times, LoadFinding received) {
+    return times.of("committed") == received.counts().of(Outcome.COMMITTED)
+        ? load(times, received)
+        : List.of("the number of records received is not that of the findings");
   }
 }

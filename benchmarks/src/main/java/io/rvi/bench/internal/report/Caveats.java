@@ -33,7 +33,8 @@ record Caveats(ReportData data) {
           .collect(Collectors.toSet());
 
   /** The first parts of the ids of figures that depend on JIT compilation. */
-  private static final Set<String> TIMED = Set.of("latency", "throughput", "floor", "rate", "slow");
+  private static final Set<String> TIMED =
+      Set.of("latency", "throughput", "floor", "rate", "slow", "deployment");
 
   private static final int REASONS_MAX = 2;
 

@@ -59,7 +59,9 @@ public record Setup(ReportData data) {
   /** The main conditions of the whole run. */
   String line() {
     List<Row> rows = data.table().rows();
-    boolean hasLatency = rows.stream().anyMatch(row -> row.load().p50().value() != null);
+    boolean hasLatency =
+        rows.stream().anyMatch(row -> row.load().p50().value() != null)
+            || data.book().matching("deployment", ".*").findAny().isPresent();
     boolean isSwept = data.book().matching("detection", ".*").findAny().isPresent();
     return "Conditions: "
         + join(

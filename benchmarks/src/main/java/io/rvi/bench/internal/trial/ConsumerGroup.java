@@ -43,7 +43,8 @@ final class ConsumerGroup implements AutoCloseable {
   private final Random phases;
 
   /**
-   * Assigns partition p to consumer {@code p % clients.size()}. The caller closes the clients.
+   * Gives each consumer a range of partitions, as Kafka does by default. Round robin would give it
+   * the partitions of a single leader. The caller closes the clients.
    *
    * @param receiver is given each payload, and {@link System#nanoTime} at its receipt
    */
@@ -62,7 +63,7 @@ final class ConsumerGroup implements AutoCloseable {
               1, ConsumerGroup::daemon, new ThreadPoolExecutor.DiscardPolicy()));
     }
     for (int partition = 0; partition < partitions; partition++) {
-      int owner = partition % clients.size();
+      int owner = partition * clients.size() / partitions;
       cursors.add(new Cursor(clients.get(owner).open(topic, partition), threads.get(owner)));
     }
   }
@@ -77,7 +78,7 @@ final class ConsumerGroup implements AutoCloseable {
   CompletableFuture<Appended> expect(int partition, CompletableFuture<Appended> append) {
     Cursor cursor = cursors.get(partition);
     cursor.appending.incrementAndGet();
-    cursor.poll(phases.nextInt(PAUSE_NS));
+    cursor.poll(phases.nextLong(PAUSE_NS + cursor.readNs));
     return append.whenComplete(cursor::appended);
   }
 
@@ -103,6 +104,11 @@ final class ConsumerGroup implements AutoCloseable {
     private final AtomicBoolean polling = new AtomicBoolean();
     private volatile long next;
 
+    /** How long the last read took. It is part of the polling interval. */
+    private volatile long readNs;
+
+    private long readStartNs;
+
     Cursor(ReplicatedLog log, ScheduledExecutorService thread) {
       this.log = log;
       this.thread = thread;
@@ -126,6 +132,7 @@ final class ConsumerGroup implements AutoCloseable {
     }
 
     private void read() {
+      readStartNs = System.nanoTime();
       var unused =
           log.read(next, BYTES_MAX, Consistency.COMMITTED)
               .exceptionallyCompose(this::skipDeleted)
@@ -148,6 +155,8 @@ final class ConsumerGroup implements AutoCloseable {
     private void received(@Nullable Batch batch, @Nullable Throwable error) {
       if (batch != null) {
         long nowNs = System.nanoTime();
+        // A read that waited out a failure says nothing about the usual interval.
+        readNs = Math.min(nowNs - readStartNs, 2 * readNs + PAUSE_NS);
         batch.records().forEach(record -> receiver.accept(record.payload(), nowNs));
         next = batch.nextOffset();
       }

@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The producers and consumers of one new topic. */
 public final class TopicClients implements AutoCloseable {
+  private static final String CONSUMER = "-consumer-";
+
   private final Cluster cluster;
   private final LogClient first;
   private final Layout layout;
@@ -62,7 +64,7 @@ public final class TopicClients implements AutoCloseable {
     this.cycle = layout.partitions() / common.longValue() * layout.producers();
     List<LogClient> readers = new ArrayList<>();
     for (int i = 0; i < layout.consumers(); i++) {
-      readers.add(connect(topic + "-consumer-" + i));
+      readers.add(connect(topic + CONSUMER + i));
     }
     this.consumers =
         readers.isEmpty()
@@ -73,6 +75,11 @@ public final class TopicClients implements AutoCloseable {
                 layout.partitions(),
                 seed,
                 (record, nowNs) -> receipts.received(record, nowNs));
+  }
+
+  /** Whether a client of the cluster is one of the consumers. */
+  public static boolean isConsumer(String clientId) {
+    return clientId.contains(CONSUMER);
   }
 
   private LogClient connect(String id) throws StartException {
@@ -91,15 +98,19 @@ public final class TopicClients implements AutoCloseable {
     int partition = (int) (number % layout.partitions());
     // One producer is skipped after each cycle, so that each of them writes to every partition.
     int producer = (int) ((number + number / cycle) % layout.producers());
-    ReplicatedLog log = logs.get(producer).get(partition);
-    return consumers == null
-        ? log.append(payload)
-        : consumers.expect(partition, log.append(receipts.stamp(payload, index)));
+    return append(
+        producer, partition, consumers == null ? payload : receipts.stamp(payload, index));
   }
 
   /** The first producer's partitions. */
   public List<ReplicatedLog> partitions() {
     return logs.get(0);
+  }
+
+  /** Appends a given record, and has its consumer read it. */
+  public CompletableFuture<Appended> append(int producer, int partition, byte[] record) {
+    CompletableFuture<Appended> append = logs.get(producer).get(partition).append(record);
+    return consumers == null ? append : consumers.expect(partition, append);
   }
 
   /** The topic's name. */

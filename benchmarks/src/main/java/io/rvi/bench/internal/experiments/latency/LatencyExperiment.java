@@ -19,6 +19,7 @@ import io.rvi.bench.internal.analysis.Repetitions;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.analysis.Verdicts;
 import io.rvi.bench.internal.engine.Experiment;
+import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.internal.engine.KeyChecks;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.StepOrder;
@@ -33,7 +34,6 @@ import io.rvi.bench.internal.trial.Baselines;
 import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.lab.link.Delay;
-import io.rvi.bench.load.Outcome;
 import io.rvi.bench.stats.Mark;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Setting;
@@ -93,7 +93,7 @@ public final class LatencyExperiment implements Experiment {
           "linkDelay",
           SettingType.TEXT,
           "0ms",
-          "One-way delay between nodes in the latency experiment, such as 2ms,"
+          "One-way delay between nodes in the latency and deployment experiments, such as 2ms,"
               + " uniform(1ms, 5ms) or lognormal(10ms, 0.6).",
           LatencyExperiment::complainOfDelay);
 
@@ -108,6 +108,11 @@ public final class LatencyExperiment implements Experiment {
   @Override
   public String summary() {
     return "with throughput";
+  }
+
+  @Override
+  public boolean delaysLinks() {
+    return true;
   }
 
   @Override
@@ -147,10 +152,14 @@ public final class LatencyExperiment implements Experiment {
             .toList();
     KeyChecks.requireAmongReplicas(config, REPLICAS, counts);
     boolean selected = config.experiments().has(ExperimentKind.LATENCY);
-    if (config.load().linkDelay().isPresent() && !selected) {
+    boolean delayed =
+        Experiments.all().stream()
+            .anyMatch(
+                one -> one.delaysLinks() && config.value(Experiments.KEY).contains(one.name()));
+    if (config.load().linkDelay().isPresent() && !delayed) {
       throw config.refusal(
           LINK_DELAY,
-          "only cells of experiment latency have delayed links; add latency or drop the key");
+          "only cells of experiment latency or deployment have delayed links; add one or drop the key");
     }
     if (!config.load().arrivals().equals("constant") && !selected) {
       throw config.refusal(
@@ -284,13 +293,7 @@ public final class LatencyExperiment implements Experiment {
         .doubts()
         .forEach(doubt -> verdict.add(Severity.DEGRADED, doubt));
     for (CellFinding found : run.findings().cells()) {
-      LoadFinding received = found.load() == null ? null : found.load().endToEnd();
-      if (received != null) {
-        verdict.addIf(
-            received.saturated() || received.counts().of(Outcome.TIMED_OUT) > 0,
-            Severity.DEGRADED,
-            found.cell() + ": consumers fell behind or missed records");
-      }
+      verdict.addConsumers(found.cell() + ": ", found.load());
     }
   }
 

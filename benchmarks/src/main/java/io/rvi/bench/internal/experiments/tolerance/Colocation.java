@@ -6,6 +6,7 @@ import io.rvi.bench.experiment.DecisionTable.Tolerance;
 import io.rvi.bench.experiment.Replication;
 import io.rvi.bench.internal.analysis.Predictions;
 import io.rvi.bench.internal.analysis.RunData;
+import io.rvi.bench.internal.trial.Clusters;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -15,8 +16,6 @@ import org.jspecify.annotations.Nullable;
 public final class Colocation {
   /** The name of a trial's history among its raw files. */
   public static final String HISTORY = "colocated.history";
-
-  private static final int SERVERS_MAX = 5;
 
   private Colocation() {}
 
@@ -34,7 +33,7 @@ public final class Colocation {
 
   /** The largest odd ensemble that fits: an even one tolerates no more failures. */
   public static int servers(int machines) {
-    return Math.min(SERVERS_MAX, machines % 2 == 1 ? machines : machines - 1);
+    return Clusters.zooKeeperServers(machines);
   }
 
   /**

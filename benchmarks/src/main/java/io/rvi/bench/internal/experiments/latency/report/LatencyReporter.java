@@ -21,7 +21,6 @@ import io.rvi.bench.internal.report.FigureBook;
 import io.rvi.bench.internal.report.Figures;
 import io.rvi.bench.internal.report.Outline;
 import io.rvi.bench.internal.report.ReportData;
-import io.rvi.bench.load.Outcome;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
 import java.io.IOException;
@@ -156,20 +155,9 @@ public final class LatencyReporter implements ExperimentReport {
         String raw = RawCheck.directory(finding.cell(), finding.fork());
         check.file(
             raw + "latency.csv.gz", file -> check.load(OperationTimes.read(file, warmUpNs), load));
-        check.endToEnd(
-            raw + "latency",
-            load,
-            received ->
-                file -> checkReceipts(check, OperationTimes.read(file, warmUpNs), received));
+        check.endToEnd(raw + "latency", load, warmUpNs);
         check.pauses(raw, load);
       }
     }
-  }
-
-  private static List<String> checkReceipts(
-      RawCheck check, OperationTimes times, LoadFinding received) {
-    return times.of("committed") == received.counts().of(Outcome.COMMITTED)
-        ? check.load(times, received)
-        : List.of("the number of records received is not that of the findings");
   }
 }

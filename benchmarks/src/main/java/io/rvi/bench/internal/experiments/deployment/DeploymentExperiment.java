@@ -1,0 +1,257 @@
+package io.rvi.bench.internal.experiments.deployment;
+
+import io.rvi.api.Flush;
+import io.rvi.bench.config.Grid;
+import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.experiment.AckAudit;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.DecisionTable;
+import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.experiment.Tables;
+import io.rvi.bench.internal.analysis.RunData;
+import io.rvi.bench.internal.engine.Experiment;
+import io.rvi.bench.internal.engine.Experiments;
+import io.rvi.bench.internal.engine.KeyChecks;
+import io.rvi.bench.internal.engine.PlanDraft;
+import io.rvi.bench.internal.engine.Task;
+import io.rvi.bench.internal.engine.Verdict;
+import io.rvi.bench.internal.engine.Verdict.Severity;
+import io.rvi.bench.internal.engine.WorkloadKeys;
+import io.rvi.bench.internal.experiments.deployment.DeploymentPlan.Event;
+import io.rvi.bench.internal.experiments.deployment.report.Deployed;
+import io.rvi.bench.internal.experiments.deployment.report.DeploymentReporter;
+import io.rvi.bench.internal.report.ExperimentReport;
+import io.rvi.bench.internal.trial.CellSettings;
+import io.rvi.bench.internal.trial.Clusters;
+import io.rvi.bench.internal.trial.Estimates;
+import io.rvi.bench.internal.trial.TrialContext;
+import io.rvi.bench.lab.Topology;
+import io.rvi.bench.report.RunJson;
+import io.rvi.bench.stats.Mark;
+import io.rvi.spi.CommonSettings;
+import io.rvi.spi.Setting;
+import io.rvi.spi.SettingType;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Stream;
+
+/** A topic with spread leaders on one node per zone: latency, traffic, pauses and failures. */
+public final class DeploymentExperiment implements Experiment {
+  private static final String EVERY = "every";
+
+  private static final Setting<List<String>> CHOICES =
+      new Setting<>(
+          "deployments",
+          KeyChecks.listOf(SettingType.TEXT),
+          EVERY,
+          "Limits backends to some flush classes in the deployment experiment, such as raft/group."
+              + " A backend that is not named runs every class.",
+          KeyChecks::complainOfList);
+
+  private static final Setting<Duration> PAUSE =
+      new Setting<>(
+          "deploymentPause",
+          SettingType.DURATION,
+          "100ms",
+          "How long the deployment experiment pauses a node in every second; 0ms skips this.",
+          value ->
+              value.toMillis() > 400 || (value.toMillis() == 0 && !value.isZero())
+                  ? "must be 0ms, or 1ms to 400ms"
+                  : "");
+
+  private static final Setting<Integer> TRIALS =
+      KeyChecks.range(
+          "deploymentTrials",
+          3,
+          0,
+          30,
+          "Zone losses, and as many node kills, on each cluster of the deployment experiment.");
+
+  @Override
+  public String name() {
+    return DeploymentPlan.NAME;
+  }
+
+  @Override
+  public String summary() {
+    return "one node per zone, spread leaders";
+  }
+
+  @Override
+  public List<Setting<?>> keys() {
+    return List.of(CHOICES, PAUSE, TRIALS);
+  }
+
+  @Override
+  public boolean usesWorkloadKeys() {
+    return true;
+  }
+
+  @Override
+  public boolean delaysLinks() {
+    return true;
+  }
+
+  @Override
+  public void check(RunConfig config) {
+    List<String> flushes = Stream.of(Flush.values()).map(DeploymentExperiment::label).toList();
+    for (String choice : choices(config)) {
+      String[] parts = choice.split("/", -1);
+      if (parts.length != 2 || !flushes.contains(parts[1])) {
+        throw config.refusal(
+            CHOICES, "\"" + choice + "\" is not backend/flush with a class among " + flushes);
+      }
+      // A preset's choices must not get in the way of -P backend or -P flush.
+      if (config.origin(CHOICES).isUsers()
+          && config.grid().points().stream().noneMatch(point -> label(point).equals(choice))) {
+        throw config.refusal(
+            CHOICES,
+            "\"" + choice + "\" is not in this run; add it to backend and flush, or drop it");
+      }
+    }
+    if (config.value(Experiments.KEY).contains(name()) && config.value(TRIALS) > 0) {
+      config.grid().backends().forEach(backend -> checkResolution(config, backend));
+    }
+  }
+
+  /** A stall goes unseen unless an append is due early in it. */
+  private static void checkResolution(RunConfig config, String backend) {
+    Duration detection = config.settingsOf(backend).get(CommonSettings.FAILURE_DETECTION);
+    double least = 2 * config.value(WorkloadKeys.PARTITIONS) / Estimates.seconds(detection);
+    if (config.load().ratePerSecond() < least) {
+      throw config.refusal(
+          WorkloadKeys.PARTITIONS,
+          "to see a stall, each partition needs two appends per failureDetection; raise ratePerSecond to "
+              + (long) Math.ceil(least)
+              + ", raise failureDetection, or use fewer partitions");
+    }
+  }
+
+  private static List<String> choices(RunConfig config) {
+    List<String> given =
+        config.value(CHOICES).stream().map(text -> text.strip().toLowerCase(Locale.ROOT)).toList();
+    return given.equals(List.of(EVERY)) ? List.of() : given;
+  }
+
+  private static String label(Flush flush) {
+    return flush.name().toLowerCase(Locale.ROOT);
+  }
+
+  private static String label(Grid.Point point) {
+    return point.backend() + "/" + label(point.flush());
+  }
+
+  @Override
+  public void plan(PlanDraft draft) {
+    RunConfig config = draft.config();
+    DeploymentPlan plan = parameters(draft);
+    Shape shape = draft.shape(config.load().duration());
+    draft.parameters(RunJson.write(plan));
+    List<Cell> cells = cells(draft);
+    Random order = new Random(config.seed());
+    for (int fork = 0; fork < config.repetitions(); fork++) {
+      Collections.shuffle(cells, order);
+      for (Cell cell : cells) {
+        String size = plan.events().size() * plan.trials() + " failures";
+        draft.trial(
+            cell,
+            fork,
+            place ->
+                new Task(
+                    size, seconds(cell, shape, plan), trial -> run(trial, place, shape, plan)));
+      }
+    }
+  }
+
+  private static DeploymentPlan parameters(PlanDraft draft) {
+    RunConfig config = draft.config();
+    boolean canPause = config.topology() != Topology.EMBEDDED;
+    if (!canPause) {
+      draft.note("deployment skips pauses and zone loss: they need topology processes");
+    } else if (!config.ownsZooKeeper()) {
+      draft.note("deployment leaves the external ZooKeeper out of its zones, delays and traffic");
+    }
+    return new DeploymentPlan(
+        config.value(WorkloadKeys.PARTITIONS),
+        config.value(WorkloadKeys.PRODUCERS),
+        canPause ? config.value(PAUSE).toMillis() : 0,
+        canPause ? List.of(Event.values()) : List.of(Event.NODE_KILL),
+        config.value(TRIALS));
+  }
+
+  private static List<Cell> cells(PlanDraft draft) {
+    List<Grid.Point> points = draft.points();
+    List<String> choices = choices(draft.config());
+    List<Grid.Point> chosen = points.stream().filter(one -> choices.contains(label(one))).toList();
+    List<Cell> cells = new ArrayList<>();
+    for (Grid.Point point : points) {
+      if (point.replicas() == 1) {
+        draft.note("deployment skips one replica: it has no zones to compare");
+      } else if (chosen.contains(point)
+          || chosen.stream().noneMatch(one -> one.backend().equals(point.backend()))) {
+        cells.add(draft.cell(point, Map.of()));
+      }
+    }
+    return cells;
+  }
+
+  private static double seconds(Cell cell, Shape shape, DeploymentPlan plan) {
+    double watched =
+        Disturbances.DETECTIONS_WATCHED * Estimates.seconds(CellSettings.failureDetection(cell));
+    return Estimates.start(cell, Clusters.zooKeeperServers(cell.replicas()))
+        + Estimates.warmUp(shape, cell)
+        + Estimates.furtherWarmUp(shape)
+        + (plan.pauseMs() > 0 ? 2 : 1) * Estimates.seconds(shape.measured())
+        + plan.events().size() * plan.trials() * (3 * watched + Estimates.RESTART_S)
+        + Estimates.READ_BACK_S;
+  }
+
+  private static String run(TrialContext trial, Plan.Extra place, Shape shape, DeploymentPlan plan)
+      throws InterruptedException {
+    DeploymentFinding found = new DeploymentRun(trial, place, shape, plan).run();
+    trial.store(place, found);
+    LoadFinding load = found.load();
+    if (load == null || found.failure() != null) {
+      return "FAILED: " + found.failure();
+    }
+    return String.format(
+        Locale.ROOT,
+        "p50 %s%s; %d of %d acked records lost in %d failures",
+        load.p50().text(),
+        Mark.suffix(load.marks(load.p50())),
+        found.audits().stream().mapToLong(AckAudit::lost).sum(),
+        found.audits().stream().mapToLong(AckAudit::atRisk).sum(),
+        found.trials().size());
+  }
+
+  @Override
+  public void judge(RunData run, Verdict verdict) {
+    for (DeploymentFinding found : run.stored(name(), DeploymentFinding.class)) {
+      String where = name() + ", " + found.cell() + ": ";
+      verdict.addTrial(where, found.failure(), null);
+      verdict.addConsumers(where, found.load());
+      found.audits().forEach(audit -> verdict.addTrial(where, null, audit));
+    }
+    for (Deployed row : Deployed.of(run)) {
+      verdict.addIf(
+          run.plan().repetitions() < Tables.FORKS_FOR_INTERVAL,
+          Severity.DEGRADED,
+          DecisionTable.PREVIEW + ", too few repetitions for latency intervals");
+      for (Mark mark : row.latency(LoadFinding::p50).marks()) {
+        verdict.add(Severity.DEGRADED, name() + ", " + row.cell().name() + ": " + mark.label());
+      }
+    }
+  }
+
+  @Override
+  public ExperimentReport report() {
+    return new DeploymentReporter();
+  }
+}

@@ -1,0 +1,51 @@
+package io.rvi.bench.internal.experiments.deployment;
+
+import io.rvi.api.Appended;
+import io.rvi.api.Batch;
+import io.rvi.api.Consistency;
+import io.rvi.api.LogRecord;
+import io.rvi.api.ReplicatedLog;
+import io.rvi.bench.internal.trial.TopicClients;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * A partition from one offset on, renumbered from 0. The checker needs the history of a whole log,
+ * and the warm-up's records are in none.
+ */
+record LogSuffix(TopicClients clients, int producer, int partition, long start)
+    implements ReplicatedLog {
+  private ReplicatedLog log() {
+    return clients.partitions().get(partition);
+  }
+
+  @Override
+  public String topic() {
+    return clients.topic();
+  }
+
+  @Override
+  public CompletableFuture<Appended> append(byte[] payload) {
+    return clients
+        .append(producer, partition, payload)
+        .thenApply(at -> new Appended(at.offset() - start, at.epoch()));
+  }
+
+  @Override
+  public CompletableFuture<Batch> read(long fromOffset, int maxBytes, Consistency consistency) {
+    return log()
+        .read(start + fromOffset, maxBytes, consistency)
+        .thenApply(
+            batch ->
+                new Batch(
+                    fromOffset,
+                    batch.records().stream()
+                        .map(one -> new LogRecord(one.offset() - start, one.payload()))
+                        .toList(),
+                    batch.highWatermark() - start));
+  }
+
+  @Override
+  public CompletableFuture<Long> highWatermark(Consistency consistency) {
+    return log().highWatermark(consistency).thenApply(end -> end - start);
+  }
+}

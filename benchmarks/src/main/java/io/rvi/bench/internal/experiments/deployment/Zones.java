@@ -1,0 +1,116 @@
+package io.rvi.bench.internal.experiments.deployment;
+
+import io.rvi.api.NodeId;
+import io.rvi.bench.internal.trial.TopicClients;
+import io.rvi.bench.lab.Cluster;
+import io.rvi.bench.lab.Links;
+import io.rvi.bench.lab.Party;
+import io.rvi.bench.lab.ZooKeeperEnsemble;
+import io.rvi.bench.lab.fault.Combined;
+import io.rvi.bench.lab.fault.Harm;
+import io.rvi.bench.lab.fault.Injected;
+import io.rvi.bench.lab.fault.Proof;
+import io.rvi.bench.lab.link.Delay;
+import io.rvi.bench.lab.link.LinkShape;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Places the parties of a proxied cluster in zones: zone z holds node z, ZooKeeper server z, and
+ * every n-th producer and consumer.
+ */
+final class Zones {
+  private final Cluster cluster;
+  private final Links links;
+  private final Map<Party, Integer> zones = new LinkedHashMap<>();
+
+  Zones(Cluster cluster) {
+    this.cluster = cluster;
+    this.links = cluster.links().orElseThrow();
+    cluster.nodes().forEach(node -> zones.put(Party.node(node), node.value()));
+    int servers = cluster.zooKeeper().map(ZooKeeperEnsemble::servers).orElse(0);
+    IntStream.rangeClosed(1, servers).forEach(id -> zones.put(Party.zooKeeper(id), id));
+    List<Party> clients =
+        links.parties().stream().filter(party -> party.kind() == Party.Kind.CLIENT).toList();
+    spread(clients.stream().filter(one -> TopicClients.isConsumer(one.name())).toList());
+    spread(clients.stream().filter(one -> !TopicClients.isConsumer(one.name())).toList());
+  }
+
+  private void spread(List<Party> clients) {
+    for (int i = 0; i < clients.size(); i++) {
+      zones.put(clients.get(i), i % cluster.nodes().size() + 1);
+    }
+  }
+
+  /** Delays everything that crosses a zone boundary. */
+  void delay(Delay oneWay) {
+    crossings().forEach(way -> links.shape(way.from, way.to, LinkShape.delayed(oneWay)));
+  }
+
+  /** The bytes that have crossed a boundary between servers. */
+  long serverBytes() {
+    return bytes(way -> !way.hasClient());
+  }
+
+  /** The bytes that have crossed a boundary between clients and nodes. */
+  long clientBytes() {
+    return bytes(Way::hasClient);
+  }
+
+  private long bytes(Predicate<Way> which) {
+    return crossings()
+        .filter(which)
+        .mapToLong(way -> links.traffic(way.from, way.to).passedBytes())
+        .sum();
+  }
+
+  private Stream<Way> crossings() {
+    return zones.keySet().stream()
+        .flatMap(from -> zones.keySet().stream().map(to -> new Way(from, to)))
+        .filter(way -> !Objects.equals(zones.get(way.from), zones.get(way.to)));
+  }
+
+  /**
+   * Silences the servers of a node's zone. They are paused rather than cut off, because ZooKeeper's
+   * servers reach each other without proxies.
+   */
+  Injected lose(NodeId node) {
+    Injected silent = Harm.pause(cluster, List.of(node));
+    return cluster
+        .zooKeeper()
+        .filter(ensemble -> node.value() <= ensemble.servers())
+        .<Injected>map(ensemble -> new Combined(silent, pause(ensemble, node.value())))
+        .orElse(silent);
+  }
+
+  private static Injected pause(ZooKeeperEnsemble ensemble, int server) {
+    ensemble.pause(server);
+    return new Injected() {
+      @Override
+      public String what() {
+        return "pause " + Party.zooKeeper(server);
+      }
+
+      @Override
+      public Proof landed() {
+        return new Proof(ensemble.isPaused(server), "checked the process state of zk" + server);
+      }
+
+      @Override
+      public void heal() {
+        ensemble.resume(server);
+      }
+    };
+  }
+
+  private record Way(Party from, Party to) {
+    boolean hasClient() {
+      return from.kind() == Party.Kind.CLIENT || to.kind() == Party.Kind.CLIENT;
+    }
+  }
+}

@@ -1,0 +1,203 @@
+package io.rvi.bench.internal.experiments.deployment.report;
+
+import io.rvi.api.Flush;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.analysis.LoadFigures;
+import io.rvi.bench.internal.analysis.RunData;
+import io.rvi.bench.internal.experiments.deployment.DeploymentFinding;
+import io.rvi.bench.internal.experiments.deployment.DeploymentFinding.CrossZoneBytes;
+import io.rvi.bench.internal.experiments.deployment.DeploymentFinding.Pauses;
+import io.rvi.bench.internal.experiments.deployment.DeploymentFinding.Victim;
+import io.rvi.bench.internal.experiments.deployment.DeploymentPlan;
+import io.rvi.bench.internal.experiments.deployment.DeploymentPlan.Event;
+import io.rvi.bench.internal.raw.OperationLines;
+import io.rvi.bench.internal.raw.OperationLines.Line;
+import io.rvi.bench.internal.raw.OperationTimes;
+import io.rvi.bench.internal.raw.RawCheck;
+import io.rvi.bench.internal.trial.CellSettings;
+import io.rvi.bench.load.Percentile;
+import io.rvi.bench.stats.Mark;
+import io.rvi.bench.stats.SampleSize;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+
+/** The figures of one configuration, over its clusters. */
+public final class Deployed {
+  private static final double NS_PER_MS = 1e6;
+
+  private final Cell cell;
+  private final DeploymentPlan plan;
+  private final LoadFigures figures;
+  private final List<Recorded> clusters = new ArrayList<>();
+
+  /** A cluster's finding, and the appends of its disturbed load by partition. */
+  record Recorded(DeploymentFinding found, List<List<Line>> appends) {}
+
+  private record All(List<Deployed> rows) {}
+
+  private Deployed(Cell cell, DeploymentPlan plan, LoadFigures figures) {
+    this.cell = cell;
+    this.plan = plan;
+    this.figures = figures;
+  }
+
+  /** The configurations of a run; none if it lacks the experiment. */
+  public static List<Deployed> of(RunData run) {
+    return run.derived(All.class, (plan, findings) -> new All(read(run))).rows();
+  }
+
+  private static List<Deployed> read(RunData run) {
+    Map<String, Deployed> rows = new LinkedHashMap<>();
+    run.read("config/" + DeploymentPlan.NAME + ".json", DeploymentPlan.class)
+        .ifPresent(
+            plan ->
+                run.plan().extras().stream()
+                    .filter(trial -> trial.experiment().equals(DeploymentPlan.NAME))
+                    .map(Plan.Extra::cell)
+                    .sorted(
+                        Comparator.comparing(Cell::replicas)
+                            .thenComparing(Cell::backend)
+                            .thenComparing(Cell::flush))
+                    .forEach(
+                        cell ->
+                            rows.put(
+                                cell.name(),
+                                new Deployed(cell, plan, new LoadFigures(run.plan())))));
+    for (DeploymentFinding found : run.stored(DeploymentPlan.NAME, DeploymentFinding.class)) {
+      Deployed row = rows.get(found.cell());
+      if (row == null) {
+        throw new IllegalArgumentException("no deployment of " + found.cell() + " was planned");
+      }
+      row.clusters.add(new Recorded(found, row.appends(run, found)));
+    }
+    return List.copyOf(rows.values());
+  }
+
+  private List<List<Line>> appends(RunData run, DeploymentFinding found) {
+    List<Line> lines = new ArrayList<>();
+    String file =
+        RawCheck.directory(found.cell(), found.fork()) + DeploymentFinding.DISTURBED + ".csv.gz";
+    try {
+      if (found.pauses() != null || !found.trials().isEmpty()) {
+        OperationLines.read(run.path(file), lines::add);
+      }
+    } catch (IOException e) {
+      throw new IllegalArgumentException(file + ": cannot be read: " + e.getMessage(), e);
+    }
+    List<List<Line>> byPartition =
+        Stream.<List<Line>>generate(ArrayList::new).limit(plan.partitions()).toList();
+    for (int i = 0; i < lines.size(); i++) {
+      byPartition.get(plan.partition(i)).add(lines.get(i));
+    }
+    return byPartition;
+  }
+
+  /** The configuration. */
+  public Cell cell() {
+    return cell;
+  }
+
+  DeploymentPlan plan() {
+    return plan;
+  }
+
+  List<DeploymentFinding> found() {
+    return clusters.stream().map(Recorded::found).toList();
+  }
+
+  List<LoadFinding> loads() {
+    return found().stream().map(DeploymentFinding::load).filter(Objects::nonNull).toList();
+  }
+
+  /** Where an acknowledged record is in the worst case. */
+  String durability() {
+    String state = cell.flush() == Flush.NONE ? "in memory" : "fsynced";
+    return switch (cell.declaration().protocol()) {
+      case IN_SYNC_SET -> state + " on min ISR " + cell.minInSync();
+      case MAJORITY -> state + " on a majority of " + (cell.replicas() / 2 + 1);
+      case UNDECLARED -> state + ", protocol undeclared";
+    };
+  }
+
+  /** A percentile without a fault. */
+  public Figure latency(Function<LoadFinding, Percentile> which) {
+    return figures.percentile(loads(), which);
+  }
+
+  /** Cross-zone bytes per payload byte. */
+  Figure traffic(ToLongFunction<CrossZoneBytes> part) {
+    List<CrossZoneBytes> counts =
+        found().stream()
+            .map(DeploymentFinding::bytes)
+            .filter(bytes -> bytes != null && bytes.payload() > 0)
+            .toList();
+    return figures.median(counts, bytes -> (double) part.applyAsLong(bytes) / bytes.payload(), "x");
+  }
+
+  /** The p99 of some of the paused node's partitions. A failed append counts as infinitely slow. */
+  Figure pausedP99(Function<Victim, List<Integer>> partitions) {
+    List<Double> values = new ArrayList<>();
+    List<List<Mark>> marks = new ArrayList<>();
+    boolean atLeast = false;
+    for (Recorded cluster : clusters) {
+      Pauses pauses = cluster.found().pauses();
+      LoadFinding load = cluster.found().load();
+      if (pauses == null || load == null) {
+        continue;
+      }
+      OperationTimes times = times(cluster, pauses, partitions.apply(pauses.victim()));
+      if (!SampleSize.carries(0.99, times.intended())) {
+        return Figure.missing("ms", times.intended() + " appends are too few for a p99");
+      }
+      boolean failed = times.isAmongFailed(0.99);
+      atLeast |= failed;
+      values.add(
+          (failed ? CellSettings.deadline(cell).toNanos() : times.valueNs(0.99)) / NS_PER_MS);
+      // The conditions of the steady load just before are those of this one too.
+      marks.add(
+          Mark.union(
+              load.marks(load.p50()),
+              pauses.leaderMoved() ? List.of(Mark.LEADER_MOVED) : List.of()));
+    }
+    if (values.isEmpty()) {
+      return Figure.missing("ms", "not measured");
+    }
+    Figure median = figures.median(values, Double::doubleValue, "ms");
+    return (atLeast
+            ? Figure.atLeast(Objects.requireNonNull(median.value()), "ms", values.size())
+            : median)
+        .withMarks(Mark.ofMedian(marks));
+  }
+
+  private static OperationTimes times(Recorded cluster, Pauses pauses, List<Integer> partitions) {
+    try {
+      return new OperationTimes(
+          each -> partitions.forEach(one -> cluster.appends().get(one).forEach(each)),
+          pauses.fromNs(),
+          pauses.untilNs());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** The trials of each event that has any. */
+  List<Failures> failures() {
+    long thresholdNs = DeploymentPlan.stallThreshold(CellSettings.failureDetection(cell)).toNanos();
+    return Stream.of(Event.values())
+        .map(event -> Failures.of(this, event, clusters, thresholdNs, figures.seed()))
+        .filter(one -> one.trials() > 0)
+        .toList();
+  }
+}

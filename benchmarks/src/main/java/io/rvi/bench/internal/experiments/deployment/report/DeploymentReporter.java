@@ -1,0 +1,197 @@
+package io.rvi.bench.internal.experiments.deployment.report;
+
+import io.rvi.bench.experiment.AckAudit;
+import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.internal.analysis.RunData;
+import io.rvi.bench.internal.document.Section;
+import io.rvi.bench.internal.experiments.deployment.DeploymentFinding;
+import io.rvi.bench.internal.experiments.deployment.DeploymentFinding.CrossZoneBytes;
+import io.rvi.bench.internal.experiments.deployment.DeploymentFinding.Victim;
+import io.rvi.bench.internal.experiments.deployment.DeploymentPlan;
+import io.rvi.bench.internal.raw.OperationTimes;
+import io.rvi.bench.internal.raw.RawCheck;
+import io.rvi.bench.internal.report.Columns;
+import io.rvi.bench.internal.report.EndToEnd;
+import io.rvi.bench.internal.report.ExperimentReport;
+import io.rvi.bench.internal.report.Figures;
+import io.rvi.bench.internal.report.Outline;
+import io.rvi.bench.internal.report.ReportData;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.FigureId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+
+/** Reports latency, cross-zone traffic and stalls for each deployed configuration. */
+public final class DeploymentReporter implements ExperimentReport {
+  private static final String NAME = DeploymentPlan.NAME;
+
+  private static Columns<Deployed> steady() {
+    Columns<Deployed> c = new Columns<>(row -> prefix(row));
+    c.show("cell", row -> row.cell().name());
+    c.show("acknowledged when", Deployed::durability);
+    c.show("p50", row -> row.latency(LoadFinding::p50)).cite("append.p50");
+    c.show("p99", row -> row.latency(LoadFinding::p99)).cite("append.p99");
+    c.show("paused p99", row -> row.pausedP99(Victim::followed)).cite("pauses.followed.p99");
+    c.show("paused p99, all", row -> row.pausedP99(Victim::partitions))
+        .cite("pauses.all.p99")
+        .dropOrder(2);
+    c.show("servers", row -> row.traffic(CrossZoneBytes::servers)).cite("cross-zone.servers");
+    c.show("clients", row -> row.traffic(CrossZoneBytes::clients))
+        .cite("cross-zone.clients")
+        .dropOrder(1);
+    return c;
+  }
+
+  private static Columns<Failures> failures() {
+    Columns<Failures> c = new Columns<>(row -> prefix(row.deployed()) + row.event().label() + ".");
+    c.show("cell", row -> row.deployed().cell().name());
+    c.show("event", row -> row.event().label());
+    c.show("trials", Failures::trials).number();
+    c.show("stalled", Failures::share).cite("stalled");
+    c.show("led", row -> row.stall(Victim::led)).cite("led");
+    c.show("followed", row -> row.stall(Victim::followed)).cite("followed");
+    c.show("any", row -> row.stall(Victim::partitions)).cite("any").wide();
+    c.show("worst", Failures::worst).cite("worst");
+    return c;
+  }
+
+  private static Columns<Deployed> losses() {
+    Columns<Deployed> c = new Columns<>(row -> prefix(row) + "records.");
+    c.show("cell", row -> row.cell().name());
+    c.show("acknowledged before the last failure", row -> sum(row, AckAudit::atRisk))
+        .cite("at-risk");
+    c.show("lost", row -> sum(row, AckAudit::lost)).cite("lost");
+    return c;
+  }
+
+  private static Figure sum(Deployed row, ToLongFunction<AckAudit> count) {
+    List<DeploymentFinding> audited =
+        row.found().stream().filter(one -> !one.audits().isEmpty()).toList();
+    long total = audited.stream().flatMap(one -> one.audits().stream()).mapToLong(count).sum();
+    return audited.isEmpty()
+        ? Figure.missing("records", "no repetition succeeded")
+        : Figure.of((double) total, "records", audited.size());
+  }
+
+  private static String prefix(Deployed row) {
+    return NAME + "/" + row.cell().name() + "/";
+  }
+
+  private static List<Failures> failures(RunData run) {
+    return Deployed.of(run).stream().flatMap(row -> row.failures().stream()).toList();
+  }
+
+  private static List<Deployed> failed(RunData run) {
+    return Deployed.of(run).stream().filter(row -> row.plan().trials() > 0).toList();
+  }
+
+  private static EndToEnd endToEnd(RunData run) {
+    EndToEnd table = new EndToEnd(run.plan());
+    Deployed.of(run).forEach(row -> table.add(prefix(row), row.cell().name(), row.loads()));
+    return table;
+  }
+
+  @Override
+  public List<CitedFigure> figures(RunData run) {
+    return Stream.of(
+            steady().figures(Deployed.of(run)),
+            endToEnd(run).figures(),
+            failures().figures(failures(run)),
+            losses().figures(failed(run)))
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  @Override
+  public List<Section> tables(RunData run) {
+    List<Deployed> rows = Deployed.of(run);
+    if (rows.isEmpty()) {
+      return List.of();
+    }
+    List<String> notes = new ArrayList<>();
+    rows.stream()
+        .flatMap(row -> row.found().stream())
+        .forEach(
+            one -> notes.addAll(Figures.note(one.cell(), one.fork(), "FAILED", one.failure())));
+    notes.add(
+        "paused: partitions with a follower that is paused for "
+            + rows.get(0).plan().pauseMs()
+            + " ms in every second; all: also those that it leads. servers, clients: cross-zone"
+            + " bytes per payload byte. n/a: too few appends, or not measured.");
+    List<Section> sections = new ArrayList<>();
+    sections.add(steady().section("Deployments", "Append latency and traffic", rows, notes));
+    sections.addAll(endToEnd(run).sections("End-to-end latency of deployments"));
+    List<Failures> failures = failures(run);
+    if (!failures.isEmpty()) {
+      String legend =
+          "Medians over trials. stalled: partitions with a wait above a quarter of failureDetection."
+              + " led, followed: the longest stall where the lost node had that role."
+              + " Killed nodes return as cold JVMs, which later kills include.";
+      String lost = lost(rows);
+      sections.add(failures().section("Node and zone failures", lost, failures, List.of(legend)));
+    }
+    return sections;
+  }
+
+  private static String lost(List<Deployed> rows) {
+    List<DeploymentFinding> found = rows.stream().flatMap(row -> row.found().stream()).toList();
+    if (found.stream().anyMatch(one -> one.audits().isEmpty())) {
+      return "Not every cluster was checked for lost records";
+    }
+    List<AckAudit> audits = found.stream().flatMap(one -> one.audits().stream()).toList();
+    long unavailable = audits.stream().mapToLong(AckAudit::unavailable).sum();
+    return audits.stream().mapToLong(AckAudit::lost).sum()
+        + " of "
+        + audits.stream().mapToLong(AckAudit::atRisk).sum()
+        + " acknowledged records were lost"
+        + (unavailable == 0 ? "" : ", and " + unavailable + " could not be read");
+  }
+
+  @Override
+  public List<Section> supportingTables(RunData run) {
+    List<Deployed> rows = failed(run);
+    return rows.isEmpty()
+        ? List.of()
+        : List.of(
+            losses()
+                .section(
+                    "Records in node and zone failures",
+                    "Over all partitions and clusters",
+                    rows,
+                    List.of()));
+  }
+
+  @Override
+  public List<String> sources(FigureId id) {
+    return id.experiment().equals(NAME)
+        ? List.of(RawCheck.files(id.cell(), NAME + "-.*"))
+        : List.of();
+  }
+
+  @Override
+  public void describe(ReportData data, Outline outline) {
+    new DeploymentAnswers(data, outline).add();
+  }
+
+  @Override
+  public void check(RunData run, RawCheck check) {
+    long warmUpNs = run.plan().shape().warmUp().toNanos();
+    for (DeploymentFinding found : run.stored(NAME, DeploymentFinding.class)) {
+      String raw = RawCheck.directory(found.cell(), found.fork());
+      String steady = raw + DeploymentFinding.STEADY;
+      LoadFinding load = found.load();
+      if (load != null) {
+        check.file(
+            steady + ".csv.gz", file -> check.load(OperationTimes.read(file, warmUpNs), load));
+        check.endToEnd(steady, load, warmUpNs);
+        check.pauses(steady + ".", load);
+      }
+      for (int i = 0; i < found.audits().size(); i++) {
+        check.audit(raw + DeploymentFinding.history(i), found.audits().get(i));
+      }
+    }
+  }
+}

@@ -1,0 +1,5 @@
+/** Figures, tables, charts and raw checks of the deployment experiment. */
+@NullMarked
+package io.rvi.bench.internal.experiments.deployment.report;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,144 @@
+package io.rvi.bench.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rvi.bench.result.Bundle;
+import io.rvi.bench.result.BundleShelf;
+import io.rvi.bench.result.FigureId;
+import io.rvi.bench.result.ResultId;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The deployment experiment and the preset three-zones, through the command line. */
+final class DeploymentRunTest {
+  private final Shell shell = new Shell();
+
+  @TempDir Path temp;
+
+  private String rvi(int code, String arguments) {
+    return shell.run(code, (Object[]) arguments.split(" "));
+  }
+
+  private Bundle run(String options) throws Exception {
+    Path results = temp.resolve("results");
+    rvi(
+        0,
+        "run --preset three-zones -P repetitions=1 -P warmup=1s -P duration=1s -P deploymentTrials=1"
+            + " -P output="
+            + results
+            + " -P work="
+            + temp.resolve("work")
+            + " "
+            + options);
+    rvi(0, "verify -o " + results);
+    return Bundle.open(new BundleShelf(results).directories().get(0));
+  }
+
+  private static double value(Bundle bundle, String cell, String metric) throws Exception {
+    FigureId id = new FigureId("deployment", cell, metric);
+    return bundle.figures().stream()
+        .filter(figure -> figure.id().equals(id))
+        .map(figure -> Objects.requireNonNull(figure.value(), figure.note()))
+        .findFirst()
+        .orElseThrow(() -> new AssertionError("no " + id));
+  }
+
+  private static List<String> cells(String plan) {
+    return Pattern.compile("(\\S+) under deployment")
+        .matcher(plan)
+        .results()
+        .map(one -> one.group(1))
+        .distinct()
+        .toList();
+  }
+
+  @Test
+  void shouldPlanThreeConfigurationsWithinAnHour() {
+    String plan = rvi(0, "plan --preset three-zones");
+
+    assertThat(cells(plan))
+        .containsExactlyInAnyOrder(
+            "isr-n3-m2-none-1024", "isr-n3-m2-group-1024", "raft-n3-group-1024");
+    Matcher minutes = Pattern.compile("about (\\d+) min").matcher(plan);
+    assertThat(minutes.find()).isTrue();
+    assertThat(Integer.parseInt(minutes.group(1))).isLessThanOrEqualTo(60);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "replicas=5, isr-n5-m2-none-1024 isr-n5-m2-group-1024 raft-n5-group-1024",
+    "backend=raft, raft-n3-group-1024",
+    "flush=none, isr-n3-m2-none-1024 raft-n3-none-1024",
+    "deployments=ISR/Group, isr-n3-m2-group-1024 raft-n3-none-1024 raft-n3-group-1024"
+  })
+  void shouldLetOtherKeysOverrideThePresetsChoice(String property, String expected) {
+    assertThat(cells(rvi(0, "plan --preset three-zones -P " + property)))
+        .containsExactlyInAnyOrder(expected.split(" "));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "deployments=raft, is not backend/flush",
+    "deployments=raft/each, is not in this run",
+    "deploymentPause=1s, 1ms to 400ms",
+    "partitions=120, raise ratePerSecond to 400"
+  })
+  void shouldRefuseWhatItCannotMeasure(String property, String remedy) {
+    rvi(3, "plan --preset three-zones -P " + property);
+    assertThat(shell.errors()).contains(property.split("=", 2)[0], remedy);
+  }
+
+  @Test
+  void shouldReportCiteAndVerifyANodesDeath() throws Exception {
+    Bundle bundle = run("-P backend=memory -P topology=embedded -P flush=group -P linkDelay=0ms");
+    String cell = "memory-n3-group-1024";
+
+    assertThat(value(bundle, cell, "records.at-risk")).isPositive();
+    assertThat(value(bundle, cell, "records.lost")).isZero();
+    assertThat(bundle.read("report/report.md"))
+        .contains("fsynced on a majority of 2", "Killing one node stalled")
+        .doesNotContain("After losing a zone");
+    String id = "rvi:" + bundle.digest().orElseThrow().substring(0, ResultId.HEX_DIGITS);
+    assertThat(
+            rvi(
+                0,
+                "cite -o "
+                    + temp.resolve("results")
+                    + " "
+                    + id
+                    + "#deployment/"
+                    + cell
+                    + "/node-kill.led"))
+        .contains("1 trial on 1 cluster", "12 partitions", "failure detection");
+  }
+
+  @Tag("clusters")
+  @Timeout(300)
+  @ParameterizedTest
+  @CsvSource({"isr, isr-n3-m2-group-1024, 100", "raft, raft-n3-group-1024, 33"})
+  void shouldMeasureRealZones(String backend, String cell, int stalledAtLeast) throws Exception {
+    Bundle bundle =
+        run(
+            "-P backend="
+                + backend
+                + " -P flush=group -P partitions=3 -P ratePerSecond=30"
+                + " -P failureDetection=2s -P resumeMax=30s -P linkDelay=10ms");
+
+    // Lower bounds that follow from the protocols, whatever the machine's speed.
+    assertThat(value(bundle, cell, "append.p50")).isGreaterThan(20);
+    assertThat(value(bundle, cell, "cross-zone.servers")).isGreaterThan(1.5);
+    assertThat(value(bundle, cell, "cross-zone.clients")).isGreaterThan(0.5);
+    assertThat(value(bundle, cell, "node-kill.stalled")).isGreaterThanOrEqualTo(stalledAtLeast);
+    assertThat(value(bundle, cell, "zone-loss.stalled")).isGreaterThanOrEqualTo(stalledAtLeast);
+    assertThat(value(bundle, cell, "records.lost")).isZero();
+  }
+}
