@@ -78,7 +78,8 @@ public final class CommonSettings {
           "inFlight",
           SettingType.INT,
           "5",
-          "Maximum append requests in flight per client and partition.",
+          "Maximum append requests in flight per client and partition. While other partitions have"
+              + " this many in flight to the same node, a partition pipelines only full batches.",
           value -> value < 1 || value > 1_024 ? "must be 1 to 1024" : "");
 
   /**

@@ -27,6 +27,10 @@ final class AppendQueue {
     return queue.isEmpty();
   }
 
+  boolean fillsABatch() {
+    return queuedBytes >= settings.batchBytes();
+  }
+
   void takeFrom(Inbox inbox) {
     queuedBytes += inbox.drainTo(queue);
   }

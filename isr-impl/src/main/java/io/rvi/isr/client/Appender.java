@@ -38,6 +38,7 @@ final class Appender {
   private final ClientSettings settings;
   private final EventLoop loop;
   private final AtomicLong pendingBytes;
+  private final NodeWindows windows;
   private final ProducerSequence sequence;
   private final Inbox inbox;
   private final AppendQueue queue;
@@ -63,12 +64,14 @@ final class Appender {
       ClientSettings settings,
       EventLoop loop,
       AtomicLong pendingBytes,
+      NodeWindows windows,
       long producerId) {
     this.partition = partition;
     this.topic = topic;
     this.settings = settings;
     this.loop = loop;
     this.pendingBytes = pendingBytes;
+    this.windows = windows;
     this.inbox = new Inbox(loop, this::drain, a -> end(a, ErrorCode.CLOSED, closedMessage()));
     this.queue = new AppendQueue(settings);
     this.sequence = new ProducerSequence(producerId);
@@ -102,12 +105,16 @@ final class Appender {
         recover(ErrorCode.NO_LEADER, topic.lastFailure());
         return;
       }
+      boolean crowded = windows.inFlight(route.leader()) - batches.size() >= settings.inFlight();
+      if (crowded && !batches.isEmpty() && !queue.fillsABatch()) {
+        return; // The next reply pumps again.
+      }
       long lingerNanos = batches.isEmpty() ? 0 : queue.lingerNanos(System.nanoTime());
       if (lingerNanos > 0) {
         planLinger(lingerNanos);
         return;
       }
-      int requestsFree = settings.inFlight() - batches.size();
+      int requestsFree = crowded ? 1 : settings.inFlight() - batches.size();
       List<PendingAppend> taken = queue.takeForBatch(requestsFree);
       OutgoingBatch batch = OutgoingBatch.build(taken, sequence);
       if (batch == null) {
@@ -122,26 +129,21 @@ final class Appender {
   private void planLinger(long lingerNanos) {
     if (!lingerPlanned) {
       lingerPlanned = true;
-      loop.schedule(
-          () -> {
-            lingerPlanned = false;
-            pump();
-          },
-          lingerNanos,
-          TimeUnit.NANOSECONDS);
+      loop.schedule(this::endLinger, lingerNanos, TimeUnit.NANOSECONDS);
     }
+  }
+
+  private void endLinger() {
+    lingerPlanned = false;
+    pump();
   }
 
   private void send(OutgoingBatch batch, Route route) {
     int attempt = batch.sent(System.nanoTime());
     long leftNanos = Math.max(1, batch.endNanos() - System.nanoTime());
-    route
-        .leader()
-        .request(
-            new ProduceRequest(route.topicId(), partition),
-            batch.share(),
-            leftNanos + settings.deadlineNanos(),
-            new Answer(batch, attempt));
+    Message request = new ProduceRequest(route.topicId(), partition);
+    ReplyHandler answer = windows.counted(route.leader(), new Answer(batch, attempt));
+    route.leader().request(request, batch.share(), leftNanos + settings.deadlineNanos(), answer);
   }
 
   /** The end of one send of one batch. */

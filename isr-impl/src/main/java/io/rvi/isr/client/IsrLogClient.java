@@ -35,6 +35,7 @@ public final class IsrLogClient implements LogClient {
   private final TopicRequests topicRequests;
   private final long producerId;
   private final AtomicLong pendingBytes = new AtomicLong();
+  private final NodeWindows windows = new NodeWindows();
   private final AtomicBoolean closing = new AtomicBoolean();
   private final Map<String, IsrLog> logs = new ConcurrentHashMap<>();
 
@@ -169,7 +170,8 @@ public final class IsrLogClient implements LogClient {
 
   private IsrLog newLog(String topic, int partition) {
     TopicView view = topic(topic);
-    Appender appender = new Appender(partition, view, settings, loop, pendingBytes, producerId);
+    Appender appender =
+        new Appender(partition, view, settings, loop, pendingBytes, windows, producerId);
     appenders.add(appender);
     return new IsrLog(this, topic, partition, appender, new PartitionReader(this, view, partition));
   }

@@ -101,6 +101,38 @@ class IsrLogClientTest {
   }
 
   @Test
+  void shouldPipelineOnlyFullBatchesWhileOtherPartitionsFillTheLeadersWindow() throws Exception {
+    // given a partition that fills the window of its leader
+    one.partitions(2);
+    two.partitions(2);
+    IsrLogClient client = patient("inFlight", "3", "batchBytes", "1KiB");
+    List<ScriptedNode.Produce> others = new ArrayList<>();
+    List<CompletableFuture<Appended>> appends = new ArrayList<>();
+    for (int i = 0; i < 3; i++) {
+      appends.add(append(client.open("t", 0), "a"));
+      others.add(one.next());
+    }
+
+    // when another partition appends one record at a time, then the first batch leaves at once
+    ReplicatedLog log = client.open("t", 1);
+    var unusedFirst = append(log, "b");
+    assertThat(one.next().header().recordCount()).isOne();
+
+    // and the second when it is full
+    for (int i = 0; i < 4; i++) {
+      var unused = log.append(new byte[256]);
+      client.taken().get();
+    }
+    assertThat(one.next().header().recordCount()).isEqualTo(4);
+
+    // and small batches are pipelined again once the window has room
+    others.get(0).commit(0);
+    assertThat(offset(appends.get(0))).isZero();
+    var unusedLast = append(log, "c");
+    assertThat(one.next().header().recordCount()).isOne();
+  }
+
+  @Test
   void shouldSendAnIdleAppendAtOnceAndGatherWhatComesMeanwhile() throws Exception {
     // given
     IsrLogClient client = patient("inFlight", "1", "linger", "5s");

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** A node that is real on the wire and does what a test says behind it. */
@@ -39,6 +40,7 @@ final class ScriptedNode implements RequestHandler, AutoCloseable {
   private final LinkedBlockingQueue<Produce> produces = new LinkedBlockingQueue<>();
   private volatile int leader;
   private volatile long epoch = 1;
+  private volatile int partitions = 1;
   private volatile boolean topicKnown = true;
   private volatile @Nullable WireError refusal;
   private volatile long highWatermark;
@@ -106,6 +108,10 @@ final class ScriptedNode implements RequestHandler, AutoCloseable {
     epoch = newEpoch;
   }
 
+  void partitions(int count) {
+    partitions = count;
+  }
+
   void forgetTopic() {
     topicKnown = false;
   }
@@ -151,9 +157,11 @@ final class ScriptedNode implements RequestHandler, AutoCloseable {
 
   private void answerMetadata(Connection connection, int correlation) {
     if (topicKnown) {
-      PartitionMetadata partition =
-          new PartitionMetadata(0, leader, epoch, List.of(1, 2), List.of(1, 2));
-      connection.reply(correlation, new MetadataReply(TOPIC_ID, List.of(partition)));
+      List<PartitionMetadata> all =
+          IntStream.range(0, partitions)
+              .mapToObj(i -> new PartitionMetadata(i, leader, epoch, List.of(1, 2), List.of(1, 2)))
+              .toList();
+      connection.reply(correlation, new MetadataReply(TOPIC_ID, all));
     } else {
       connection.refuse(correlation, WireError.UNKNOWN_TOPIC, 0, "scripted");
     }

@@ -36,6 +36,7 @@ final class PartitionAppender {
   private final String name;
   private final ClientLimits limits;
   private final PendingBudget budget;
+  private final NodeWindows.Share share;
   private final Links links;
   private final Clock clock;
   private final Supplier<CompletableFuture<LeaderTracker>> leaders;
@@ -68,12 +69,14 @@ final class PartitionAppender {
       Supplier<CompletableFuture<LeaderTracker>> leaders,
       ClientLimits limits,
       PendingBudget budget,
+      NodeWindows windows,
       Links links,
       Clock clock) {
     this.name = name;
     this.leaders = leaders;
     this.limits = limits;
     this.budget = budget;
+    this.share = windows.new Share();
     this.links = links;
     this.clock = clock;
     this.queue = new RecordQueue(limits);
@@ -131,10 +134,13 @@ final class PartitionAppender {
     tickLater();
     Route to = route;
     if (to == null) {
+      share.set(null, 0);
       look();
       return;
     }
-    while (!queue.isEmpty() && window.size() < limits.inFlight() && isDue()) {
+    share.set(to.leader().node(), window.size());
+    boolean crowded = share.others() >= limits.inFlight();
+    while (!queue.isEmpty() && window.size() < limits.inFlight() && isDue(crowded)) {
       List<PendingRecord> records = queue.takeBatch();
       long floor = window.isEmpty() ? nextSequence : window.getFirst().firstSequence();
       SentBatch batch = batch(records, floor);
@@ -143,9 +149,10 @@ final class PartitionAppender {
       }
       nextSequence += records.size();
       window.addLast(batch);
+      share.set(to.leader().node(), window.size());
       send(batch, to);
     }
-    if (!queue.isEmpty() && window.size() < limits.inFlight()) {
+    if (!crowded && !queue.isEmpty() && window.size() < limits.inFlight()) {
       lingerLater();
     }
   }
@@ -163,10 +170,11 @@ final class PartitionAppender {
     }
   }
 
-  private boolean isDue() {
+  /** Small batches are not pipelined to a leader that other partitions already keep busy. */
+  private boolean isDue(boolean crowded) {
     return window.isEmpty()
         || queue.fillsABatch()
-        || clock.now() - queue.first().arrived() >= limits.linger().toNanos();
+        || (!crowded && clock.now() - queue.first().arrived() >= limits.linger().toNanos());
   }
 
   private void send(SentBatch batch, Route to) {

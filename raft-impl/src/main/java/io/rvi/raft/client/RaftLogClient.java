@@ -22,6 +22,7 @@ public final class RaftLogClient implements LogClient {
   private final ClientSpec spec;
   private final ClientLimits limits;
   private final PendingBudget budget;
+  private final NodeWindows windows = new NodeWindows();
   private final Links links;
   private final Clock clock;
   private final GroupCalls calls;
@@ -140,6 +141,7 @@ public final class RaftLogClient implements LogClient {
                   () -> topics.leaders(topic, number, calls.deadline()),
                   limits,
                   budget,
+                  windows,
                   links,
                   clock);
           return new Partition(topic, number, appender, topics, calls);
