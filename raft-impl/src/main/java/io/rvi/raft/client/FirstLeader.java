@@ -22,13 +22,17 @@ final class FirstLeader {
 
   private final LeaderTracker leaders;
   private final NodeId preferred;
+  private final long spreadUntilNanos;
   private final Links links;
   private final Clock clock;
   private @Nullable Long giveUpNanos;
 
-  FirstLeader(LeaderTracker leaders, NodeId preferred, Links links, Clock clock) {
+  /** After {@code spreadUntilNanos} any leader will do: a transfer costs a second election. */
+  FirstLeader(
+      LeaderTracker leaders, NodeId preferred, long spreadUntilNanos, Links links, Clock clock) {
     this.leaders = leaders;
     this.preferred = preferred;
+    this.spreadUntilNanos = spreadUntilNanos;
     this.links = links;
     this.clock = clock;
   }
@@ -39,11 +43,11 @@ final class FirstLeader {
   }
 
   private CompletableFuture<Void> settle(Leader leader, long deadline) {
-    long endNanos = giveUpNanos == null ? clock.now() + PATIENCE.toNanos() : giveUpNanos;
+    long now = clock.now();
+    long patienceNanos = Math.min(PATIENCE.toNanos(), spreadUntilNanos - now);
+    long endNanos = giveUpNanos == null ? now + patienceNanos : giveUpNanos;
     giveUpNanos = endNanos;
-    if (leader.node().equals(preferred)
-        || leader.highWatermark() > 0
-        || clock.now() - endNanos >= 0) {
+    if (leader.node().equals(preferred) || leader.highWatermark() > 0 || now - endNanos >= 0) {
       return CompletableFuture.completedFuture(null);
     }
     CompletableFuture<Void> paused = new CompletableFuture<>();

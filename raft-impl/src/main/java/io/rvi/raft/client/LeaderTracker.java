@@ -3,9 +3,11 @@ package io.rvi.raft.client;
 import io.rvi.api.ErrorCode;
 import io.rvi.api.NodeId;
 import io.rvi.api.RequestFailedException;
+import io.rvi.raft.link.Turns;
 import io.rvi.raft.wire.Query;
 import io.rvi.raft.wire.ReplicaStatus;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -41,6 +43,7 @@ final class LeaderTracker {
   private final List<NodeId> replicas;
   private final Links links;
   private final Clock clock;
+  private final Turns turns;
   private final Mailbox mailbox = new Mailbox();
 
   private volatile @Nullable Leader known;
@@ -53,6 +56,9 @@ final class LeaderTracker {
 
   /** When many who doubt the leader may next have somebody asked, by {@link Clock#now}. */
   private long nextLook;
+
+  /** Who is told if the query that waits for its turn finds a newer leader; empty if none waits. */
+  private final List<Runnable> doubters = new ArrayList<>();
 
   /** The latest term in which a leader was found; only grows. */
   private long termSeen;
@@ -68,14 +74,21 @@ final class LeaderTracker {
    * @param replicas the nodes that may carry it
    * @param links the client's connections
    * @param clock the client's timer
+   * @param turns paces the repeated queries of all the client's trackers
    */
   LeaderTracker(
-      RaftGroupId catalog, RaftGroupId group, List<NodeId> replicas, Links links, Clock clock) {
+      RaftGroupId catalog,
+      RaftGroupId group,
+      List<NodeId> replicas,
+      Links links,
+      Clock clock,
+      Turns turns) {
     this.catalog = catalog;
     this.group = group;
     this.replicas = List.copyOf(replicas);
     this.links = links;
     this.clock = clock;
+    this.turns = turns;
     this.nextLook = clock.now();
   }
 
@@ -133,6 +146,28 @@ final class LeaderTracker {
    * @param found run when so
    */
   void lookForNewer(Runnable found) {
+    mailbox.execute(
+        () -> {
+          boolean first = doubters.isEmpty();
+          doubters.add(found);
+          if (first) {
+            inTurn(this::askForNewer);
+          }
+        });
+  }
+
+  private void inTurn(Runnable query) {
+    Duration wait = turns.take(clock.now());
+    if (wait.isZero()) {
+      query.run();
+    } else {
+      clock.after(wait, () -> mailbox.execute(query));
+    }
+  }
+
+  private void askForNewer() {
+    List<Runnable> waiting = List.copyOf(doubters);
+    doubters.clear();
     for (NodeId node : replicas) {
       Futures.onEnd(
           links.shared(node).ask(catalog, new Query.Leading(group.getUuid()).encode()),
@@ -140,7 +175,7 @@ final class LeaderTracker {
               mailbox.execute(
                   () -> {
                     if (heard(reply)) {
-                      found.run();
+                      waiting.forEach(Runnable::run);
                     }
                   }));
     }
@@ -218,7 +253,13 @@ final class LeaderTracker {
         round > ROUNDS_BEFORE_LATE
             ? ROUND_LATE
             : pause.compareTo(ROUND_MAX) > 0 ? ROUND_MAX : pause,
-        () -> mailbox.execute(() -> askAll(running)));
+        () -> mailbox.execute(() -> askAgain(running)));
+  }
+
+  private void askAgain(CompletableFuture<Leader> running) {
+    if (search == running) {
+      inTurn(() -> askAll(running));
+    }
   }
 
   /** Whether the reply made another leader known. */

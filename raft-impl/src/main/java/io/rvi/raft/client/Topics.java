@@ -3,6 +3,7 @@ package io.rvi.raft.client;
 import io.rvi.api.ErrorCode;
 import io.rvi.api.NodeId;
 import io.rvi.api.RequestFailedException;
+import io.rvi.raft.link.Turns;
 import io.rvi.raft.wire.ChangeRow;
 import io.rvi.raft.wire.CreateTopic;
 import io.rvi.raft.wire.Names;
@@ -29,7 +30,16 @@ final class Topics {
   /** How long a description waits for the catalog's leader before it goes by what was heard. */
   private static final Duration CATALOG_WAIT = Duration.ofMillis(500);
 
+  /** Repeated leader queries of all partitions together: 100 rounds a second, after a burst. */
+  private static final Duration QUERY_SPACING = Duration.ofMillis(10);
+
+  private static final int QUERY_BURST = 32;
+
+  /** New partitions that are polled at once. Nodes open them in order, so more would not help. */
+  private static final int SETTLING_MAX = 12;
+
   private final String cluster;
+  private final Turns queries;
   private final List<NodeId> nodes;
   private final Links links;
   private final Clock clock;
@@ -44,8 +54,9 @@ final class Topics {
     this.links = links;
     this.clock = clock;
     this.calls = calls;
+    this.queries = new Turns(QUERY_SPACING, QUERY_BURST, clock.now());
     RaftGroupId group = Names.catalog(cluster);
-    this.catalog = new LeaderTracker(group, group, nodes, links, clock);
+    this.catalog = new LeaderTracker(group, group, nodes, links, clock, queries);
   }
 
   /**
@@ -221,10 +232,16 @@ final class Topics {
 
   private CompletableFuture<Void> awaitLeaders(Topic topic, long deadline) {
     note(topic);
+    long halfway = deadline - (deadline - clock.now()) / 2;
     List<CompletableFuture<?>> led = new ArrayList<>();
     for (int partition = 0; partition < topic.partitions(); partition++) {
       NodeId preferred = topic.assignment().get(partition).get(0);
-      led.add(new FirstLeader(tracker(topic, partition), preferred, links, clock).settle(deadline));
+      FirstLeader first =
+          new FirstLeader(tracker(topic, partition), preferred, halfway, links, clock);
+      led.add(
+          partition < SETTLING_MAX
+              ? first.settle(deadline)
+              : led.get(partition - SETTLING_MAX).thenCompose(done -> first.settle(deadline)));
     }
     return CompletableFuture.allOf(led.toArray(CompletableFuture[]::new));
   }
@@ -233,7 +250,7 @@ final class Topics {
     return trackers.computeIfAbsent(
         Names.partition(cluster, topic.name(), partition),
         // Any node may come to lead it, as replicas are reassigned.
-        group -> new LeaderTracker(catalog.group(), group, nodes, links, clock));
+        group -> new LeaderTracker(catalog.group(), group, nodes, links, clock, queries));
   }
 
   private static Optional<Topic> heard(@Nullable RaftClientReply reply) {

@@ -64,7 +64,7 @@ public final class RaftParity {
             : "")
         + "resets its backoff when a follower responds; a fence between appends and votes; a flush"
         + " check before acknowledgements; its own leadership check for linearizable reads; no"
-        + " metrics. Settings marked \"rvi default\" may differ from Ratis's defaults";
+        + " metrics; with many partitions, shared heartbeats and paced retries. Settings marked \"rvi default\" may differ from Ratis's defaults";
   }
 
   /** As the common setting has it, unless native timeouts say otherwise. */

@@ -11,6 +11,7 @@ import io.rvi.spi.Endpoint;
 import io.rvi.spi.NodeSpec;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -56,6 +57,19 @@ final class CatalogCalls implements AutoCloseable {
   /** Changes a row; the topic as it is then, or empty when there was no answer. */
   Optional<Topic> change(ChangeRow command) {
     return answer(link -> link.write(catalog, command.encode()));
+  }
+
+  /**
+   * Sends changes without waiting between them. Returns the topic as it is after the last, which
+   * shows whether the others took effect, or empty when the last had no answer.
+   */
+  Optional<Topic> changeAll(List<ChangeRow> commands) {
+    return answer(
+        link -> {
+          List<CompletableFuture<RaftClientReply>> replies =
+              commands.stream().map(command -> link.write(catalog, command.encode())).toList();
+          return replies.get(replies.size() - 1);
+        });
   }
 
   private interface Call {

@@ -66,6 +66,9 @@ final class GroupCarrier {
   /** Groups whose log could not be written: never opened again in this life of the node. */
   private final Set<RaftGroupId> givenUp = ConcurrentHashMap.newKeySet();
 
+  /** Groups that this life of the node created as a first voter. */
+  private final Set<RaftGroupId> firstOpened = ConcurrentHashMap.newKeySet();
+
   GroupCarrier(NodeSpec spec, NodeDirectory directory, GroupRegistry registry, RaftServer server) {
     this.spec = spec;
     this.directory = directory;
@@ -107,9 +110,24 @@ final class GroupCarrier {
     note(entry);
   }
 
+  /**
+   * Plans this node's replicas of a new topic, in one write. The catalog must not list the node as
+   * ready for any of them, which proves that it has never opened them.
+   */
+  void planFirstVoters(List<GroupEntry> entries) throws StartException {
+    note(entries);
+    entries.forEach(entry -> firstOpened.add(entry.id(spec.cluster())));
+  }
+
+  /** Whether a replica may have held more of its log in an earlier life. */
+  boolean mayHaveLostEntries(RaftGroupId group) {
+    return !firstOpened.contains(group);
+  }
+
   /** Deletes this node's replica of a group. */
   void delete(GroupEntry entry) throws StartException {
     note(entry.as(GroupEntry.State.LEAVING));
+    firstOpened.remove(entry.id(spec.cluster()));
     end(entry, true);
     try {
       deleteTree(home(entry)); // What a deletion that was cut short has left.
@@ -171,6 +189,9 @@ final class GroupCarrier {
   private void openEnded(GroupEntry entry) throws StartException {
     end(entry, false);
     RaftGroupId id = entry.id(spec.cluster());
+    if (entry.created()) {
+      firstOpened.remove(id);
+    }
     Path home = home(entry);
     if (entry.created() && !Files.isDirectory(home)) {
       throw new StartException(
@@ -228,8 +249,12 @@ final class GroupCarrier {
   }
 
   private void note(GroupEntry entry) throws StartException {
+    note(List.of(entry));
+  }
+
+  private void note(List<GroupEntry> entries) throws StartException {
     try {
-      registry.put(entry);
+      registry.put(entries);
     } catch (IOException e) {
       throw new StartException(
           StartException.Kind.MACHINE,

@@ -90,10 +90,11 @@ final class GroupRegistry {
     return entries.get(name);
   }
 
-  /** Notes a group; durable on return. */
-  synchronized void put(GroupEntry entry) throws IOException {
+  /** Notes groups, all or none; durable on return. */
+  synchronized void put(List<GroupEntry> groups) throws IOException {
     Map<String, GroupEntry> next = new LinkedHashMap<>(entries);
-    if (!entry.equals(next.put(entry.name(), entry))) {
+    groups.forEach(entry -> next.put(entry.name(), entry));
+    if (!next.equals(entries)) {
       replace(next);
     }
   }

@@ -19,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -60,6 +61,7 @@ final class GroupWatch {
   private final Supplier<List<RaftServer.Division>> open;
   private final Consumer<List<RaftServer.Division>> handOver;
   private final ObjLongConsumer<RaftServer.Division> note;
+  private final Predicate<RaftGroupId> mayHaveLostEntries;
   private final long stallMaxNanos;
   private final long gapMaxNanos;
 
@@ -88,16 +90,19 @@ final class GroupWatch {
    *     the groups
    * @param handOver hands the leadership of groups over, and waits for it no more than seconds
    * @param note notes, at a monotonic time, which file of a group's log is the newest; may hang
+   * @param mayHaveLostEntries false for a replica that is open for the first time
    */
   GroupWatch(
       NodeSpec spec,
       Supplier<List<RaftServer.Division>> open,
       Consumer<List<RaftServer.Division>> handOver,
-      ObjLongConsumer<RaftServer.Division> note) {
+      ObjLongConsumer<RaftServer.Division> note,
+      Predicate<RaftGroupId> mayHaveLostEntries) {
     this.spec = spec;
     this.open = open;
     this.handOver = handOver;
     this.note = note;
+    this.mayHaveLostEntries = mayHaveLostEntries;
     this.stallMaxNanos = spec.settings().get(CommonSettings.STALL_MAX).toNanos();
     this.gapMaxNanos = Math.min(TimeUnit.MILLISECONDS.toNanos(NUDGE_MAX_MS), stallMaxNanos / 2);
     this.timer = RaftNode.timer(spec.id(), "watch");
@@ -173,6 +178,7 @@ final class GroupWatch {
     Watched group = watched.get(id);
     if (group == null
         || group.nudged
+        || !mayHaveLostEntries.test(id)
         || group.nudges >= NUDGES_MAX
         || division.getInfo().isLeader()) {
       return;

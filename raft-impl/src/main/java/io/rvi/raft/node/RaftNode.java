@@ -8,8 +8,10 @@ import io.rvi.raft.machine.ReplicaHost;
 import io.rvi.raft.transport.LeadershipChecks;
 import io.rvi.raft.transport.NodeServices;
 import io.rvi.raft.transport.OpenedGate;
+import io.rvi.raft.transport.SharedHeartbeats;
 import io.rvi.raft.wire.Names;
 import io.rvi.raft.wire.Topic;
+import io.rvi.spi.Endpoint;
 import io.rvi.spi.LogNode;
 import io.rvi.spi.NodeSpec;
 import io.rvi.spi.NodeStatus;
@@ -17,21 +19,21 @@ import io.rvi.spi.SettingException;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.statemachine.StateMachine;
 import org.apache.ratis.util.ExitUtils;
@@ -73,6 +75,7 @@ public final class RaftNode implements LogNode {
   private final CatalogCalls catalog;
   private final OpenedGate gate = new OpenedGate();
   private final LeadershipChecks leadership = new LeadershipChecks();
+  private final SharedHeartbeats heartbeats;
   private final CatalogKeeper catalogKeeper;
   private final ReplicaKeeper replicaKeeper;
   private final VoterKeeper voterKeeper;
@@ -86,10 +89,13 @@ public final class RaftNode implements LogNode {
       throws IOException {
     this.spec = spec;
     this.directory = directory;
-    this.readers = pool(READERS, READS_QUEUED_MAX, "reader");
-    this.changes = pool(1, CHANGES_QUEUED_MAX, "changes");
+    this.readers = Pools.bounded(spec.id(), "reader", READERS, READS_QUEUED_MAX);
+    this.changes = Pools.bounded(spec.id(), "changes", 1, CHANGES_QUEUED_MAX);
     RaftProperties properties =
         RatisProperties.server(spec.settings(), spec.peers().size(), spec.listen());
+    Map<RaftPeerId, Endpoint> peers = new HashMap<>();
+    spec.peers().forEach((node, endpoint) -> peers.put(Names.peer(node), endpoint));
+    this.heartbeats = new SharedHeartbeats(peers, properties, timer(spec.id(), "heartbeats"));
     // Ratis opens every group directory that it finds while it is built, with the peer addresses
     // stored there. It is shown an empty directory then, and the groups are opened one by one with
     // this node's own view of its peers.
@@ -105,7 +111,13 @@ public final class RaftNode implements LogNode {
     this.carrier = new GroupCarrier(spec, directory, registry, server);
     this.handOver = new HandOver(server, () -> new AppliedCalls(spec), ending::isHurried);
     this.failedGroups = new FailedGroups(carrier::division, handOver::all, closer()::closeAll);
-    this.watch = new GroupWatch(spec, carrier::open, handOver::all, carrier::noteNewestSegment);
+    this.watch =
+        new GroupWatch(
+            spec,
+            carrier::open,
+            handOver::all,
+            carrier::noteNewestSegment,
+            carrier::mayHaveLostEntries);
     this.catalog = new CatalogCalls(spec, server);
     this.repairs = new Repairs(spec);
     this.catalogKeeper =
@@ -168,6 +180,7 @@ public final class RaftNode implements LogNode {
               + ": is the port in use? Free it or choose another listen address",
           e);
     }
+    heartbeats.start();
     carrier.introduceAll();
     carrier.openAll();
     gate.open();
@@ -180,9 +193,12 @@ public final class RaftNode implements LogNode {
 
   private Parameters parameters() {
     Parameters parameters = new Parameters();
+    NodeServices services = new NodeServices(gate, this::currentTerm);
     GrpcConfigKeys.Server.setServicesCustomizer(
-        parameters, new NodeServices(gate, this::currentTerm));
+        parameters,
+        (builder, types) -> services.customize(builder, types).addService(heartbeats.service()));
     leadership.putInto(parameters);
+    heartbeats.putInto(parameters);
     return parameters;
   }
 
@@ -252,6 +268,7 @@ public final class RaftNode implements LogNode {
       handOver.all(led.getOrDefault(true, List.of()));
       WrittenLogs.await(carrier.open(), WRITE_MAX, ending::isHurried);
     }
+    heartbeats.close();
     if (ending.isHurried()) {
       CutOff.run(server, spec.listen(), this::closeServer);
     } else {
@@ -283,23 +300,6 @@ public final class RaftNode implements LogNode {
         status = new NodeStatus(NodeStatus.State.FAILED, detail);
       }
     }
-  }
-
-  private ExecutorService pool(int threads, int queued, String role) {
-    ThreadPoolExecutor pool =
-        new ThreadPoolExecutor(
-            threads,
-            threads,
-            10,
-            TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(queued),
-            task -> {
-              Thread thread = new Thread(task, "raft-" + spec.id() + "-" + role);
-              thread.setDaemon(true);
-              return thread;
-            });
-    pool.allowCoreThreadTimeOut(true);
-    return pool;
   }
 
   /** A thread for one of a node's recurring tasks. */

@@ -6,6 +6,7 @@ import io.rvi.raft.wire.Row;
 import io.rvi.raft.wire.Topic;
 import io.rvi.spi.NodeSpec;
 import io.rvi.spi.StartException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +41,9 @@ final class ReplicaKeeper {
   private static final int REOPENED_MAX = 3;
 
   private static final long LONG_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+  /** Each reply holds the whole topic, and all must arrive within one call's timeout. */
+  private static final int CHANGES_IN_FLIGHT = 32;
 
   private final NodeSpec spec;
   private final GroupRegistry registry;
@@ -208,15 +212,51 @@ final class ReplicaKeeper {
 
   /** Acts on what the catalog's leader says; false when it must be tried again. */
   private boolean keep(String name) throws StartException {
-    Optional<Topic> topic = catalog.find(name);
+    Optional<Topic> found = catalog.find(name);
+    Optional<Topic> topic = found.isEmpty() ? found : announce(found.get());
     if (topic.isEmpty()) {
       return false;
     }
     boolean done = true;
+    FirstElections elections = new FirstElections();
     for (int partition = 0; partition < topic.get().partitions(); partition++) {
+      GroupEntry before = registry.find(GroupEntry.name(name, partition));
       done &= keep(topic.get(), partition, topic.get().rows().get(partition));
+      if (before != null && !before.created()) {
+        carrier.division(before).ifPresent(opened -> elections.awaitRoom(opened.getInfo()));
+      }
     }
     return done;
+  }
+
+  /**
+   * Takes the first two steps of {@link #beginAsVoter} for all new partitions of a topic together.
+   * Planning them all first also sizes their segments for the final number of groups.
+   *
+   * @return the topic as it is then; empty when the catalog did not answer
+   */
+  private Optional<Topic> announce(Topic topic) throws StartException {
+    NodeId self = spec.id();
+    List<GroupEntry> entries = new ArrayList<>();
+    List<ChangeRow> changes = new ArrayList<>();
+    for (int partition = 0; partition < topic.partitions(); partition++) {
+      Row row = topic.rows().get(partition);
+      if (row.generation() == 0
+          && row.target().contains(self)
+          && !row.ready().contains(self)
+          && !row.lost().contains(self)
+          && !registry.contains(GroupEntry.name(topic.name(), partition))) {
+        entries.add(GroupEntry.partition(topic.name(), partition, row.replicas()));
+        changes.add(new ChangeRow(ChangeRow.Kind.READY, topic.name(), partition, 0, List.of(self)));
+      }
+    }
+    carrier.planFirstVoters(entries);
+    Optional<Topic> after = Optional.of(topic);
+    for (int from = 0; from < changes.size() && after.isPresent(); from += CHANGES_IN_FLIGHT) {
+      int to = Math.min(changes.size(), from + CHANGES_IN_FLIGHT);
+      after = catalog.changeAll(changes.subList(from, to));
+    }
+    return after;
   }
 
   private boolean keep(Topic topic, int partition, Row row) throws StartException {

@@ -5,6 +5,9 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
@@ -16,7 +19,9 @@ import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -38,19 +43,17 @@ final class FencedServer implements InvocationHandler {
 
   private record Guards(AppendFence fence, Refill refill) {}
 
-  private FencedServer(RaftServer server) {
+  FencedServer(RaftServer server) {
     this.server = server;
     this.timeoutNanos =
         RaftServerConfigKeys.Rpc.requestTimeout(server.getProperties())
             .toLong(TimeUnit.NANOSECONDS);
   }
 
-  static RaftServer around(RaftServer server) {
+  RaftServer proxy() {
     return (RaftServer)
         Proxy.newProxyInstance(
-            RaftServer.class.getClassLoader(),
-            new Class<?>[] {RaftServer.class},
-            new FencedServer(server));
+            RaftServer.class.getClassLoader(), new Class<?>[] {RaftServer.class}, this);
   }
 
   @Override
@@ -75,6 +78,40 @@ final class FencedServer implements InvocationHandler {
     } catch (IOException | IllegalStateException e) { // The latter: its log is not open.
       return CompletableFuture.failedFuture(e);
     }
+  }
+
+  /**
+   * Delivers the heartbeats of many groups; no reply fails. One that could hold up the rest is
+   * declined: to a replica that is being opened, or that it would move to another term or role.
+   */
+  List<CompletableFuture<AppendEntriesReplyProto>> heartbeats(
+      List<AppendEntriesRequestProto> requests) {
+    Map<RaftGroupId, RaftServer.Division> following = following();
+    List<CompletableFuture<AppendEntriesReplyProto>> replies = new ArrayList<>();
+    for (AppendEntriesRequestProto request : requests) {
+      RaftServer.Division replica =
+          following.get(ProtoUtils.toRaftGroupId(request.getServerRequest().getRaftGroupId()));
+      boolean routine =
+          replica != null
+              && request.getEntriesCount() == 0
+              && request.getLeaderTerm() == replica.getInfo().getCurrentTerm();
+      replies.add(
+          routine
+              ? append(request).exceptionally(failure -> HeartbeatRpc.DECLINED)
+              : CompletableFuture.completedFuture(HeartbeatRpc.DECLINED));
+    }
+    return replies;
+  }
+
+  private synchronized Map<RaftGroupId, RaftServer.Division> following() {
+    Map<RaftGroupId, RaftServer.Division> following = new HashMap<>();
+    for (RaftServer.Division replica : guards.keySet()) {
+      DivisionInfo info = replica.getInfo();
+      if (info.getLifeCycleState() == LifeCycle.State.RUNNING && info.isFollower()) {
+        following.put(replica.getMemberId().getGroupId(), replica);
+      }
+    }
+    return following;
   }
 
   private RequestVoteReplyProto vote(RequestVoteRequestProto request) throws IOException {

@@ -9,7 +9,7 @@ import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.server.protocol.TermIndex;
 
-/** A leader as its appenders see it, which also tells {@link LeadershipChecks} of each reply. */
+/** A leader as its appenders see it, which also reports each reply to the node. */
 final class HeardReplies implements LeaderState {
   private final LeaderState leader;
   private final LeadershipChecks checks;
@@ -23,6 +23,7 @@ final class HeardReplies implements LeaderState {
   public void onAppendEntriesReply(LogAppender appender, AppendEntriesReplyProto reply) {
     leader.onAppendEntriesReply(appender, reply);
     checks.rounds(appender).heard(appender, reply);
+    ((PacedAppender) appender).ownReply(reply);
   }
 
   @Override

@@ -2,7 +2,11 @@ package io.rvi.raft.transport;
 
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftGroupMemberId;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
@@ -13,6 +17,8 @@ import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.TimeDuration;
 import org.apache.ratis.util.TimeoutExecutor;
+import org.apache.ratis.util.Timestamp;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -34,17 +40,42 @@ import org.slf4j.LoggerFactory;
  * kind. Here a follower that answers has no errors.
  */
 final class PacedAppender extends GrpcLogAppender {
+  /** Each further group with this follower adds a millisecond between polls of a full stream. */
+  private static final int POLLING_GROUPS_FREE = 4;
+
+  private static final int POLL_PAUSE_MAX_MS = 16;
+
+  /** How long an idle appender sleeps while its heartbeats are shared, unless it is woken. */
+  private static final long IDLE_WAIT_MS = 1_000;
+
   private final LeadershipChecks checks;
   private final boolean isEager;
+  private final @Nullable PeerHeartbeats shared;
+
+  /** Whether the follower's last reply was a success. */
+  private volatile boolean inStep;
+
+  /** Mirrors Ratis's private request for a fresh heartbeat, which a shared one cannot replace. */
+  private volatile boolean triggered;
+
+  private final PeerSilence silence;
+
+  /** The last send that was considered for a turn. Used only on the appender's thread. */
+  private Timestamp lastSent;
 
   PacedAppender(
       RaftServer.Division server,
       LeaderState state,
       FollowerInfo follower,
-      LeadershipChecks checks) {
+      LeadershipChecks checks,
+      PeerSilence silence,
+      @Nullable PeerHeartbeats shared) {
     super(server, new HeardReplies(state, checks), follower);
     this.checks = checks;
     this.isEager = server.getRaftServer().getProperties().getBoolean(PacedGrpc.EAGER_KEY, true);
+    this.silence = silence;
+    this.shared = shared;
+    this.lastSent = follower.getLastRpcSendTime();
   }
 
   @Override
@@ -56,6 +87,9 @@ final class PacedAppender extends GrpcLogAppender {
       return;
     }
     super.start();
+    if (shared != null) {
+      shared.add(this);
+    }
     checks.rounds(this).started(this);
     if (!isRunning()) {
       checks.rounds(this).ended(this); // It was stopped before it was noted.
@@ -98,6 +132,9 @@ final class PacedAppender extends GrpcLogAppender {
     boolean stillNeeded = isRunning() && followerIsVoter();
     CompletableFuture<LifeCycle.State> end = super.stopAsync();
     checks.rounds(this).ended(this);
+    if (shared != null) {
+      shared.remove(this);
+    }
     if (stillNeeded) {
       stepDown();
     }
@@ -131,10 +168,100 @@ final class PacedAppender extends GrpcLogAppender {
     return getServer().getRaftConf().getCurrentPeers().contains(getFollower().getPeer());
   }
 
+  /** Whether {@link SharedHeartbeats} keeps this follower's election timer from expiring. */
+  private boolean isShared() {
+    return shared != null
+        && shared.isActive()
+        && inStep
+        && !triggered
+        && !getLeaderState().isFollowerBootstrapping(getFollower());
+  }
+
+  /** The heartbeat for the next shared message; null when this appender must send its own. */
+  @Nullable AppendEntriesRequestProto sharedHeartbeat() {
+    try {
+      // The call id of Ratis's next message; the reply is not matched against it.
+      return isShared() ? newAppendEntriesRequest(getCallId(), true) : null;
+    } catch (IOException | IllegalStateException e) { // The log has closed, or the term has ended.
+      return null;
+    }
+  }
+
+  void sharedReply(AppendEntriesReplyProto reply) {
+    silence.heard();
+    if (reply.getResult() != AppendResult.SUCCESS) {
+      inStep = false;
+      notifyLogAppender();
+    } else if (isRunning()) {
+      getFollower().updateLastRpcResponseTime();
+      getLeaderState().onFollowerCommitIndex(getFollower(), reply.getFollowerCommit());
+    }
+  }
+
+  void ownReply(AppendEntriesReplyProto reply) {
+    silence.heard();
+    inStep = reply.getResult() == AppendResult.SUCCESS;
+  }
+
+  @Override
+  public synchronized void triggerHeartbeat() {
+    triggered = true;
+    super.triggerHeartbeat();
+  }
+
+  @Override
+  protected synchronized void resetHeartbeatTrigger() {
+    triggered = false;
+    super.resetHeartbeatTrigger();
+  }
+
+  @Override
+  public long getHeartbeatWaitTimeMs() {
+    if (!isShared()) {
+      return super.getHeartbeatWaitTimeMs();
+    }
+    if (getFollower().getMatchIndex() == getRaftLog().getNextIndex() - 1) {
+      return IDLE_WAIT_MS;
+    }
+    long timeoutMs = getServer().properties().maxRpcTimeoutMs();
+    // Entries that were sent and never acknowledged need a heartbeat whose reply Ratis handles.
+    return hasAppendEntries()
+        ? timeoutMs
+        : timeoutMs - getFollower().getLastRpcSendTime().elapsedTimeMs();
+  }
+
+  /**
+   * Ratis uses this only as the pause between polls of a stream that is not ready. At a millisecond
+   * each, the polls of many groups starve the network thread that they are waiting for.
+   */
+  @Override
+  protected TimeDuration getWaitTimeMin() {
+    int groups = shared == null ? 0 : shared.groups();
+    int pauseMs = Math.min(POLL_PAUSE_MAX_MS, groups - POLLING_GROUPS_FREE);
+    return TimeDuration.max(
+        super.getWaitTimeMin(), TimeDuration.valueOf(pauseMs, TimeUnit.MILLISECONDS));
+  }
+
   @Override
   public long getWaitTimeMs() {
+    awaitTurnToRetry();
     long wait = super.getWaitTimeMs();
     return wait > 0 || hasAppendEntries() ? wait : Math.max(0, getHeartbeatWaitTimeMs());
+  }
+
+  /** After each message to a follower that has been silent for an election timeout. */
+  private void awaitTurnToRetry() {
+    Timestamp sent = getFollower().getLastRpcSendTime();
+    boolean hasSent = sent.compareTo(lastSent) != 0;
+    lastSent = sent;
+    long silentMs = getFollower().getLastRpcResponseTime().elapsedTimeMs();
+    if (hasSent && silentMs > getServer().properties().minRpcTimeoutMs()) {
+      try {
+        silence.awaitTurn();
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt(); // The appender is to end, and looks for that next.
+      }
+    }
   }
 
   @Override

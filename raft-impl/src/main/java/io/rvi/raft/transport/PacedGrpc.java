@@ -1,13 +1,18 @@
 package io.rvi.raft.transport;
 
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcFactory;
 import org.apache.ratis.grpc.server.GrpcServices;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Ratis's gRPC transport with {@link PacedAppender} in a leader and {@link FencedServer} in a
@@ -19,6 +24,9 @@ public final class PacedGrpc implements RpcType {
 
   /** Tries to make an appender while another of the same group is being ended. */
   private static final int TRIES = 20;
+
+  /** Retries that all groups together send to a silent peer per minimum election timeout. */
+  private static final int RETRIES_PER_TIMEOUT = 16;
 
   /** For Ratis. */
   public PacedGrpc() {}
@@ -35,15 +43,22 @@ public final class PacedGrpc implements RpcType {
 
   private static final class Factory extends GrpcFactory {
     private final LeadershipChecks checks;
+    private final @Nullable SharedHeartbeats heartbeats;
+    private final Map<RaftPeerId, PeerSilence> peers = new ConcurrentHashMap<>();
 
     Factory(Parameters parameters) {
       super(parameters);
       this.checks = LeadershipChecks.of(parameters);
+      this.heartbeats = SharedHeartbeats.of(parameters);
     }
 
     @Override
     public GrpcServices newRaftServerRpc(RaftServer server) {
-      return super.newRaftServerRpc(FencedServer.around(server));
+      FencedServer fenced = new FencedServer(server);
+      if (heartbeats != null) {
+        heartbeats.deliverTo(fenced);
+      }
+      return super.newRaftServerRpc(fenced.proxy());
     }
 
     /**
@@ -54,10 +69,15 @@ public final class PacedGrpc implements RpcType {
     @Override
     public LogAppender newLogAppender(
         RaftServer.Division server, LeaderState state, FollowerInfo follower) {
+      Duration spacing =
+          Duration.ofMillis(server.properties().minRpcTimeoutMs()).dividedBy(RETRIES_PER_TIMEOUT);
+      PeerSilence silence =
+          peers.computeIfAbsent(follower.getId(), peer -> new PeerSilence(spacing));
+      PeerHeartbeats shared = heartbeats == null ? null : heartbeats.to(follower.getId());
       NullPointerException last = new NullPointerException();
       for (int i = 0; i < TRIES; i++) {
         try {
-          return new PacedAppender(server, state, follower, checks);
+          return new PacedAppender(server, state, follower, checks, silence, shared);
         } catch (NullPointerException e) {
           last = e;
         }

@@ -1,0 +1,131 @@
+package io.rvi.raft.transport;
+
+import io.rvi.spi.Endpoint;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.thirdparty.io.grpc.CallOptions;
+import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
+import org.apache.ratis.thirdparty.io.grpc.Status;
+import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
+import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
+import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
+import org.jspecify.annotations.Nullable;
+
+/** The sending side of {@link SharedHeartbeats}, for one peer. */
+final class PeerHeartbeats {
+  /** With fewer groups Ratis's own heartbeats cost little, and are left alone. */
+  static final int GROUPS_MIN = 8;
+
+  private final Endpoint endpoint;
+  private final Duration timeout;
+  private final Set<PacedAppender> appenders = ConcurrentHashMap.newKeySet();
+  private volatile boolean active;
+
+  /** Opened on first use; guarded by this. */
+  private @Nullable ManagedChannel channel;
+
+  private boolean closed;
+
+  PeerHeartbeats(Endpoint endpoint, Duration timeout) {
+    this.endpoint = endpoint;
+    this.timeout = timeout;
+  }
+
+  void add(PacedAppender appender) {
+    appenders.add(appender);
+  }
+
+  void remove(PacedAppender appender) {
+    appenders.remove(appender);
+  }
+
+  /** How many of the groups that this node leads have a replica on the peer. */
+  int groups() {
+    return appenders.size();
+  }
+
+  /** Whether appenders can leave their heartbeats to this. */
+  boolean isActive() {
+    return active;
+  }
+
+  /** Sends one round. Called once per heartbeat interval, by one thread. */
+  void beat() {
+    appenders.removeIf(appender -> !appender.isRunning());
+    boolean wasActive = active;
+    active = appenders.size() >= GROUPS_MIN;
+    if (!active && !wasActive) {
+      return;
+    }
+    List<PacedAppender> senders = new ArrayList<>();
+    List<AppendEntriesRequestProto> requests = new ArrayList<>();
+    for (PacedAppender appender : appenders) {
+      AppendEntriesRequestProto request = appender.sharedHeartbeat();
+      if (request == null || appender.hasAppendEntries()) {
+        appender.notifyLogAppender(); // Ratis can miss a signal, and an idle appender sleeps long.
+      }
+      if (request != null) {
+        senders.add(appender);
+        requests.add(request);
+      }
+    }
+    if (!requests.isEmpty()) {
+      send(requests, senders);
+    }
+  }
+
+  private synchronized void send(
+      List<AppendEntriesRequestProto> requests, List<PacedAppender> senders) {
+    if (closed) {
+      return;
+    }
+    if (channel == null) {
+      channel =
+          NettyChannelBuilder.forTarget(endpoint.toString())
+              .proxyDetector(address -> null)
+              .usePlaintext()
+              .disableRetry()
+              .build();
+    }
+    channel.resetConnectBackoff(); // Else a peer that is back would wait up to minutes.
+    CallOptions options =
+        CallOptions.DEFAULT.withDeadlineAfter(timeout.toNanos(), TimeUnit.NANOSECONDS);
+    ClientCalls.asyncUnaryCall(
+        channel.newCall(HeartbeatRpc.SEND, options), requests, new Replies(senders));
+  }
+
+  synchronized void close() {
+    closed = true;
+    if (channel != null) {
+      channel.shutdownNow();
+    }
+  }
+
+  private record Replies(List<PacedAppender> senders)
+      implements StreamObserver<List<AppendEntriesReplyProto>> {
+    @Override
+    public void onNext(List<AppendEntriesReplyProto> replies) {
+      for (int i = 0; i < senders.size(); i++) {
+        senders.get(i).sharedReply(i < replies.size() ? replies.get(i) : HeartbeatRpc.DECLINED);
+      }
+    }
+
+    /** A peer that is down or slow is simply not heard; a message per group would not help it. */
+    @Override
+    public void onError(Throwable failure) {
+      Status.Code code = Status.fromThrowable(failure).getCode();
+      if (code != Status.Code.UNAVAILABLE && code != Status.Code.DEADLINE_EXCEEDED) {
+        onNext(List.of());
+      }
+    }
+
+    @Override
+    public void onCompleted() {}
+  }
+}

@@ -1,0 +1,46 @@
+package io.rvi.raft.transport;
+
+import io.rvi.raft.link.Turns;
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Paces the retries that all the groups of a node send to one silent peer.
+ *
+ * <p>Each Ratis appender retries on its own, and each retry opens two streams and dials. With
+ * dozens of groups, that starves the elections that the peer's failure has caused. Here the groups
+ * take turns, and the first reply to any of them releases all. Thread-safe.
+ */
+final class PeerSilence {
+  /** Retries that need no wait, so that a few groups keep their own pace. */
+  static final int BURST = 32;
+
+  private final Duration spacing;
+  private final AtomicReference<@Nullable Outage> outage = new AtomicReference<>();
+
+  private record Outage(Turns turns, CountDownLatch over) {}
+
+  PeerSilence(Duration spacing) {
+    this.spacing = spacing;
+  }
+
+  /** The peer has replied to some group. */
+  void heard() {
+    Outage ended = outage.get() == null ? null : outage.getAndSet(null);
+    if (ended != null) {
+      ended.over().countDown();
+    }
+  }
+
+  /** Waits until a group whose last message went unanswered may send again. */
+  void awaitTurn() throws InterruptedException {
+    long now = System.nanoTime();
+    Outage fresh = new Outage(new Turns(spacing, BURST, now), new CountDownLatch(1));
+    Outage known = outage.compareAndExchange(null, fresh);
+    Outage current = known == null ? fresh : known;
+    var unused = current.over().await(current.turns().take(now).toNanos(), TimeUnit.NANOSECONDS);
+  }
+}

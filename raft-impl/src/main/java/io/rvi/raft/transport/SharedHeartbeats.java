@@ -1,0 +1,124 @@
+package io.rvi.raft.transport;
+
+import io.rvi.spi.Endpoint;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.conf.Parameters;
+import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
+import org.apache.ratis.thirdparty.io.grpc.stub.ServerCalls;
+import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sends the heartbeats of a node's groups to each peer in one message.
+ *
+ * <p>A Ratis heartbeat passes through about eight threads. A hundred groups keep a core busy with
+ * them, and once they are late, the elections that follow make them later still.
+ *
+ * <p>Only the transport differs. The heartbeats are Ratis's own, keep its interval, and pass
+ * through the follower's {@link AppendFence}. A reply tells the leader only that the follower is
+ * alive and what it has committed: it acknowledges no entry and confirms no read. After any reply
+ * but success, the group sends its own heartbeats until one succeeds.
+ */
+public final class SharedHeartbeats {
+  private static final String KEY = SharedHeartbeats.class.getName();
+
+  private final Map<RaftPeerId, PeerHeartbeats> peers = new HashMap<>();
+  private final long intervalMicros;
+  private final ScheduledExecutorService timer;
+  private volatile @Nullable FencedServer receiver;
+
+  /**
+   * For one node; sends nothing before {@link #start}.
+   *
+   * @param endpoints where this node reaches the others
+   * @param properties the node's Ratis configuration
+   * @param timer taken over
+   */
+  public SharedHeartbeats(
+      Map<RaftPeerId, Endpoint> endpoints,
+      RaftProperties properties,
+      ScheduledExecutorService timer) {
+    Duration timeout =
+        Duration.ofNanos(
+            RaftServerConfigKeys.Rpc.requestTimeout(properties).toLong(TimeUnit.NANOSECONDS));
+    endpoints.forEach((peer, endpoint) -> peers.put(peer, new PeerHeartbeats(endpoint, timeout)));
+    long timeoutMicros =
+        RaftServerConfigKeys.Rpc.timeoutMin(properties).toLong(TimeUnit.MICROSECONDS);
+    this.intervalMicros = Math.max(1, timeoutMicros / 2);
+    this.timer = timer;
+  }
+
+  /** Makes a node that is built with these parameters and {@link PacedGrpc} use this. */
+  public void putInto(Parameters parameters) {
+    parameters.put(KEY, this, SharedHeartbeats.class);
+  }
+
+  static @Nullable SharedHeartbeats of(Parameters parameters) {
+    return parameters.get(KEY, SharedHeartbeats.class);
+  }
+
+  /** Starts sending. */
+  public void start() {
+    var unused =
+        timer.scheduleWithFixedDelay(
+            this::beat, intervalMicros, intervalMicros, TimeUnit.MICROSECONDS);
+  }
+
+  /** Stops sending, at once. */
+  public void close() {
+    timer.shutdownNow();
+    peers.values().forEach(PeerHeartbeats::close);
+  }
+
+  @Nullable PeerHeartbeats to(RaftPeerId peer) {
+    return peers.get(peer);
+  }
+
+  void deliverTo(FencedServer server) {
+    receiver = server;
+  }
+
+  /** The receiving side, for the node's gRPC server. */
+  public ServerServiceDefinition service() {
+    return ServerServiceDefinition.builder(HeartbeatRpc.SERVICE)
+        .addMethod(HeartbeatRpc.SEND, ServerCalls.asyncUnaryCall(this::receive))
+        .build();
+  }
+
+  private void beat() {
+    for (PeerHeartbeats peer : peers.values()) {
+      try {
+        peer.beat();
+      } catch (RuntimeException
+          | OutOfMemoryError e) { // Uncaught, it would cancel all later rounds.
+        LoggerFactory.getLogger(SharedHeartbeats.class).warn("can't send heartbeats", e);
+      }
+    }
+  }
+
+  private void receive(
+      List<AppendEntriesRequestProto> requests, StreamObserver<List<AppendEntriesReplyProto>> out) {
+    FencedServer server = receiver;
+    List<CompletableFuture<AppendEntriesReplyProto>> replies =
+        server == null ? List.of() : server.heartbeats(requests);
+    var unused =
+        CompletableFuture.allOf(replies.toArray(CompletableFuture[]::new))
+            .thenRun(
+                () -> {
+                  out.onNext(replies.stream().map(CompletableFuture::join).toList());
+                  out.onCompleted();
+                });
+  }
+}

@@ -1,0 +1,112 @@
+package io.rvi.raft;
+
+import static io.rvi.raft.Waits.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rvi.api.Appended;
+import io.rvi.api.Consistency;
+import io.rvi.api.LogClient;
+import io.rvi.api.ReplicatedLog;
+import io.rvi.api.UnknownOutcomeException;
+import io.rvi.contract.ContractCluster;
+import io.rvi.contract.EmbeddedClusters;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.ratis.util.CodeInjectionForTesting;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** What partitions share: a node's request window, catalog calls and retries. */
+final class ManyPartitionsTest {
+  private static final String ON_WRITE = "RaftServerImpl.appendTransaction";
+  private static final int BATCH_BYTES = 1_024;
+
+  /** Enough to share heartbeats, and more than a node announces to the catalog at once. */
+  private static final int MANY = 36;
+
+  @Test
+  @Tag("clusters")
+  void shouldServeEveryPartitionOfALargeTopicThroughTheLossOfOneNodeAfterAnother()
+      throws Exception {
+    try (ContractCluster cluster =
+            EmbeddedClusters.of(new RaftBackend())
+                .create(3, Map.of("request.deadline", "60s", "failureDetection", "1s"));
+        LogClient client = cluster.connect("client", Map.of())) {
+      client.createTopic("t", MANY, 3).get();
+      assertThat(appendToAll(client)).containsOnly(0L);
+
+      // Followers learn of the last commit only from heartbeats, which are shared here.
+      await(
+          "every replica to know the commit",
+          () ->
+              client.describe("t").join().partitions().stream()
+                  .flatMap(partition -> partition.replicaStates().stream())
+                  .allMatch(replica -> replica.highWatermark() == 1));
+      for (int i = 0; i < MANY; i++) {
+        assertThat(client.open("t", i).highWatermark(Consistency.LINEARIZABLE).get()).isOne();
+      }
+
+      cluster.kill(cluster.nodes().get(0));
+      assertThat(appendToAll(client)).containsOnly(1L);
+
+      // Every majority now needs the node whose retries were held back.
+      cluster.start(cluster.nodes().get(0));
+      cluster.kill(cluster.nodes().get(1));
+      assertThat(appendToAll(client)).containsOnly(2L);
+    }
+  }
+
+  @Test
+  void shouldPipelineOnlyFullBatchesWhileOtherPartitionsFillTheLeadersWindow() throws Exception {
+    CompletableFuture<Void> arrived = new CompletableFuture<>();
+    CompletableFuture<Void> released = new CompletableFuture<>();
+    Map<String, String> settings =
+        Map.of("request.deadline", "60s", "inFlight", "3", "batchBytes", BATCH_BYTES + "B");
+    try (ContractCluster cluster = EmbeddedClusters.of(new RaftBackend()).create(1, settings)) {
+      // given two partitions whose leader has stopped replying
+      LogClient client = cluster.connect("client", Map.of("failureDetection", "60s"));
+      client.createTopic("t", 2, 1).get();
+      ReplicatedLog crowded = client.open("t", 0);
+      ReplicatedLog alone = client.open("t", 1);
+      crowded.append(new byte[1]).get();
+      alone.append(new byte[1]).get();
+      CodeInjectionForTesting.put(
+          ON_WRITE,
+          (local, remote, arguments) -> {
+            arrived.complete(null);
+            released.join();
+            return true;
+          });
+      try {
+        var unused = alone.append(new byte[1]);
+        arrived.get();
+
+        // when
+        var first = Stream.of(1, 1, 1).map(bytes -> alone.append(new byte[bytes])).toList();
+        var second =
+            Stream.of(1, BATCH_BYTES, 1).map(bytes -> crowded.append(new byte[bytes])).toList();
+        client.close();
+
+        // then
+        assertThat(first).map(ManyPartitionsTest::wasSent).containsExactly(true, true, false);
+        assertThat(second).map(ManyPartitionsTest::wasSent).containsExactly(true, true, false);
+      } finally {
+        CodeInjectionForTesting.remove(ON_WRITE);
+        released.complete(null);
+      }
+    }
+  }
+
+  private static boolean wasSent(CompletableFuture<Appended> append) {
+    return append.handle((done, failure) -> failure instanceof UnknownOutcomeException).join();
+  }
+
+  private static List<Long> appendToAll(LogClient client) {
+    List<CompletableFuture<Appended>> appends =
+        IntStream.range(0, MANY).mapToObj(i -> client.open("t", i).append(new byte[1])).toList();
+    return appends.stream().map(append -> append.join().offset()).toList();
+  }
+}

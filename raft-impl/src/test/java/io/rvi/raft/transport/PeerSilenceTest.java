@@ -1,0 +1,45 @@
+package io.rvi.raft.transport;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** How retries to a silent peer are held back and released. */
+@Timeout(30)
+final class PeerSilenceTest {
+  private final PeerSilence silence = new PeerSilence(Duration.ofDays(1));
+
+  @Test
+  void shouldHoldRetriesBeyondTheBurstUntilThePeerRepliesToAnyGroup() throws Exception {
+    // given a retry that waits behind a whole burst
+    retryABurst();
+    FutureTask<Boolean> retry =
+        new FutureTask<>(
+            () -> {
+              silence.awaitTurn();
+              return true;
+            });
+    Thread appender = new Thread(retry);
+    appender.start();
+    while (appender.getState() != Thread.State.TIMED_WAITING && !retry.isDone()) {
+      Thread.onSpinWait();
+    }
+    assertThat(retry).isNotDone();
+
+    // when
+    silence.heard();
+
+    // then it leaves, and the next outage has a burst of its own
+    assertThat(retry.get()).isTrue();
+    retryABurst();
+  }
+
+  private void retryABurst() throws InterruptedException {
+    for (int i = 0; i < PeerSilence.BURST; i++) {
+      silence.awaitTurn();
+    }
+  }
+}

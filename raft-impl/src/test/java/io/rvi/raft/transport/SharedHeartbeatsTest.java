@@ -1,0 +1,72 @@
+package io.rvi.raft.transport;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rvi.api.LogClient;
+import io.rvi.api.TopicDescription;
+import io.rvi.contract.ContractCluster;
+import io.rvi.contract.EmbeddedClusters;
+import io.rvi.raft.RaftBackend;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.util.CodeInjectionForTesting;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Heartbeats of many groups, between real nodes. */
+final class SharedHeartbeatsTest {
+  private static final String ON_APPEND = "RaftServerImpl.appendEntries";
+  private static final int PARTITIONS = 2 * PeerHeartbeats.GROUPS_MIN;
+
+  /** Longer than it takes to detect a failure. */
+  private static final int ROUNDS = 12;
+
+  @AfterEach
+  void stopWatching() {
+    CodeInjectionForTesting.remove(ON_APPEND);
+  }
+
+  @Test
+  void shouldKeepTheLeadersOfIdleGroups() throws Exception {
+    try (ContractCluster cluster =
+            EmbeddedClusters.of(new RaftBackend())
+                .create(2, Map.of("request.deadline", "60s", "failureDetection", "2s"));
+        LogClient client = cluster.connect("client", Map.of())) {
+      // given
+      client.createTopic("t", PARTITIONS, 2).get();
+      for (int i = 0; i < PARTITIONS; i++) {
+        client.transferLeadership("t", i, cluster.nodes().get(i % 2)).get();
+      }
+      List<Long> terms = terms(client);
+      CountDownLatch shared = new CountDownLatch(ROUNDS * PARTITIONS);
+
+      // when
+      CodeInjectionForTesting.put(
+          ON_APPEND,
+          (local, remote, arguments) -> {
+            if (isInSharedCall()) {
+              shared.countDown();
+            }
+            return true;
+          });
+
+      // then
+      assertThat(shared.await(60, TimeUnit.SECONDS)).isTrue();
+      assertThat(terms(client)).isEqualTo(terms);
+    }
+  }
+
+  private static boolean isInSharedCall() {
+    String receiver = SharedHeartbeats.class.getName();
+    return StackWalker.getInstance()
+        .walk(frames -> frames.anyMatch(frame -> frame.getClassName().equals(receiver)));
+  }
+
+  private static List<Long> terms(LogClient client) {
+    return client.describe("t").join().partitions().stream()
+        .map(TopicDescription.Partition::epoch)
+        .toList();
+  }
+}
