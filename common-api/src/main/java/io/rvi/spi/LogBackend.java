@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -28,6 +29,11 @@ public interface LogBackend {
   /** The experiments that it cannot run, by name, each with the reason. Plans skip them. */
   default Map<String, String> unsupportedExperiments() {
     return Map.of();
+  }
+
+  /** What a user should know before loading this many partitions. Plans print it. */
+  default Optional<String> partitionsWarning(int partitions) {
+    return Optional.empty();
   }
 
   /** Every key it takes, those of {@link CommonSettings} included, each once. */

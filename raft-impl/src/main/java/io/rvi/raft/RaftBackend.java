@@ -23,10 +23,14 @@ import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** The majority-quorum backend, {@code raft}; needs no outside service. */
 public final class RaftBackend implements LogBackend {
+  /** About as many groups as three cold nodes on two cores open within the default deadline. */
+  private static final int PARTITIONS_WITHOUT_WARNING = 24;
+
   /** For {@link java.util.ServiceLoader}. */
   public RaftBackend() {}
 
@@ -68,6 +72,18 @@ public final class RaftBackend implements LogBackend {
   @Override
   public Map<String, String> derivedSettings(Settings settings, int nodes) {
     return RaftParity.derived(settings, nodes);
+  }
+
+  @Override
+  public Optional<String> partitionsWarning(int partitions) {
+    return partitions <= PARTITIONS_WITHOUT_WARNING
+        ? Optional.empty()
+        : Optional.of(
+            "Ratis runs separate threads and elections for each partition. Above "
+                + PARTITIONS_WITHOUT_WARNING
+                + " partitions on a small machine, creating the topic can exceed request.deadline"
+                + " and CPU contention can cause elections; raise request.deadline and"
+                + " failureDetection (see docs/backend-costs.md)");
   }
 
   @Override

@@ -258,6 +258,15 @@ final class ParityGateTest {
     assertThat(out.toString(UTF_8) + err.toString(UTF_8)).contains("isr.zookeeper.tick is not set");
   }
 
+  @ParameterizedTest
+  @CsvSource({"24, false", "25, true"})
+  void shouldPrintABackendsWarningAboutManyPartitions(int partitions, boolean warns) {
+    assertThat(rvi(Map.of(), "plan", "-Ppartitions=" + partitions)).isEqualTo(ExitCode.FINE);
+    String printed = out.toString(UTF_8) + err.toString(UTF_8);
+    assertThat(printed.contains("raft with " + partitions + " partitions: ")).isEqualTo(warns);
+    assertThat(printed).doesNotContain("isr with " + partitions + " partitions: ");
+  }
+
   private int rvi(Map<String, String> environment, String... arguments) {
     List<LogBackend> backends =
         ServiceLoader.load(LogBackend.class).stream().map(ServiceLoader.Provider::get).toList();

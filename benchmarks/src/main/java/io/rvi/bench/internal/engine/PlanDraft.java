@@ -120,6 +120,10 @@ public final class PlanDraft {
     if (!cell.declaresProtocol()) {
       note(cell.backend() + " declares no protocol: it gets no prediction, baseline or claim");
     }
+    int partitions = config.value(WorkloadKeys.PARTITIONS);
+    Lab.backend(cell.backend())
+        .partitionsWarning(partitions)
+        .ifPresent(text -> note(cell.backend() + " with " + partitions + " partitions: " + text));
     if (cell.declaration().zooKeeper()
         && !config.ownsZooKeeper()
         && !settings.containsKey(EffectiveSettings.TICK)) {
