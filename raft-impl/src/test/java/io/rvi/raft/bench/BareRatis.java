@@ -17,6 +17,8 @@ import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.GroupManagementRequest;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -55,11 +57,19 @@ final class BareRatis {
             .setGroup(group(nodes))
             .setProperties(properties)
             .setParameters(new Parameters())
-            .setStateMachine(new NoOp())
+            .setStateMachineRegistry(group -> new NoOp())
             .setOption(RaftStorage.StartupOption.RECOVER)
             .build();
     server.start();
     return server;
+  }
+
+  /** Adds an empty group on the same peers; every server must be given the same number. */
+  static void addGroup(RaftServer server, List<Endpoint> nodes, int number) throws IOException {
+    RaftGroup group =
+        RaftGroup.valueOf(RaftGroupId.valueOf(new UUID(8, number)), group(nodes).getPeers());
+    server.groupManagement(
+        GroupManagementRequest.newAdd(ClientId.randomId(), server.getId(), number, group, true));
   }
 
   static RaftClient client(Variant variant, List<Endpoint> nodes) {

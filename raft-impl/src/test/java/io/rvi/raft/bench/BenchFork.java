@@ -3,7 +3,6 @@ package io.rvi.raft.bench;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** One fork of one variant: three node processes and a client process, all fresh. */
 final class BenchFork {
@@ -54,8 +53,6 @@ final class BenchFork {
   }
 
   private static Duration cpu(BenchNodes nodes, Process client) {
-    return Stream.concat(nodes.running().values().stream(), Stream.of(client))
-        .map(process -> process.info().totalCpuDuration().orElse(Duration.ZERO))
-        .reduce(Duration.ZERO, Duration::plus);
+    return nodes.cpu().plus(client.info().totalCpuDuration().orElse(Duration.ZERO));
   }
 }

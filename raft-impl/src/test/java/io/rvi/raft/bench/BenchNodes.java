@@ -12,6 +12,7 @@ import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -96,9 +97,22 @@ final class BenchNodes implements AutoCloseable {
     return Footprint.decode(expect(node, "footprint"));
   }
 
-  /** Those that run, by node. */
-  Map<Integer, Process> running() {
-    return running;
+  /** Adds a group to all nodes, which must run bare Ratis. */
+  void addGroup() throws IOException {
+    for (Process node : running.values()) {
+      node.getOutputStream().write(BenchProcess.ADD_GROUP);
+      node.getOutputStream().flush();
+    }
+    for (Process node : running.values()) {
+      expect(node, "added");
+    }
+  }
+
+  /** The CPU time of those that run. */
+  Duration cpu() {
+    return running.values().stream()
+        .map(process -> process.info().totalCpuDuration().orElseThrow())
+        .reduce(Duration.ZERO, Duration::plus);
   }
 
   LogClient connect() throws StartException {

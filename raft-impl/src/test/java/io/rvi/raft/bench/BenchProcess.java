@@ -21,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.apache.ratis.client.RaftClient;
+import org.apache.ratis.server.RaftServer;
 
 /**
  * One process of a cell: {@code node VARIANT PORTS DIR ID}, which runs until its input ends and
@@ -28,6 +29,9 @@ import org.apache.ratis.client.RaftClient;
  * MEASURE_S}, which prints {@code p50us p99us perSecond count}.
  */
 final class BenchProcess {
+  /** The input byte that makes a bare Ratis node add a group instead. */
+  static final int ADD_GROUP = 'g';
+
   private static final int PAYLOAD_BYTES = 100;
   private static final int SAMPLES_MAX = 4_000_000;
 
@@ -61,8 +65,15 @@ final class BenchProcess {
                         Map.of(),
                         settings(variant)));
     System.out.println("ready");
-    while (System.in.read() >= 0) { // Until whoever started this process ends, or closes the pipe.
-      System.out.println(Footprint.now().encode());
+    int groups = 0;
+    // Until whoever started this process ends, or closes the pipe.
+    for (int command = System.in.read(); command >= 0; command = System.in.read()) {
+      if (command == ADD_GROUP) {
+        BareRatis.addGroup((RaftServer) node, nodes, groups++);
+        System.out.println("added");
+      } else {
+        System.out.println(Footprint.now().encode());
+      }
     }
     Runtime.getRuntime().halt(node == null ? 1 : 0);
   }

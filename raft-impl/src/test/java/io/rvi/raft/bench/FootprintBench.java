@@ -17,8 +17,8 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * What nodes hold in memory and how long a log takes them: {@code partitions COUNT MIB_EACH},
- * {@code reopen TIMES}, {@code restart MIB RECORD_BYTES} or {@code catchup SECONDS KIB_PER_SECOND
- * RECORD_BYTES}.
+ * {@code bare-idle GROUPS SECONDS}, {@code reopen TIMES}, {@code restart MIB RECORD_BYTES} or
+ * {@code catchup SECONDS KIB_PER_SECOND RECORD_BYTES}.
  */
 final class FootprintBench {
   private static final int NODES = 3;
@@ -47,6 +47,7 @@ final class FootprintBench {
     int amount = Integer.parseInt(arguments[1]);
     switch (arguments[0]) {
       case "partitions" -> partitions(amount, Integer.parseInt(arguments[2]));
+      case "bare-idle" -> bareIdle(amount, Integer.parseInt(arguments[2]));
       case "reopen" -> reopen(amount);
       case "restart" -> restart(amount, Integer.parseInt(arguments[2]));
       case "catchup" ->
@@ -80,6 +81,28 @@ final class FootprintBench {
           print("n%d: %s", id, nodes.footprint(id));
         }
       }
+    }
+  }
+
+  /** What Ratis alone spends on heartbeats and timers, with this backend's default settings. */
+  private static void bareIdle(int groups, int seconds) throws Exception {
+    Variant bare = Variant.bare("bare", 1, Map.of());
+    try (BenchNodes nodes =
+        new BenchNodes(bare, NODES, "-Xms512m", "-Xmx512m", "-XX:+UseSerialGC")) {
+      nodes.startAll();
+      long adding = System.nanoTime();
+      for (int added = 1; added < groups; added++) {
+        nodes.addGroup();
+      }
+      print("opened %d groups in %d ms", groups, millisSince(adding));
+      for (int second = 0; second < seconds; second += WARM_UP_S) {
+        long beforeMs = nodes.cpu().toMillis();
+        long start = System.nanoTime();
+        TimeUnit.SECONDS.sleep(WARM_UP_S);
+        long percent = 100 * (nodes.cpu().toMillis() - beforeMs) / millisSince(start);
+        print("from second %d: the nodes together use %d%% of a core", second, percent);
+      }
+      print("n1: %s", nodes.footprint(1));
     }
   }
 
