@@ -57,7 +57,9 @@ final class UpstreamDefaultsTest {
             });
     assertThat(jar).containsEntry("raft.server.log.unsafe-flush.enabled", "false");
     assertThat(config.grid().flushes()).containsExactly(Flush.GROUP, Flush.NONE);
-    assertThat(config.settingsOf("raft").given()).containsEntry("appender.eager", "false");
+    assertThat(config.settingsOf("raft").given())
+        .containsEntry("appender.eager", "false")
+        .containsEntry("appender.shared", "false");
   }
 
   @Test

@@ -45,7 +45,8 @@ public final class RaftParity {
     stated.put(ParityItem.LEADER_PLACEMENT, "the preferred leaders, spread evenly over nodes");
     stated.put(
         ParityItem.RETRY_PAUSE,
-        "none, then 5 ms more each time up to 100 ms; an attempt ends after "
+        "none, then 5 ms more each time up to 100 ms, and at most 100 repeated leader queries a second over all partitions;"
+            + " an attempt ends after "
             + RatisProperties.attemptTimeout(settings).toMillis()
             + " ms");
     stated.put(ParityItem.ACK_POINT, "a majority of the replicas, the leader among them");
@@ -64,7 +65,11 @@ public final class RaftParity {
             : "")
         + "resets its backoff when a follower responds; a fence between appends and votes; a flush"
         + " check before acknowledgements; its own leadership check for linearizable reads; no"
-        + " metrics; with many partitions, shared heartbeats and paced retries. Settings marked \"rvi default\" may differ from Ratis's defaults";
+        + " metrics"
+        + (settings.get(RaftSettings.SHARED_APPENDER)
+            ? "; with many partitions, shared heartbeats, paced retries and slower polls of a full stream"
+            : "")
+        + ". Settings marked \"rvi default\" may differ from Ratis's defaults";
   }
 
   /** As the common setting has it, unless native timeouts say otherwise. */

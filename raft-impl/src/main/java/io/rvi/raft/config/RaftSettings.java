@@ -96,6 +96,12 @@ public final class RaftSettings {
           "true",
           "Whether a message skips wait-time.min when no entries are in flight. Not a Ratis key;"
               + " false restores Ratis's pacing.");
+  static final Setting<Boolean> SHARED_APPENDER =
+      flag(
+          PacedGrpc.SHARED_KEY,
+          "true",
+          "Whether many groups share heartbeats and pace their retries. Not a Ratis key; false"
+              + " restores Ratis's behaviour.");
 
   /** Keys passed on as they are. */
   private static final List<Setting<?>> PLAIN =
@@ -167,6 +173,7 @@ public final class RaftSettings {
               "5000ms",
               "How long Ratis caches replies. Deduplication does not depend on it."),
           EAGER_APPENDER,
+          SHARED_APPENDER,
           flag(
               "raft.grpc.server.heartbeat.channel",
               "true",

@@ -48,6 +48,9 @@ final class PacedAppender extends GrpcLogAppender {
   /** How long an idle appender sleeps while its heartbeats are shared, unless it is woken. */
   private static final long IDLE_WAIT_MS = 1_000;
 
+  /** Shared rounds, each half a minimum election timeout, that entries may go unacknowledged. */
+  private static final int STUCK_ROUNDS_MAX = 4;
+
   private final LeadershipChecks checks;
   private final boolean isEager;
   private final @Nullable PeerHeartbeats shared;
@@ -59,6 +62,11 @@ final class PacedAppender extends GrpcLogAppender {
   private volatile boolean triggered;
 
   private final PeerSilence silence;
+
+  /** The match index at the last shared round. Used only on that timer's thread, like the count. */
+  private long lastMatch = -1;
+
+  private int stuckRounds;
 
   /** The last send that was considered for a turn. Used only on the appender's thread. */
   private Timestamp lastSent;
@@ -180,11 +188,26 @@ final class PacedAppender extends GrpcLogAppender {
   /** The heartbeat for the next shared message; null when this appender must send its own. */
   @Nullable AppendEntriesRequestProto sharedHeartbeat() {
     try {
+      if (isStuck()) {
+        inStep = false;
+      }
       // The call id of Ratis's next message; the reply is not matched against it.
       return isShared() ? newAppendEntriesRequest(getCallId(), true) : null;
     } catch (IOException | IllegalStateException e) { // The log has closed, or the term has ended.
       return null;
     }
+  }
+
+  /**
+   * An appender that hangs in a read or a send stops its heartbeats, and its group elects another
+   * leader. Shared heartbeats must not cover for it.
+   */
+  private boolean isStuck() {
+    long match = getFollower().getMatchIndex();
+    boolean waiting = match == lastMatch && match < getRaftLog().getNextIndex() - 1;
+    lastMatch = match;
+    stuckRounds = waiting ? (stuckRounds + 1) % STUCK_ROUNDS_MAX : 0;
+    return waiting && stuckRounds == 0;
   }
 
   void sharedReply(AppendEntriesReplyProto reply) {
@@ -232,11 +255,12 @@ final class PacedAppender extends GrpcLogAppender {
 
   /**
    * Ratis uses this only as the pause between polls of a stream that is not ready. At a millisecond
-   * each, the polls of many groups starve the network thread that they are waiting for.
+   * each, the polls of many groups starve the network thread that they are waiting for. Ratis reads
+   * it when it opens a stream.
    */
   @Override
   protected TimeDuration getWaitTimeMin() {
-    int groups = shared == null ? 0 : shared.groups();
+    int groups = shared != null && shared.isActive() ? shared.groups() : 0;
     int pauseMs = Math.min(POLL_PAUSE_MAX_MS, groups - POLLING_GROUPS_FREE);
     return TimeDuration.max(
         super.getWaitTimeMin(), TimeDuration.valueOf(pauseMs, TimeUnit.MILLISECONDS));
@@ -255,7 +279,7 @@ final class PacedAppender extends GrpcLogAppender {
     boolean hasSent = sent.compareTo(lastSent) != 0;
     lastSent = sent;
     long silentMs = getFollower().getLastRpcResponseTime().elapsedTimeMs();
-    if (hasSent && silentMs > getServer().properties().minRpcTimeoutMs()) {
+    if (shared != null && hasSent && silentMs > getServer().properties().minRpcTimeoutMs()) {
       try {
         silence.awaitTurn();
       } catch (InterruptedException e) {

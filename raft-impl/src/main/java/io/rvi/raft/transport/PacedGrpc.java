@@ -22,6 +22,9 @@ public final class PacedGrpc implements RpcType {
   /** The property that, when false, makes appenders wait between messages as Ratis's own do. */
   public static final String EAGER_KEY = "appender.eager";
 
+  /** The property that, when false, makes each group send its own heartbeats and retries. */
+  public static final String SHARED_KEY = "appender.shared";
+
   /** Tries to make an appender while another of the same group is being ended. */
   private static final int TRIES = 20;
 
@@ -73,7 +76,10 @@ public final class PacedGrpc implements RpcType {
           Duration.ofMillis(server.properties().minRpcTimeoutMs()).dividedBy(RETRIES_PER_TIMEOUT);
       PeerSilence silence =
           peers.computeIfAbsent(follower.getId(), peer -> new PeerSilence(spacing));
-      PeerHeartbeats shared = heartbeats == null ? null : heartbeats.to(follower.getId());
+      PeerHeartbeats shared =
+          heartbeats != null && server.getRaftServer().getProperties().getBoolean(SHARED_KEY, true)
+              ? heartbeats.to(follower.getId())
+              : null;
       NullPointerException last = new NullPointerException();
       for (int i = 0; i < TRIES; i++) {
         try {

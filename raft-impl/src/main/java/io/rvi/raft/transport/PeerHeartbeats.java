@@ -22,10 +22,14 @@ final class PeerHeartbeats {
   /** With fewer groups Ratis's own heartbeats cost little, and are left alone. */
   static final int GROUPS_MIN = 8;
 
+  /** After sharing ends. An appender that is about to sleep misses the first signal. */
+  private static final int ROUNDS_TO_WAKE = 2;
+
   private final Endpoint endpoint;
   private final Duration timeout;
   private final Set<PacedAppender> appenders = ConcurrentHashMap.newKeySet();
   private volatile boolean active;
+  private int roundsLeft;
 
   /** Opened on first use; guarded by this. */
   private @Nullable ManagedChannel channel;
@@ -58,9 +62,10 @@ final class PeerHeartbeats {
   /** Sends one round. Called once per heartbeat interval, by one thread. */
   void beat() {
     appenders.removeIf(appender -> !appender.isRunning());
-    boolean wasActive = active;
     active = appenders.size() >= GROUPS_MIN;
-    if (!active && !wasActive) {
+    roundsLeft = active ? ROUNDS_TO_WAKE : roundsLeft - 1;
+    if (roundsLeft < 0) {
+      roundsLeft = 0;
       return;
     }
     List<PacedAppender> senders = new ArrayList<>();

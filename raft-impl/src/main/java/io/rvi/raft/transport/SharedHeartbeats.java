@@ -113,6 +113,12 @@ public final class SharedHeartbeats {
     FencedServer server = receiver;
     List<CompletableFuture<AppendEntriesReplyProto>> replies =
         server == null ? List.of() : server.heartbeats(requests);
+    // One slow group must not withhold the replies of the others.
+    replies.forEach(
+        reply -> {
+          var unused =
+              reply.completeOnTimeout(HeartbeatRpc.DECLINED, intervalMicros, TimeUnit.MICROSECONDS);
+        });
     var unused =
         CompletableFuture.allOf(replies.toArray(CompletableFuture[]::new))
             .thenRun(

@@ -11,6 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.ratis.grpc.server.GrpcServicesImpl;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.util.CodeInjectionForTesting;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -26,10 +29,11 @@ final class SharedHeartbeatsTest {
   @AfterEach
   void stopWatching() {
     CodeInjectionForTesting.remove(ON_APPEND);
+    CodeInjectionForTesting.remove(GrpcServicesImpl.GRPC_SEND_SERVER_REQUEST);
   }
 
   @Test
-  void shouldKeepTheLeadersOfIdleGroups() throws Exception {
+  void shouldKeepTheLeadersOfIdleGroupsButNotOneWhoseAppenderHangs() throws Exception {
     try (ContractCluster cluster =
             EmbeddedClusters.of(new RaftBackend())
                 .create(2, Map.of("request.deadline", "60s", "failureDetection", "2s"));
@@ -55,7 +59,30 @@ final class SharedHeartbeatsTest {
       // then
       assertThat(shared.await(60, TimeUnit.SECONDS)).isTrue();
       assertThat(terms(client)).isEqualTo(terms);
+
+      // but not a leader whose appender hangs
+      hangNextAppender();
+      assertThat(client.open("t", 0).append(new byte[1]).get().epoch()).isGreaterThan(terms.get(0));
     }
+  }
+
+  /** Blocks the next appender that sends an entry, until the end of its term interrupts it. */
+  private static void hangNextAppender() {
+    AtomicBoolean first = new AtomicBoolean(true);
+    CodeInjectionForTesting.put(
+        GrpcServicesImpl.GRPC_SEND_SERVER_REQUEST,
+        (local, remote, arguments) -> {
+          if (arguments[0] instanceof AppendEntriesRequestProto request
+              && request.getEntriesCount() > 0
+              && first.getAndSet(false)) {
+            try {
+              var unused = new CountDownLatch(1).await(90, TimeUnit.SECONDS);
+            } catch (InterruptedException e) {
+              Thread.currentThread().interrupt();
+            }
+          }
+          return true;
+        });
   }
 
   private static boolean isInSharedCall() {
