@@ -181,11 +181,24 @@ record Options(ReportData data) {
    * has no effect while all replicas are in sync.
    */
   private Optional<CitedFigure> latency(Row row, String percentile) {
-    return data.book().measured("latency", loaded(row), "append.response." + percentile);
+    return data.book()
+        .measured("latency", loaded(row), "append.response." + percentile)
+        .or(() -> deployed(row, "append." + percentile));
   }
 
-  private static String loaded(Row row) {
-    boolean wasLoaded = row.load().achievedPerSecond().value() != null;
+  /** Only in a run of nothing else, because one column must not mix conditions. */
+  private Optional<CitedFigure> deployed(Row row, String metric) {
+    return isOnlyDeployed()
+        ? data.book().measured("deployment", row.cell(), metric)
+        : Optional.empty();
+  }
+
+  private boolean isOnlyDeployed() {
+    return data.conditions().value("experiment").equals(Optional.of("deployment"));
+  }
+
+  private String loaded(Row row) {
+    boolean wasLoaded = isOnlyDeployed() || row.load().achievedPerSecond().value() != null;
     return wasLoaded ? row.cell() : row.cell().replaceFirst("(-n\\d+)-m\\d+-", "$1-");
   }
 
@@ -217,6 +230,7 @@ record Options(ReportData data) {
     return data.book()
         .measured("outage", row.cell(), "leader-kill.p50")
         .or(() -> data.book().measured("outage", row.cell(), "leader-kill"))
+        .or(() -> deployed(row, "node-kill.led"))
         .map(one -> time(one, "trial", one.note()))
         .orElse(missing());
   }

@@ -53,7 +53,7 @@ record LatencyAnswers(ReportData data, Outline outline) {
                   + " that could not sustain the offered rate"));
     }
     if (medians.isEmpty()) {
-      outline.unmeasured("Append latency", RUN);
+      outline.unmeasured("Append latency by replica count", RUN);
     } else {
       overview(medians);
       endToEnd();
