@@ -130,7 +130,7 @@ final class DeploymentRunTest {
         run(
             "-P backend="
                 + backend
-                + " -P flush=group -P partitions=3 -P ratePerSecond=30"
+                + " -P flush=group -P partitions=3"
                 + " -P failureDetection=2s -P resumeMax=30s -P linkDelay=10ms");
 
     // Lower bounds that follow from the protocols, whatever the machine's speed.
