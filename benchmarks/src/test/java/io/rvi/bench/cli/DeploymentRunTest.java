@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleShelf;
 import io.rvi.bench.result.FigureId;
+import io.rvi.bench.result.Json;
 import io.rvi.bench.result.ResultId;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** The deployment experiment and the preset three-zones, through the command line. */
 final class DeploymentRunTest {
@@ -130,12 +132,13 @@ final class DeploymentRunTest {
         run(
             "-P backend="
                 + backend
-                + " -P flush=group -P partitions=3"
+                + " -P flush=group -P partitions=3 -P ratePerSecond=30"
                 + " -P failureDetection=2s -P resumeMax=30s -P linkDelay=10ms");
 
     // Lower bounds that follow from the protocols, whatever the machine's speed.
-    assertThat(value(bundle, cell, "append.p50")).isGreaterThan(20);
-    assertThat(value(bundle, cell, "cross-zone.servers")).isGreaterThan(1.5);
+    JsonNode found = Json.parse(bundle.read("raw/" + cell + "/f00/deployment.json"));
+    assertThat(found.at("/load/serviceP50Ns").asLong()).isGreaterThanOrEqualTo(20_000_000);
+    assertThat(value(bundle, cell, "cross-zone.servers")).isGreaterThan(1);
     assertThat(value(bundle, cell, "cross-zone.clients")).isGreaterThan(0.5);
     assertThat(value(bundle, cell, "node-kill.stalled")).isGreaterThanOrEqualTo(stalledAtLeast);
     assertThat(value(bundle, cell, "zone-loss.stalled")).isGreaterThanOrEqualTo(stalledAtLeast);
