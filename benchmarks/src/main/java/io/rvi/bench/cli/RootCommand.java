@@ -18,7 +18,7 @@ import picocli.CommandLine.ScopeType;
     footerHeading = "%nExamples:%n",
     footer = {
       "  rvi doctor                 check this machine",
-      "  rvi run                    compare both backends (about 9 minutes)",
+      "  rvi run                    compare both backends (10 to 15 minutes)",
       "  rvi run -P backend=raft    measure one backend",
       "  rvi predict FILE           model your own deployment",
       "  rvi config                 list all settings",
