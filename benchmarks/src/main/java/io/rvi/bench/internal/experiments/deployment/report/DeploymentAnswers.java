@@ -85,7 +85,8 @@ record DeploymentAnswers(ReportData data, Outline outline) {
                     Sentence.of(
                         "Every node leads some partitions and follows the rest. An in-sync set"
                             + " waits for a dead follower until it is evicted; a majority does"
-                            + " not. The lengths mostly reflect failureDetection.")));
+                            + " not. The lengths mostly reflect failureDetection. With few CPUs, the"
+                            + " survivors' elections and retries can delay the other partitions too.")));
   }
 
   private void pauses() {

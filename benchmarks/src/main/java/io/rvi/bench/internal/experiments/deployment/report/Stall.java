@@ -14,9 +14,9 @@ record Stall(long lengthNs, boolean stalled, boolean ended) {
   static final Stall NONE = new Stall(0, false, true);
 
   /**
-   * The longest stall of one partition in a trial. A stall counts from the failure, or from the
-   * last acknowledgement if that is later, so its length does not depend on when the next append
-   * was due.
+   * The longest stall of one partition in a trial. If the first append after the failure stalls,
+   * the stall counts from the failure, so its length does not depend on when that append was due.
+   * Any later append counts only its own wait, because the partition may have served until then.
    *
    * @param appends those of the partition, in order
    * @param thresholdNs a longer wait is a stall
@@ -36,21 +36,12 @@ record Stall(long lengthNs, boolean stalled, boolean ended) {
           append.isCommitted() ? Math.min(trial.healedNs(), append.endedNs()) : nextAckNs;
       nextAckNs = Math.min(nextAckNs, servedNs);
       long waitNs = servedNs - Math.max(append.intendedNs(), trial.injectedNs());
-      longest =
-          longest.or(
-              waitNs > thresholdNs
-                  ? new Stall(
-                      servedNs - beganNs(due, append, trial), true, servedNs < trial.healedNs())
-                  : new Stall(waitNs, false, true));
+      boolean stalled = waitNs > thresholdNs;
+      boolean isFirst = i == 0 || due.get(i - 1).intendedNs() < trial.injectedNs();
+      long lengthNs = stalled && isFirst ? servedNs - trial.injectedNs() : waitNs;
+      longest = longest.or(new Stall(lengthNs, stalled, !stalled || servedNs < trial.healedNs()));
     }
     return longest;
-  }
-
-  private static long beganNs(List<Line> due, Line waiting, DeploymentFinding.Trial trial) {
-    return due.stream()
-        .filter(one -> one.isCommitted() && one.endedNs() <= waiting.intendedNs())
-        .mapToLong(Line::endedNs)
-        .reduce(trial.injectedNs(), Math::max);
   }
 
   /** The longer of two. */

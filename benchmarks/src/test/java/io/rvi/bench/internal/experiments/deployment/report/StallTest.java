@@ -52,9 +52,9 @@ final class StallTest {
   }
 
   @Test
-  void shouldCountALateStallFromTheLastAcknowledgement() {
+  void shouldCountALateStallFromItsFirstAppend() {
     assertThat(stall(0, due -> due < 2_000 ? due + 5 : Math.max(due + 5, 2_400)))
-        .isEqualTo(new Stall(2_400 - 1_905, true, true));
+        .isEqualTo(new Stall(400, true, true));
   }
 
   @Test
@@ -63,7 +63,13 @@ final class StallTest {
             stall(
                 0,
                 due -> due < 1_000 ? due + 5 : Math.max(due + 5, due % 300 == 0 ? 2_500 : 1_640)))
-        .isEqualTo(new Stall(1_500, true, true));
+        .isEqualTo(new Stall(2_500 - 1_200, true, true));
+  }
+
+  @Test
+  void shouldNotAddUpTheWaitsOfASlowPartition() {
+    assertThat(stall(0, due -> due + (due >= 1_000 && due < 2_000 ? 280 : 5)))
+        .isEqualTo(new Stall(280, true, true));
   }
 
   @Test
