@@ -37,7 +37,7 @@ record OldLeaderClaims(Plan plan, Findings findings) {
    * @param hasOthers whether other things were done to it too
    * @param audit the verdict on all its appends
    */
-  private record Hurt(Replication protocol, int trials, boolean hasOthers, AckAudit audit) {
+  private record Affected(Replication protocol, int trials, boolean hasOthers, AckAudit audit) {
     /** Lost records that nothing but the class of events explains. */
     long lost() {
       return hasOthers ? 0 : audit.lost();
@@ -56,8 +56,8 @@ record OldLeaderClaims(Plan plan, Findings findings) {
         : outages.cells().stream().map(OutagePlan.Scope::cell).toList();
   }
 
-  private List<Hurt> hurtBy(OutageEvent event) {
-    List<Hurt> hurt = new ArrayList<>();
+  private List<Affected> affectedBy(OutageEvent event) {
+    List<Affected> affected = new ArrayList<>();
     for (Cell cell : cells()) {
       for (OutageFinding finding : findings.outages()) {
         List<OutageFinding.Trial> trials = finding.trials();
@@ -68,28 +68,28 @@ record OldLeaderClaims(Plan plan, Findings findings) {
           boolean hasOthers =
               trials.stream()
                   .anyMatch(one -> one.event() != event && one.event() != OutageEvent.NONE);
-          hurt.add(new Hurt(Replication.of(cell), own, hasOthers, audit));
+          affected.add(new Affected(Replication.of(cell), own, hasOthers, audit));
         }
       }
     }
-    return hurt;
+    return affected;
   }
 
   /** Where one lost a record it is refuted, and where that is open it is not confirmed. */
-  private static Status status(List<Hurt> hurt, Status otherwise) {
-    if (hurt.stream().anyMatch(one -> one.lost() > 0)) {
+  private static Status status(List<Affected> affected, Status otherwise) {
+    if (affected.stream().anyMatch(one -> one.lost() > 0)) {
       return Status.REFUTED;
     }
-    return hurt.stream().anyMatch(one -> one.open() > 0) ? Status.INCONCLUSIVE : otherwise;
+    return affected.stream().anyMatch(one -> one.open() > 0) ? Status.INCONCLUSIVE : otherwise;
   }
 
-  private static String words(List<Hurt> hurt) {
-    long open = hurt.stream().mapToLong(Hurt::open).sum();
+  private static String words(List<Affected> affected) {
+    long open = affected.stream().mapToLong(Affected::open).sum();
     return String.format(
             Locale.ROOT,
             "%d of %d acked records lost by it",
-            hurt.stream().mapToLong(Hurt::lost).sum(),
-            hurt.stream().mapToLong(one -> one.audit().atRisk()).sum())
+            affected.stream().mapToLong(Affected::lost).sum(),
+            affected.stream().mapToLong(one -> one.audit().atRisk()).sum())
         + (open == 0
             ? ""
             : ", "
@@ -101,18 +101,18 @@ record OldLeaderClaims(Plan plan, Findings findings) {
   private Claim paused() {
     String id = "C13";
     String claim = "a paused old leader cannot acknowledge after failover";
-    List<Hurt> hurt = hurtBy(OutageEvent.LEADER_PAUSED);
-    if (hurt.isEmpty()) {
+    List<Affected> affected = affectedBy(OutageEvent.LEADER_PAUSED);
+    if (affected.isEmpty()) {
       return Verdicts.notRun(id, claim, "no trial of " + OutageEvent.LEADER_PAUSED.label());
     }
-    int trials = hurt.stream().mapToInt(Hurt::trials).sum();
+    int trials = affected.stream().mapToInt(Affected::trials).sum();
     return new Claim(
         id,
         claim,
-        status(hurt, Status.INCONCLUSIVE),
+        status(affected, Status.INCONCLUSIVE),
         "a client that goes on writing to the old leader gets no acknowledgement of a record that"
             + " is not in the final log",
-        words(hurt)
+        words(affected)
             + "; but in these "
             + Tally.trials(trials)
             + " clients had gone to the new leader before the old one went on: nobody wrote to it,"
@@ -124,22 +124,22 @@ record OldLeaderClaims(Plan plan, Findings findings) {
   private Claim cutOff() {
     String id = "C14";
     String claim = "an isolated leader never acknowledges what is not replicated";
-    List<Hurt> hurt = hurtBy(OutageEvent.LEADER_CUT_OFF);
-    if (hurt.isEmpty()) {
+    List<Affected> affected = affectedBy(OutageEvent.LEADER_CUT_OFF);
+    if (affected.isEmpty()) {
       return Verdicts.notRun(id, claim, "no trial of " + OutageEvent.LEADER_CUT_OFF.label());
     }
     Tally tally = new Tally(Replication.values());
-    hurt.stream()
+    affected.stream()
         .filter(one -> one.open() == 0)
         .forEach(one -> tally.add(one.protocol(), one.trials(), one.lost() > 0 ? 1 : 0));
-    Status status = status(hurt, tally.status());
+    Status status = status(affected, tally.status());
     return new Claim(
         id,
         claim,
         status,
         "clients still reach the leader that is cut off from all servers, and no acked record is"
             + " missing from the final log",
-        words(hurt) + (status == Status.REFUTED ? "" : "; " + tally.words()),
+        words(affected) + (status == Status.REFUTED ? "" : "; " + tally.words()),
         tally.trials(),
         DATA);
   }
