@@ -19,6 +19,7 @@
     <module>common-api</module>
     <module>isr-impl</module>
     <module>raft-impl</module>
+    <module>reference-impl</module>
     <module>benchmarks</module>
   </modules>
 
@@ -87,6 +88,7 @@
       <dependency><groupId>io.rvi</groupId><artifactId>common-api</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.rvi</groupId><artifactId>isr-impl</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.rvi</groupId><artifactId>raft-impl</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.rvi</groupId><artifactId>reference-core</artifactId><version>${project.version}</version></dependency>
 
       <dependency><groupId>org.apache.curator</groupId><artifactId>curator-framework</artifactId><version>${curator.version}</version></dependency>
       <dependency><groupId>org.apache.curator</groupId><artifactId>curator-client</artifactId><version>${curator.version}</version></dependency>

@@ -13,6 +13,7 @@
     <dependency><groupId>io.rvi</groupId><artifactId>common-api</artifactId></dependency>
     <dependency><groupId>io.rvi</groupId><artifactId>isr-impl</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>io.rvi</groupId><artifactId>raft-impl</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>io.rvi</groupId><artifactId>reference-core</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-buffer</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-common</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-transport</artifactId></dependency>
@@ -163,8 +164,24 @@
     </plugins>
   </build>
 
-  <!-- The parent's test profiles need no archive. -->
   <profiles>
+    <profile>
+      <!-- Only orders the build: tests and the archive use these modules' jars, never as a class path.
+           The launcher skips them, so that the default run fetches neither Kafka nor jetcd. -->
+      <id>reference</id>
+      <activation><property><name>!reference.skip</name></property></activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.rvi</groupId><artifactId>reference-kafka</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
+          <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
+        <dependency>
+          <groupId>io.rvi</groupId><artifactId>reference-etcd</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
+          <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
+      </dependencies>
+    </profile>
+    <!-- The parent's test profiles need no archive. -->
     <profile><id>slow</id><properties><archive.phase>none</archive.phase></properties></profile>
     <profile><id>clusters</id><properties><archive.phase>none</archive.phase></properties></profile>
     <profile><id>nightly</id><properties><archive.phase>none</archive.phase></properties></profile>

@@ -13,6 +13,8 @@
   <fileSets>
     <fileSet><directory>src/main/resources/examples</directory><outputDirectory>examples</outputDirectory></fileSet>
     <fileSet><directory>../docs</directory><outputDirectory>docs</outputDirectory></fileSet>
+    <fileSet><directory>../reference-impl/kafka/target/backend</directory><outputDirectory>lib/kafka</outputDirectory></fileSet>
+    <fileSet><directory>../reference-impl/etcd/target/backend</directory><outputDirectory>lib/etcd</outputDirectory></fileSet>
   </fileSets>
   <dependencySets>
     <!-- To compile another backend against. -->

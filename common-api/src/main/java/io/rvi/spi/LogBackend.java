@@ -31,6 +31,11 @@ public interface LogBackend {
     return Map.of();
   }
 
+  /** The features that it lacks, each with the reason. Plans skip what needs them. */
+  default Map<Feature, String> missingFeatures() {
+    return Map.of();
+  }
+
   /** What a user should know before loading this many partitions. Plans print it. */
   default Optional<String> partitionsWarning(int partitions) {
     return Optional.empty();

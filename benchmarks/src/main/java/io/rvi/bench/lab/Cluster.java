@@ -12,6 +12,8 @@ import io.rvi.spi.NodeStatus;
 import io.rvi.spi.Service;
 import io.rvi.spi.Settings;
 import io.rvi.spi.StartException;
+import io.rvi.spi.server.ServerBackend;
+import io.rvi.spi.server.ServerId;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +22,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +54,8 @@ public final class Cluster implements AutoCloseable {
   private final Map<NodeId, Endpoint> endpoints = new ConcurrentSkipListMap<>();
   private volatile @Nullable ZooKeeperEnsemble zooKeeper;
 
+  private final @Nullable ExternalServers external;
+  private final List<Slot> coordinators = new CopyOnWriteArrayList<>();
   private boolean closed;
 
   Cluster(
@@ -79,10 +84,18 @@ public final class Cluster implements AutoCloseable {
         spec.topology() == Topology.EMBEDDED
             ? new EmbeddedLauncher()
             : new ProcessLauncher(directory, spec.jvm(), classArchive, wires::entering);
+    this.external =
+        backend instanceof ServerBackend servers
+            ? new ExternalServers(servers, spec, settings, name, directory, wires)
+            : null;
   }
 
   void startAll() throws StartException {
     wires.requirePossible();
+    if (external != null) {
+      startExternal(external);
+      return;
+    }
     Links links = wires.links();
     Addresses addresses = wires.addresses();
     if (backend.services().contains(Service.ZOOKEEPER)) {
@@ -108,6 +121,23 @@ public final class Cluster implements AutoCloseable {
               () -> launcher.node(backend, node),
               up -> wires.changed(Party.node(id), up)));
     }
+    Starting.all(List.copyOf(nodes.values()));
+  }
+
+  private void startExternal(ExternalServers servers) throws StartException {
+    for (ServerId id : servers.servers(ServerId.Role.COORDINATOR)) {
+      Path dataDir = directory.resolve(id.toString());
+      directories.create(dataDir);
+      coordinators.add(servers.slot(id, dataDir, launcher));
+    }
+    for (ServerId server : servers.servers(ServerId.Role.NODE)) {
+      NodeId id = new NodeId(server.number());
+      directories.create(id);
+      endpoints.put(id, servers.listen(server, ServerBackend.CLIENT_PORT));
+      nodes.put(id, servers.slot(server, directories.dataDir(id), launcher));
+    }
+    // Nodes give up on coordinators that stay away, so those come first.
+    Starting.all(coordinators);
     Starting.all(List.copyOf(nodes.values()));
   }
 
@@ -184,14 +214,14 @@ public final class Cluster implements AutoCloseable {
     return clients.observer(
         () -> {
           Settings own = settings.with(CommonSettings.REQUEST_DEADLINE, Timings.OBSERVER_WAIT);
-          return backend.connect(new ClientSpec(name, "observer", endpoints, own));
+          Map<NodeId, Endpoint> view = external == null ? endpoints : external.observerView();
+          return backend.connect(new ClientSpec(name, "observer", view, own));
         });
   }
 
   /**
    * A topic as the cluster reports it now, past all links.
    *
-   * @param topic the topic
    * @return empty when the cluster did not say within seconds
    */
   public Optional<TopicDescription> describe(String topic) {
@@ -205,8 +235,6 @@ public final class Cluster implements AutoCloseable {
   /**
    * The leader of a partition as the cluster reports it now.
    *
-   * @param topic the topic
-   * @param partition 0 or more
    * @return empty when there is none, or none was found within seconds
    */
   public Optional<NodeId> leader(String topic, int partition) {
@@ -217,11 +245,7 @@ public final class Cluster implements AutoCloseable {
         .flatMap(TopicDescription.Partition::leader);
   }
 
-  /**
-   * How a node is; a node that does not answer within seconds is reported as failed.
-   *
-   * @param node which
-   */
+  /** How a node is; a node that does not answer within seconds is reported as failed. */
   public NodeStatus status(NodeId node) {
     return slot(node).status();
   }
@@ -229,27 +253,18 @@ public final class Cluster implements AutoCloseable {
   /**
    * Starts a node that is down, on the data it left.
    *
-   * @param node which
    * @throws StartException naming what is at fault; the node stays down
    */
   public void start(NodeId node) throws StartException {
     slot(node).start();
   }
 
-  /**
-   * Stops a node abruptly: SIGKILL where it has a process, else the backend's {@code halt}.
-   *
-   * @param node which
-   */
+  /** Stops a node abruptly: SIGKILL where it has a process, else the backend's {@code halt}. */
   public void kill(NodeId node) {
     slot(node).kill();
   }
 
-  /**
-   * Stops a node in order and waits for it.
-   *
-   * @param node which
-   */
+  /** Stops a node in order and waits for it. */
   public void stop(NodeId node) {
     slot(node).stop();
   }
@@ -257,37 +272,24 @@ public final class Cluster implements AutoCloseable {
   /**
    * Freezes a node (SIGSTOP): its sockets stay open, and nothing answers.
    *
-   * @param node which
    * @throws LabException in topology {@link Topology#EMBEDDED}
    */
   public void pause(NodeId node) {
     slot(node).pause();
   }
 
-  /**
-   * Thaws a node (SIGCONT).
-   *
-   * @param node which
-   */
+  /** Thaws a node (SIGCONT). */
   public void resume(NodeId node) {
     slot(node).resume();
   }
 
-  /**
-   * Whether the process of a node is frozen, as the kernel tells.
-   *
-   * @param node which
-   */
+  /** Whether the process of a node is frozen, as the kernel tells. */
   public boolean isPaused(NodeId node) {
     OptionalLong pid = slot(node).pid();
     return pid.isPresent() && Posix.isStopped(pid.getAsLong());
   }
 
-  /**
-   * A node's data directory. Its files are the node's own while it runs.
-   *
-   * @param node which
-   */
+  /** A node's data directory. Its files are the node's own while it runs. */
   public Path dataDir(NodeId node) {
     slot(node);
     return directories.dataDir(node);
@@ -296,8 +298,6 @@ public final class Cluster implements AutoCloseable {
   /**
    * What a node's process printed so far, over all its lives. In topology {@link Topology#EMBEDDED}
    * there is no such file.
-   *
-   * @param node which
    */
   public Path logFile(NodeId node) {
     slot(node);
@@ -311,21 +311,13 @@ public final class Cluster implements AutoCloseable {
     return spec.topology() == Topology.EMBEDDED ? List.of() : ProcessLauncher.flags(spec.jvm());
   }
 
-  /**
-   * Where a node listens, past all links.
-   *
-   * @param node which
-   */
+  /** Where a node listens, past all links. */
   Endpoint listenEndpoint(NodeId node) {
     slot(node);
     return Objects.requireNonNull(endpoints.get(node));
   }
 
-  /**
-   * The process of a node that runs in one of its own.
-   *
-   * @param node which
-   */
+  /** The process of a node that runs in one of its own. */
   public OptionalLong pid(NodeId node) {
     return slot(node).pid();
   }
@@ -340,14 +332,15 @@ public final class Cluster implements AutoCloseable {
     return wires.connections();
   }
 
-  /**
-   * The volume of a node, when the cluster lies on {@link Volumes#LOOP_MOUNTS}.
-   *
-   * @param node which
-   */
+  /** The volume of a node, when the cluster lies on {@link Volumes#LOOP_MOUNTS}. */
   public Optional<LoopVolume> volume(NodeId node) {
     slot(node);
     return directories.volume(node);
+  }
+
+  /** The files and command lines generated for a {@link ServerBackend}, by server and name. */
+  public Map<String, String> configuration() {
+    return external == null ? Map.of() : external.configuration();
   }
 
   /** The ZooKeeper servers, when the backend needs them. */
@@ -355,11 +348,7 @@ public final class Cluster implements AutoCloseable {
     return Optional.ofNullable(zooKeeper);
   }
 
-  /**
-   * The place of a node.
-   *
-   * @param node which
-   */
+  /** The place of a node. */
   Slot slot(NodeId node) {
     Slot slot = nodes.get(node);
     if (slot == null) {
@@ -385,6 +374,7 @@ public final class Cluster implements AutoCloseable {
     closing.attempt(clients::close);
     closing.attempt(launcher::close);
     nodes.values().forEach(node -> closing.attempt(node::discard));
+    coordinators.forEach(server -> closing.attempt(server::discard));
     ZooKeeperEnsemble ensemble = zooKeeper;
     if (ensemble != null) {
       closing.attempt(ensemble::discard);

@@ -5,6 +5,7 @@ import java.lang.management.CompilationMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /** Follows JIT compilation in a cluster's nodes and in this JVM, which runs its clients. */
 public final class CompilationWatch {
@@ -25,9 +26,9 @@ public final class CompilationWatch {
   public long nextMs() {
     long most = advance("client", ownTotalMs());
     for (NodeId node : cluster.nodes()) {
-      if (cluster.slot(node).running() instanceof ProcessServer process) {
-        long totalMs = Long.parseLong(process.request(ServerLine.COMPILATION));
-        most = Math.max(most, advance(node.toString(), totalMs));
+      Optional<String> totalMs = cluster.slot(node).running().askJvm(ServerLine.COMPILATION);
+      if (totalMs.isPresent()) {
+        most = Math.max(most, advance(node.toString(), Long.parseLong(totalMs.get())));
       }
     }
     return most;

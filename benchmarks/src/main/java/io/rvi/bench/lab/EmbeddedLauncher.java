@@ -5,6 +5,9 @@ import io.rvi.spi.LogNode;
 import io.rvi.spi.NodeSpec;
 import io.rvi.spi.NodeStatus;
 import io.rvi.spi.StartException;
+import io.rvi.spi.server.ServerId;
+import io.rvi.spi.server.ServerLaunch;
+import java.nio.file.Path;
 import java.util.OptionalLong;
 
 /** Starts servers inside this JVM. */
@@ -17,6 +20,14 @@ final class EmbeddedLauncher implements Launcher {
   @Override
   public Server zooKeeper(ZooKeeperSpec spec) throws StartException {
     return new EmbeddedService(ZooKeeperHost.start(spec));
+  }
+
+  @Override
+  public Server external(ServerId id, ServerLaunch launch, Path dataDir) throws StartException {
+    throw new StartException(
+        StartException.Kind.CONFIGURATION,
+        "this backend runs only as separate processes; set topology=processes",
+        null);
   }
 
   /** Nothing runs beyond the servers themselves. */

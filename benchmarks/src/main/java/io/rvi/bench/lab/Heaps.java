@@ -15,9 +15,8 @@ public final class Heaps {
    */
   public static void collect(Cluster cluster) {
     for (NodeId node : cluster.nodes()) {
-      if (cluster.pid(node).isPresent()
-          && cluster.slot(node).running() instanceof ProcessServer process) {
-        String unused = process.request(ServerLine.COLLECT);
+      if (cluster.pid(node).isPresent()) {
+        var unused = cluster.slot(node).running().askJvm(ServerLine.COLLECT);
       }
     }
   }

@@ -5,6 +5,7 @@ import io.rvi.spi.LogBackend;
 import io.rvi.spi.SettingException;
 import io.rvi.spi.Settings;
 import io.rvi.spi.StartException;
+import io.rvi.spi.server.ServerBackend;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -132,6 +133,9 @@ public final class Lab implements AutoCloseable {
   public Cluster start(ClusterSpec spec) throws StartException {
     LogBackend backend = backend(spec.backend());
     Settings settings = Settings.resolve(backend.settings(), spec.settings());
+    if (backend instanceof ServerBackend servers) {
+      var unused = servers.install(settings);
+    }
     Cluster cluster;
     synchronized (this) {
       if (closed) {

@@ -3,6 +3,9 @@ package io.rvi.bench.lab;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.NodeSpec;
 import io.rvi.spi.StartException;
+import io.rvi.spi.server.ServerId;
+import io.rvi.spi.server.ServerLaunch;
+import java.nio.file.Path;
 
 /** Starts servers: the one difference between the topologies. */
 interface Launcher extends AutoCloseable {
@@ -23,6 +26,13 @@ interface Launcher extends AutoCloseable {
    * @throws StartException naming what is at fault; nothing is left running
    */
   Server zooKeeper(ZooKeeperSpec spec) throws StartException;
+
+  /**
+   * Starts a process of another program and returns when its port is open.
+   *
+   * @throws StartException naming what is at fault; nothing is left running
+   */
+  Server external(ServerId id, ServerLaunch launch, Path dataDir) throws StartException;
 
   /** Kills all that still runs or is about to; every later start is refused. */
   @Override

@@ -8,12 +8,12 @@ import io.rvi.bench.lab.link.LinkState;
 import io.rvi.bench.lab.link.Network;
 import io.rvi.spi.Endpoint;
 import io.rvi.spi.StartException;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The links of a cluster wired {@link Wiring#PROXIED}, by who dials whom.
@@ -23,13 +23,34 @@ import java.util.TreeSet;
  * the one dials, and the backward direction of the link that the other dials.
  */
 public final class Links implements Connections, AutoCloseable {
+  /** Stands for every client after {@link #shareClientLinks}. */
+  static final Party ALL_CLIENTS = Party.client("clients");
+
   private final Network network;
   private final PortPool ports;
-  private final Map<Pair, Link> links = new LinkedHashMap<>();
+  private final Map<Route, Link> links = new LinkedHashMap<>();
+  private boolean clientsShare;
 
   Links(long seed, PortPool ports) {
     this.network = new Network(seed);
     this.ports = ports;
+  }
+
+  /** Gives all clients the same links, for nodes that announce one address to all of them. */
+  synchronized void shareClientLinks() {
+    clientsShare = true;
+  }
+
+  private Party owner(Party dialer) {
+    return clientsShare && dialer.kind() == Party.Kind.CLIENT ? ALL_CLIENTS : dialer;
+  }
+
+  private Stream<Link> dialed(Party dialer, Party target) {
+    Party owner = owner(dialer);
+    return links.entrySet().stream()
+        .filter(link -> link.getKey().dialer().equals(owner))
+        .filter(link -> link.getKey().target().equals(target))
+        .map(Map.Entry::getValue);
   }
 
   /**
@@ -40,10 +61,11 @@ public final class Links implements Connections, AutoCloseable {
    * @param real where the target listens
    */
   synchronized Endpoint route(Party dialer, Party target, Endpoint real) throws StartException {
-    Link link = links.get(new Pair(dialer, target));
+    Route route = new Route(owner(dialer), target, real);
+    Link link = links.get(route);
     if (link == null) {
-      link = network.link(dialer + " -> " + target, ports.take(), real);
-      links.put(new Pair(dialer, target), link);
+      link = network.link(route.dialer() + " -> " + target, ports.take(), real);
+      links.put(route, link);
     }
     return link.listen();
   }
@@ -84,7 +106,7 @@ public final class Links implements Connections, AutoCloseable {
    * @return empty when it never does
    */
   public synchronized Optional<Link> link(Party dialer, Party target) {
-    return Optional.ofNullable(links.get(new Pair(dialer, target)));
+    return dialed(dialer, target).findFirst();
   }
 
   @Override
@@ -155,16 +177,10 @@ public final class Links implements Connections, AutoCloseable {
   }
 
   private List<LaneOf> lanes(Party from, Party to) {
-    List<LaneOf> lanes = new ArrayList<>();
-    Link dialed = links.get(new Pair(from, to));
-    if (dialed != null) {
-      lanes.add(new LaneOf(dialed, Direction.FORWARD));
-    }
-    Link answered = links.get(new Pair(to, from));
-    if (answered != null) {
-      lanes.add(new LaneOf(answered, Direction.BACKWARD));
-    }
-    return lanes;
+    return Stream.concat(
+            dialed(from, to).map(link -> new LaneOf(link, Direction.FORWARD)),
+            dialed(to, from).map(link -> new LaneOf(link, Direction.BACKWARD)))
+        .toList();
   }
 
   @Override
@@ -172,8 +188,8 @@ public final class Links implements Connections, AutoCloseable {
     network.close();
   }
 
-  /** Who dials whom. */
-  private record Pair(Party dialer, Party target) {}
+  /** Who dials which port of whom. */
+  private record Route(Party dialer, Party target, Endpoint port) {}
 
   /** One direction of a link. */
   private record LaneOf(Link link, Direction direction) {}

@@ -147,7 +147,7 @@ public final class Namespaces implements Connections, AutoCloseable {
     String digits = party.name().replaceAll("\\D", "");
     return switch (party.kind()) {
       case NODE -> NODE_HOST + Integer.parseInt(digits);
-      case ZOOKEEPER -> ZOOKEEPER_HOST + Integer.parseInt(digits);
+      case ZOOKEEPER, COORDINATOR -> ZOOKEEPER_HOST + Integer.parseInt(digits);
       case CLIENT -> throw new IllegalArgumentException("clients have no namespace: " + party);
     };
   }

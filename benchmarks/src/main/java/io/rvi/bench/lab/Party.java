@@ -16,7 +16,9 @@ public record Party(Kind kind, String name) implements Comparable<Party> {
     /** A ZooKeeper server. */
     ZOOKEEPER,
     /** A client. */
-    CLIENT
+    CLIENT,
+    /** A server of the backend that holds only metadata, such as a Kafka controller. */
+    COORDINATOR
   }
 
   /**

@@ -4,19 +4,28 @@ import io.rvi.bench.internal.host.ChildJvm;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.NodeSpec;
 import io.rvi.spi.StartException;
+import io.rvi.spi.server.Program;
+import io.rvi.spi.server.ServerId;
+import io.rvi.spi.server.ServerLaunch;
+import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Starts each server as a JVM of its own, on the class path of this one.
+ * Starts each server as a process. Our own servers run on the class path of this JVM.
  *
  * <p>Its directory holds, per server, the spec ({@code n1.json}), everything the process printed
  * ({@code n1.log}, over all its lives), the log of the collector ({@code n1.gc.log}, of the last)
@@ -26,6 +35,9 @@ final class ProcessLauncher implements Launcher {
   /** ZooKeeper holds a few kilobytes of state here. */
   private static final JvmSpec ZOOKEEPER_JVM =
       new JvmSpec(96, List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+
+  /** Coordinators are off the path of an append, so their JIT should not compete with it. */
+  private static final JvmSpec COORDINATOR_JVM = new JvmSpec(256, ZOOKEEPER_JVM.flags());
 
   /** The end of the name of a file that records a living process. */
   static final String PID_SUFFIX = ".pid";
@@ -85,19 +97,91 @@ final class ProcessLauncher implements Launcher {
     return flags;
   }
 
+  @Override
+  public Server external(ServerId id, ServerLaunch launch, Path dataDir) throws StartException {
+    String name = id.toString();
+    JvmSpec flags = id.role() == ServerId.Role.NODE ? jvm : COORDINATOR_JVM;
+    if (launch.format().isPresent() && isEmpty(dataDir)) {
+      ProcessBuilder format = builder(name, COORDINATOR_JVM, launch.format().get());
+      var unused = launch(name, format, launch.files(), ProcessServer::awaitSuccess);
+    }
+    ProcessBuilder server = builder(name, flags, launch.server());
+    return new ExternalServer(
+        launch(name, server, launch.files(), process -> process.awaitOpen(launch.ready())),
+        launch.server() instanceof Program.Jvm);
+  }
+
+  private static boolean isEmpty(Path dataDir) throws StartException {
+    try (Stream<Path> files = Files.list(dataDir)) {
+      return files.findAny().isEmpty();
+    } catch (IOException e) {
+      throw new StartException(StartException.Kind.MACHINE, "cannot list " + dataDir, e);
+    }
+  }
+
+  private ProcessBuilder builder(String name, JvmSpec flags, Program program)
+      throws StartException {
+    if (program instanceof Program.Native other) {
+      ProcessBuilder builder = new ProcessBuilder(other.executable().toString());
+      builder.command().addAll(other.arguments());
+      return builder.redirectOutput(ProcessBuilder.Redirect.appendTo(log(name).toFile()));
+    }
+    Program.Jvm java = (Program.Jvm) program;
+    List<String> line = options(name, flags);
+    java.properties().forEach((key, value) -> line.add("-D" + key + "=" + value));
+    line.add("-cp");
+    line.add(
+        Stream.concat(java.classPath().stream(), Stream.of(probeClassPath()))
+            .map(Path::toString)
+            .collect(Collectors.joining(File.pathSeparator)));
+    line.add(JvmProbe.class.getName());
+    line.add(java.mainClass());
+    line.addAll(java.arguments());
+    return ChildJvm.builder(line);
+  }
+
+  /** A directory that holds only {@link JvmProbe}. */
+  private synchronized Path probeClassPath() throws StartException {
+    refuseWhenClosed("the JVM probe");
+    String resource = JvmProbe.class.getName().replace('.', '/') + ".class";
+    Path root = directory.resolve("probe");
+    Path file = root.resolve(resource);
+    try (InputStream bytes = JvmProbe.class.getResourceAsStream("/" + resource)) {
+      if (!Files.exists(file)) {
+        Files.createDirectories(Objects.requireNonNull(file.getParent()));
+        Files.copy(Objects.requireNonNull(bytes), file);
+      }
+      return root;
+    } catch (IOException e) {
+      throw new StartException(StartException.Kind.MACHINE, "cannot write " + file + ": " + e, e);
+    }
+  }
+
   private Server launch(String name, JvmSpec flags, String command, String spec)
+      throws StartException {
+    Path file = directory.resolve(name + ".json");
+    List<String> line = options(name, flags);
+    if (classArchive != null) {
+      line.add("-XX:SharedArchiveFile=" + classArchive);
+    }
+    line.add("-Dlogback.configurationFile=io/rvi/bench/lab/server-logback.xml");
+    line.add("-cp");
+    line.add(ManagementFactory.getRuntimeMXBean().getClassPath());
+    line.addAll(List.of(ServerProcess.class.getName(), command, file.toString()));
+    return launch(name, ChildJvm.builder(line), Map.of(file, spec), ProcessServer::awaitReady);
+  }
+
+  private ProcessServer launch(
+      String name, ProcessBuilder builder, Map<Path, String> files, Readiness readiness)
       throws StartException {
     ProcessServer server;
     synchronized (this) {
-      if (closed) {
-        throw new StartException(
-            StartException.Kind.SERVICE, name + ": the cluster is being closed", null);
-      }
-      server = spawn(name, arguments(name, flags, command), spec);
+      refuseWhenClosed(name);
+      server = spawn(name, builder, files);
       living.add(server);
     }
     try {
-      server.awaitReady();
+      readiness.await(server);
       return server;
     } catch (StartException | RuntimeException e) {
       server.kill();
@@ -105,19 +189,35 @@ final class ProcessLauncher implements Launcher {
     }
   }
 
-  private ProcessServer spawn(String name, List<String> arguments, String spec)
+  private void refuseWhenClosed(String name) throws StartException {
+    if (closed) {
+      throw new StartException(
+          StartException.Kind.SERVICE, name + ": the cluster is being closed", null);
+    }
+  }
+
+  private Path log(String name) {
+    return directory.resolve(name + ".log");
+  }
+
+  private ProcessServer spawn(String name, ProcessBuilder builder, Map<Path, String> files)
       throws StartException {
-    Path log = directory.resolve(name + ".log");
     try {
       // Also where this cluster has no directory yet: ZooKeeper is the first to come.
       Files.createDirectories(directory.resolve("tmp"));
-      Files.writeString(directory.resolve(name + ".json"), spec);
-      ProcessBuilder builder = ChildJvm.builder(arguments);
+      for (Map.Entry<Path, String> file : files.entrySet()) {
+        Files.createDirectories(Objects.requireNonNull(file.getKey().getParent()));
+        Files.writeString(file.getKey(), file.getValue());
+      }
       builder.command().addAll(0, entering.apply(name));
       Process process =
-          builder.redirectError(ProcessBuilder.Redirect.appendTo(log.toFile())).start();
+          builder.redirectError(ProcessBuilder.Redirect.appendTo(log(name).toFile())).start();
+      // Our own servers stop in order when their input ends.
+      if (!builder.command().contains(ServerProcess.class.getName())) {
+        Watchdog.guard(process);
+      }
       return new ProcessServer(
-          name, process, log, directory.resolve(name + PID_SUFFIX), this::forget);
+          name, process, log(name), directory.resolve(name + PID_SUFFIX), this::forget);
     } catch (IOException e) {
       throw new StartException(
           StartException.Kind.MACHINE,
@@ -126,11 +226,8 @@ final class ProcessLauncher implements Launcher {
     }
   }
 
-  private List<String> arguments(String name, JvmSpec flags, String command) {
+  private List<String> options(String name, JvmSpec flags) {
     List<String> line = new ArrayList<>(flags(flags));
-    if (classArchive != null) {
-      line.add("-XX:SharedArchiveFile=" + classArchive);
-    }
     // The statistics file would stay in the host's temporary directory after a kill, and is mapped
     // memory whose writes can stall the JVM on a busy disk.
     line.add("-XX:-UsePerfData");
@@ -143,12 +240,6 @@ final class ProcessLauncher implements Launcher {
         "-Xlog:gc*,safepoint:file=\"" + directory.resolve(name + GC_LOG_SUFFIX) + "\":uptime,tags");
     // Native libraries are unpacked there; so they go when the cluster goes.
     line.add("-Djava.io.tmpdir=" + directory.resolve("tmp"));
-    line.add("-Dlogback.configurationFile=io/rvi/bench/lab/server-logback.xml");
-    line.add("-cp");
-    line.add(ManagementFactory.getRuntimeMXBean().getClassPath());
-    line.add(ServerProcess.class.getName());
-    line.add(command);
-    line.add(directory.resolve(name + ".json").toString());
     return line;
   }
 
@@ -167,5 +258,10 @@ final class ProcessLauncher implements Launcher {
     servers.forEach(server -> closing.attempt(server::signalKill));
     servers.forEach(server -> closing.attempt(server::kill));
     closing.finish("processes in " + directory);
+  }
+
+  /** Waits until a new process has done what it was started for. */
+  private interface Readiness {
+    void await(ProcessServer server) throws StartException;
   }
 }

@@ -1,16 +1,20 @@
 package io.rvi.bench.lab;
 
+import io.rvi.spi.Endpoint;
 import io.rvi.spi.NodeStatus;
 import io.rvi.spi.StartException;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.OutputStream;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
@@ -81,16 +85,50 @@ final class ProcessServer implements Server {
   void awaitReady() throws StartException {
     ServerLine line = nextLine(Timings.READY_WAIT);
     if (line == null) {
-      String why =
-          process.isAlive()
-              ? "was not ready after " + Timings.READY_WAIT.toSeconds() + " s"
-              : "ended with exit code " + process.exitValue() + " before it was ready";
-      throw new StartException(
-          StartException.Kind.MACHINE, "process of " + name + " " + why + lastWords(), null);
+      throw notReady();
     }
     if (!line.event().equals(ServerLine.READY)) {
       throw line.toException(name);
     }
+  }
+
+  /** Waits until a server that prints no ready line accepts connections. */
+  void awaitOpen(Endpoint port) throws StartException {
+    long deadline = System.nanoTime() + Timings.READY_WAIT.toNanos();
+    while (!accepts(port)) {
+      if (ended(Duration.ofMillis(POLL_MS))
+          || deadline - System.nanoTime() < 0
+          || Thread.currentThread().isInterrupted()) {
+        throw notReady();
+      }
+    }
+  }
+
+  private static boolean accepts(Endpoint port) {
+    try (Socket socket = new Socket()) {
+      InetSocketAddress address = new InetSocketAddress(port.host(), port.port());
+      socket.connect(address, (int) Timings.STATUS_WAIT.toMillis());
+      return true;
+    } catch (IOException notYet) {
+      return false;
+    }
+  }
+
+  /** Waits until a one-time command has succeeded. */
+  void awaitSuccess() throws StartException {
+    if (!ended(Timings.READY_WAIT) || process.exitValue() != 0) {
+      throw notReady();
+    }
+    finish();
+  }
+
+  private StartException notReady() {
+    String why =
+        process.isAlive()
+            ? "was not ready after " + Timings.READY_WAIT.toSeconds() + " s"
+            : "ended with exit code " + process.exitValue() + " before it was ready";
+    return new StartException(
+        StartException.Kind.MACHINE, "process of " + name + " " + why + lastWords(), null);
   }
 
   private @Nullable ServerLine nextLine(Duration wait) {
@@ -150,18 +188,14 @@ final class ProcessServer implements Server {
         : line.toStatus();
   }
 
-  /**
-   * Sends a request to the server's JVM and returns the text of its response.
-   *
-   * @throws LabException when there is none
-   */
-  synchronized String request(String request) {
+  @Override
+  public synchronized Optional<String> askJvm(String request) {
     try {
       ServerLine line = ask(request, Timings.READY_WAIT);
       if (line == null) {
         throw new LabException("process of " + name + " does not respond" + lastWords());
       }
-      return line.text();
+      return Optional.of(line.text());
     } catch (IOException e) {
       throw new LabException("process of " + name + " has ended" + lastWords(), e);
     }
@@ -187,6 +221,16 @@ final class ProcessServer implements Server {
     } catch (IOException alreadyGone) {
       // Its end of the pipe is closed, so it is ending; the wait below sees it.
     }
+    awaitStop();
+  }
+
+  /** As {@link #stop}, by SIGTERM. */
+  void terminate() {
+    process.toHandle().destroy();
+    awaitStop();
+  }
+
+  private void awaitStop() {
     if (!ended(Timings.STOP_WAIT)) {
       kill();
       throw new LabException(

@@ -6,6 +6,7 @@ import io.rvi.api.NodeId;
 import io.rvi.api.ReplicatedLog;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.StartException;
+import io.rvi.spi.server.ServerBackend;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -42,7 +43,9 @@ final class Rehearsal {
     refuse(Path.of(arguments[0]));
     try (Lab lab = Lab.open(Path.of(arguments[0]))) {
       for (LogBackend backend : Lab.backends()) {
-        attempt(lab, backend.name());
+        if (!(backend instanceof ServerBackend)) {
+          attempt(lab, backend.name());
+        }
       }
     }
     // Also when a library's thread would keep the JVM alive.

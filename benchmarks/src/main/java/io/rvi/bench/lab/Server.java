@@ -1,6 +1,7 @@
 package io.rvi.bench.lab;
 
 import io.rvi.spi.NodeStatus;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
@@ -32,4 +33,14 @@ interface Server {
 
   /** Its process, where it has one of its own. */
   OptionalLong pid();
+
+  /**
+   * Sends a {@link ServerLine} request to its JVM and returns the text of the response.
+   *
+   * @return empty if it has no JVM of its own
+   * @throws LabException when the JVM does not respond
+   */
+  default Optional<String> askJvm(String request) {
+    return Optional.empty();
+  }
 }

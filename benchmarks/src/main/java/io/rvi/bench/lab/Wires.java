@@ -78,16 +78,16 @@ final class Wires implements AutoCloseable {
    * @param endpoints where nodes listen
    */
   Map<NodeId, Endpoint> view(Party dialer, Map<NodeId, Endpoint> endpoints) throws StartException {
-    if (links == null) {
-      return endpoints;
-    }
     Map<NodeId, Endpoint> view = new TreeMap<>();
     for (Map.Entry<NodeId, Endpoint> entry : endpoints.entrySet()) {
-      Party target = Party.node(entry.getKey());
-      Endpoint real = entry.getValue();
-      view.put(entry.getKey(), target.equals(dialer) ? real : links.route(dialer, target, real));
+      view.put(entry.getKey(), route(dialer, Party.node(entry.getKey()), entry.getValue()));
     }
     return view;
+  }
+
+  /** Where a dialer reaches the port at which a target listens. */
+  Endpoint route(Party dialer, Party target, Endpoint real) throws StartException {
+    return links == null || target.equals(dialer) ? real : links.route(dialer, target, real);
   }
 
   /**

@@ -73,7 +73,10 @@ final class LoadWatch {
           .ifPresent(
               pid -> {
                 pids.put(node.toString(), pid);
-                pauseLogs.put(node, "");
+                // A server that is no JVM has none.
+                if (Files.exists(PauseLog.of(cluster, node))) {
+                  pauseLogs.put(node, "");
+                }
               });
     }
   }

@@ -101,9 +101,10 @@ public final class Harm {
         both(ways, alone, Party.node(other));
       }
     }
-    int servers = cluster.zooKeeper().map(ensemble -> ensemble.servers()).orElse(0);
-    for (int id = 1; id <= servers; id++) {
-      both(ways, alone, Party.zooKeeper(id));
+    for (Party other : links.parties()) {
+      if (other.kind() == Party.Kind.ZOOKEEPER || other.kind() == Party.Kind.COORDINATOR) {
+        both(ways, alone, other);
+      }
     }
     return Cuts.of("cut-from-servers [" + node + "]", links, ways, CutStyle.SILENCE);
   }

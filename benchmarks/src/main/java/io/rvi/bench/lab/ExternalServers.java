@@ -1,0 +1,174 @@
+package io.rvi.bench.lab;
+
+import io.rvi.api.NodeId;
+import io.rvi.spi.Endpoint;
+import io.rvi.spi.Settings;
+import io.rvi.spi.StartException;
+import io.rvi.spi.server.Program;
+import io.rvi.spi.server.ServerBackend;
+import io.rvi.spi.server.ServerId;
+import io.rvi.spi.server.ServerLaunch;
+import io.rvi.spi.server.ServerSite;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.IntStream;
+
+/** The ports, links and generated files of a cluster of a {@link ServerBackend}. */
+final class ExternalServers {
+  private final ServerBackend backend;
+  private final ClusterSpec spec;
+  private final Settings settings;
+  private final String cluster;
+  private final Path directory;
+  private final Wires wires;
+  private final Map<String, Endpoint> ports = new HashMap<>();
+  private final Map<String, String> configuration = new ConcurrentSkipListMap<>();
+
+  ExternalServers(
+      ServerBackend backend,
+      ClusterSpec spec,
+      Settings settings,
+      String cluster,
+      Path directory,
+      Wires wires) {
+    this.backend = backend;
+    this.spec = spec;
+    this.settings = settings;
+    this.cluster = cluster;
+    this.directory = directory;
+    this.wires = wires;
+    Links links = wires.links();
+    if (links != null && backend.announcesAddresses()) {
+      links.shareClientLinks();
+    }
+  }
+
+  /** A backend gets as many coordinators as another would get ZooKeeper servers. */
+  List<ServerId> servers(ServerId.Role role) {
+    int coordinators = backend.hasCoordinators() ? spec.services().zooKeeperServers() : 0;
+    return IntStream.rangeClosed(1, role == ServerId.Role.NODE ? spec.nodes() : coordinators)
+        .mapToObj(number -> new ServerId(role, number))
+        .toList();
+  }
+
+  synchronized Endpoint listen(ServerId server, String port) throws StartException {
+    String key = server + "/" + port;
+    Endpoint endpoint = ports.get(key);
+    if (endpoint == null) {
+      endpoint = wires.addresses().take(party(server));
+      ports.put(key, endpoint);
+    }
+    return endpoint;
+  }
+
+  /** Where a client reaches the nodes without passing through a link. */
+  Map<NodeId, Endpoint> observerView() throws StartException {
+    String port =
+        backend.announcesAddresses() ? ServerBackend.OBSERVER_PORT : ServerBackend.CLIENT_PORT;
+    Map<NodeId, Endpoint> view = new TreeMap<>();
+    for (ServerId node : servers(ServerId.Role.NODE)) {
+      view.put(new NodeId(node.number()), listen(node, port));
+    }
+    return view;
+  }
+
+  Slot slot(ServerId server, Path dataDir, Launcher launcher) {
+    return new Slot(
+        server.toString(),
+        () -> {
+          ServerLaunch launch = backend.launch(new Site(server, dataDir));
+          record(server, launch);
+          return launcher.external(server, launch, dataDir);
+        },
+        up -> wires.changed(party(server), up));
+  }
+
+  /** What each server was started with, by server and file name. */
+  Map<String, String> configuration() {
+    return new TreeMap<>(configuration);
+  }
+
+  private void record(ServerId server, ServerLaunch launch) {
+    Map<String, String> texts = new TreeMap<>();
+    launch.files().forEach((file, text) -> texts.put(String.valueOf(file.getFileName()), text));
+    StringBuilder command = new StringBuilder();
+    if (launch.server() instanceof Program.Jvm jvm) {
+      new TreeMap<>(jvm.properties())
+          .forEach((key, value) -> command.append("-D" + key + "=" + value + "\n"));
+      command.append(jvm.mainClass() + "\n" + String.join("\n", jvm.arguments()));
+    } else if (launch.server() instanceof Program.Native program) {
+      command.append(program.executable().getFileName() + "\n");
+      command.append(String.join("\n", program.arguments()));
+    }
+    texts.put("command", command + "\n");
+    // Bundles are published, so they name no directory of the machine.
+    texts.forEach(
+        (name, text) ->
+            configuration.put(server + "/" + name, text.replace(directory.toString(), "$WORK")));
+  }
+
+  private static Party party(ServerId server) {
+    boolean isNode = server.role() == ServerId.Role.NODE;
+    return new Party(isNode ? Party.Kind.NODE : Party.Kind.COORDINATOR, server.toString());
+  }
+
+  /** One server's view. */
+  private final class Site implements ServerSite {
+    private final ServerId self;
+    private final Path dataDir;
+
+    Site(ServerId self, Path dataDir) {
+      this.self = self;
+      this.dataDir = dataDir;
+    }
+
+    @Override
+    public String cluster() {
+      return cluster;
+    }
+
+    @Override
+    public ServerId self() {
+      return self;
+    }
+
+    @Override
+    public List<ServerId> servers(ServerId.Role role) {
+      return ExternalServers.this.servers(role);
+    }
+
+    @Override
+    public Settings settings() {
+      return settings;
+    }
+
+    @Override
+    public Path dataDir() {
+      return dataDir;
+    }
+
+    @Override
+    public Path configFile(String name) {
+      return directory.resolve(self + "-config").resolve(name);
+    }
+
+    @Override
+    public Endpoint listen(ServerId server, String port) throws StartException {
+      return ExternalServers.this.listen(server, port);
+    }
+
+    @Override
+    public Endpoint route(ServerId dialer, ServerId target, String port) throws StartException {
+      return wires.route(party(dialer), party(target), listen(target, port));
+    }
+
+    @Override
+    public Endpoint clientRoute() throws StartException {
+      return wires.route(Links.ALL_CLIENTS, party(self), listen(self, ServerBackend.CLIENT_PORT));
+    }
+  }
+}

@@ -1,0 +1,33 @@
+package io.rvi.spi;
+
+import io.rvi.api.Flush;
+
+/**
+ * What the harness expects of a backend unless {@link LogBackend#missingFeatures} says otherwise.
+ */
+public enum Feature {
+  /** Flush class {@code none}. */
+  FLUSH_NONE,
+  /** Flush class {@code group}. */
+  FLUSH_GROUP,
+  /** Flush class {@code each}. */
+  FLUSH_EACH,
+  /** Nodes that run inside the harness's JVM. */
+  EMBEDDED,
+  /** Traffic between nodes passes through the harness's links, which can cut and delay it. */
+  LINK_FAULTS,
+  /**
+   * Each partition has its own replicas and leader. Without this, one consensus group holds every
+   * partition on every node.
+   */
+  PLACEMENT;
+
+  /** The feature that a flush class needs. */
+  public static Feature of(Flush flush) {
+    return switch (flush) {
+      case NONE -> FLUSH_NONE;
+      case GROUP -> FLUSH_GROUP;
+      case EACH -> FLUSH_EACH;
+    };
+  }
+}

@@ -1,0 +1,17 @@
+package io.rvi.spi.server;
+
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * The program behind a backend, as a result bundle records it.
+ *
+ * @param product its name and version, such as {@code Apache Kafka 4.4.0}
+ * @param files the executables and jars of its server and client
+ */
+public record Installation(String product, List<Path> files) {
+  /** Copies the list. */
+  public Installation {
+    files = List.copyOf(files);
+  }
+}

@@ -1,0 +1,54 @@
+package io.rvi.spi.server;
+
+import io.rvi.spi.LogBackend;
+import io.rvi.spi.LogNode;
+import io.rvi.spi.NodeSpec;
+import io.rvi.spi.Service;
+import io.rvi.spi.Settings;
+import io.rvi.spi.StartException;
+import java.util.Set;
+
+/** A backend whose nodes are processes of another program. */
+public interface ServerBackend extends LogBackend {
+  /** The port of every node that {@link io.rvi.spi.ClientSpec#nodes} leads to. */
+  String CLIENT_PORT = "client";
+
+  /** The port for clients that bypass all links; see {@link #announcesAddresses}. */
+  String OBSERVER_PORT = "observer";
+
+  /**
+   * Finds the program, fetching it first if the backend can. Safe to call repeatedly.
+   *
+   * @throws StartException naming what is missing and how to install it
+   */
+  Installation install(Settings settings) throws StartException;
+
+  /** Describes the process of one server. Called before each start of that server. */
+  ServerLaunch launch(ServerSite site) throws StartException;
+
+  /** Whether a cluster needs servers that hold no records, such as Kafka's controllers. */
+  default boolean hasCoordinators() {
+    return false;
+  }
+
+  /**
+   * Whether clients dial the addresses that nodes announce. If so, all clients share the links of
+   * {@link ServerSite#clientRoute}, and nodes must also serve {@link #OBSERVER_PORT}.
+   */
+  default boolean announcesAddresses() {
+    return false;
+  }
+
+  @Override
+  default Set<Service> services() {
+    return Set.of();
+  }
+
+  @Override
+  default LogNode startNode(NodeSpec spec) throws StartException {
+    throw new StartException(
+        StartException.Kind.CONFIGURATION,
+        "backend " + name() + " runs only as separate processes; set topology=processes",
+        null);
+  }
+}

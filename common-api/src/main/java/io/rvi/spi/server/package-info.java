@@ -1,0 +1,8 @@
+/**
+ * Backends whose servers are programs of their own, such as Kafka. The backend describes each
+ * process; the harness starts, supervises and signals it.
+ */
+@NullMarked
+package io.rvi.spi.server;
+
+import org.jspecify.annotations.NullMarked;
