@@ -31,6 +31,7 @@ final class ArchitectureTest {
           .resideInAnyPackage(
               "io.rvi.isr..",
               "io.rvi.raft..",
+              "io.rvi.reference..",
               "io.rvi.memory..",
               "org.apache.ratis..",
               "org.apache.curator..");

@@ -72,6 +72,7 @@ final class Checkup {
     results.add(loopback());
     results.add(zooKeeper());
     results.add(jvmOptions());
+    ProgramCheck.result(config).ifPresent(results::add);
     return results;
   }
 

@@ -12,6 +12,7 @@ import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.internal.engine.RunInputs;
 import io.rvi.bench.internal.engine.RunReport;
+import io.rvi.bench.internal.engine.ServerConfigurations;
 import io.rvi.bench.internal.engine.StepRunner;
 import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.internal.engine.Verdict;
@@ -130,6 +131,7 @@ final class RunSession {
     boolean finished;
     try (Lab lab = Lab.open(config.work());
         RunProgress progress = new RunProgress(context.terminal())) {
+      lab.onStart(new ServerConfigurations(writer)::add);
       StepRunner runner =
           new StepRunner(
               lab,

@@ -1,8 +1,10 @@
 package io.rvi.bench.config;
 
 import io.rvi.api.Flush;
+import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.internal.backend.BackendPath;
 import io.rvi.bench.internal.backend.EffectiveSettings;
+import io.rvi.bench.internal.backend.Support;
 import io.rvi.bench.lab.JvmSpec;
 import io.rvi.bench.lab.Topology;
 import io.rvi.spi.CommonSettings;
@@ -18,8 +20,10 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -42,7 +46,8 @@ public record ParitySheet(List<Row> rows) {
    *
    * @param key its name
    * @param values effective text by backend
-   * @param isInherent whether backends may differ in it by their nature
+   * @param isInherent whether backends may differ in it by their nature, or a product cannot match
+   *     it
    */
   public record Row(String key, Map<String, String> values, boolean isInherent) {
     /** Copies the map. */
@@ -70,69 +75,140 @@ public record ParitySheet(List<Row> rows) {
    * @throws ConfigException when settings of a backend contradict each other
    */
   public static ParitySheet of(RunConfig config, Collection<LogBackend> backends) {
-    Map<String, Map<ParityItem, String>> stated = new TreeMap<>();
-    for (LogBackend backend : BackendPath.addTo(backends)) {
-      if (config.grid().backends().contains(backend.name())) {
-        stated.put(backend.name(), stated(config, backend));
-      }
-    }
+    List<Statement> statements =
+        BackendPath.addTo(backends).stream()
+            .filter(backend -> config.grid().backends().contains(backend.name()))
+            .filter(backend -> runs(config, new Support(backend)))
+            .map(backend -> Statement.of(config, backend))
+            .toList();
     List<Row> rows = new ArrayList<>();
     for (ParityItem item : ParityItem.values()) {
-      if (stated.values().stream().anyMatch(items -> items.containsKey(item))) {
-        Map<String, String> values = new HashMap<>();
-        stated.forEach((name, items) -> values.put(name, items.getOrDefault(item, NOT_STATED)));
-        rows.add(new Row(item.key(), values, item.isInherent()));
+      if (statements.stream().anyMatch(one -> one.items().containsKey(item))) {
+        boolean isInherent = item.isInherent() || isProductsLimit(item, statements);
+        rows.add(new Row(item.key(), values(statements, one -> one.text(item)), isInherent));
       }
     }
-    boolean hasOwnJvm = config.topology() == Topology.PROCESSES;
-    rows.add(same("heap", stated.keySet(), hasOwnJvm ? config.heapBytes() + "B a node" : "shared"));
-    rows.add(
-        same(
-            "collector",
-            stated.keySet(),
-            hasOwnJvm ? String.join(" ", JvmSpec.DEFAULT.flags()) : "shared"));
-    rows.add(
-        same(
-            "compiler",
-            stated.keySet(),
-            hasOwnJvm
-                ? config.optimizingCompiler()
-                    ? "C1 and C2; C1 only in outages, durability and crashes without load"
-                    : "C1 only"
-                : "shared"));
+    String compiler =
+        config.optimizingCompiler()
+            ? "C1 and C2; C1 only in outages, durability and crashes without load"
+            : "C1 only";
+    rows.add(jvm(config, statements, "heap", config.heapBytes() + "B a node"));
+    rows.add(jvm(config, statements, "collector", String.join(" ", JvmSpec.DEFAULT.flags())));
+    rows.add(jvm(config, statements, "compiler", compiler));
+    if (statements.stream().anyMatch(one -> one.has(Cell.Trait.NO_LINK_FAULTS))) {
+      Function<Statement, String> links =
+          one ->
+              one.has(Cell.Trait.NO_LINK_FAULTS)
+                  ? "direct"
+                  : "proxied in outage, slow and fault trials";
+      rows.add(new Row("peerLinks", values(statements, links), true));
+    }
     return new ParitySheet(rows);
   }
 
+  private static boolean runs(RunConfig config, Support support) {
+    return support.lacks(config.topology()).isEmpty()
+        && !support.among(config.grid().flushes()).isEmpty();
+  }
+
+  /**
+   * Whether an item differs only because a product cannot follow the shared settings. A difference
+   * that any backend's own keys contribute to is the user's.
+   */
+  private static boolean isProductsLimit(ParityItem item, List<Statement> all) {
+    return all.stream().map(one -> one.text(item)).distinct().count() > 1
+        && all.stream()
+                .filter(one -> !one.isLimited())
+                .map(one -> one.text(item))
+                .distinct()
+                .count()
+            <= 1
+        && all.stream()
+            .allMatch(one -> Objects.equals(one.items().get(item), one.shared().get(item)));
+  }
+
+  private static Map<String, String> values(List<Statement> all, Function<Statement, String> text) {
+    return all.stream().collect(Collectors.toMap(one -> one.backend().name(), text));
+  }
+
+  /** What the harness decides for every JVM. */
+  private static Row jvm(RunConfig config, List<Statement> all, String key, String value) {
+    String text = config.topology() == Topology.PROCESSES ? value : "shared";
+    return new Row(
+        key,
+        values(all, one -> one.has(Cell.Trait.NATIVE) ? "not a JVM" : text),
+        all.stream().anyMatch(one -> one.has(Cell.Trait.NATIVE)));
+  }
+
+  /**
+   * What a backend states.
+   *
+   * @param shared what it would state without the keys that were set for it alone
+   */
+  private record Statement(
+      LogBackend backend, Map<ParityItem, String> items, Map<ParityItem, String> shared) {
+    static Statement of(RunConfig config, LogBackend backend) {
+      try {
+        EffectiveSettings.derived(config, backend); // Refuses what no node would start with.
+        return new Statement(
+            backend,
+            stated(config, backend, config.settingsOf(backend.name())),
+            withoutOwnKeys(config, backend));
+      } catch (SettingException e) {
+        throw new ConfigException(backend.name() + "." + e.key() + ": " + e.complaint());
+      }
+    }
+
+    private static Map<ParityItem, String> withoutOwnKeys(RunConfig config, LogBackend backend) {
+      Map<String, String> texts = new HashMap<>();
+      config.assignments().stream()
+          .filter(
+              given -> CommonSettings.all().stream().anyMatch(key -> key.key().equals(given.key())))
+          .filter(
+              given ->
+                  !given.key().equals(CommonSettings.FLUSH.key())
+                      && given.origin().kind() != Origin.Kind.DEFAULT)
+          .forEach(given -> texts.put(given.key(), given.text()));
+      try {
+        return stated(config, backend, Settings.resolve(backend.settings(), texts));
+      } catch (SettingException onlyValidWithOwnKeys) {
+        return Map.of();
+      }
+    }
+
+    String text(ParityItem item) {
+      return items.getOrDefault(item, NOT_STATED);
+    }
+
+    boolean has(Cell.Trait trait) {
+      return Support.traits(backend).contains(trait);
+    }
+
+    boolean isLimited() {
+      return has(Cell.Trait.EXTERNAL) || !backend.missingFeatures().isEmpty();
+    }
+  }
+
   /** What one backend states, with every value of an item that differs between clusters. */
-  private static Map<ParityItem, String> stated(RunConfig config, LogBackend backend) {
+  private static Map<ParityItem, String> stated(
+      RunConfig config, LogBackend backend, Settings given) {
     Map<ParityItem, Set<String>> texts = new TreeMap<>();
     // A single node has no failure to detect.
     List<Integer> all = EffectiveSettings.nodeCounts(config);
     List<Integer> counts = all.stream().filter(nodes -> nodes > 1 || all.size() == 1).toList();
-    try {
-      EffectiveSettings.derived(config, backend); // Refuses what no node would start with.
-      for (Flush flush : config.grid().flushes()) {
-        Settings settings = config.settingsOf(backend.name()).with(CommonSettings.FLUSH, flush);
-        for (int nodes : counts) {
-          backend
-              .effective(settings, nodes)
-              .forEach(
-                  (item, text) ->
-                      texts.computeIfAbsent(item, any -> new LinkedHashSet<>()).add(text));
-        }
+    for (Flush flush : new Support(backend).among(config.grid().flushes())) {
+      Settings settings = given.with(CommonSettings.FLUSH, flush);
+      for (int nodes : counts) {
+        backend
+            .effective(settings, nodes)
+            .forEach(
+                (item, text) ->
+                    texts.computeIfAbsent(item, any -> new LinkedHashSet<>()).add(text));
       }
-    } catch (SettingException e) {
-      throw new ConfigException(backend.name() + "." + e.key() + ": " + e.complaint());
     }
     Map<ParityItem, String> joined = new TreeMap<>();
     texts.forEach((item, values) -> joined.put(item, String.join(" or ", values)));
     return joined;
-  }
-
-  /** What the harness decides for all backends at once. */
-  private static Row same(String key, Set<String> backends, String value) {
-    return new Row(
-        key, backends.stream().collect(Collectors.toMap(name -> name, name -> value)), false);
   }
 
   /** The differences that no backend's nature explains, each with its values in words. */

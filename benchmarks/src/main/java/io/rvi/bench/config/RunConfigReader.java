@@ -1,6 +1,7 @@
 package io.rvi.bench.config;
 
 import io.rvi.bench.internal.backend.BackendPath;
+import io.rvi.bench.internal.backend.Support;
 import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.internal.engine.KeyChecks;
 import io.rvi.bench.internal.engine.WorkloadKeys;
@@ -127,6 +128,10 @@ public final class RunConfigReader {
       String name = backend.name();
       try {
         for (Grid.Point point : config.grid().points()) {
+          if (new Support(backend).lacks(point.flush()).isPresent()) {
+            continue;
+          }
+
           Settings settings = config.settingsOf(name).with(CommonSettings.FLUSH, point.flush());
           KeyChecks.checkCluster(backend, settings, point.replicas(), config.load().recordBytes());
         }

@@ -2,6 +2,7 @@ package io.rvi.bench.experiment;
 
 import io.rvi.api.Flush;
 import io.rvi.bench.check.Payload;
+import io.rvi.bench.internal.backend.Support;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
 import io.rvi.spi.LogBackend;
@@ -9,6 +10,7 @@ import io.rvi.spi.ReplicationProtocol;
 import io.rvi.spi.Service;
 import io.rvi.spi.SettingException;
 import io.rvi.spi.Settings;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
@@ -39,8 +41,36 @@ public record Cell(
   /** The setting that trades writes that resume for copies that an append has. */
   public static final String MIN_IN_SYNC = "min.insync.replicas";
 
-  /** A backend's protocol, and whether its clusters include ZooKeeper. */
-  public record Declaration(ReplicationProtocol protocol, boolean zooKeeper) {}
+  /** A backend's protocol, whether its clusters include ZooKeeper, and its other traits. */
+  public record Declaration(ReplicationProtocol protocol, boolean zooKeeper, List<Trait> traits) {
+    /** Copies the list, which older plans lack. */
+    public Declaration {
+      traits = traits == null ? List.of() : List.copyOf(traits);
+    }
+
+    /** A declaration without traits. */
+    public Declaration(ReplicationProtocol protocol, boolean zooKeeper) {
+      this(protocol, zooKeeper, List.of());
+    }
+  }
+
+  /** A property of a backend that a plan's steps, estimates or report depend on. */
+  public enum Trait {
+    /** Its servers are another product's. */
+    EXTERNAL,
+    /** Its servers are not JVMs. */
+    NATIVE,
+    /** Its clusters include controllers, which hold no records. */
+    CONTROLLERS,
+    /** Its nodes notice a killed peer without waiting for a timer. */
+    NOTICES_KILLS,
+    /** Traffic between its nodes cannot be cut or delayed. */
+    NO_LINK_FAULTS,
+    /** Every node holds every partition. */
+    NO_PLACEMENT,
+    /** A stopped node's log cannot be read. */
+    NO_OFFLINE_READING
+  }
 
   /** A cell with what its backend declares for these settings. */
   public Cell(
@@ -91,7 +121,8 @@ public record Cell(
       LogBackend backend = Lab.backend(name);
       return new Declaration(
           backend.protocol(Settings.resolve(backend.settings(), given)),
-          backend.services().contains(Service.ZOOKEEPER));
+          backend.services().contains(Service.ZOOKEEPER),
+          Support.traits(backend));
     } catch (SettingException e) {
       // Starting the cluster reports the unknown backend or the bad setting.
       return new Declaration(ReplicationProtocol.UNDECLARED, false);
@@ -101,6 +132,11 @@ public record Cell(
   /** Whether theory applies: otherwise the cell has no prediction, baseline or claim. */
   public boolean declaresProtocol() {
     return declaration.protocol() != ReplicationProtocol.UNDECLARED;
+  }
+
+  /** Whether its backend declared a trait. */
+  public boolean has(Trait trait) {
+    return declaration.traits().contains(trait);
   }
 
   /** How many replicas must be in sync for an append, 1 where the backend has no such setting. */

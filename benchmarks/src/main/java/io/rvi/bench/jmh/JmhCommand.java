@@ -2,6 +2,7 @@ package io.rvi.bench.jmh;
 
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.internal.input.Problems;
+import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -101,6 +102,13 @@ public final class JmhCommand {
       return 0;
     }
     Preflight.checkPaths(options);
+    try {
+      Preflight.install(options);
+    } catch (StartException e) {
+      return fail(
+          e.kind() == StartException.Kind.CONFIGURATION ? USAGE : MACHINE,
+          String.valueOf(e.getMessage()));
+    }
     Collection<RunResult> results = new Runner(options).run();
     if (options.verbosity().orElse(VerboseMode.NORMAL) != VerboseMode.SILENT) {
       SummaryTable.lines(results).forEach(out::println);

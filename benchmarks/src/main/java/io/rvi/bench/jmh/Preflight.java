@@ -1,38 +1,46 @@
 package io.rvi.bench.jmh;
 
+import io.rvi.api.Consistency;
 import io.rvi.api.Flush;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.OutageEvent;
+import io.rvi.bench.internal.backend.Support;
 import io.rvi.bench.internal.engine.KeyChecks;
 import io.rvi.bench.internal.engine.WorkloadKeys;
 import io.rvi.bench.internal.experiments.outage.OutageExperiment;
 import io.rvi.bench.internal.input.Problems;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
+import io.rvi.spi.Capability;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingException;
 import io.rvi.spi.SettingType;
 import io.rvi.spi.Settings;
+import io.rvi.spi.StartException;
+import io.rvi.spi.server.ServerBackend;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Finds before the first fork what would otherwise end in a stack trace, or go unnoticed. */
 final class Preflight {
   private final JmhOptions options;
+  private final Selection selection;
   private final Map<String, List<String>> defaults;
   private final Problems problems = new Problems();
   private final List<String> warnings = new ArrayList<>();
 
   private Preflight(JmhOptions options, Selection selection) {
     this.options = options;
+    this.selection = selection;
     this.defaults = selection.defaults();
   }
 
@@ -48,7 +56,7 @@ final class Preflight {
     preflight.problems.throwIfAny();
     preflight.checkClusters();
     preflight.checkOpenLoop();
-    preflight.checkWorkload(selection);
+    preflight.checkWorkload();
     preflight.problems.throwIfAny();
     if (options.getJvmArgs().hasValue()
         || options.getJvmArgsAppend().hasValue()
@@ -84,11 +92,61 @@ final class Preflight {
   private void checkClusters() {
     for (String name : values("backend")) {
       LogBackend backend = Lab.backend(name);
+      Support support = new Support(backend);
+      checkSupport(support);
       for (String text : values(SettingsParameter.NAME)) {
         Map<String, String> given = ClusterParams.settingsOf(name, text);
         for (String flush : values("flush")) {
           given.put(CommonSettings.FLUSH.key(), flush);
-          checkCluster(backend, Settings.resolve(backend.settings(), given));
+          Optional<String> lacking = support.lacks(CommonSettings.FLUSH.parse(flush));
+          refuse(name, "-p flush=" + flush, lacking);
+          if (lacking.isEmpty()) {
+            checkCluster(backend, Settings.resolve(backend.settings(), given));
+          }
+        }
+      }
+    }
+  }
+
+  private void checkSupport(Support support) {
+    String name = support.backend().name();
+    for (String topology : values("topology")) {
+      refuse(
+          name,
+          "-p topology=" + topology,
+          support.lacks(SettingType.oneOf(Topology.class).parse(topology)));
+    }
+    selection
+        .experiments()
+        .forEach(
+            (benchmark, experiment) ->
+                refuse(
+                    name,
+                    benchmark,
+                    support.lacksExperiment(experiment).map(why -> why + "; exclude it with -e")));
+    if (values("consistency").contains(Consistency.LINEARIZABLE.name())
+        && !support.backend().capabilities().contains(Capability.LINEARIZABLE_READS)) {
+      impossible(name + " has no linearizable reads; use -p consistency=COMMITTED");
+    }
+    if (largest("lossRecords") > 0) {
+      support
+          .lacksOfflineReading()
+          .ifPresent(why -> warnings.add(name + " skips disk losses: " + why));
+    }
+  }
+
+  private void refuse(String backend, String what, Optional<String> reason) {
+    reason.ifPresent(why -> impossible(backend + " cannot run " + what + ": " + why));
+  }
+
+  /** Finds or fetches every backend's program, so that no fork does. */
+  static void install(JmhOptions options) throws StartException {
+    for (String name : options.getParameter("backend").orElse(List.of())) {
+      if (Lab.backend(name) instanceof ServerBackend backend) {
+        for (String text : options.getParameter(SettingsParameter.NAME).orElse(List.of(""))) {
+          var unused =
+              backend.install(
+                  Settings.resolve(backend.settings(), ClusterParams.settingsOf(name, text)));
         }
       }
     }
@@ -132,18 +190,18 @@ final class Preflight {
     }
   }
 
-  private void checkWorkload(Selection selection) {
+  private void checkWorkload() {
     boolean isSpread = false;
     for (Setting<Integer> key : WorkloadKeys.LAYOUT) {
       if (largest(key.key()) > key.parse(key.defaultText())) {
         isSpread = true;
-        warnUnused(selection, key.key());
+        warnUnused(key.key());
       }
     }
     // A workload file sets these; given with -p, they are meant for the benchmarks that have them.
     for (String name : List.of("ratePerSecond", "seconds", "warmUpSeconds")) {
       if (options.getParameter(name).hasValue() && options.explicit(name).isEmpty()) {
-        warnUnused(selection, name);
+        warnUnused(name);
       }
     }
     int consumers = largest("consumers");
@@ -158,7 +216,7 @@ final class Preflight {
     }
   }
 
-  private void warnUnused(Selection selection, String parameter) {
+  private void warnUnused(String parameter) {
     List<String> benchmarks = selection.without(parameter);
     if (!benchmarks.isEmpty()) {
       warnings.add(parameter + ": not used by " + String.join(", ", benchmarks));

@@ -52,6 +52,21 @@ final class Selection {
     return parameters(selected);
   }
 
+  /** The experiment that each selected benchmark corresponds to. */
+  Map<String, String> experiments() {
+    Map<String, String> experiments = new TreeMap<>();
+    for (BenchmarkListEntry entry : selected) {
+      experiments.put(
+          name(entry),
+          switch (name(entry)) {
+            case "Failover" -> "outage";
+            case "FailuresTolerated" -> "tolerance";
+            default -> "latency";
+          });
+    }
+    return experiments;
+  }
+
   /** The selected benchmarks that do not have a parameter. */
   List<String> without(String parameter) {
     return selected.stream()

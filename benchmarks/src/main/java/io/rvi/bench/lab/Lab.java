@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +36,7 @@ public final class Lab implements AutoCloseable {
   /** What server JVMs take their classes from; null where each loads its own. */
   private @Nullable Path classArchive;
 
+  private volatile Consumer<Cluster> onStart = cluster -> {};
   private boolean closed;
   private int started;
 
@@ -97,6 +99,11 @@ public final class Lab implements AutoCloseable {
     return made.isPresent();
   }
 
+  /** Sets the listener that sees each cluster once it has started. */
+  public void onStart(Consumer<Cluster> listener) {
+    onStart = listener;
+  }
+
   /** Every backend on the class path or in {@code backendPath}, by name. */
   public static List<LogBackend> backends() {
     return BackendPath.backends();
@@ -148,6 +155,7 @@ public final class Lab implements AutoCloseable {
     }
     try {
       cluster.startAll();
+      onStart.accept(cluster);
       return cluster;
     } catch (StartException | RuntimeException e) {
       closeAfter(e, cluster);

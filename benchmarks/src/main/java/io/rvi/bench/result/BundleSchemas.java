@@ -23,27 +23,19 @@ import tools.jackson.databind.JsonNode;
 final class BundleSchemas {
   /** The schema of each path. A name without a version has one for each bundle format. */
   private static final Map<String, String> NAMES =
-      Map.of(
-          BundleLayout.MANIFEST,
-          "manifest",
-          BundleLayout.PLAN,
-          "plan-1",
-          BundleIndex.JSON_NAME,
-          "index-1",
-          "config/resolved.json",
-          "resolved-1",
-          "config/parity.json",
-          "parity-1",
-          "env/environment.json",
-          "environment-1",
-          "raw/findings.json",
-          "findings-1",
-          "derived/decision-table.json",
-          "decision-table",
-          FigureFiles.JSON_PATH,
-          "figures",
-          FigureFiles.CURVES_JSON_PATH,
-          "figures");
+      Map.ofEntries(
+          Map.entry(BundleLayout.MANIFEST, "manifest"),
+          Map.entry(BundleLayout.PLAN, "plan-1"),
+          Map.entry(BundleIndex.JSON_NAME, "index-1"),
+          Map.entry("config/resolved.json", "resolved-1"),
+          Map.entry("config/parity.json", "parity-1"),
+          Map.entry("config/backends.json", "backends-1"),
+          Map.entry("config/servers-N.json", "servers-1"),
+          Map.entry("env/environment.json", "environment-1"),
+          Map.entry("raw/findings.json", "findings-1"),
+          Map.entry("derived/decision-table.json", "decision-table"),
+          Map.entry(FigureFiles.JSON_PATH, "figures"),
+          Map.entry(FigureFiles.CURVES_JSON_PATH, "figures"));
 
   private static final SchemaRegistry REGISTRY =
       SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12);
@@ -54,7 +46,11 @@ final class BundleSchemas {
 
   /** Whether a path has a schema. */
   static boolean knows(String path) {
-    return NAMES.containsKey(path);
+    return NAMES.containsKey(unnumbered(path));
+  }
+
+  private static String unnumbered(String path) {
+    return path.replaceFirst("-\\d+\\.json$", "-N.json");
   }
 
   /**
@@ -81,7 +77,7 @@ final class BundleSchemas {
   static void check(String path, JsonNode tree, int format) {
     int version = Math.max(1, Math.min(format, tree.path("version").asInt(format)));
     Optional<String> name =
-        Optional.ofNullable(NAMES.get(path))
+        Optional.ofNullable(NAMES.get(unnumbered(path)))
             .map(base -> base.matches(".*-\\d+") ? base : base + "-" + version);
     if (name.isEmpty()) {
       return;

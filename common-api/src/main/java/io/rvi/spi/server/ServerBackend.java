@@ -26,6 +26,16 @@ public interface ServerBackend extends LogBackend {
   /** Describes the process of one server. Called before each start of that server. */
   ServerLaunch launch(ServerSite site) throws StartException;
 
+  /** Whether {@link #launch} gives a {@link Program.Jvm}; plans must know without the program. */
+  default boolean runsOnJvm() {
+    return true;
+  }
+
+  /** Whether nodes notice a killed peer by its closed connections, without waiting for a timer. */
+  default boolean noticesKills() {
+    return false;
+  }
+
   /** Whether a cluster needs servers that hold no records, such as Kafka's controllers. */
   default boolean hasCoordinators() {
     return false;

@@ -206,7 +206,10 @@ public final class DecisionTables {
     long lost = crashes.stream().mapToLong(crash -> crash.audit().lost()).sum();
     return new DecisionTable.Faults(
         writesResume(cell, crashes, theory.writesResume()),
-        permanentLoss(theory.permanentLoss(), losses, LossFinding::permanentLoss),
+        cell.declaresProtocol() && cell.has(Cell.Trait.NO_OFFLINE_READING)
+            ? DecisionTable.Tolerance.notMeasured(
+                theory.permanentLoss(), "a stopped node's log cannot be read")
+            : permanentLoss(theory.permanentLoss(), losses, LossFinding::permanentLoss),
         lost,
         crashes.stream().mapToLong(crash -> crash.audit().duplicated()).sum(),
         crashes.stream().mapToLong(crash -> crash.audit().atRisk()).sum(),

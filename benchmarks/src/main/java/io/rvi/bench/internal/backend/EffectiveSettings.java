@@ -75,7 +75,7 @@ public final class EffectiveSettings {
       flushes.addAll(config.experiments().durability().flushes());
     }
     Map<String, List<Value>> values = new HashMap<>();
-    for (Flush flush : flushes) {
+    for (Flush flush : new Support(backend).among(flushes)) {
       Settings settings = config.settingsOf(backend.name()).with(CommonSettings.FLUSH, flush);
       for (int nodes : nodeCounts(config)) {
         Map<String, String> derived = backend.derivedSettings(settings, nodes);

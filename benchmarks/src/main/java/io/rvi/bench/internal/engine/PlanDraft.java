@@ -10,7 +10,10 @@ import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Workload;
 import io.rvi.bench.internal.backend.EffectiveSettings;
+import io.rvi.bench.internal.backend.Support;
 import io.rvi.bench.lab.Lab;
+import io.rvi.spi.CommonSettings;
+import io.rvi.spi.Feature;
 import io.rvi.spi.SettingType;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -73,13 +76,28 @@ public final class PlanDraft {
     return config;
   }
 
-  /** Whether a backend supports the experiment being planned; if not, the user is told why. */
+  /** Whether a backend can run the experiment being planned; if not, the user is told why. */
   public boolean supports(String backend) {
-    String reason = Lab.backend(backend).unsupportedExperiments().get(experiment);
-    if (reason != null) {
-      note(backend + " skips " + experiment + ": " + reason);
-    }
-    return reason == null;
+    return !skips(backend, "topology=embedded", support -> support.lacks(config.topology()))
+        && !skips(backend, experiment, support -> support.lacksExperiment(experiment));
+  }
+
+  private boolean supports(Grid.Point point) {
+    String flush = "flush=" + CommonSettings.FLUSH.type().writer().apply(point.flush());
+    return supports(point.backend())
+        && !skips(point.backend(), flush, support -> support.lacks(point.flush()));
+  }
+
+  /** Whether a backend has a reason to skip some work; if so, the user is told. */
+  public boolean skips(String backend, String work, Function<Support, Optional<String>> reason) {
+    Optional<String> why = reason.apply(Support.of(backend));
+    why.ifPresent(text -> note(backend + " skips " + work + ": " + text));
+    return why.isPresent();
+  }
+
+  /** The same for work that needs a feature. */
+  public boolean skips(String backend, String work, Feature needed) {
+    return skips(backend, work, support -> support.lacks(needed));
   }
 
   /** Tells the user what the plan leaves out. */
@@ -89,7 +107,7 @@ public final class PlanDraft {
 
   /** The grid's points, for the backends that support the experiment. */
   public List<Grid.Point> points() {
-    return config.grid().points().stream().filter(point -> supports(point.backend())).toList();
+    return config.grid().points().stream().filter(this::supports).toList();
   }
 
   /** A cell for each replica count and each backend that supports the experiment. */
@@ -97,8 +115,9 @@ public final class PlanDraft {
     List<Cell> cells = new ArrayList<>();
     for (int count : counts) {
       config.grid().backends().stream()
+          .map(name -> new Grid.Point(name, count, flush))
           .filter(this::supports)
-          .forEach(name -> cells.add(cell(new Grid.Point(name, count, flush), Map.of())));
+          .forEach(point -> cells.add(cell(point, Map.of())));
     }
     return cells;
   }
@@ -124,6 +143,9 @@ public final class PlanDraft {
     Lab.backend(cell.backend())
         .partitionsWarning(partitions)
         .ifPresent(text -> note(cell.backend() + " with " + partitions + " partitions: " + text));
+    if (partitions > 1 && cell.has(Cell.Trait.NO_PLACEMENT)) {
+      note(cell.backend() + " has one leader for all partitions");
+    }
     if (cell.declaration().zooKeeper()
         && !config.ownsZooKeeper()
         && !settings.containsKey(EffectiveSettings.TICK)) {

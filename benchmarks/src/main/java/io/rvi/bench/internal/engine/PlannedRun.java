@@ -3,9 +3,14 @@ package io.rvi.bench.internal.engine;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.analysis.CellFilter;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.JvmSpec;
+import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.ServiceSpec;
+import io.rvi.spi.StartException;
+import io.rvi.spi.server.Installation;
+import io.rvi.spi.server.ServerBackend;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -13,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
 /**
@@ -54,6 +60,17 @@ public record PlannedRun(
                     .min(nearest)
                     .stream())
         .toList();
+  }
+
+  /** Finds the programs of the backends that run, by name. It may run a build to fetch them. */
+  public Map<String, Installation> install() throws StartException {
+    Map<String, Installation> found = new TreeMap<>();
+    for (String name : CellFilter.cells(plan).map(Cell::backend).distinct().toList()) {
+      if (Lab.backend(name) instanceof ServerBackend backend) {
+        found.put(name, backend.install(config.settingsOf(name)));
+      }
+    }
+    return found;
   }
 
   /** How node JVMs are started. */

@@ -15,11 +15,14 @@ import io.rvi.bench.result.Section;
 import io.rvi.bench.result.Sha256;
 import io.rvi.spi.Capability;
 import io.rvi.spi.LogBackend;
+import io.rvi.spi.StartException;
+import io.rvi.spi.server.Installation;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -39,7 +42,7 @@ public final class RunInputs {
       ParitySheet parity,
       Calibration calibration,
       String version)
-      throws IOException {
+      throws IOException, StartException {
     RunConfig config = run.config();
     if (file != null) {
       writer.add(Section.CONFIG, "input.yaml", file.bytes());
@@ -67,7 +70,8 @@ public final class RunInputs {
     writer.add(Section.ENV, "environment.json", Json.text(environment));
   }
 
-  private static ObjectNode backends(PlannedRun run) throws IOException {
+  private static ObjectNode backends(PlannedRun run) throws IOException, StartException {
+    Map<String, Installation> installations = run.install();
     ObjectNode root = Json.object().put("version", 1);
     ObjectNode backends = root.putObject("backends");
     for (String name : run.config().grid().backends()) {
@@ -79,14 +83,25 @@ public final class RunInputs {
           .sorted()
           .forEach(node.putArray("capabilities")::add);
       new TreeMap<>(backend.unsupportedExperiments()).forEach(node.putObject("unsupported")::put);
+      ObjectNode missing = node.putObject("missingFeatures");
+      new TreeMap<>(backend.missingFeatures())
+          .forEach((feature, why) -> missing.put(feature.name(), why));
+      Installation installation = installations.get(name);
+      if (installation != null) {
+        node.put("product", installation.product());
+        addHashes(installation.files(), node.putArray("files"));
+      }
     }
     run.notes().forEach(root.putArray("notes")::add);
-    ArrayNode path = root.putArray("backendPath");
-    for (Path entry : BackendPath.entries()) {
-      // Only the last name: bundles are shared, and paths name people's directories.
-      path.addObject().put("name", String.valueOf(entry.getFileName())).put("sha256", hash(entry));
-    }
+    addHashes(BackendPath.entries(), root.putArray("backendPath"));
     return root;
+  }
+
+  private static void addHashes(List<Path> entries, ArrayNode to) throws IOException {
+    for (Path entry : entries) {
+      // Only the last name: bundles are shared, and paths name people's directories.
+      to.addObject().put("name", String.valueOf(entry.getFileName())).put("sha256", hash(entry));
+    }
   }
 
   /** A directory's hash is that of its sorted {@code sha256sum} listing. */

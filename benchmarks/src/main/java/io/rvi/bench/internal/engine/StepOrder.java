@@ -90,10 +90,11 @@ public final class StepOrder {
 
   /**
    * Equal for cells that can share a cluster. Several partitions cannot: they would spread over the
-   * nodes of the widest cell, and the idle ones of other cells would take CPU time.
+   * nodes of the widest cell, and the idle ones of other cells would take CPU time. Nor can a
+   * backend that puts every topic on every node.
    */
   private Cell clusterOf(Cell cell) {
-    if (Layouts.of(repetitions.shape()).partitions() > 1) {
+    if (Layouts.of(repetitions.shape()).partitions() > 1 || cell.has(Cell.Trait.NO_PLACEMENT)) {
       return cell;
     }
     return new Cell(

@@ -28,20 +28,40 @@ public final class Estimates {
   private static final double WARM_JVM_S = 7;
 
   private static final double MAJORITY_WARM_JVM_S = 45;
+  private static final double EXTERNAL_WARM_JVM_S = 40;
+
+  /** As for Kafka, whose servers first format their directories and then register. */
+  private static final double BROKER_S = 3.5;
+
+  private static final double BROKER_RESTART_S = 5;
 
   /** Warming one more load shape until steady. */
   private static final double FURTHER_SHAPE_S = 30;
 
   private Estimates() {}
 
-  /** Starting a cluster. */
-  public static double start(Cell cell, int zooKeepers) {
-    int servers = cell.replicas() + (cell.declaration().zooKeeper() ? zooKeepers : 0);
-    return CLUSTER_S + SERVER_S * servers;
+  /** Starting a cluster, with so many ZooKeeper servers or controllers if it has any. */
+  public static double start(Cell cell, int coordinators) {
+    boolean hasService = cell.declaration().zooKeeper() || cell.has(Cell.Trait.CONTROLLERS);
+    return CLUSTER_S + server(cell) * (cell.replicas() + (hasService ? coordinators : 0));
+  }
+
+  /** One server's share of a start. */
+  public static double server(Cell cell) {
+    return cell.has(Cell.Trait.CONTROLLERS) ? BROKER_S : SERVER_S;
+  }
+
+  /** Restarting a node until it has caught up. */
+  public static double restart(Cell cell) {
+    return cell.has(Cell.Trait.CONTROLLERS) ? BROKER_RESTART_S : RESTART_S;
   }
 
   /** Warming a fresh cluster. */
   public static double warmUp(Shape shape, Cell cell) {
+    if (cell.has(Cell.Trait.EXTERNAL)) {
+      int jvms = 1 + (cell.has(Cell.Trait.NATIVE) ? 0 : cell.replicas());
+      return within(shape.warmUpLimits(), EXTERNAL_WARM_JVM_S * jvms);
+    }
     double jvm = Replication.of(cell) == Replication.MAJORITY ? MAJORITY_WARM_JVM_S : WARM_JVM_S;
     return within(shape.warmUpLimits(), jvm * (cell.replicas() + 1));
   }

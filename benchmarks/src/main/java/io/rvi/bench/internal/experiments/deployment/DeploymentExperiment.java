@@ -31,6 +31,7 @@ import io.rvi.bench.lab.Topology;
 import io.rvi.bench.report.RunJson;
 import io.rvi.bench.stats.Mark;
 import io.rvi.spi.CommonSettings;
+import io.rvi.spi.Feature;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingType;
 import java.time.Duration;
@@ -187,7 +188,12 @@ public final class DeploymentExperiment implements Experiment {
   }
 
   private static List<Cell> cells(PlanDraft draft) {
-    List<Grid.Point> points = draft.points();
+    List<Grid.Point> points =
+        draft.points().stream()
+            .filter(
+                point -> !draft.skips(point.backend(), DeploymentPlan.NAME, Feature.LINK_FAULTS))
+            .filter(point -> !draft.skips(point.backend(), DeploymentPlan.NAME, Feature.PLACEMENT))
+            .toList();
     List<String> choices = choices(draft.config());
     List<Grid.Point> chosen = points.stream().filter(one -> choices.contains(label(one))).toList();
     List<Cell> cells = new ArrayList<>();
@@ -196,7 +202,14 @@ public final class DeploymentExperiment implements Experiment {
         draft.note("deployment skips one replica: it has no zones to compare");
       } else if (chosen.contains(point)
           || chosen.stream().noneMatch(one -> one.backend().equals(point.backend()))) {
-        cells.add(draft.cell(point, Map.of()));
+        Cell cell = draft.cell(point, Map.of());
+        cells.add(cell);
+        if (cell.has(Cell.Trait.CONTROLLERS)) {
+          draft.note(
+              "deployment leaves the controllers of "
+                  + cell.backend()
+                  + " out of its zones, delays and traffic");
+        }
       }
     }
     return cells;
@@ -209,7 +222,7 @@ public final class DeploymentExperiment implements Experiment {
         + Estimates.warmUp(shape, cell)
         + Estimates.furtherWarmUp(shape)
         + (plan.pauseMs() > 0 ? 2 : 1) * Estimates.seconds(shape.measured())
-        + plan.events().size() * plan.trials() * (3 * watched + Estimates.RESTART_S)
+        + plan.events().size() * plan.trials() * (3 * watched + Estimates.restart(cell))
         + Estimates.READ_BACK_S;
   }
 

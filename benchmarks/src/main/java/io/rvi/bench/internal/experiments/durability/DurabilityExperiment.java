@@ -14,6 +14,7 @@ import io.rvi.bench.experiment.Replication;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.internal.analysis.RunData;
+import io.rvi.bench.internal.backend.Support;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.KeyChecks;
 import io.rvi.bench.internal.engine.PlanDraft;
@@ -116,6 +117,7 @@ public final class DurabilityExperiment implements Experiment {
             DurabilityEvent::label);
     List<Cell> cells = new ArrayList<>();
     chosen.flushes().forEach(flush -> cells.addAll(draft.cells(chosen.replicas(), flush)));
+    cells.removeIf(cell -> draft.skips(cell.backend(), name(), Support::lacksOfflineReading));
     for (Cell cell : cells) {
       if (!cell.declaresProtocol()) {
         draft.note(cell.backend() + " skips durability: it needs a declared protocol");

@@ -26,6 +26,7 @@ import io.rvi.bench.lab.Volumes;
 import io.rvi.bench.lab.Wiring;
 import io.rvi.bench.lab.fault.FaultSchedule;
 import io.rvi.bench.report.FaultFiles;
+import io.rvi.spi.Feature;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingType;
 import java.util.ArrayList;
@@ -79,8 +80,7 @@ public final class FaultsExperiment implements Experiment {
     List<FaultStep> steps = new ArrayList<>();
     for (int fork = 0; fork < config.repetitions(); fork++) {
       FaultSchedule faults = config.faults().withSeed(config.seed() + fork);
-      for (Cell cell :
-          draft.grid().stream().filter(one -> draft.supports(one.backend())).toList()) {
+      for (Cell cell : draft.grid().stream().filter(one -> supports(draft, one)).toList()) {
         FaultStep step = new FaultStep(cell.name(), fork, faultTrial(config, cell, faults));
         steps.add(step);
         double seconds = Estimates.start(cell, 1) + Estimates.seconds(config.faultLoad());
@@ -95,6 +95,16 @@ public final class FaultsExperiment implements Experiment {
     if (config.faults().needsVolumes()) {
       draft.needsVolumes();
     }
+  }
+
+  private static boolean supports(PlanDraft draft, Cell cell) {
+    FaultSchedule faults = draft.config().faults();
+    ClusterSpec cluster = CellCluster.spec(cell).withVolumes(Volumes.LOOP_MOUNTS);
+    boolean needsLinks =
+        faults.unavailable(cluster.withWiring(Wiring.DIRECT)).isPresent()
+            && faults.unavailable(cluster.withWiring(Wiring.PROXIED)).isEmpty();
+    return draft.supports(cell.backend())
+        && !(needsLinks && draft.skips(cell.backend(), "faults", Feature.LINK_FAULTS));
   }
 
   private static FaultTrialPlan faultTrial(RunConfig config, Cell cell, FaultSchedule faults) {

@@ -2,6 +2,7 @@ package io.rvi.bench.internal.experiments.latency;
 
 import io.rvi.bench.config.ExperimentChoice;
 import io.rvi.bench.config.ExperimentKind;
+import io.rvi.bench.config.Grid;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellFinding;
@@ -36,6 +37,7 @@ import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.lab.link.Delay;
 import io.rvi.bench.stats.Mark;
 import io.rvi.spi.CommonSettings;
+import io.rvi.spi.Feature;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingType;
 import java.time.Duration;
@@ -197,7 +199,12 @@ public final class LatencyExperiment implements Experiment {
     if (!WorkloadKeys.layout(config).equals(Workload.Layout.SINGLE)) {
       draft.note("latency gets no baseline, prediction or claim: each " + Layouts.SINGLE_ONLY);
     }
-    draft.points().forEach(point -> draft.grid(point, List.of(draft.cell(point, Map.of()))));
+    for (Grid.Point point : draft.points()) {
+      if (config.load().linkDelay().isEmpty()
+          || !draft.skips(point.backend(), "latency with linkDelay", Feature.LINK_FAULTS)) {
+        draft.grid(point, List.of(draft.cell(point, Map.of())));
+      }
+    }
     List<String> backends = draft.grid().stream().map(Cell::backend).toList();
     List<String> plain = draft.grid().stream().map(Cell::name).toList();
     int forks = chosen.repetitions() == 0 ? config.repetitions() : chosen.repetitions();

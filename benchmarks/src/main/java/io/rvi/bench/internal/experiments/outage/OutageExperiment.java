@@ -28,6 +28,7 @@ import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.bench.internal.trial.LoadedCluster;
 import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.lab.Topology;
+import io.rvi.spi.Feature;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingType;
 import java.util.ArrayList;
@@ -35,6 +36,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Injects one failure after another under load, and times the stall after each. */
 public final class OutageExperiment implements Experiment {
@@ -106,6 +109,16 @@ public final class OutageExperiment implements Experiment {
   /** Trials of what stops writes until it is undone: each takes all the time there is. */
   private static final int OF_WHAT_DOES_NOT_RESUME = 3;
 
+  private static final Set<OutageEvent> CUTS =
+      Set.of(OutageEvent.LEADER_ISOLATED, OutageEvent.LEADER_CUT_OFF);
+
+  private static final Set<OutageEvent> OF_ZOOKEEPER =
+      Set.of(
+          OutageEvent.CONTROLLER_KILL,
+          OutageEvent.ZOOKEEPER_SERVER_LOST,
+          OutageEvent.ZOOKEEPER_QUORUM_LOST,
+          OutageEvent.QUORUM_AND_FOLLOWER_LOST);
+
   @Override
   public String name() {
     return "outage";
@@ -137,11 +150,42 @@ public final class OutageExperiment implements Experiment {
       if (point.flush() == config.grid().mainFlush() && trials > 0) {
         Cell cell = draft.cell(point, Map.of());
         int clusters = Math.max(1, trials / TRIALS_A_CLUSTER);
-        scopes.add(new OutagePlan.Scope(cell, clusters, trials, isMain ? null : elsewhere));
+        List<OutageEvent> wanted = isMain ? events : elsewhere;
+        noteSkipped(draft, cell, wanted);
+        if (wanted.stream().anyMatch(event -> appliesTo(event, cell))) {
+          scopes.add(new OutagePlan.Scope(cell, clusters, trials, isMain ? null : elsewhere));
+        } else {
+          draft.note(
+              cell.name() + " skips outage: none of its events applies; add one to outageEvents");
+        }
       }
     }
     OutagePlan own = new OutagePlan(scopes, experiments.outageRatePerSecond(), events);
     draft.trials(all -> new Plan.Trials(own, all.durability(), all.slow(), all.rate()));
+  }
+
+  private static void noteSkipped(PlanDraft draft, Cell cell, List<OutageEvent> wanted) {
+    String cuts = labels(wanted, CUTS);
+    if (!cuts.isEmpty() && cell.replicas() > 1) {
+      draft.skips(cell.backend(), cuts, Feature.LINK_FAULTS);
+    }
+    String ofZooKeeper = labels(wanted, OF_ZOOKEEPER);
+    if (ofZooKeeper.isEmpty() || cell.declaration().zooKeeper()) {
+      return;
+    }
+    if (cell.has(Cell.Trait.CONTROLLERS)) {
+      draft.note(cell.backend() + " skips " + ofZooKeeper + ": rvi does not kill its controllers");
+    } else if (wanted.size() < OutageEvent.values().length) {
+      draft.note(
+          cell.backend() + " skips " + ofZooKeeper + ": it has no separate coordination service");
+    }
+  }
+
+  private static String labels(List<OutageEvent> wanted, Set<OutageEvent> among) {
+    return wanted.stream()
+        .filter(among::contains)
+        .map(OutageEvent::label)
+        .collect(Collectors.joining(", "));
   }
 
   private static List<OutageEvent> outageEvents(String key, List<String> names) {
@@ -157,6 +201,7 @@ public final class OutageExperiment implements Experiment {
             .filter(scope -> has(own, scope, OutageEvent.LEADER_KILL))
             .map(OutagePlan.Scope::cell)
             .filter(cell -> Predictions.tolerance(cell).writesResume() > 0)
+            .filter(cell -> !cell.has(Cell.Trait.NOTICES_KILLS))
             .map(OutageExperiment::failover)
             .toList();
   }
@@ -227,7 +272,7 @@ public final class OutageExperiment implements Experiment {
 
   private static double event(Shape shape, Cell cell, OutageEvent event) {
     if (event == OutageEvent.ROLLING_RESTART) {
-      return EVENT_S + (Estimates.RESTART_S + orderlyStop(cell)) * cell.replicas();
+      return EVENT_S + (Estimates.restart(cell) + orderlyStop(cell)) * cell.replicas();
     }
     boolean resumes =
         event != OutageEvent.QUORUM_AND_FOLLOWER_LOST
@@ -235,16 +280,16 @@ public final class OutageExperiment implements Experiment {
     return EVENT_S
         + (event.takesTheLeader() ? 0 : Estimates.UNNOTICED_S)
         + (event == OutageEvent.LEADER_STOP ? orderlyStop(cell) : 0)
-        + heal(event)
+        + heal(event, cell)
         + (resumes ? 0 : Estimates.seconds(shape.resumeMax()));
   }
 
-  private static double heal(OutageEvent event) {
+  private static double heal(OutageEvent event, Cell cell) {
     return switch (event) {
       case ZOOKEEPER_QUORUM_LOST -> ENSEMBLE_RESTART_S;
       case QUORUM_AND_FOLLOWER_LOST -> ENSEMBLE_RESTART_S + Estimates.RESTART_S;
       case NONE, LEADER_ISOLATED, LEADER_CUT_OFF, LEADER_PAUSED -> Estimates.HEAL_S;
-      default -> Estimates.RESTART_S;
+      default -> Estimates.restart(cell);
     };
   }
 
@@ -297,7 +342,9 @@ public final class OutageExperiment implements Experiment {
     boolean zooKeeper = cell.declaration().zooKeeper();
     return switch (event) {
       case NONE, LEADER_KILL, LEADER_STOP -> true;
-      case FOLLOWER_KILL, LEADER_ISOLATED, LEADER_CUT_OFF, ROLLING_RESTART -> cell.replicas() > 1;
+      case FOLLOWER_KILL, ROLLING_RESTART -> cell.replicas() > 1;
+      case LEADER_ISOLATED, LEADER_CUT_OFF ->
+          cell.replicas() > 1 && !cell.has(Cell.Trait.NO_LINK_FAULTS);
       case CONTROLLER_KILL, ZOOKEEPER_SERVER_LOST, ZOOKEEPER_QUORUM_LOST -> zooKeeper;
       case QUORUM_AND_FOLLOWER_LOST -> zooKeeper && cell.replicas() > 1;
       case LEADER_PAUSED -> cell.topology() == Topology.PROCESSES;

@@ -19,13 +19,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * The failure detectors of a cell's cluster, from the settings in effect.
  *
- * @param leader detects a dead leader
+ * @param leader detects a silent leader
+ * @param killed detects a killed leader
  * @param follower ends the wait for a dead follower
  * @param cycle a whole number of the detectors' periods, so that a wait drawn uniformly from it
  *     meets every phase equally often
  * @param quiet by when a detector that was already running has fired
  */
-public record Timers(Timer leader, Timer follower, Duration cycle, Duration quiet) {
+public record Timers(Timer leader, Timer killed, Timer follower, Duration cycle, Duration quiet) {
   private static final Timer NONE = new Timer("none", 0.0);
   private static final Timer UNKNOWN = new Timer("unknown", null);
 
@@ -45,12 +46,18 @@ public record Timers(Timer leader, Timer follower, Duration cycle, Duration quie
     // A backend states its mean first, unless its timeouts do not give a simple one.
     Double meanMs = millis(stated.split(" ", 2)[0]).or(() -> ratis(derived, cell)).orElse(null);
     Optional<Double> sessionMs = millis(derived.get("zookeeper.session.timeout"));
-    Timer leader = new Timer(sessionMs.isPresent() ? "session expiry" : "leader timeout", meanMs);
+    boolean hasControllers = cell.has(Cell.Trait.CONTROLLERS);
+    Timer leader =
+        new Timer(
+            sessionMs.isPresent() || hasControllers ? "session expiry" : "leader timeout", meanMs);
     Timer follower =
         switch (cell.declaration().protocol()) {
           case MAJORITY -> NONE;
           case IN_SYNC_SET ->
-              new Timer("lag limit", millis(derived.get("replica.lag.time.max")).orElse(meanMs));
+              hasControllers
+                  ? leader
+                  : new Timer(
+                      "lag limit", millis(derived.get("replica.lag.time.max")).orElse(meanMs));
           case UNDECLARED -> UNKNOWN;
         };
     // A ZooKeeper client pings three times per session timeout.
@@ -61,13 +68,18 @@ public record Timers(Timer leader, Timer follower, Duration cycle, Duration quie
     // Expiry is rounded up to a tick, and followers relay pings to their leader within another.
     long ticksMs = sessionMs.isPresent() ? 2L * spec.services().tickMs() : 0;
     return new Timers(
-        leader, follower, Duration.ofMillis(cycleMs), Duration.ofMillis(cycleMs + ticksMs));
+        leader,
+        cell.has(Cell.Trait.NOTICES_KILLS) ? NONE : leader,
+        follower,
+        Duration.ofMillis(cycleMs),
+        Duration.ofMillis(cycleMs + ticksMs));
   }
 
   /** The timer that writes wait for after an event. */
   Timer governing(OutageEvent event, boolean leaderControls) {
     return switch (event) {
-      case LEADER_KILL, LEADER_ISOLATED, LEADER_CUT_OFF, LEADER_PAUSED -> leader;
+      case LEADER_KILL -> killed;
+      case LEADER_ISOLATED, LEADER_CUT_OFF, LEADER_PAUSED -> leader;
       case FOLLOWER_KILL, QUORUM_AND_FOLLOWER_LOST -> follower;
       case CONTROLLER_KILL -> leaderControls ? leader : follower;
       case NONE, LEADER_STOP, ROLLING_RESTART, ZOOKEEPER_SERVER_LOST, ZOOKEEPER_QUORUM_LOST -> NONE;

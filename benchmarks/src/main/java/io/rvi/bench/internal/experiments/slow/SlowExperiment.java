@@ -27,6 +27,7 @@ import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.bench.internal.trial.LoadedCluster;
 import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.stats.Mark;
+import io.rvi.spi.Feature;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingType;
 import java.time.Duration;
@@ -139,9 +140,14 @@ public final class SlowExperiment implements Experiment {
     }
     addLevel(SlowLevel.Kind.PAUSES, chosen.pause(), levels);
     addLevel(SlowLevel.Kind.LINK_CUT, chosen.linkCut(), levels);
+    List<Cell> planned = draft.cells(chosen.replicas(), config.grid().mainFlush());
+    planned.removeIf(
+        cell ->
+            draft.skips(cell.backend(), "delayed and cut links to a follower", Feature.LINK_FAULTS)
+                && chosen.pause().isZero());
     SlowPlan own =
         new SlowPlan(
-            draft.cells(chosen.replicas(), config.grid().mainFlush()),
+            planned,
             levels,
             chosen.time(),
             config.repetitions(),

@@ -36,7 +36,9 @@ final class CellTrial {
 
   /** Disk losses start from the smallest acknowledging set, which only the protocol tells. */
   static boolean triesLosses(Shape shape, Cell cell) {
-    return Loads.lossRecords(shape) > 0 && cell.declaresProtocol();
+    return Loads.lossRecords(shape) > 0
+        && cell.declaresProtocol()
+        && !cell.has(Cell.Trait.NO_OFFLINE_READING);
   }
 
   /** Runs the trial, unless a load in the same step has just failed, and records the finding. */

@@ -18,6 +18,7 @@ import io.rvi.bench.experiment.ToleranceTable;
 import io.rvi.bench.internal.analysis.Predictions;
 import io.rvi.bench.internal.analysis.Repetitions;
 import io.rvi.bench.internal.analysis.RunData;
+import io.rvi.bench.internal.backend.Support;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.KeyChecks;
 import io.rvi.bench.internal.engine.PlanDraft;
@@ -147,11 +148,12 @@ public final class ToleranceExperiment implements Experiment {
                 .map(settings -> Repetitions.withCrashes(draft.cell(point, settings), true))
                 .toList();
         draft.grid(point, cells);
-        if (!cells.get(0).declaresProtocol() && config.experiments().lossRecords() > 0) {
+        if (config.experiments().lossRecords() > 0
+            && !draft.skips(point.backend(), "disk losses", Support::lacksOfflineReading)
+            && !cells.get(0).declaresProtocol()) {
           draft.note(point.backend() + " skips disk losses: they need a declared protocol");
         }
-        if (cells.get(0).declaration().zooKeeper()
-            && colocatedReplicas(config).contains(point.replicas())) {
+        if (colocatedReplicas(config).contains(point.replicas())) {
           cells.forEach(cell -> planColocated(draft, cell));
         }
       }
@@ -160,6 +162,12 @@ public final class ToleranceExperiment implements Experiment {
 
   private static void planColocated(PlanDraft draft, Cell cell) {
     RunConfig config = draft.config();
+    if (cell.has(Cell.Trait.CONTROLLERS)) {
+      draft.note(cell.backend() + " skips machine failures: rvi does not kill its controllers");
+    }
+    if (!cell.declaration().zooKeeper()) {
+      return;
+    }
     if (!config.ownsZooKeeper()) {
       draft.note(
           cell.backend() + " skips machine failures: an external ZooKeeper cannot be co-located");
@@ -243,7 +251,7 @@ public final class ToleranceExperiment implements Experiment {
     boolean stops = writesResume < cell.replicas() - 1;
     return KILL_S * cell.replicas()
         + (stops ? Estimates.seconds(shape.resumeMax()) : 0)
-        + Estimates.SERVER_S * cell.replicas();
+        + Estimates.server(cell) * cell.replicas();
   }
 
   private static double loss(Shape shape, Cell cell, int fork) {

@@ -164,7 +164,7 @@ public final class DetectionExperiment implements Experiment {
     Timers timers = Timers.of(cell);
     double waits = Estimates.seconds(timers.quiet()) + Estimates.seconds(timers.cycle()) / 2;
     double pause = waits + Estimates.seconds(spec.pause()) + PAUSE_S;
-    double kill = waits + 1.5 * Estimates.seconds(timers.cycle()) + 1 + Estimates.RESTART_S;
+    double kill = waits + 1.5 * Estimates.seconds(timers.cycle()) + 1 + Estimates.restart(cell);
     return Estimates.start(cell, 3)
         + Estimates.seconds(spec.warmUp())
         + 2 * (spec.pauses() * pause + spec.kills() * kill)

@@ -1,0 +1,47 @@
+package io.rvi.bench.internal.engine;
+
+import io.rvi.bench.lab.Cluster;
+import io.rvi.bench.lab.ClusterSpec;
+import io.rvi.bench.result.BundleException;
+import io.rvi.bench.result.BundleWriter;
+import io.rvi.bench.result.Json;
+import io.rvi.bench.result.Section;
+import java.io.UncheckedIOException;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Writes the files and command lines of other products' servers to a bundle, once per setup. */
+public final class ServerConfigurations {
+  private final BundleWriter writer;
+  private final Set<ClusterSpec> seen = new HashSet<>();
+
+  /** A recorder for one bundle. */
+  public ServerConfigurations(BundleWriter writer) {
+    this.writer = writer;
+  }
+
+  /** Records a cluster, unless an equal one was recorded. Such clusters differ only in ports. */
+  public synchronized void add(Cluster cluster) {
+    ClusterSpec spec = cluster.spec();
+    Map<String, String> files = cluster.configuration();
+    if (files.isEmpty() || !seen.add(spec)) {
+      return;
+    }
+    ObjectNode root =
+        Json.object()
+            .put("version", 1)
+            .put("backend", spec.backend())
+            .put("nodes", spec.nodes())
+            .put("wiring", spec.wiring().name());
+    new TreeMap<>(spec.settings()).forEach(root.putObject("settings")::put);
+    files.forEach(root.putObject("files")::put);
+    try {
+      writer.add(Section.CONFIG, "servers-" + seen.size() + ".json", Json.text(root));
+    } catch (BundleException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}
