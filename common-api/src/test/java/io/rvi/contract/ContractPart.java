@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.rvi.api.LogClient;
 import io.rvi.api.ReplicatedLog;
 import io.rvi.spi.Capability;
+import io.rvi.spi.Feature;
 import io.rvi.spi.StartException;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,6 +69,11 @@ abstract class ContractPart {
   /** Skips the case on a backend that does not declare the capability. */
   final void assumeCapable(Capability capability) {
     assumeTrue(isCapable(capability), () -> "the backend does not declare " + capability);
+  }
+
+  /** Whether the backend has a feature, as it does unless it declares otherwise. */
+  final boolean has(Feature feature) {
+    return !clusters().backend().missingFeatures().containsKey(feature);
   }
 
   final boolean isCapable(Capability capability) {

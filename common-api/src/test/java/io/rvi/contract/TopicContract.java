@@ -1,6 +1,8 @@
 package io.rvi.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.rvi.api.ErrorCode;
 import io.rvi.api.LogClient;
@@ -9,6 +11,7 @@ import io.rvi.api.NodeId;
 import io.rvi.api.ReplicatedLog;
 import io.rvi.api.RequestFailedException;
 import io.rvi.api.TopicDescription;
+import io.rvi.spi.Feature;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -23,6 +26,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Creating and describing topics on a healthy cluster. */
 @Tag("topics")
 abstract class TopicContract extends ContractPart {
+  private static final String NO_PLACEMENT = "the backend keeps every partition on every node";
+
   @Test
   void shouldCreateATopicOnceHoweverOftenItIsAsked() throws Exception {
     // given
@@ -42,6 +47,7 @@ abstract class TopicContract extends ContractPart {
   @CsvSource({"2, 3", "1, 2"})
   void shouldRefuseATopicThatExistsWithAnotherShape(int partitions, int replicas) throws Exception {
     // given
+    assumeTrue(replicas == 3 || has(Feature.PLACEMENT), NO_PLACEMENT);
     LogClient client = client();
     String topic = freshLog(client).topic();
 
@@ -134,8 +140,23 @@ abstract class TopicContract extends ContractPart {
   }
 
   @Test
+  void shouldRefuseFewerReplicasThanNodesWithoutPlacement() throws Exception {
+    // given
+    assumeFalse(has(Feature.PLACEMENT), "the backend places partitions");
+
+    // when
+    LogException refused = Outcomes.failure(client().createTopic(freshName(), 1, 2));
+
+    // then
+    assertThat(refused).isInstanceOf(RequestFailedException.class);
+    assertThat(refused.code()).isEqualTo(ErrorCode.UNSUPPORTED);
+    assertThat(refused).hasMessageContaining("2").hasMessageContaining("3");
+  }
+
+  @Test
   void shouldSpreadReplicasAndLeadersEvenly() throws Exception {
     // given
+    assumeTrue(has(Feature.PLACEMENT), NO_PLACEMENT);
     LogClient client = client();
     String topic = freshName();
 

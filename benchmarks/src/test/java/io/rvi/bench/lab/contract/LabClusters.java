@@ -6,10 +6,12 @@ import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
 import io.rvi.contract.ContractCluster;
 import io.rvi.contract.ContractClusters;
+import io.rvi.spi.Feature;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.StartException;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** Clusters of the lab, for the contract: each in a lab of its own, which goes with it. */
 final class LabClusters implements ContractClusters {
@@ -37,7 +39,12 @@ final class LabClusters implements ContractClusters {
   public ContractCluster create(int nodes, Map<String, String> overrides) throws StartException {
     Lab lab = Lab.open(base);
     try {
-      ClusterSpec spec = ClusterSpec.of(backend.name(), nodes, topology).withSettings(overrides);
+      Map<String, String> settings = new TreeMap<>(overrides);
+      if (backend.missingFeatures().containsKey(Feature.FLUSH_GROUP)) {
+        // The default is not available. No case cuts the power, so any flush class will do.
+        settings.putIfAbsent("flush", "none");
+      }
+      ClusterSpec spec = ClusterSpec.of(backend.name(), nodes, topology).withSettings(settings);
       Cluster cluster = lab.start(spec);
       backend = cluster.backend();
       return topology == Topology.EMBEDDED
