@@ -3,6 +3,7 @@ package io.rvi.spi;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
@@ -23,6 +24,8 @@ public record Setting<T>(
     String meaning,
     Function<T, String> check) {
   private static final int QUOTED_MAX = 80;
+  private static final String ANY_KEY = "*";
+  private static final Pattern NATIVE_KEY = Pattern.compile("[a-z][a-z0-9]*+(\\.[a-z0-9]++)*+");
 
   private static final Pattern STANDARD =
       Pattern.compile(" *\\d+ *(us|ms|s|min|h|B|KiB|MiB|GiB) *");
@@ -56,6 +59,27 @@ public record Setting<T>(
   public static <T> Setting<T> of(
       String key, SettingType<T> type, String defaultText, String meaning) {
     return new Setting<>(key, type, defaultText, meaning, value -> "");
+  }
+
+  /**
+   * Stands for every lower-case, dotted key that a backend does not list. The backend finds those
+   * in {@link Settings#given}, and must reject the wrong ones in {@link
+   * LogBackend#derivedSettings}.
+   */
+  public static Setting<String> passThrough(String meaning) {
+    return of(ANY_KEY, SettingType.TEXT, "", meaning);
+  }
+
+  /** Whether this is a {@link #passThrough} setting. */
+  public boolean isPassThrough() {
+    return key.equals(ANY_KEY);
+  }
+
+  /** The setting of a key that this one passes through; empty if it does not. */
+  public Optional<Setting<?>> passing(String name) {
+    return isPassThrough() && NATIVE_KEY.matcher(name).matches()
+        ? Optional.of(new Setting<>(name, type, defaultText, meaning, check))
+        : Optional.empty();
   }
 
   /**

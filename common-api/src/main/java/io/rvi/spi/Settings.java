@@ -33,7 +33,15 @@ public final class Settings {
    */
   public static Settings resolve(List<Setting<?>> known, Map<String, String> given) {
     Map<String, Setting<?>> byKey = new LinkedHashMap<>();
-    known.forEach(setting -> byKey.put(setting.key(), setting));
+    for (Setting<?> setting : known) {
+      if (setting.isPassThrough()) {
+        for (String key : given.keySet()) {
+          setting.passing(key).ifPresent(passed -> byKey.putIfAbsent(key, passed));
+        }
+      } else {
+        byKey.put(setting.key(), setting);
+      }
+    }
     for (Map.Entry<String, String> entry : new TreeMap<>(given).entrySet()) {
       Setting<?> setting = byKey.get(entry.getKey());
       if (setting == null) {

@@ -15,6 +15,7 @@ import io.rvi.spi.LogBackend;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingType;
 import io.rvi.spi.Settings;
+import io.rvi.spi.server.ServerBackend;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -63,16 +64,20 @@ final class ConfigLayers {
               + ": is an OpenMessaging Benchmark workload; name it with the key workload, not with -c");
     }
     loadBackends(inputs, problems);
-    for (LogBackend backend : BackendPath.addTo(builtIn)) {
-      backends.add(backend.name());
-      names.add(backend.name() + ".", withoutFlush(backend.settings()));
-    }
+    addKeys(BackendPath.addTo(builtIn), selected(inputs));
     // A backend's block whose keys are all commented out.
     inputs.removeIf(
         input ->
             backends.contains(SettingType.NAME.parse(input.key()))
                 && input.value() instanceof YamlNode.Empty);
     given.putAll(new GivenValues(names, inputs, problems, KEY_ADVICE).values());
+    for (String key : given.keySet()) {
+      if (!names.all().containsKey(key)) {
+        // A key that passes through is listed from now on.
+        String prefix = key.substring(0, key.indexOf('.') + 1);
+        names.addYielding(prefix, List.of(names.find(key).orElseThrow().setting()));
+      }
+    }
     Preset preset = value(RunKeys.PRESET);
     Map<String, String> presets = new TreeMap<>(preset.texts());
     Origin origin = new Origin(Kind.PRESET, preset.label());
@@ -82,6 +87,31 @@ final class ConfigLayers {
       // The user's warm-up length wins over the preset's automatic warm-up.
       given.remove(RunKeys.WARMUP_MAX.key());
     }
+  }
+
+  /** A reference backend that is not selected must not make a key of another ambiguous. */
+  private void addKeys(Collection<LogBackend> all, List<String> selected) {
+    List<LogBackend> yielding = new ArrayList<>();
+    for (LogBackend backend : all) {
+      backends.add(backend.name());
+      if (backend instanceof ServerBackend && !selected.contains(backend.name())) {
+        yielding.add(backend);
+      } else {
+        names.add(backend.name() + ".", withoutFlush(backend.settings()));
+      }
+    }
+    yielding.forEach(one -> names.addYielding(one.name() + ".", withoutFlush(one.settings())));
+  }
+
+  /** Looks ahead at the backends of the run. Invalid values are reported with all other keys. */
+  private static List<String> selected(List<Input> inputs) {
+    KeyNames only = new KeyNames().add("", List.of(RunKeys.BACKEND, RunKeys.PRESET));
+    List<Input> own = inputs.stream().filter(input -> only.find(input.key()).isPresent()).toList();
+    Map<String, String> texts = new GivenValues(only, own, new Problems(), KEY_ADVICE).texts();
+    String preset = texts.getOrDefault(RunKeys.PRESET.key(), RunKeys.PRESET.defaultText());
+    RunKeys.PRESET.parse(preset).texts().forEach(texts::putIfAbsent);
+    return RunKeys.BACKEND.parse(
+        texts.getOrDefault(RunKeys.BACKEND.key(), RunKeys.BACKEND.defaultText()));
   }
 
   /** Lays the workload file, if there is one, over the preset and under the user's keys. */

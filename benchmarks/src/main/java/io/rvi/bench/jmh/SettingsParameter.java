@@ -67,7 +67,12 @@ final class SettingsParameter {
     } else if (distinct.get(0).startsWith("flush=")) {
       warnings.add("-p settings: " + typed + ": not used; set it with -p flush");
     }
-    return distinct.size() == 1 && byBackend.keySet().containsAll(selected) && key.equals(typed)
+    // A key that passes through is found again only with its backend's name.
+    boolean isListed = names.values().stream().noneMatch(own -> own.passesThrough(key));
+    return distinct.size() == 1
+            && byBackend.keySet().containsAll(selected)
+            && key.equals(typed)
+            && isListed
         ? distinct
         : byBackend.entrySet().stream().map(own -> own.getKey() + ":" + own.getValue()).toList();
   }
