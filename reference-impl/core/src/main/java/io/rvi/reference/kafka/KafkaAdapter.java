@@ -1,0 +1,19 @@
+package io.rvi.reference.kafka;
+
+import io.rvi.api.LogClient;
+import io.rvi.spi.ClientSpec;
+import java.util.Map;
+
+/** What needs Kafka's jars. The implementation lives in their class loader. */
+public interface KafkaAdapter {
+  /** Creates a client whose producer has the given configuration, apart from its addresses. */
+  LogClient connect(ClientSpec spec, Map<String, String> producer);
+
+  /**
+   * Checks a native key and its value against Kafka's own definitions.
+   *
+   * @param key a server key, or a producer key after {@link KafkaSettings#PRODUCER}
+   * @throws io.rvi.spi.SettingException if Kafka would ignore the key or reject the value
+   */
+  void check(String key, String value);
+}

@@ -1,0 +1,157 @@
+package io.rvi.reference.kafka;
+
+import io.rvi.api.LogClient;
+import io.rvi.reference.internal.BackendJars;
+import io.rvi.spi.Capability;
+import io.rvi.spi.ClientSpec;
+import io.rvi.spi.CommonSettings;
+import io.rvi.spi.Feature;
+import io.rvi.spi.ParityItem;
+import io.rvi.spi.ReplicationProtocol;
+import io.rvi.spi.Setting;
+import io.rvi.spi.SettingException;
+import io.rvi.spi.Settings;
+import io.rvi.spi.StartException;
+import io.rvi.spi.server.Installation;
+import io.rvi.spi.server.ServerBackend;
+import io.rvi.spi.server.ServerLaunch;
+import io.rvi.spi.server.ServerSite;
+import java.util.List;
+import java.util.Map;
+import java.util.ServiceLoader;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/** Apache Kafka with KRaft, its controllers apart from its brokers. */
+public final class KafkaBackend implements ServerBackend {
+  /** The version is that of the module reference-kafka; a test there compares them. */
+  public static final String PRODUCT = "Apache Kafka 4.4.0";
+
+  private static final String NAME = "kafka";
+
+  /** For {@link ServiceLoader}. */
+  public KafkaBackend() {}
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public Set<Capability> capabilities() {
+    return Set.of(Capability.IDEMPOTENT_APPENDS, Capability.DURABLE);
+  }
+
+  @Override
+  public ReplicationProtocol protocol(Settings settings) {
+    return ReplicationProtocol.IN_SYNC_SET;
+  }
+
+  @Override
+  public Map<Feature, String> missingFeatures() {
+    return Map.of(
+        Feature.FLUSH_GROUP, "Kafka has no group commit",
+        Feature.EMBEDDED, "Kafka runs only as separate processes");
+  }
+
+  @Override
+  public Map<String, String> unsupportedExperiments() {
+    return Map.of("durability", "rvi does not read the files of a stopped Kafka broker");
+  }
+
+  @Override
+  public boolean hasCoordinators() {
+    return true;
+  }
+
+  @Override
+  public boolean announcesAddresses() {
+    return true;
+  }
+
+  @Override
+  public List<Setting<?>> settings() {
+    return KafkaSettings.ALL;
+  }
+
+  @Override
+  public Map<ParityItem, String> effective(Settings settings) {
+    return KafkaParity.effective(settings);
+  }
+
+  /** Needs Kafka's jars only if there are native keys to check. */
+  @Override
+  public Map<String, String> derivedSettings(Settings settings, int nodes) {
+    var unused = KafkaSettings.server(settings);
+    unused = KafkaSettings.producer(settings);
+    try {
+      checkNativeKeys(settings);
+    } catch (StartException e) {
+      String key = KafkaSettings.nativeKeys(settings).keySet().iterator().next();
+      throw new SettingException(key, "cannot be checked: " + e.getMessage());
+    }
+    Map<String, String> derived = new TreeMap<>();
+    KafkaSettings.timers(settings).forEach((key, ms) -> derived.put(key, ms + "ms"));
+    return derived;
+  }
+
+  @Override
+  public Installation install(Settings settings) throws StartException {
+    return new Installation(PRODUCT, BackendJars.of(NAME).jars());
+  }
+
+  @Override
+  public ServerLaunch launch(ServerSite site) throws StartException {
+    String lacking = missingFeatures().get(Feature.of(site.settings().get(CommonSettings.FLUSH)));
+    if (lacking != null) {
+      throw new StartException(
+          StartException.Kind.CONFIGURATION, lacking + "; use flush none or each", null);
+    }
+    try {
+      checkNativeKeys(site.settings());
+      return KafkaServers.launch(site, BackendJars.of(NAME).jars());
+    } catch (SettingException e) {
+      throw unusable(e);
+    }
+  }
+
+  @Override
+  public LogClient connect(ClientSpec spec) throws StartException {
+    try {
+      checkNativeKeys(spec.settings());
+      Map<String, String> producer = KafkaSettings.producer(spec.settings());
+      return withAdapter(adapter -> adapter.connect(spec, producer));
+    } catch (SettingException e) {
+      throw unusable(e);
+    }
+  }
+
+  private static StartException unusable(SettingException e) {
+    return new StartException(StartException.Kind.CONFIGURATION, String.valueOf(e.getMessage()), e);
+  }
+
+  private static void checkNativeKeys(Settings settings) throws StartException {
+    for (Map.Entry<String, String> entry : KafkaSettings.nativeKeys(settings).entrySet()) {
+      var unused =
+          withAdapter(
+              adapter -> {
+                adapter.check(entry.getKey(), entry.getValue());
+                return true;
+              });
+    }
+  }
+
+  /** Kafka and its logger find classes and resources through the thread's class loader. */
+  private static <T> T withAdapter(Function<KafkaAdapter, T> action) throws StartException {
+    ClassLoader loader = BackendJars.of(NAME).loader();
+    Thread thread = Thread.currentThread();
+    ClassLoader before = thread.getContextClassLoader();
+    thread.setContextClassLoader(loader);
+    try {
+      return action.apply(ServiceLoader.load(KafkaAdapter.class, loader).iterator().next());
+    } finally {
+      thread.setContextClassLoader(before);
+    }
+  }
+}

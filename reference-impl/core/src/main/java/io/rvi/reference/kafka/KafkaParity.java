@@ -1,0 +1,83 @@
+package io.rvi.reference.kafka;
+
+import io.rvi.api.Flush;
+import io.rvi.spi.CommonSettings;
+import io.rvi.spi.ParityItem;
+import io.rvi.spi.Settings;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** What Kafka's configuration comes to, in the words that all backends share. */
+final class KafkaParity {
+  private static final String IMPLEMENTATION =
+      KafkaBackend.PRODUCT
+          + " with KRaft, unmodified: the official producer, whose inFlight counts per broker and"
+          + " whose batchBytes include record headers; with flush each, a follower syncs once per"
+          + " fetch; reads are plain fetch requests. Unlike Kafka's defaults: session, heartbeat,"
+          + " lag, fetch wait and request timeouts scaled to failureDetection, size limits from"
+          + " rvi's settings, a 10 ms fetch backoff, no controller linger, a 2 MiB compaction"
+          + " buffer, no automatic topic creation, and a producer that never blocks or rebootstraps";
+
+  /** The native keys that change an item, as a pattern. */
+  private static final Map<ParityItem, String> CHANGED_BY =
+      Map.of(
+          ParityItem.FLUSH, "log\\.flush\\.interval\\..*",
+          ParityItem.LINGER, "producer\\.linger\\.ms",
+          ParityItem.BATCH_BYTES, "producer\\.batch\\.size",
+          ParityItem.IN_FLIGHT, "producer\\.max\\.in\\.flight\\..*",
+          ParityItem.PENDING_BYTES, "producer\\.buffer\\.memory",
+          ParityItem.RECORD_BYTES_MAX,
+              "(message\\.max|socket\\.request\\.max)\\.bytes|producer\\.max\\.request\\.size",
+          ParityItem.REQUEST_DEADLINE, "producer\\.delivery\\.timeout\\.ms",
+          ParityItem.RETRIES, "producer\\.retries",
+          ParityItem.RETRY_PAUSE, "producer\\.((retry|reconnect)\\.backoff|request\\.timeout)\\..*",
+          ParityItem.LEADER_BALANCE, "(auto\\.leader\\.rebalance|leader\\.imbalance)\\..*");
+
+  private KafkaParity() {}
+
+  static Map<ParityItem, String> effective(Settings settings) {
+    Map<ParityItem, String> stated = ParityItem.ofCommon(settings);
+    if (settings.get(CommonSettings.FLUSH) == Flush.NONE) {
+      stated.put(ParityItem.UNAWAITED_FSYNC, "left to the system until a segment is full");
+    }
+    if (!settings.get(CommonSettings.LINGER).isZero()) {
+      long ms = settings.get(CommonSettings.LINGER).toMillis();
+      stated.put(ParityItem.LINGER, ms + "ms, also when idle");
+    }
+    stated.put(ParityItem.FAILURE_DETECTION, detection(settings));
+    stated.put(ParityItem.STALL_MAX, "no limit");
+    stated.put(ParityItem.RETRIES, "until request.deadline");
+    stated.put(ParityItem.LEADER_PLACEMENT, "the preferred leaders, spread evenly over nodes");
+    stated.put(ParityItem.LEADER_BALANCE, KafkaSettings.balanceSeconds(settings) * 1_000 + "ms");
+    stated.put(
+        ParityItem.RETRY_PAUSE,
+        "2 ms, doubling up to 100 ms; an attempt ends after "
+            + KafkaSettings.producer(settings).get("request.timeout.ms")
+            + " ms");
+    stated.put(ParityItem.ACK_POINT, "every replica of the in-sync set");
+    stated.put(ParityItem.TRANSPORT, "Kafka's protocol over TCP");
+    stated.put(ParityItem.IMPLEMENTATION, IMPLEMENTATION + overrides(settings, ".*"));
+    CHANGED_BY.forEach(
+        (item, keys) -> stated.merge(item, overrides(settings, keys), String::concat));
+    return stated;
+  }
+
+  private static String detection(Settings settings) {
+    long asked = settings.get(CommonSettings.FAILURE_DETECTION).toMillis();
+    long found = KafkaSettings.detectionMs(settings);
+    // Timers are whole milliseconds, so a derived session may miss by one.
+    long mean = Math.abs(found - asked) <= 1 ? asked : found;
+    // The leader checks twice per lag limit, and may evict a follower before it is fenced.
+    long evicted = settings.get(KafkaSettings.LAG).toMillis() * 5 / 4;
+    return mean
+        + "ms"
+        + (evicted > 0 && evicted < mean ? " but " + evicted + "ms for followers" : "");
+  }
+
+  private static String overrides(Settings settings, String keys) {
+    return KafkaSettings.nativeKeys(settings).entrySet().stream()
+        .filter(entry -> entry.getKey().matches(keys))
+        .map(entry -> "; overridden by " + entry.getKey() + "=" + entry.getValue())
+        .collect(Collectors.joining());
+  }
+}

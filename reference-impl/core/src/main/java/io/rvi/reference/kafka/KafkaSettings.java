@@ -1,0 +1,250 @@
+package io.rvi.reference.kafka;
+
+import io.rvi.api.Flush;
+import io.rvi.spi.CommonSettings;
+import io.rvi.spi.Setting;
+import io.rvi.spi.SettingException;
+import io.rvi.spi.SettingType;
+import io.rvi.spi.Settings;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** The keys of backend {@code kafka}, and the native configuration that they give. */
+public final class KafkaSettings {
+  /** What the native keys of the producer start with. All others go to the servers. */
+  public static final String PRODUCER = "producer.";
+
+  static final Setting<Integer> MIN_INSYNC_REPLICAS =
+      new Setting<>(
+          "min.insync.replicas",
+          SettingType.INT,
+          "1",
+          "Minimum ISR size for accepting and committing appends.",
+          value -> value < 1 || value > 100 ? "must be 1 to 100" : "");
+
+  static final Setting<Duration> HEARTBEAT =
+      derivable(
+          "broker.heartbeat.interval",
+          "Time between a broker's heartbeats; 0ms uses a sixth of failureDetection, at most 2s.");
+
+  static final Setting<Duration> SESSION =
+      derivable(
+          "broker.session.timeout",
+          "The controller fences a broker that is silent for this long; 0ms derives it from"
+              + " failureDetection.");
+
+  static final Setting<Duration> LAG =
+      derivable(
+          "replica.lag.time.max",
+          "A follower that has not caught up for 1 to 1.5 times this long leaves the ISR; 0ms uses"
+              + " the session timeout.");
+
+  static final Setting<Duration> FETCH_WAIT =
+      derivable(
+          "replica.fetch.wait.max",
+          "How long a leader holds a fetch that finds no records; 0ms uses a quarter of"
+              + " replica.lag.time.max, at most 500ms.");
+
+  private static final List<Setting<Duration>> TIMERS =
+      List.of(HEARTBEAT, SESSION, LAG, FETCH_WAIT);
+
+  static final List<Setting<?>> ALL =
+      Stream.<List<? extends Setting<?>>>of(
+              CommonSettings.all(),
+              List.of(MIN_INSYNC_REPLICAS),
+              TIMERS,
+              List.of(Setting.passThrough("Any other key of Kafka's servers or producer.")))
+          .<Setting<?>>flatMap(List::stream)
+          .toList();
+
+  /** Native keys that must not be set, each with the reason. No key matches two patterns. */
+  private static final Map<String, String> REFUSED =
+      Map.of(
+          "(node|broker)\\.id|process\\.roles|(metadata\\.)?log\\.dirs?"
+              + "|controller\\.quorum\\.(voters|bootstrap\\.servers)"
+              + "|(advertised\\.)?listeners|(.*\\.)?listener\\..*"
+              + "|(producer\\.)?((ssl|sasl|security)\\..*|config\\.providers.*)"
+              + "|producer\\.(bootstrap\\.servers|client\\.id)",
+          "rvi assigns identities, directories and plaintext listeners; remove the key",
+          "producer\\.(acks|enable\\.idempotence|transactional\\.id|max\\.block\\.ms"
+              + "|(key|value)\\.serializer|metadata\\.(recovery\\.strategy|max\\.idle\\.ms))",
+          "appends must not block, and must commit once at dense offsets; remove the key",
+          "consumer\\..*",
+          "reads are plain fetch requests, so no consumer is configured; remove the key",
+          "(broker\\.(heartbeat\\.interval|session\\.timeout)"
+              + "|replica\\.(lag\\.time|fetch\\.wait)\\.max)\\.ms",
+          "write the key without .ms, and the value with its unit");
+
+  /** More than the headers of a batch and of its only record. */
+  private static final int FRAMING_BYTES = 1 << 10;
+
+  private static final int IDEMPOTENT_IN_FLIGHT_MAX = 5;
+
+  private KafkaSettings() {}
+
+  private static Setting<Duration> derivable(String key, String meaning) {
+    return new Setting<>(
+        key,
+        SettingType.DURATION,
+        "0ms",
+        meaning,
+        value ->
+            value.compareTo(Duration.ofMinutes(10)) > 0 || value.toNanos() % 1_000_000 != 0
+                ? "must be whole milliseconds, at most 10min"
+                : "");
+  }
+
+  /** The keys that pass through, as the user wrote them. */
+  static Map<String, String> nativeKeys(Settings settings) {
+    Map<String, String> given = settings.given();
+    ALL.forEach(setting -> given.remove(setting.key()));
+    for (String key : given.keySet()) {
+      REFUSED.forEach(
+          (pattern, reason) -> {
+            if (key.matches(pattern)) {
+              throw new SettingException(key, reason);
+            }
+          });
+    }
+    return given;
+  }
+
+  /** Whether a native key belongs to the producer. Servers have keys such as producer.id.*. */
+  public static boolean isProducerKey(String key) {
+    return key.startsWith(PRODUCER) && !key.matches("producer\\.(id|purgatory)\\..*");
+  }
+
+  /** The mean time from a crash to fencing. The controller checks eight times per session. */
+  static long detectionMs(Settings settings) {
+    return Math.round(sessionMs(settings) * 17 / 16.0 - heartbeatMs(settings) / 2.0);
+  }
+
+  private static long heartbeatMs(Settings settings) {
+    long detection = settings.get(CommonSettings.FAILURE_DETECTION).toMillis();
+    return orElse(settings, HEARTBEAT, Math.min(2_000, detection / 6));
+  }
+
+  private static long sessionMs(Settings settings) {
+    long detection = settings.get(CommonSettings.FAILURE_DETECTION).toMillis();
+    return orElse(
+        settings, SESSION, Math.round((detection + heartbeatMs(settings) / 2.0) * 16 / 17));
+  }
+
+  private static long orElse(Settings settings, Setting<Duration> setting, long derivedMs) {
+    long given = settings.get(setting).toMillis();
+    return given == 0 ? derivedMs : given;
+  }
+
+  /** The timers in effect, in milliseconds by key. */
+  static Map<String, Long> timers(Settings settings) {
+    long heartbeat = heartbeatMs(settings);
+    long session = sessionMs(settings);
+    long lag = orElse(settings, LAG, session);
+    long wait = orElse(settings, FETCH_WAIT, Math.max(1, Math.min(500, lag / 4)));
+    if (2 * heartbeat > session) {
+      throw new SettingException(
+          (settings.get(SESSION).isZero() ? HEARTBEAT : SESSION).key(),
+          "a session of " + session + "ms must span two heartbeats of " + heartbeat + "ms");
+    }
+    if (wait >= lag) {
+      throw new SettingException(
+          (settings.get(FETCH_WAIT).isZero() ? LAG : FETCH_WAIT).key(),
+          "a fetch wait of " + wait + "ms must be below the lag limit of " + lag + "ms");
+    }
+    return Map.of(
+        HEARTBEAT.key(), heartbeat, SESSION.key(), session, LAG.key(), lag, FETCH_WAIT.key(), wait);
+  }
+
+  /** Kafka takes whole seconds; 0 disables the check. */
+  static long balanceSeconds(Settings settings) {
+    return (settings.get(CommonSettings.LEADER_BALANCE).toMillis() + 999) / 1_000;
+  }
+
+  /** What brokers and controllers share: everything but identities and addresses. */
+  static Map<String, String> server(Settings settings) {
+    if (settings.get(CommonSettings.REPLICATION_WINDOW) > 1) {
+      throw new SettingException(
+          CommonSettings.REPLICATION_WINDOW.key(),
+          "a Kafka follower has one fetch in flight; use 0 or 1");
+    }
+    Map<String, Object> config = new TreeMap<>();
+    timers(settings).forEach((key, ms) -> config.put(key + ".ms", ms));
+    config.put(MIN_INSYNC_REPLICAS.key(), settings.get(MIN_INSYNC_REPLICAS));
+    if (settings.get(CommonSettings.FLUSH) == Flush.EACH) {
+      config.put("log.flush.interval.messages", 1);
+    }
+    config.put("message.max.bytes", batchBytesMax(settings));
+    long balance = balanceSeconds(settings);
+    if (balance == 0) {
+      config.put("auto.leader.rebalance.enable", false);
+    } else {
+      config.put("leader.imbalance.check.interval.seconds", balance);
+    }
+    config.put("auto.create.topics.enable", false);
+    // The defaults, 1 s and 25 ms, suit a session of 9 s; here they would dominate a failover.
+    config.put("replica.fetch.backoff.ms", 10);
+    config.put("controller.quorum.append.linger.ms", 0);
+    // The default takes 128 MiB of the heap for compaction, which no topic here uses.
+    config.put("log.cleaner.dedupe.buffer.size", 2 << 20);
+    return withNativeKeys(config, settings, false);
+  }
+
+  /** The producer's configuration, apart from its name and addresses. */
+  static Map<String, String> producer(Settings settings) {
+    long deadline = settings.get(CommonSettings.REQUEST_DEADLINE).toMillis();
+    long linger = settings.get(CommonSettings.LINGER).toMillis();
+    if (linger >= deadline) {
+      throw new SettingException(CommonSettings.LINGER.key(), "must be below request.deadline");
+    }
+    if (settings.get(CommonSettings.IN_FLIGHT) > IDEMPOTENT_IN_FLIGHT_MAX) {
+      throw new SettingException(
+          CommonSettings.IN_FLIGHT.key(), "Kafka's idempotent producer allows at most 5");
+    }
+    Map<String, Object> config = new TreeMap<>();
+    config.put("acks", "all");
+    config.put("enable.idempotence", true);
+    config.put("linger.ms", linger);
+    config.put("batch.size", settings.get(CommonSettings.BATCH_BYTES));
+    config.put("max.in.flight.requests.per.connection", settings.get(CommonSettings.IN_FLIGHT));
+    config.put("max.request.size", batchBytesMax(settings));
+    // The adapter enforces pendingBytes. Buffers are allocated on demand and may be half empty.
+    config.put("buffer.memory", 2L * settings.get(CommonSettings.PENDING_BYTES) + (64 << 20));
+    config.put("delivery.timeout.ms", deadline);
+    // Only this timeout frees a batch from a silent leader, whose successor should be known by
+    // then.
+    long attempt = Math.max(1_000, detectionMs(settings) * 5 / 3);
+    config.put("request.timeout.ms", Math.min(attempt, deadline - linger));
+    for (String backoff : List.of("retry.backoff", "reconnect.backoff")) {
+      config.put(backoff + ".ms", 2);
+      config.put(backoff + ".max.ms", 100);
+    }
+    // With these, send never waits and never forgets a topic's partitions.
+    config.put("max.block.ms", 0);
+    config.put("metadata.max.idle.ms", Duration.ofDays(365).toMillis());
+    config.put("metadata.recovery.strategy", "none");
+    return withNativeKeys(config, settings, true);
+  }
+
+  private static int batchBytesMax(Settings settings) {
+    int record = settings.get(CommonSettings.RECORD_BYTES_MAX);
+    return Math.max(1 << 20, Math.max(record, settings.get(CommonSettings.BATCH_BYTES)))
+        + FRAMING_BYTES;
+  }
+
+  private static Map<String, String> withNativeKeys(
+      Map<String, Object> config, Settings settings, boolean isProducer) {
+    Map<String, String> texts = new TreeMap<>();
+    config.forEach((key, value) -> texts.put(key, value.toString()));
+    nativeKeys(settings)
+        .forEach(
+            (key, value) -> {
+              if (isProducerKey(key) == isProducer) {
+                texts.put(isProducer ? key.substring(PRODUCER.length()) : key, value);
+              }
+            });
+    return texts;
+  }
+}
