@@ -16,7 +16,7 @@
     bench/check/(CheckerTest | HistoryTest) | bench/cli/(CliTest | ExitCodeTest | PredictCommandTest) |
     bench/config/RunConfigReaderTest | bench/experiment/(CrashTrialTest | LoadConditionsTest | LossTrialTest |
     OutageTimingTest | PlanTest | ProcessorTableTest | RunnerTest) | bench/jmh/(
-    OpenLoopLatencyTest) | bench/lab/(LabTest | LeftoversTest | LoopVolumeTest | PortPoolTest | ThreadTimesTest |
+    OpenLoopLatencyTest) | bench/lab/(LabTest | LeftoversTest | LoopVolumeTest | ThreadTimesTest |
     WiredClusterTest) | bench/lab/fault/FaultScheduleTest | bench/lab/link/(DelayTest | HeldDelayTest | LinkTest) |
     bench/load/(CalibratorTest | ClosedLoopTest | IntervalLogTest | OpenLoopTest | OutageTest | TailTest) |
     bench/load/floor/FloorTest | bench/model/ModelTest | bench/report/(BundleComparisonTest | DecisionMarkdownTest |

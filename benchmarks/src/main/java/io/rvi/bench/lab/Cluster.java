@@ -3,6 +3,7 @@ package io.rvi.bench.lab;
 import io.rvi.api.LogClient;
 import io.rvi.api.NodeId;
 import io.rvi.api.TopicDescription;
+import io.rvi.bench.internal.host.Place;
 import io.rvi.spi.ClientSpec;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Endpoint;
@@ -41,13 +42,13 @@ public final class Cluster implements AutoCloseable {
   private final ClusterSpec spec;
   private final LogBackend backend;
   private final Settings settings;
-  private final Path directory;
   private final String name;
   private final Launcher launcher;
   private final Consumer<Cluster> onClose;
   private final NodeDirectories directories;
   private final ClientRoster clients;
   private final Wires wires;
+  private final Placement placement;
 
   // Filled by startAll before anyone else sees the cluster.
   private final Map<NodeId, Slot> nodes = new ConcurrentSkipListMap<>();
@@ -64,29 +65,29 @@ public final class Cluster implements AutoCloseable {
       Settings settings,
       Path directory,
       @Nullable Path classArchive,
-      PortPool ports,
+      Placement placement,
       Consumer<Cluster> onClose) {
     this.spec = spec;
     this.backend = backend;
     this.settings = settings;
-    this.directory = directory;
     String run = String.valueOf(Objects.requireNonNull(directory.getParent()).getFileName());
     this.name =
         backend.name()
             + run.substring(RunDirectory.PREFIX.length() - 1)
             + "-"
             + directory.getFileName();
-    this.directories = new NodeDirectories(directory, spec.volumes());
+    this.directories = new NodeDirectories(placement, spec.volumes());
+    this.placement = placement;
     this.clients = new ClientRoster(name);
     this.onClose = onClose;
-    this.wires = new Wires(spec, directory, ports);
+    this.wires = new Wires(spec, directory, placement);
     this.launcher =
         spec.topology() == Topology.EMBEDDED
             ? new EmbeddedLauncher()
             : new ProcessLauncher(directory, spec.jvm(), classArchive, wires::entering);
     this.external =
         backend instanceof ServerBackend servers
-            ? new ExternalServers(servers, spec, settings, name, directory, wires)
+            ? new ExternalServers(servers, spec, settings, name, placement, wires)
             : null;
   }
 
@@ -100,10 +101,10 @@ public final class Cluster implements AutoCloseable {
     Addresses addresses = wires.addresses();
     if (backend.services().contains(Service.ZOOKEEPER)) {
       ZooKeeperEnsemble ensemble =
-          ZooKeeperEnsemble.create(name, spec.services(), directory, addresses, launcher, links);
+          ZooKeeperEnsemble.create(name, spec.services(), placement, addresses, launcher, links);
       zooKeeper = ensemble;
-      for (Path path : ensemble.dataDirs()) {
-        directories.create(path);
+      for (int id = 1; id <= ensemble.servers(); id++) {
+        directories.create(Party.zooKeeper(id));
       }
       ensemble.start();
     }
@@ -126,9 +127,7 @@ public final class Cluster implements AutoCloseable {
 
   private void startExternal(ExternalServers servers) throws StartException {
     for (ServerId id : servers.servers(ServerId.Role.COORDINATOR)) {
-      Path dataDir = directory.resolve(id.toString());
-      directories.create(dataDir);
-      coordinators.add(servers.slot(id, dataDir, launcher));
+      coordinators.add(servers.slot(id, directories.create(ExternalServers.party(id)), launcher));
     }
     for (ServerId server : servers.servers(ServerId.Role.NODE)) {
       NodeId id = new NodeId(server.number());
@@ -285,8 +284,7 @@ public final class Cluster implements AutoCloseable {
 
   /** Whether the process of a node is frozen, as the kernel tells. */
   public boolean isPaused(NodeId node) {
-    OptionalLong pid = slot(node).pid();
-    return pid.isPresent() && Posix.isStopped(pid.getAsLong());
+    return slot(node).pid().stream().anyMatch(place(node).host()::isStopped);
   }
 
   /** A node's data directory. Its files are the node's own while it runs. */
@@ -300,8 +298,7 @@ public final class Cluster implements AutoCloseable {
    * there is no such file.
    */
   public Path logFile(NodeId node) {
-    slot(node);
-    return directory.resolve(node + ".log");
+    return place(node).directory().resolve(node + ".log");
   }
 
   /**
@@ -346,6 +343,11 @@ public final class Cluster implements AutoCloseable {
   /** The ZooKeeper servers, when the backend needs them. */
   public Optional<ZooKeeperEnsemble> zooKeeper() {
     return Optional.ofNullable(zooKeeper);
+  }
+
+  Place place(NodeId node) {
+    slot(node);
+    return placement.of(node);
   }
 
   /** The place of a node. */

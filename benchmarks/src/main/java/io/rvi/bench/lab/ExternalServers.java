@@ -23,7 +23,7 @@ final class ExternalServers {
   private final ClusterSpec spec;
   private final Settings settings;
   private final String cluster;
-  private final Path directory;
+  private final Placement placement;
   private final Wires wires;
   private final Map<String, Endpoint> ports = new HashMap<>();
   private final Map<String, String> configuration = new ConcurrentSkipListMap<>();
@@ -33,13 +33,13 @@ final class ExternalServers {
       ClusterSpec spec,
       Settings settings,
       String cluster,
-      Path directory,
+      Placement placement,
       Wires wires) {
     this.backend = backend;
     this.spec = spec;
     this.settings = settings;
     this.cluster = cluster;
-    this.directory = directory;
+    this.placement = placement;
     this.wires = wires;
     Links links = wires.links();
     if (links != null && backend.announcesAddresses()) {
@@ -105,13 +105,14 @@ final class ExternalServers {
       command.append(String.join("\n", program.arguments()));
     }
     texts.put("command", command + "\n");
+    Path directory = placement.of(party(server)).directory();
     // Bundles are published, so they name no directory of the machine.
     texts.forEach(
         (name, text) ->
             configuration.put(server + "/" + name, text.replace(directory.toString(), "$WORK")));
   }
 
-  private static Party party(ServerId server) {
+  static Party party(ServerId server) {
     boolean isNode = server.role() == ServerId.Role.NODE;
     return new Party(isNode ? Party.Kind.NODE : Party.Kind.COORDINATOR, server.toString());
   }
@@ -153,7 +154,7 @@ final class ExternalServers {
 
     @Override
     public Path configFile(String name) {
-      return directory.resolve(self + "-config").resolve(name);
+      return placement.path(party(self), self + "-config").resolve(name);
     }
 
     @Override

@@ -15,7 +15,7 @@ public final class Heaps {
    */
   public static void collect(Cluster cluster) {
     for (NodeId node : cluster.nodes()) {
-      if (cluster.pid(node).isPresent()) {
+      if (cluster.slot(node).pid().isPresent()) {
         var unused = cluster.slot(node).running().askJvm(ServerLine.COLLECT);
       }
     }

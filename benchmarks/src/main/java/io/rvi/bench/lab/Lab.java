@@ -1,6 +1,7 @@
 package io.rvi.bench.lab;
 
 import io.rvi.bench.internal.backend.BackendPath;
+import io.rvi.bench.internal.host.LocalHost;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.SettingException;
 import io.rvi.spi.Settings;
@@ -12,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * the JVM is told to end (Ctrl-C), a shutdown hook closes the lab.
  */
 public final class Lab implements AutoCloseable {
-  private final PortPool ports = new PortPool(new SplittableRandom());
+  private final LocalHost local = new LocalHost();
   private final Thread hook = new Thread(this::closeQuietly, "lab-shutdown");
   private final List<Cluster> clusters = new ArrayList<>();
 
@@ -150,7 +150,9 @@ public final class Lab implements AutoCloseable {
       }
       started++;
       Path directory = Objects.requireNonNull(run).path().resolve("c" + started);
-      cluster = new Cluster(spec, backend, settings, directory, classArchive, ports, this::forget);
+      Placement placement = new Placement(List.of(local.place(directory)), spec.nodes());
+      cluster =
+          new Cluster(spec, backend, settings, directory, classArchive, placement, this::forget);
       clusters.add(cluster);
     }
     try {
@@ -200,7 +202,7 @@ public final class Lab implements AutoCloseable {
         directory = run;
       }
       try (directory;
-          ports) {
+          local) {
         open.forEach(Cluster::close);
       }
     }

@@ -1,5 +1,6 @@
 package io.rvi.bench.lab;
 
+import io.rvi.bench.internal.host.DataFiles;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -66,7 +67,7 @@ final class Leftovers {
     }
     NetworkNames.deleteRun(run);
     Mounts.unmountAllUnder(run);
-    RunDirectory.deleteTree(run);
+    DataFiles.deleteTree(run);
   }
 
   private static List<Path> processRecords(Path run) throws IOException {

@@ -1,13 +1,16 @@
 package io.rvi.bench.lab;
 
+import io.rvi.bench.internal.host.LocalRelays;
+import io.rvi.bench.internal.host.Place;
+import io.rvi.bench.internal.host.Relay;
+import io.rvi.bench.internal.host.Relays;
 import io.rvi.bench.lab.link.CutStyle;
 import io.rvi.bench.lab.link.Direction;
 import io.rvi.bench.lab.link.Link;
 import io.rvi.bench.lab.link.LinkShape;
-import io.rvi.bench.lab.link.LinkState;
-import io.rvi.bench.lab.link.Network;
 import io.rvi.spi.Endpoint;
 import io.rvi.spi.StartException;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,14 +29,15 @@ public final class Links implements Connections, AutoCloseable {
   /** Stands for every client after {@link #shareClientLinks}. */
   static final Party ALL_CLIENTS = Party.client("clients");
 
-  private final Network network;
-  private final PortPool ports;
-  private final Map<Route, Link> links = new LinkedHashMap<>();
+  private final long seed;
+  private final Placement placement;
+  private final Map<Place, Relays> relays = new HashMap<>();
+  private final Map<Route, Relay> links = new LinkedHashMap<>();
   private boolean clientsShare;
 
-  Links(long seed, PortPool ports) {
-    this.network = new Network(seed);
-    this.ports = ports;
+  Links(long seed, Placement placement) {
+    this.seed = seed;
+    this.placement = placement;
   }
 
   /** Gives all clients the same links, for nodes that announce one address to all of them. */
@@ -45,7 +49,7 @@ public final class Links implements Connections, AutoCloseable {
     return clientsShare && dialer.kind() == Party.Kind.CLIENT ? ALL_CLIENTS : dialer;
   }
 
-  private Stream<Link> dialed(Party dialer, Party target) {
+  private Stream<Relay> dialed(Party dialer, Party target) {
     Party owner = owner(dialer);
     return links.entrySet().stream()
         .filter(link -> link.getKey().dialer().equals(owner))
@@ -62,9 +66,13 @@ public final class Links implements Connections, AutoCloseable {
    */
   synchronized Endpoint route(Party dialer, Party target, Endpoint real) throws StartException {
     Route route = new Route(owner(dialer), target, real);
-    Link link = links.get(route);
+    Relay link = links.get(route);
     if (link == null) {
-      link = network.link(route.dialer() + " -> " + target, ports.take(), real);
+      // On the target's host, so that the traffic crosses the network once.
+      Relays ofHost =
+          relays.computeIfAbsent(
+              placement.of(target), place -> place.host().relays(seed + relays.size()));
+      link = ofHost.open(route.dialer() + " -> " + target, real);
       links.put(route, link);
     }
     return link.listen();
@@ -103,10 +111,10 @@ public final class Links implements Connections, AutoCloseable {
    *
    * @param dialer who dials
    * @param target whom
-   * @return empty when it never does
+   * @return empty when it never does, or the link is on another host
    */
   public synchronized Optional<Link> link(Party dialer, Party target) {
-    return dialed(dialer, target).findFirst();
+    return dialed(dialer, target).findFirst().flatMap(LocalRelays::link);
   }
 
   @Override
@@ -147,7 +155,7 @@ public final class Links implements Connections, AutoCloseable {
 
   /** Ends every cut and every shape. */
   public synchronized void healAll() {
-    for (Link link : links.values()) {
+    for (Relay link : links.values()) {
       for (Direction direction : Direction.values()) {
         link.shape(direction, LinkShape.PLAIN);
       }
@@ -161,11 +169,10 @@ public final class Links implements Connections, AutoCloseable {
     long delayed = 0;
     boolean open = false;
     for (LaneOf lane : lanes(from, to)) {
-      LinkState state = lane.link().state();
-      LinkState.DirectionState direction = state.direction(lane.direction());
+      Traffic direction = lane.link().traffic(lane.direction());
       passed += direction.passedBytes();
       delayed += direction.delayedBytes();
-      open |= state.accepting() && !direction.silent();
+      open |= direction.open();
     }
     return new Traffic(open, passed, delayed);
   }
@@ -185,12 +192,16 @@ public final class Links implements Connections, AutoCloseable {
 
   @Override
   public void close() {
-    network.close();
+    Closing closing = new Closing();
+    synchronized (this) {
+      relays.values().forEach(ofHost -> closing.attempt(ofHost::close));
+    }
+    closing.finish("links");
   }
 
   /** Who dials which port of whom. */
   private record Route(Party dialer, Party target, Endpoint port) {}
 
   /** One direction of a link. */
-  private record LaneOf(Link link, Direction direction) {}
+  private record LaneOf(Relay link, Direction direction) {}
 }

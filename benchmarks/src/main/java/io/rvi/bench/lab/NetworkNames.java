@@ -1,5 +1,6 @@
 package io.rvi.bench.lab;
 
+import io.rvi.bench.internal.host.Commands;
 import io.rvi.bench.internal.host.Linux;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

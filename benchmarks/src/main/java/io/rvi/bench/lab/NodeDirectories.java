@@ -1,26 +1,27 @@
 package io.rvi.bench.lab;
 
 import io.rvi.api.NodeId;
+import io.rvi.bench.internal.host.LocalHost;
+import io.rvi.bench.internal.host.Place;
 import io.rvi.spi.StartException;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** What a cluster has on disk: one directory, and in it one for each node, on a volume or not. */
+/** What a cluster has on disk: a directory on each host, and in it one for each server. */
 final class NodeDirectories implements AutoCloseable {
   /** Sparse, so it takes what is written; large enough for minutes of load. */
   private static final int VOLUME_MIB = 1_024;
 
-  private final Path directory;
+  private final Placement placement;
   private final Volumes kind;
   private final Map<NodeId, LoopVolume> volumes = new TreeMap<>();
   private boolean closed;
 
-  NodeDirectories(Path directory, Volumes kind) {
-    this.directory = directory;
+  NodeDirectories(Placement placement, Volumes kind) {
+    this.placement = placement;
     this.kind = kind;
   }
 
@@ -30,18 +31,16 @@ final class NodeDirectories implements AutoCloseable {
    * @param node which
    */
   Path dataDir(NodeId node) {
-    return directory.resolve(node.toString()).resolve("data");
+    return placement.path(Party.node(node), node.toString()).resolve("data");
   }
 
-  /**
-   * Makes a directory of the cluster that is no node's.
-   *
-   * @param path which, inside the cluster's
-   */
-  synchronized void create(Path path) throws StartException {
+  /** Makes and returns the data directory of a server that is no node. */
+  synchronized Path create(Party server) throws StartException {
     refuseWhenClosed();
+    Path path = placement.path(server, server.name());
     try {
-      Files.createDirectories(path);
+      placement.of(server).host().createDirectories(path);
+      return path;
     } catch (IOException e) {
       throw cannotCreate(path, e);
     }
@@ -51,7 +50,7 @@ final class NodeDirectories implements AutoCloseable {
   private void refuseWhenClosed() throws StartException {
     if (closed) {
       throw new StartException(
-          StartException.Kind.MACHINE, directory + " is being cleared away", null);
+          StartException.Kind.MACHINE, "the cluster's directory is being cleared away", null);
     }
   }
 
@@ -69,15 +68,16 @@ final class NodeDirectories implements AutoCloseable {
    */
   synchronized void create(NodeId node) throws StartException {
     refuseWhenClosed();
+    Place place = placement.of(node);
     try {
       if (kind == Volumes.LOOP_MOUNTS) {
-        Path mountPoint = directory.resolve(node.toString());
+        Path mountPoint = place.directory().resolve(node.toString());
         volumes.put(node, LoopVolume.create(mountPoint, VOLUME_MIB));
       } else {
-        Files.createDirectories(directory);
-        Files.writeString(bootToken(node), "boot-0\n");
+        place.host().createDirectories(place.directory());
+        place.host().write(bootToken(node), "boot-0\n");
       }
-      Files.createDirectories(dataDir(node));
+      place.host().createDirectories(dataDir(node));
     } catch (LabException e) {
       throw new StartException(StartException.Kind.MACHINE, String.valueOf(e.getMessage()), e);
     } catch (IOException e) {
@@ -96,7 +96,9 @@ final class NodeDirectories implements AutoCloseable {
 
   /** A file whose content changes when the node's volume loses power; constant without one. */
   Path bootToken(NodeId node) {
-    return volume(node).map(LoopVolume::bootToken).orElse(directory.resolve(node + ".boot"));
+    return volume(node)
+        .map(LoopVolume::bootToken)
+        .orElse(placement.path(Party.node(node), node + ".boot"));
   }
 
   /** Unmounts and deletes all. */
@@ -105,8 +107,12 @@ final class NodeDirectories implements AutoCloseable {
     closed = true;
     Closing closing = new Closing();
     volumes.values().forEach(volume -> closing.attempt(volume::remove));
-    closing.attempt(() -> Mounts.unmountAllUnder(directory));
-    closing.attempt(() -> RunDirectory.deleteTree(directory));
-    closing.finish("directory " + directory);
+    for (Place place : placement.places()) {
+      if (place.host() instanceof LocalHost) {
+        closing.attempt(() -> Mounts.unmountAllUnder(place.directory()));
+      }
+      closing.attempt(() -> place.host().deleteTree(place.directory()));
+    }
+    closing.finish("data directories");
   }
 }

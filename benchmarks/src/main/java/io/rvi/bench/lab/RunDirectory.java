@@ -1,15 +1,12 @@
 package io.rvi.bench.lab;
 
+import io.rvi.bench.internal.host.DataFiles;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryNotEmptyException;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Instant;
 
 /**
@@ -64,7 +61,7 @@ final class RunDirectory implements AutoCloseable {
   @Override
   public void close() {
     try {
-      deleteTree(path);
+      DataFiles.deleteTree(path);
       if (madeBase) {
         Files.deleteIfExists(path.getParent());
       }
@@ -73,44 +70,6 @@ final class RunDirectory implements AutoCloseable {
     } catch (IOException e) {
       throw new LabException("cannot delete the run directory " + path + ": " + e, e);
     }
-  }
-
-  /**
-   * Deletes a directory and all it holds; files that vanish meanwhile are fine.
-   *
-   * @param root the directory, or nothing at all
-   */
-  static void deleteTree(Path root) throws IOException {
-    if (!Files.exists(root)) {
-      return;
-    }
-    Files.walkFileTree(
-        root,
-        new SimpleFileVisitor<>() {
-          @Override
-          public FileVisitResult visitFile(Path file, BasicFileAttributes attributes)
-              throws IOException {
-            Files.deleteIfExists(file);
-            return FileVisitResult.CONTINUE;
-          }
-
-          @Override
-          public FileVisitResult visitFileFailed(Path file, IOException failure)
-              throws IOException {
-            if (failure instanceof NoSuchFileException) {
-              return FileVisitResult.CONTINUE;
-            }
-            throw failure;
-          }
-
-          @Override
-          public FileVisitResult postVisitDirectory(
-              Path directory, @org.jspecify.annotations.Nullable IOException failure)
-              throws IOException {
-            Files.deleteIfExists(directory);
-            return FileVisitResult.CONTINUE;
-          }
-        });
   }
 
   /**

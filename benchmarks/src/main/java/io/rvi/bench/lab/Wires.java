@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** How the parts of one cluster reach each other, by its {@link Wiring}. */
 final class Wires implements AutoCloseable {
   private final ClusterSpec spec;
-  private final PortPool ports;
+  private final Placement placement;
   private final @Nullable Links links;
   private final @Nullable Namespaces namespaces;
 
@@ -23,13 +23,13 @@ final class Wires implements AutoCloseable {
    *
    * @param spec the cluster
    * @param directory its directory
-   * @param ports where ports come from that are in no namespace
+   * @param placement where its servers run
    */
-  Wires(ClusterSpec spec, Path directory, PortPool ports) {
+  Wires(ClusterSpec spec, Path directory, Placement placement) {
     this.spec = spec;
-    this.ports = ports;
+    this.placement = placement;
     long seed = 31L * spec.backend().hashCode() + spec.nodes();
-    this.links = spec.wiring() == Wiring.PROXIED ? new Links(seed, ports) : null;
+    this.links = spec.wiring() == Wiring.PROXIED ? new Links(seed, placement) : null;
     this.namespaces =
         spec.wiring() == Wiring.NAMESPACES
             ? new Namespaces(directory, new SplittableRandom())
@@ -49,7 +49,7 @@ final class Wires implements AutoCloseable {
   /** Where servers find addresses. */
   Addresses addresses() {
     Namespaces own = namespaces;
-    return own == null ? party -> ports.take() : own::take;
+    return own == null ? party -> placement.of(party).host().takePort() : own::take;
   }
 
   /**

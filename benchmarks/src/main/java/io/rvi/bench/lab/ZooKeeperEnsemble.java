@@ -2,7 +2,6 @@ package io.rvi.bench.lab;
 
 import io.rvi.api.NodeId;
 import io.rvi.spi.StartException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -27,9 +26,11 @@ public final class ZooKeeperEnsemble {
   private final List<ZooKeeperSpec> servers;
   private final List<Slot> slots = new ArrayList<>();
   private final @Nullable String external;
+  private final Placement placement;
 
   private ZooKeeperEnsemble(
-      String cluster, List<ZooKeeperSpec> servers, @Nullable String external) {
+      String cluster, List<ZooKeeperSpec> servers, @Nullable String external, Placement placement) {
+    this.placement = placement;
     this.root = BASE + "/" + cluster;
     this.servers = servers;
     this.external = external;
@@ -40,7 +41,7 @@ public final class ZooKeeperEnsemble {
    *
    * @param cluster the cluster's name
    * @param spec what to start
-   * @param directory where servers keep their data
+   * @param placement where servers run
    * @param addresses where their addresses come from
    * @param launcher what starts them
    * @param links told when a server is down, if there are any
@@ -48,17 +49,17 @@ public final class ZooKeeperEnsemble {
   static ZooKeeperEnsemble create(
       String cluster,
       ServiceSpec spec,
-      Path directory,
+      Placement placement,
       Addresses addresses,
       Launcher launcher,
       @Nullable Links links)
       throws StartException {
     if (spec.external().isPresent()) {
-      return new ZooKeeperEnsemble(cluster, List.of(), spec.external().get());
+      return new ZooKeeperEnsemble(cluster, List.of(), spec.external().get(), placement);
     }
     List<ZooKeeperSpec> servers =
-        ZooKeeperSpec.ensemble(spec.zooKeeperServers(), spec.tickMs(), directory, addresses);
-    ZooKeeperEnsemble ensemble = new ZooKeeperEnsemble(cluster, servers, null);
+        ZooKeeperSpec.ensemble(spec.zooKeeperServers(), spec.tickMs(), placement, addresses);
+    ZooKeeperEnsemble ensemble = new ZooKeeperEnsemble(cluster, servers, null, placement);
     for (ZooKeeperSpec server : servers) {
       Party party = Party.zooKeeper(server.id());
       ensemble.slots.add(
@@ -72,11 +73,6 @@ public final class ZooKeeperEnsemble {
               }));
     }
     return ensemble;
-  }
-
-  /** The directories of its own servers, to be made before they start. */
-  List<Path> dataDirs() {
-    return servers.stream().map(ZooKeeperSpec::dataDir).toList();
   }
 
   /** Starts all servers and returns when the ensemble serves. */
@@ -163,7 +159,8 @@ public final class ZooKeeperEnsemble {
 
   /** Whether the kernel shows a server as stopped. */
   public boolean isPaused(int id) {
-    return slots.get(id - 1).pid().stream().anyMatch(Posix::isStopped);
+    return slots.get(id - 1).pid().stream()
+        .anyMatch(placement.of(Party.zooKeeper(id)).host()::isStopped);
   }
 
   /** Resumes a paused server. */

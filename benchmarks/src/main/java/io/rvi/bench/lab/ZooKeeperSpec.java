@@ -25,11 +25,11 @@ record ZooKeeperSpec(int id, Endpoint client, List<Member> members, int tickMs, 
    *
    * @param servers how many; a single one has no members to agree with
    * @param tickMs the tick of each
-   * @param directory under which each has a directory of its own, not created here
+   * @param placement where each has a directory of its own, not created here
    * @param addresses where their addresses come from
    */
-  static List<ZooKeeperSpec> ensemble(int servers, int tickMs, Path directory, Addresses addresses)
-      throws StartException {
+  static List<ZooKeeperSpec> ensemble(
+      int servers, int tickMs, Placement placement, Addresses addresses) throws StartException {
     List<Member> members = new ArrayList<>();
     for (int id = 1; servers > 1 && id <= servers; id++) {
       Party party = Party.zooKeeper(id);
@@ -43,7 +43,7 @@ record ZooKeeperSpec(int id, Endpoint client, List<Member> members, int tickMs, 
               addresses.take(Party.zooKeeper(id)),
               members,
               tickMs,
-              directory.resolve("zk" + id)));
+              placement.path(Party.zooKeeper(id), "zk" + id)));
     }
     return ensemble;
   }

@@ -1,4 +1,4 @@
-/** What differs between operating systems and between JDK releases. */
+/** One machine: its ports, files, processes and link proxies, and what its system lacks. */
 @NullMarked
 package io.rvi.bench.internal.host;
 

@@ -8,11 +8,13 @@ import io.rvi.bench.experiment.Step;
 import io.rvi.bench.internal.analysis.Floors;
 import io.rvi.bench.internal.analysis.Loads;
 import io.rvi.bench.internal.analysis.SlowLevels;
-import io.rvi.bench.lab.BaselineFaults;
+import io.rvi.bench.internal.host.Child;
+import io.rvi.bench.internal.host.LocalHost;
 import io.rvi.bench.lab.LabException;
 import io.rvi.bench.lab.link.Delay;
 import io.rvi.bench.load.Arrivals;
 import io.rvi.bench.load.LoadResult;
+import io.rvi.bench.load.floor.BaselineFaults;
 import io.rvi.bench.load.floor.FloorSpec;
 import io.rvi.bench.load.floor.RunningFloor;
 import io.rvi.bench.stats.SampleSize;
@@ -22,7 +24,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.IntUnaryOperator;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -63,9 +64,11 @@ public final class Baselines {
     Delay delay = Floors.delay(spec, shape).orElse(Delay.NONE);
     boolean proxied = Floors.delay(spec, shape).isPresent();
     int delayedLinks = proxied ? spec.replicas() - 1 : 0;
-    try (BaselineFaults faults = new BaselineFaults(seed);
+    try (LocalHost local = new LocalHost();
+        BaselineFaults faults = new BaselineFaults(seed);
         RunningFloor floor =
-            new RunningFloor(spec, base, proxied ? faults::proxy : IntUnaryOperator.identity())) {
+            new RunningFloor(
+                spec, List.of(local.place(base)), proxied ? faults::proxy : RunningFloor.DIRECT)) {
       Histogram closed = warmUp(floor, faults, delayedLinks);
       faults.delay(delayedLinks, delay);
       LoadResult paced = floor.paced(arrivals, length(shape, arrivals, delay), () -> {});
@@ -84,8 +87,9 @@ public final class Baselines {
       return found;
     }
     FloorSpec spec = Floors.under(step.cell());
-    try (BaselineFaults faults = new BaselineFaults(seed);
-        RunningFloor floor = new RunningFloor(spec, base, faults::proxy)) {
+    try (LocalHost local = new LocalHost();
+        BaselineFaults faults = new BaselineFaults(seed);
+        RunningFloor floor = new RunningFloor(spec, List.of(local.place(base)), faults::proxy)) {
       Histogram closed = warmUp(floor, faults, spec.replicas() - 1);
       for (SlowLevel level : levels) {
         LoadResult paced = slowed(floor, faults, level, plan);
@@ -138,7 +142,7 @@ public final class Baselines {
     Arrivals arrivals = new Arrivals.Constant(plan.ratePerSecond());
     Duration length = length(plan);
     if (level.kind() == SlowLevel.Kind.PAUSES) {
-      List<ProcessHandle> victims = floor.followers().subList(0, level.followers());
+      List<Child> victims = floor.followers().subList(0, level.followers());
       return floor.paced(arrivals, length, () -> pauseRepeatedly(victims, level.millis(), length));
     }
     faults.delay(level.followers(), new Delay.Constant(level.millis() * 1_000_000));
@@ -149,7 +153,7 @@ public final class Baselines {
     return paced;
   }
 
-  private static void pauseRepeatedly(List<ProcessHandle> victims, long millis, Duration length)
+  private static void pauseRepeatedly(List<Child> victims, long millis, Duration length)
       throws InterruptedException {
     long startNs = System.nanoTime();
     for (long atNs = 0; atNs < length.toNanos(); atNs += SlowLevels.PAUSE_EVERY_NS) {

@@ -6,16 +6,16 @@ import io.rvi.api.TopicDescription;
 import io.rvi.bench.experiment.JvmPauses;
 import io.rvi.bench.experiment.LoadConditions;
 import io.rvi.bench.experiment.ProcessorUse;
+import io.rvi.bench.internal.host.Host;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.LabException;
+import io.rvi.bench.lab.NodeHosts;
 import io.rvi.bench.lab.PauseLog;
 import io.rvi.bench.lab.ThreadTimes;
 import io.rvi.bench.load.SenderCost;
 import java.io.IOException;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LoadWatch {
   /** Far above what a JVM says of its safepoints in the longest load. */
-  private static final long LOG_BYTES_MAX = 16L << 20;
+  private static final int LOG_BYTES_MAX = 16 << 20;
 
   private static final long NS_PER_MS = 1_000_000;
 
@@ -42,7 +43,7 @@ final class LoadWatch {
   private final String topic;
   private final Map<NodeId, Long> logOffsets = new TreeMap<>();
   private final Map<NodeId, String> pauseLogs = new TreeMap<>();
-  private final Map<String, Long> pids = new LinkedHashMap<>();
+  private final Map<String, Supplier<Optional<ThreadTimes>>> processes = new LinkedHashMap<>();
   private final Map<String, ThreadTimes> threads = new LinkedHashMap<>();
   private final Map<String, ProcessorUse> uses = new LinkedHashMap<>();
   private @Nullable Long epochBefore;
@@ -66,15 +67,15 @@ final class LoadWatch {
   void beforeFirstRound() {
     Optional<TopicDescription> description = describe();
     epochBefore = description.map(LoadWatch::epochs).orElse(null);
-    pids.put(JvmPauses.HARNESS, ProcessHandle.current().pid());
+    processes.put(JvmPauses.HARNESS, () -> ThreadTimes.of(ProcessHandle.current().pid()));
     for (NodeId node : description.map(Topics::replicas).orElse(cluster.nodes())) {
-      cluster
-          .pid(node)
+      Host host = NodeHosts.of(cluster, node);
+      NodeHosts.pid(cluster, node)
           .ifPresent(
               pid -> {
-                pids.put(node.toString(), pid);
+                processes.put(node.toString(), () -> host.threadTimes(pid));
                 // A server that is no JVM has none.
-                if (Files.exists(PauseLog.of(cluster, node))) {
+                if (host.size(PauseLog.of(cluster, node)) >= 0) {
                   pauseLogs.put(node, "");
                 }
               });
@@ -84,10 +85,10 @@ final class LoadWatch {
   /** Called when the counted part of a round begins. */
   void start() throws IOException {
     for (NodeId node : pauseLogs.keySet()) {
-      logOffsets.put(node, Files.size(PauseLog.of(cluster, node)));
+      logOffsets.put(node, NodeHosts.of(cluster, node).size(PauseLog.of(cluster, node)));
     }
     threads.clear();
-    pids.forEach((name, pid) -> ThreadTimes.of(pid).ifPresent(now -> threads.put(name, now)));
+    processes.forEach((name, times) -> times.get().ifPresent(now -> threads.put(name, now)));
     startCollectorMs = collectorMs();
     startCpuNs = processorNs();
     startNs = System.nanoTime();
@@ -100,11 +101,13 @@ final class LoadWatch {
     cpuNs += roundCpuNs;
     collectorNs += (collectorMs() - startCollectorMs) * NS_PER_MS;
     // The sender's thread has ended by now, so only the process's total includes its time.
-    pids.forEach(
-        (name, pid) -> addCpuTime(name, pid, name.equals(JvmPauses.HARNESS) ? roundCpuNs : 0));
+    processes.forEach(
+        (name, times) ->
+            addCpuTime(
+                name, times.get().orElse(null), name.equals(JvmPauses.HARNESS) ? roundCpuNs : 0));
     for (Map.Entry<NodeId, Long> offset : logOffsets.entrySet()) {
       NodeId node = offset.getKey();
-      pauseLogs.merge(node, part(PauseLog.of(cluster, node), offset.getValue()), String::concat);
+      pauseLogs.merge(node, part(node, offset.getValue()), String::concat);
     }
     epochAfter = describe().map(LoadWatch::epochs).orElse(null);
   }
@@ -130,9 +133,9 @@ final class LoadWatch {
         Runtime.getRuntime().availableProcessors());
   }
 
-  private void addCpuTime(String process, long pid, long atLeastNs) {
+  private void addCpuTime(String process, @Nullable ThreadTimes now, long atLeastNs) {
     ThreadTimes before = threads.get(process);
-    ThreadTimes now = ThreadTimes.of(pid).orElse(null);
+
     if (before == null || now == null) {
       isCpuTimeComplete = false;
       return;
@@ -164,17 +167,12 @@ final class LoadWatch {
     }
   }
 
-  private static String part(Path log, long from) throws IOException {
-    try (FileChannel channel = FileChannel.open(log)) {
-      long length = Math.min(channel.size() - from, LOG_BYTES_MAX);
-      // A node that was started anew meanwhile has a new log, all of it of this load.
-      long begin = length < 0 ? 0 : from;
-      ByteBuffer bytes = ByteBuffer.allocate((int) (length < 0 ? channel.size() : length));
-      while (bytes.hasRemaining() && channel.read(bytes, begin + bytes.position()) >= 0) {
-        // One read may return less.
-      }
-      return new String(bytes.array(), 0, bytes.position(), StandardCharsets.ISO_8859_1);
-    }
+  private String part(NodeId node, long from) throws IOException {
+    Host host = NodeHosts.of(cluster, node);
+    Path log = PauseLog.of(cluster, node);
+    // A node that was started anew meanwhile has a new log, all of it of this load.
+    long begin = host.size(log) < from ? 0 : from;
+    return new String(host.read(log, begin, LOG_BYTES_MAX), StandardCharsets.ISO_8859_1);
   }
 
   private static long collectorMs() {

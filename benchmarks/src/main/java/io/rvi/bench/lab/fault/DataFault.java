@@ -1,9 +1,11 @@
 package io.rvi.bench.lab.fault;
 
 import io.rvi.api.NodeId;
+import io.rvi.bench.internal.host.Host;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.LabException;
+import io.rvi.bench.lab.NodeHosts;
 import io.rvi.spi.NodeStatus;
 import io.rvi.spi.StartException;
 import java.io.IOException;
@@ -90,12 +92,9 @@ record DataFault(Kind kind, Aim aim) implements Fault {
 
   private static Injected wipe(Cluster cluster, NodeId node) throws IOException {
     Path data = cluster.dataDir(node);
-    try (Stream<Path> tree = Files.walk(data)) {
-      for (Path path : tree.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(path);
-      }
-    }
-    Files.createDirectories(data);
+    Host host = NodeHosts.of(cluster, node);
+    host.deleteTree(data);
+    host.createDirectories(data);
     return new Harmed("wipe [" + node + "]", cluster, node, Optional.empty());
   }
 
@@ -150,11 +149,9 @@ record DataFault(Kind kind, Aim aim) implements Fault {
     public Proof landed() {
       try {
         if (harm.isEmpty()) {
-          try (Stream<Path> files = Files.list(cluster.dataDir(node))) {
-            return files.findAny().isPresent()
-                ? new Proof(false, cluster.dataDir(node) + " is not empty")
-                : new Proof(true, "the directory of " + node + " is empty");
-          }
+          return NodeHosts.of(cluster, node).isEmpty(cluster.dataDir(node))
+              ? new Proof(true, "the directory of " + node + " is empty")
+              : new Proof(false, cluster.dataDir(node) + " is not empty");
         }
         Path file = harm.get().file();
         int same = Arrays.mismatch(Files.readAllBytes(file), harm.get().original());

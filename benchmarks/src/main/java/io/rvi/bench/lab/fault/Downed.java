@@ -2,6 +2,7 @@ package io.rvi.bench.lab.fault;
 
 import io.rvi.api.NodeId;
 import io.rvi.bench.lab.Cluster;
+import io.rvi.bench.lab.NodeHosts;
 import io.rvi.spi.NodeStatus;
 import io.rvi.spi.StartException;
 import java.util.List;
@@ -18,7 +19,7 @@ final class Downed implements Injected {
   private Downed(String what, Cluster cluster, List<NodeId> nodes) {
     this.what = what + " " + nodes;
     this.cluster = cluster;
-    nodes.forEach(node -> processes.put(node, cluster.pid(node)));
+    nodes.forEach(node -> processes.put(node, NodeHosts.pid(cluster, node)));
   }
 
   /**
@@ -60,7 +61,7 @@ final class Downed implements Injected {
         return new Proof(false, node + " is " + cluster.status(node).state());
       }
       OptionalLong pid = process.getValue();
-      if (pid.isPresent() && ProcessHandle.of(pid.getAsLong()).isPresent()) {
+      if (pid.isPresent() && NodeHosts.of(cluster, node).exists(pid.getAsLong())) {
         return new Proof(false, "process " + pid.getAsLong() + " of " + node + " is still there");
       }
     }

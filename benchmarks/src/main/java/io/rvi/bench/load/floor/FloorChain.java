@@ -1,16 +1,18 @@
 package io.rvi.bench.load.floor;
 
 import io.rvi.api.Flush;
+import io.rvi.bench.internal.host.Child;
+import io.rvi.bench.internal.host.Place;
+import io.rvi.spi.Endpoint;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.IntUnaryOperator;
 
 /** A running floor: its processes, and the client's connection to the leader. */
 final class FloorChain implements AutoCloseable {
@@ -19,103 +21,113 @@ final class FloorChain implements AutoCloseable {
 
   private static final int IDLE_POLLS_MAX = 100;
 
+  /** A node allocates next to nothing. Its one loop reaches C2 within 1,500 records. */
+  private static final List<String> JVM_FLAGS =
+      List.of(
+          "-XX:+UseSerialGC",
+          "-XX:-UsePerfData",
+          "-Xmx32m",
+          "-XX:Tier4InvocationThreshold=1000",
+          "-XX:Tier4CompileThreshold=1000");
+
   // The followers, then the leader.
-  private final List<FloorProcess> processes = new ArrayList<>();
+  private final List<Child> processes = new ArrayList<>();
   private final ByteBuffer record;
   private final ByteBuffer answer = ByteBuffer.allocateDirect(Long.BYTES);
   private final FloorSocket client;
   private long sent;
   private long answered;
 
-  private FloorChain(FloorSpec spec, Path base, String leaderRole, IntUnaryOperator route)
+  private FloorChain(
+      FloorSpec spec, List<Place> places, String leaderRole, RunningFloor.Route route)
       throws IOException {
     this.record = ByteBuffer.allocateDirect(spec.recordBytes());
-    Path directory = Files.createTempDirectory(base, "floor-");
     try {
-      this.client = launch(spec, directory, leaderRole, route);
+      this.client = launch(spec, places, leaderRole, route);
     } catch (IOException | RuntimeException e) {
-      processes.forEach(FloorProcess::close);
+      kill();
       throw e;
-    } finally {
-      // The files in it have lost their names already.
-      Files.delete(directory);
     }
   }
 
   /**
    * Starts the processes of a floor and connects to its leader.
    *
-   * @param spec which floor
-   * @param base where files go; on the file system that the cells' data lies on
+   * @param places where its nodes run in turn, the leader first
    * @throws IOException naming the process at fault; nothing is left running
    */
-  static FloorChain start(FloorSpec spec, Path base, IntUnaryOperator route) throws IOException {
-    return new FloorChain(spec, base, FloorMain.LEADER, route);
+  static FloorChain start(FloorSpec spec, List<Place> places, RunningFloor.Route route)
+      throws IOException {
+    return new FloorChain(spec, places, FloorMain.LEADER, route);
   }
 
   /**
    * The same, with the leader for throughput, which blocks when a follower falls behind.
    *
    * @param spec which floor; its leader waits for all followers and nobody fsyncs
-   * @param base as above
+   * @param places as above
    * @throws IOException as above
    */
-  static FloorChain startPipelined(FloorSpec spec, Path base) throws IOException {
+  static FloorChain startPipelined(FloorSpec spec, List<Place> places) throws IOException {
     if (spec.acks() != spec.replicas() - 1 || spec.syncs()) {
       throw new IllegalArgumentException(
           "a pipelined floor waits for all followers and no fsync, unlike " + spec.name());
     }
-    return new FloorChain(spec, base, FloorMain.PIPELINED_LEADER, IntUnaryOperator.identity());
+    return new FloorChain(spec, places, FloorMain.PIPELINED_LEADER, RunningFloor.DIRECT);
   }
 
   private FloorSocket launch(
-      FloorSpec spec, Path directory, String leaderRole, IntUnaryOperator route)
+      FloorSpec spec, List<Place> places, String leaderRole, RunningFloor.Route route)
       throws IOException {
-    List<String> followerPorts = new ArrayList<>();
     for (int i = 1; i < spec.replicas(); i++) {
-      FloorProcess follower =
-          FloorProcess.launch(arguments(FloorMain.FOLLOWER, spec, directory, i));
-      processes.add(follower);
+      launch(FloorMain.FOLLOWER, spec, places.get(i % places.size()), List.of());
     }
-    for (FloorProcess follower : processes) {
-      followerPorts.add(Integer.toString(route.applyAsInt(follower.awaitPort())));
+    List<String> more = new ArrayList<>(List.of(Integer.toString(spec.acks())));
+    for (int i = 1; i < spec.replicas(); i++) {
+      more.add(endpoint(processes.get(i - 1), places.get(i % places.size()), route));
     }
-    List<String> arguments = arguments(leaderRole, spec, directory, 0);
-    arguments.add(Integer.toString(spec.acks()));
-    arguments.addAll(followerPorts);
-    FloorProcess leader = FloorProcess.launch(arguments);
-    processes.add(leader);
-    return FloorSocket.connect(route.applyAsInt(leader.awaitPort()));
+    launch(leaderRole, spec, places.get(0), more);
+    return FloorSocket.connect(endpoint(processes.get(spec.replicas() - 1), places.get(0), route));
   }
 
-  private static List<String> arguments(String role, FloorSpec spec, Path directory, int index) {
-    return new ArrayList<>(
-        List.of(
-            role,
-            Integer.toString(spec.recordBytes()),
-            spec.flush() == Flush.GROUP ? FloorMain.GROUP : Boolean.toString(spec.syncs()),
-            directory.resolve("node" + index).toString()));
+  private void launch(String role, FloorSpec spec, Place place, List<String> more)
+      throws IOException {
+    List<String> arguments =
+        new ArrayList<>(
+            List.of(
+                role,
+                Integer.toString(spec.recordBytes()),
+                spec.flush() == Flush.GROUP ? FloorMain.GROUP : Boolean.toString(spec.syncs()),
+                // The node unlinks it as soon as it is open.
+                place.directory().resolve("floor-" + UUID.randomUUID()).toString(),
+                place.address()));
+    arguments.addAll(more);
+    processes.add(place.host().startJvm(JVM_FLAGS, FloorMain.class.getName(), arguments));
   }
 
-  List<ProcessHandle> followers() {
-    return processes.stream().limit(processes.size() - 1L).map(FloorProcess::handle).toList();
+  private static String endpoint(Child node, Place place, RunningFloor.Route route)
+      throws IOException {
+    int port = Integer.parseInt(node.awaitLine(FloorMain.READY));
+    return route.to(place.host(), new Endpoint(place.address(), port)).toString();
+  }
+
+  List<Child> followers() {
+    return List.copyOf(processes.subList(0, processes.size() - 1));
   }
 
   /** Waits, up to a limit, until no node uses CPU time: without load, only JIT compilation does. */
   void awaitIdle() throws InterruptedException {
     for (int poll = 0; poll < IDLE_POLLS_MAX; poll++) {
-      Duration before = cpuTime();
+      long before = cpuTimeNs();
       Thread.sleep(IDLE_MS);
-      if (cpuTime().equals(before)) {
+      if (cpuTimeNs() == before) {
         return;
       }
     }
   }
 
-  private Duration cpuTime() {
-    return processes.stream()
-        .flatMap(process -> process.handle().info().totalCpuDuration().stream())
-        .reduce(Duration.ZERO, Duration::plus);
+  private long cpuTimeNs() {
+    return processes.stream().mapToLong(Child::cpuTimeNs).sum();
   }
 
   /** Sends one payload through the chain and waits for the answer. */
@@ -152,20 +164,30 @@ final class FloorChain implements AutoCloseable {
             .whenComplete(
                 (done, late) -> {
                   if (late != null) {
-                    kill();
+                    abort();
                   }
                 });
     return watchdog;
   }
 
   /** Ends the processes; an append under way fails. */
-  void kill() {
-    processes.forEach(FloorProcess::close);
+  private void kill() {
+    processes.forEach(Child::close);
   }
 
   @Override
   public void close() throws IOException {
-    kill();
-    client.close();
+    try (client) {
+      kill();
+    }
+  }
+
+  /** Closes the socket too, because a lost host can neither be told to kill nor close its end. */
+  private void abort() {
+    try {
+      close();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 }

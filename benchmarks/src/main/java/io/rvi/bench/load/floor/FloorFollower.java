@@ -15,10 +15,10 @@ final class FloorFollower {
   }
 
   /** Serves one leader until it goes. */
-  void run() throws IOException {
+  void run(String address) throws IOException {
     ByteBuffer record = ByteBuffer.allocateDirect(recordBytes);
     ByteBuffer ack = ByteBuffer.allocateDirect(Long.BYTES);
-    try (FloorSocket leader = FloorSocket.acceptOne()) {
+    try (FloorSocket leader = FloorSocket.acceptOne(address)) {
       while (true) {
         leader.fill(record.clear());
         file.append(record.flip());

@@ -2,18 +2,17 @@ package io.rvi.bench.load.floor;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
  * One node of a floor, a process of its own. It uses the JDK alone, so that its class path is one
  * entry and its start is quick.
  *
- * <p>Arguments: {@code follower RECORD_BYTES SYNC FILE}, or {@code leader RECORD_BYTES SYNC FILE
- * ACKS FOLLOWER_PORT...}, or the same with {@code pipelined-leader}, where SYNC is {@code true},
- * {@code false} or {@code group}. The node listens on a free port of the loopback address, says
- * {@code ready PORT} on standard output, serves one connection, and ends with it or with its
- * standard input, whichever ends first: so it never outlives the process that started it.
+ * <p>Arguments: {@code follower RECORD_BYTES SYNC FILE ADDRESS}, or {@code leader RECORD_BYTES SYNC
+ * FILE ADDRESS ACKS FOLLOWER...}, or the same with {@code pipelined-leader}, where SYNC is {@code
+ * true}, {@code false} or {@code group}. The node listens on a free port of ADDRESS, says {@code
+ * ready PORT} on standard output, serves one connection, and ends with it or with its standard
+ * input, whichever ends first: so it never outlives the process that started it.
  */
 public final class FloorMain {
   static final String READY = "ready ";
@@ -22,7 +21,7 @@ public final class FloorMain {
   static final String FOLLOWER = "follower";
   static final String GROUP = "group";
 
-  private static final int FIXED_ARGUMENTS = 4;
+  private static final int FIXED_ARGUMENTS = 5;
 
   private FloorMain() {}
 
@@ -37,22 +36,20 @@ public final class FloorMain {
     int recordBytes = Integer.parseInt(args[1]);
     boolean group = args[2].equals(GROUP);
     boolean sync = group || Boolean.parseBoolean(args[2]);
+    String address = args[4];
     try (FloorFile file = FloorFile.open(Path.of(args[3]), sync)) {
       if (args[0].equals(FOLLOWER) && group) {
         // A group commit must know when no more records are waiting, which a blocking read cannot.
-        new FloorNode(recordBytes, file, 0, group).run(List.of());
+        new FloorNode(recordBytes, file, 0, group).run(address, List.of());
       } else if (args[0].equals(FOLLOWER)) {
-        new FloorFollower(recordBytes, file).run();
+        new FloorFollower(recordBytes, file).run(address);
       } else {
-        List<Integer> followers = new ArrayList<>();
-        for (int i = FIXED_ARGUMENTS + 1; i < args.length; i++) {
-          followers.add(Integer.parseInt(args[i]));
-        }
+        List<String> followers = List.of(args).subList(FIXED_ARGUMENTS + 1, args.length);
         int acks = Integer.parseInt(args[FIXED_ARGUMENTS]);
         if (args[0].equals(LEADER)) {
-          new FloorNode(recordBytes, file, acks, group).run(followers);
+          new FloorNode(recordBytes, file, acks, group).run(address, followers);
         } else {
-          new PipelinedLeader(recordBytes, file).run(followers);
+          new PipelinedLeader(recordBytes, file).run(address, followers);
         }
       }
     }

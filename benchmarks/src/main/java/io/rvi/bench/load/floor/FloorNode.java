@@ -34,17 +34,17 @@ final class FloorNode {
   }
 
   /** Serves one upstream connection until any peer disconnects. */
-  void run(List<Integer> followerPorts) throws IOException {
+  void run(String address, List<String> endpoints) throws IOException {
     try (Selector selector = Selector.open()) {
-      for (int port : followerPorts) {
+      for (String endpoint : endpoints) {
         followers.add(
             new Peer(
-                FloorSocket.connect(port).register(selector),
+                FloorSocket.connect(endpoint).register(selector),
                 ByteBuffer.allocateDirect(Long.BYTES),
                 record.slice(Long.BYTES, record.capacity() - Long.BYTES)));
       }
       Peer upstream =
-          new Peer(FloorSocket.acceptOne().register(selector), record, record.slice(0, 0));
+          new Peer(FloorSocket.acceptOne(address).register(selector), record, record.slice(0, 0));
       while (true) {
         poll(selector, upstream);
       }

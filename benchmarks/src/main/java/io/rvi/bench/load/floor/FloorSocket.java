@@ -2,7 +2,6 @@ package io.rvi.bench.load.floor;
 
 import java.io.EOFException;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
@@ -11,7 +10,7 @@ import java.nio.channels.Selector;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 
-/** A blocking TCP connection on the loopback address, without Nagle's delay. */
+/** A blocking TCP connection without Nagle's delay. */
 final class FloorSocket implements AutoCloseable {
   private final SocketChannel channel;
 
@@ -21,21 +20,21 @@ final class FloorSocket implements AutoCloseable {
   }
 
   /** Says on standard output where it listens, and takes the first connection. */
-  static FloorSocket acceptOne() throws IOException {
-    try (ServerSocketChannel server = ServerSocketChannel.open().bind(loopback(0))) {
+  static FloorSocket acceptOne(String address) throws IOException {
+    try (ServerSocketChannel server =
+        ServerSocketChannel.open().bind(new InetSocketAddress(address, 0))) {
       int port = ((InetSocketAddress) server.getLocalAddress()).getPort();
       System.out.println(FloorMain.READY + port);
       return new FloorSocket(server.accept());
     }
   }
 
-  /** Connects to a port. */
-  static FloorSocket connect(int port) throws IOException {
-    return new FloorSocket(SocketChannel.open(loopback(port)));
-  }
-
-  private static InetSocketAddress loopback(int port) {
-    return new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+  /** Connects to {@code host:port}. */
+  static FloorSocket connect(String endpoint) throws IOException {
+    int colon = endpoint.lastIndexOf(':');
+    int port = Integer.parseInt(endpoint.substring(colon + 1));
+    return new FloorSocket(
+        SocketChannel.open(new InetSocketAddress(endpoint.substring(0, colon), port)));
   }
 
   /** Makes the connection non-blocking; use only the key's channel afterwards. */

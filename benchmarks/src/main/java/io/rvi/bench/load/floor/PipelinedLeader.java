@@ -27,13 +27,13 @@ final class PipelinedLeader {
   /**
    * Serves one client until it goes.
    *
-   * @param ports of the followers
+   * @param endpoints of the followers
    */
-  void run(List<Integer> ports) throws IOException {
-    for (int port : ports) {
-      followers.add(FloorSocket.connect(port));
+  void run(String address, List<String> endpoints) throws IOException {
+    for (String endpoint : endpoints) {
+      followers.add(FloorSocket.connect(endpoint));
     }
-    try (FloorSocket client = FloorSocket.acceptOne()) {
+    try (FloorSocket client = FloorSocket.acceptOne(address)) {
       Thread answers = new Thread(() -> answer(client), "floor-answers");
       answers.setDaemon(true);
       answers.start();

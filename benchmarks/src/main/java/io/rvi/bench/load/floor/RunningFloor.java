@@ -1,18 +1,20 @@
 package io.rvi.bench.load.floor;
 
+import io.rvi.bench.internal.host.Child;
+import io.rvi.bench.internal.host.Host;
+import io.rvi.bench.internal.host.Place;
 import io.rvi.bench.load.Arrivals;
 import io.rvi.bench.load.LoadResult;
 import io.rvi.bench.load.OpenLoopPlan;
 import io.rvi.bench.load.Outcome;
 import io.rvi.bench.load.RunningLoad;
+import io.rvi.spi.Endpoint;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.function.IntUnaryOperator;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
@@ -21,12 +23,15 @@ import org.jspecify.annotations.Nullable;
  * {@link #paced} loads in turn.
  */
 public final class RunningFloor implements AutoCloseable {
+  /** No proxies. */
+  public static final Route DIRECT = (host, node) -> node;
+
   private static final int DIGITS = 3;
 
   /** Covers the highest configurable rate over the longest configurable round trip. */
   private static final int IN_FLIGHT_MAX = 1 << 19;
 
-  /** Passes the nodes' C2 threshold, see {@link FloorProcess}, even where fsync limits the rate. */
+  /** Passes the nodes' C2 threshold, see {@link FloorChain}, even where fsync limits the rate. */
   private static final int WARM_OPERATIONS = 2_000;
 
   private static final Duration WARM_EXTENSION_MAX = Duration.ofSeconds(5);
@@ -42,12 +47,19 @@ public final class RunningFloor implements AutoCloseable {
   /**
    * Starts the processes.
    *
-   * @param base an existing directory on the file system that holds the cells' data
-   * @param route maps a node's port to the port to dial; called for each follower, then the leader
+   * @param places where they run in turn, the leader first; existing directories on the file
+   *     systems that hold the cells' data
+   * @param route called for each follower, then the leader
    */
-  public RunningFloor(FloorSpec spec, Path base, IntUnaryOperator route) throws IOException {
-    chain = FloorChain.start(spec, base, route);
+  public RunningFloor(FloorSpec spec, List<Place> places, Route route) throws IOException {
+    chain = FloorChain.start(spec, places, route);
     receiver.setDaemon(true);
+  }
+
+  /** Decides where a node is dialed. */
+  public interface Route {
+    /** The node's own endpoint, or that of a proxy in front of it. */
+    Endpoint to(Host host, Endpoint node);
   }
 
   /** Runs in the calling thread during an open loop, for example to inject faults. */
@@ -57,7 +69,7 @@ public final class RunningFloor implements AutoCloseable {
   }
 
   /** The followers' processes, in the order in which they were routed. */
-  public List<ProcessHandle> followers() {
+  public List<Child> followers() {
     return chain.followers();
   }
 

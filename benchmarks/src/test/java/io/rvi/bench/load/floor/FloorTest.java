@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.rvi.api.Flush;
+import io.rvi.bench.internal.host.LocalHost;
 import io.rvi.bench.load.Outcome;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,7 +62,10 @@ class FloorTest {
   @Test
   void shouldRefuseAPipelineThatWaitsForFewerFollowersOrAnFsync() {
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> FloorChain.startPipelined(new FloorSpec(3, 1, Flush.NONE, 100), base))
+        .isThrownBy(
+            () ->
+                FloorChain.startPipelined(
+                    new FloorSpec(3, 1, Flush.NONE, 100), List.of(new LocalHost().place(base))))
         .withMessageContaining("floor-n3-a1-none-100");
   }
 

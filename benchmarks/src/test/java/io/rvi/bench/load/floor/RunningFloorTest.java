@@ -4,18 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.rvi.api.Flush;
-import io.rvi.bench.lab.BaselineFaults;
+import io.rvi.bench.internal.host.LocalHost;
+import io.rvi.bench.internal.host.Place;
 import io.rvi.bench.lab.link.Delay;
 import io.rvi.bench.load.Arrivals;
 import io.rvi.bench.load.LoadResult;
 import io.rvi.bench.load.Outcome;
+import io.rvi.spi.Endpoint;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.IntUnaryOperator;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,13 +28,24 @@ final class RunningFloorTest {
   private static final Arrivals ARRIVALS = new Arrivals.Constant(1_000);
   private static final FloorSpec PAIR = new FloorSpec(2, 1, Flush.NONE, 100);
 
+  private final LocalHost local = new LocalHost();
+
   @TempDir private Path base;
+
+  @AfterEach
+  void releasePorts() {
+    local.close();
+  }
+
+  private List<Place> places() {
+    return List.of(local.place(base));
+  }
 
   /** One at a time, these round trips would take 80 s, far beyond the load's deadline. */
   @Test
   void shouldKeepManyAppendsInFlight() throws Exception {
     try (BaselineFaults faults = new BaselineFaults(1);
-        RunningFloor floor = new RunningFloor(PAIR, base, faults::proxy)) {
+        RunningFloor floor = new RunningFloor(PAIR, places(), faults::proxy)) {
       floor.closed(SHORT);
       faults.delay(1, Delay.parse("200ms"));
 
@@ -47,8 +61,11 @@ final class RunningFloorTest {
         RunningFloor floor =
             new RunningFloor(
                 new FloorSpec(3, 1, Flush.NONE, 256 << 10),
-                base,
-                port -> routed.getAndIncrement() == 0 ? stalled.getLocalPort() : port)) {
+                places(),
+                (host, node) ->
+                    routed.getAndIncrement() == 0
+                        ? new Endpoint(node.host(), stalled.getLocalPort())
+                        : node)) {
       floor.closed(SHORT);
 
       assertAllCommitted(floor);
@@ -57,9 +74,9 @@ final class RunningFloorTest {
 
   @Test
   void shouldFailWhenANodeDies() throws Exception {
-    try (RunningFloor floor = new RunningFloor(PAIR, base, IntUnaryOperator.identity())) {
+    try (RunningFloor floor = new RunningFloor(PAIR, places(), RunningFloor.DIRECT)) {
       floor.closed(SHORT);
-      floor.followers().get(0).destroyForcibly();
+      floor.followers().get(0).close();
 
       assertThatIOException()
           .isThrownBy(() -> floor.paced(ARRIVALS, SHORT, () -> {}))

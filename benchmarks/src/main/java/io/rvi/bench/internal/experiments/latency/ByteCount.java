@@ -5,22 +5,17 @@ import io.rvi.api.NodeId;
 import io.rvi.api.ReplicatedLog;
 import io.rvi.bench.experiment.LoadBytes;
 import io.rvi.bench.experiment.TrialException;
+import io.rvi.bench.internal.host.Host;
 import io.rvi.bench.internal.trial.TopicClients;
 import io.rvi.bench.internal.trial.Topics;
 import io.rvi.bench.internal.trial.Waiting;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.LabException;
 import io.rvi.bench.lab.Links;
+import io.rvi.bench.lab.NodeHosts;
 import io.rvi.bench.lab.Party;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.file.FileVisitResult;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +32,6 @@ record ByteCount(long records, long storedBytes, @Nullable Long sentBytes) {
   static final ByteCount ZERO = new ByteCount(0, 0, 0L);
 
   private static final Duration PATIENCE = Duration.ofSeconds(10);
-  private static final int BLOCK_BYTES = 4096;
 
   /**
    * Counts.
@@ -58,7 +52,7 @@ record ByteCount(long records, long storedBytes, @Nullable Long sentBytes) {
     }
     long stored = 0;
     for (NodeId node : cluster.nodes()) {
-      stored += bytesUnder(cluster.dataDir(node));
+      stored += bytesUnder(NodeHosts.of(cluster, node), cluster.dataDir(node));
     }
     return new ByteCount(
         records,
@@ -103,45 +97,7 @@ record ByteCount(long records, long storedBytes, @Nullable Long sentBytes) {
     return bytes;
   }
 
-  /** Files that go while they are counted are those that a log has done with. */
-  static long bytesUnder(Path directory) throws IOException {
-    long[] bytes = {0};
-    if (!Files.isDirectory(directory)) {
-      return 0;
-    }
-    Files.walkFileTree(
-        directory,
-        new SimpleFileVisitor<>() {
-          @Override
-          public FileVisitResult visitFile(Path file, BasicFileAttributes attributes)
-              throws IOException {
-            // Closing a lock file would release an embedded node's lock, so small files stay shut.
-            bytes[0] += attributes.size() < BLOCK_BYTES ? attributes.size() : bytesWritten(file);
-            return FileVisitResult.CONTINUE;
-          }
-
-          @Override
-          public FileVisitResult visitFileFailed(Path file, IOException gone) {
-            return FileVisitResult.CONTINUE;
-          }
-        });
-    return bytes[0];
-  }
-
-  /** The length without trailing zeros. Preallocated space is zeros, and the payload is random. */
-  private static long bytesWritten(Path file) throws IOException {
-    try (FileChannel channel = FileChannel.open(file)) {
-      ByteBuffer block = ByteBuffer.allocate(BLOCK_BYTES);
-      for (long at = channel.size() / BLOCK_BYTES * BLOCK_BYTES; at >= 0; at -= BLOCK_BYTES) {
-        for (int end = channel.read(block.clear(), at); end > 0; end--) {
-          if (block.get(end - 1) != 0) {
-            return at + end;
-          }
-        }
-      }
-      return 0;
-    } catch (NoSuchFileException deleted) {
-      return 0;
-    }
+  static long bytesUnder(Host host, Path directory) throws IOException {
+    return host.list(directory).stream().mapToLong(Host.StoredFile::written).sum();
   }
 }

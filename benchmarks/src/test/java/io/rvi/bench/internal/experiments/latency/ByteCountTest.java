@@ -2,6 +2,7 @@ package io.rvi.bench.internal.experiments.latency;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rvi.bench.internal.host.LocalHost;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,9 +21,9 @@ final class ByteCountTest {
     log[length - 1] = 1;
 
     Files.write(node.resolve("segment"), log);
-    assertThat(ByteCount.bytesUnder(node)).isEqualTo(length);
+    assertThat(ByteCount.bytesUnder(new LocalHost(), node)).isEqualTo(length);
     Files.write(node.resolve("segment"), Arrays.copyOf(log, 1 << 20));
     Files.write(node.resolve("next-segment"), new byte[1 << 20]);
-    assertThat(ByteCount.bytesUnder(node)).isEqualTo(length);
+    assertThat(ByteCount.bytesUnder(new LocalHost(), node)).isEqualTo(length);
   }
 }

@@ -1,4 +1,4 @@
-package io.rvi.bench.lab;
+package io.rvi.bench.internal.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
+/** Port reservation, against real sockets. */
 class PortPoolTest {
   private static final Path RANGE = Path.of("/proc/sys/net/ipv4/ip_local_port_range");
   private static final int PORTS = 100;

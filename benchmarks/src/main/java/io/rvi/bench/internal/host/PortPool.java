@@ -1,6 +1,6 @@
-package io.rvi.bench.lab;
+package io.rvi.bench.internal.host;
 
-import io.rvi.bench.internal.host.Linux;
+import io.rvi.bench.lab.LabException;
 import io.rvi.spi.Endpoint;
 import io.rvi.spi.StartException;
 import java.io.IOException;
@@ -17,14 +17,14 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * Loopback ports for servers that bind them later, possibly again and again.
+ * Ports of one address, for servers that bind them later, possibly again and again.
  *
  * <p>Ports come in blocks. The first port of a block is held open as its lock for as long as the
  * pool lives, so two runs on one host never share a block, and a node that is down finds its port
  * free when it returns; the kernel drops the lock when this process dies. Blocks lie outside the
  * host's ephemeral range, where an outgoing connection of anyone could take a port at any time.
  */
-final class PortPool implements AutoCloseable {
+public final class PortPool implements AutoCloseable {
   /** Small enough that a block rarely meets a port in use, large enough for a cluster. */
   private static final int BLOCK_PORTS = 32;
 
@@ -35,27 +35,34 @@ final class PortPool implements AutoCloseable {
   private static final String EPHEMERAL_RANGE = "/proc/sys/net/ipv4/ip_local_port_range";
 
   private final RandomGenerator random;
+  private final InetAddress address;
   private final List<ServerSocket> locks = new ArrayList<>();
   private int next;
   private int end;
 
-  PortPool(RandomGenerator random) {
+  /** A pool of loopback ports. */
+  public PortPool(RandomGenerator random) {
+    this(random, InetAddress.getLoopbackAddress());
+  }
+
+  PortPool(RandomGenerator random, InetAddress address) {
     this.random = random;
+    this.address = address;
   }
 
   /**
-   * A loopback address whose port nobody listens at.
+   * An address whose port nobody listens at.
    *
    * @throws StartException when no free block is found
    */
-  synchronized Endpoint take() throws StartException {
+  public synchronized Endpoint take() throws StartException {
     for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
       if (next >= end) {
         takeBlock();
       }
       int port = next++;
       if (next <= end && isFree(port)) {
-        return new Endpoint(InetAddress.getLoopbackAddress().getHostAddress(), port);
+        return new Endpoint(address.getHostAddress(), port);
       }
     }
     throw exhausted();
@@ -79,7 +86,7 @@ final class PortPool implements AutoCloseable {
   private static StartException exhausted() {
     return new StartException(
         StartException.Kind.MACHINE,
-        "no free loopback port found after "
+        "no free port found after "
             + ATTEMPTS_MAX
             + " tries outside the ephemeral range ("
             + EPHEMERAL_RANGE
@@ -91,17 +98,17 @@ final class PortPool implements AutoCloseable {
     try {
       ServerSocket socket = new ServerSocket();
       locks.add(socket);
-      socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 1);
+      socket.bind(new InetSocketAddress(address, port), 1);
       return true;
     } catch (IOException taken) {
       return false;
     }
   }
 
-  private static boolean isFree(int port) {
+  private boolean isFree(int port) {
     try (ServerSocket socket = new ServerSocket()) {
       socket.setReuseAddress(true);
-      socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 1);
+      socket.bind(new InetSocketAddress(address, port), 1);
       return true;
     } catch (IOException taken) {
       return false;

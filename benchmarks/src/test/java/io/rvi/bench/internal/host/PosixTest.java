@@ -1,9 +1,8 @@
-package io.rvi.bench.lab;
+package io.rvi.bench.internal.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.rvi.bench.internal.host.Linux;
 import io.rvi.bench.internal.trial.Waiting;
 import java.time.Duration;
 import java.util.Optional;

@@ -1,5 +1,6 @@
-package io.rvi.bench.lab;
+package io.rvi.bench.internal.host;
 
+import io.rvi.bench.lab.LabException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -9,7 +10,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** Runs the host's own commands: mounts, loop devices, namespaces. */
-final class Commands {
+public final class Commands {
   /** A command here takes milliseconds; one that hangs holds something of the kernel's. */
   private static final long WAIT_SECONDS = 20;
 
@@ -28,11 +29,11 @@ final class Commands {
    *
    * @param command its name
    */
-  static boolean exists(String command) {
+  public static boolean exists(String command) {
     return PLACES.stream().anyMatch(place -> Files.isExecutable(place.resolve(command)));
   }
 
-  private static String located(String command) {
+  static String located(String command) {
     return PLACES.stream()
         .map(place -> place.resolve(command))
         .filter(Files::isExecutable)
@@ -47,7 +48,7 @@ final class Commands {
    * @param command the command and its arguments
    * @throws LabException with the command and what it printed, when it fails or hangs
    */
-  static String run(String... command) {
+  public static String run(String... command) {
     command[0] = located(command[0]);
     String line = String.join(" ", command);
     Process process;

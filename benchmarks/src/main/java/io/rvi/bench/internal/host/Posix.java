@@ -1,9 +1,9 @@
-package io.rvi.bench.lab;
+package io.rvi.bench.internal.host;
 
 import com.sun.jna.LastErrorException;
 import com.sun.jna.Native;
 import com.sun.jna.Platform;
-import io.rvi.bench.internal.host.Linux;
+import io.rvi.bench.lab.LabException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -14,7 +14,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 
 /** The few system calls that Java has no words for. */
-final class Posix {
+public final class Posix {
   private static final int O_RDONLY = 0;
   private static final int CLONE_NEWNET = 0x40000000;
 
@@ -27,7 +27,7 @@ final class Posix {
    * @param signal which
    * @throws LabException when the system refuses
    */
-  static void signal(long pid, Signal signal) {
+  public static void signal(long pid, Signal signal) {
     try {
       Calls.C.kill((int) pid, signal.number());
     } catch (LastErrorException e) {
@@ -41,12 +41,12 @@ final class Posix {
    *
    * @param pid which process
    */
-  static boolean isStopped(long pid) {
+  public static boolean isStopped(long pid) {
     return isStopped(pid, Linux.file("/proc/" + pid + "/stat"));
   }
 
   /** Asks {@code ps} where the kernel provides no status file. */
-  static boolean isStopped(long pid, Optional<Path> stat) {
+  public static boolean isStopped(long pid, Optional<Path> stat) {
     try {
       String state =
           stat.isPresent()
@@ -77,7 +77,7 @@ final class Posix {
    * @param argument the integer
    * @throws LabException when the system refuses
    */
-  static void ioctl(String path, long request, int argument) {
+  public static void ioctl(String path, long request, int argument) {
     int file = -1;
     try {
       file = Calls.C.open(path, O_RDONLY);
@@ -99,7 +99,7 @@ final class Posix {
    * @param task runs on a thread of its own, which no other task ever gets
    * @throws LabException when the namespace cannot be entered, or the task fails
    */
-  static <T> T inNetwork(Path namespace, Callable<T> task) {
+  public static <T> T inNetwork(Path namespace, Callable<T> task) {
     FutureTask<T> entered =
         new FutureTask<>(
             () -> {
@@ -126,7 +126,7 @@ final class Posix {
   }
 
   /** The signals that are sent here. */
-  enum Signal {
+  public enum Signal {
     /** Freezes a process. */
     STOP(19, 17),
     /** Thaws it. */

@@ -1,0 +1,23 @@
+package io.rvi.bench.lab;
+
+import io.rvi.api.NodeId;
+import io.rvi.bench.internal.host.Host;
+import java.util.OptionalLong;
+
+/**
+ * A node's machine, for the harness's own experiments. {@link Host} is internal and may change in
+ * any release.
+ */
+public final class NodeHosts {
+  private NodeHosts() {}
+
+  /** The host that has the node's process and files. */
+  public static Host of(Cluster cluster, NodeId node) {
+    return cluster.place(node).host();
+  }
+
+  /** The node's process on that host; empty while it is down or embedded. */
+  public static OptionalLong pid(Cluster cluster, NodeId node) {
+    return cluster.slot(node).pid();
+  }
+}

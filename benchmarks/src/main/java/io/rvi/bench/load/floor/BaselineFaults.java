@@ -1,0 +1,65 @@
+package io.rvi.bench.load.floor;
+
+import io.rvi.bench.internal.host.Child;
+import io.rvi.bench.internal.host.Host;
+import io.rvi.bench.internal.host.Posix;
+import io.rvi.bench.internal.host.Relay;
+import io.rvi.bench.internal.host.Relays;
+import io.rvi.bench.lab.LabException;
+import io.rvi.bench.lab.link.Delay;
+import io.rvi.bench.lab.link.Direction;
+import io.rvi.bench.lab.link.LinkShape;
+import io.rvi.spi.Endpoint;
+import io.rvi.spi.StartException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The link proxies and pauses that a cluster has, for the processes of a baseline. */
+public final class BaselineFaults implements AutoCloseable {
+  private final long seed;
+  private final Map<Host, Relays> relays = new HashMap<>();
+  private final List<Relay> links = new ArrayList<>();
+
+  /** The seed decides all random delays. */
+  public BaselineFaults(long seed) {
+    this.seed = seed;
+  }
+
+  /** Opens a link in front of a node, and returns the endpoint to dial instead. */
+  public Endpoint proxy(Host host, Endpoint node) {
+    try {
+      Relays ofHost = relays.computeIfAbsent(host, absent -> host.relays(seed + relays.size()));
+      Relay link = ofHost.open("baseline to " + node.port(), node);
+      links.add(link);
+      return link.listen();
+    } catch (StartException e) {
+      throw new LabException(String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  /** Sets the delay, each way, of the first {@code count} links. */
+  public void delay(int count, Delay delay) {
+    for (Relay link : links.subList(0, count)) {
+      for (Direction direction : Direction.values()) {
+        link.shape(direction, LinkShape.delayed(delay));
+      }
+    }
+  }
+
+  /** Stops processes for a time; they resume even if this thread is interrupted. */
+  public static void pause(List<Child> processes, long millis) throws InterruptedException {
+    try {
+      processes.forEach(process -> process.signal(Posix.Signal.STOP));
+      Thread.sleep(millis);
+    } finally {
+      processes.forEach(process -> process.signal(Posix.Signal.CONT));
+    }
+  }
+
+  @Override
+  public void close() {
+    relays.values().forEach(Relays::close);
+  }
+}
