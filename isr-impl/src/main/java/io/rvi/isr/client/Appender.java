@@ -72,7 +72,7 @@ final class Appender {
     this.loop = loop;
     this.pendingBytes = pendingBytes;
     this.windows = windows;
-    this.inbox = new Inbox(loop, this::drain, a -> end(a, ErrorCode.CLOSED, closedMessage()));
+    inbox = new Inbox(loop, this::drain, a -> end(a, ErrorCode.CLOSED, settings.closedMessage()));
     this.queue = new AppendQueue(settings);
     this.sequence = new ProducerSequence(producerId);
     topic.watchLeader(partition, this::leaderSucceeded);
@@ -90,7 +90,7 @@ final class Appender {
   private void drain() {
     queue.takeFrom(inbox);
     if (closed) {
-      endAll(ErrorCode.CLOSED, closedMessage());
+      endAll(ErrorCode.CLOSED, settings.closedMessage());
     } else {
       planTick();
       pump();
@@ -281,6 +281,10 @@ final class Appender {
     if (closed || endForGood()) {
       return;
     }
+    if (!batches.isEmpty() && batches.getFirst().isTooLateToRetry(System.nanoTime(), settings)) {
+      giveUp(batches.getFirst(), lastCode, messageAtDeadline());
+      return;
+    }
     Route route = topic.route(partition);
     if (route == null) {
       recover(ErrorCode.NO_LEADER, topic.lastFailure());
@@ -377,10 +381,6 @@ final class Appender {
     append.completeExceptionally(new NotCommittedException(code, name() + ": " + message));
   }
 
-  private String closedMessage() {
-    return "client " + settings.clientId() + " is closed";
-  }
-
   private void endAll(ErrorCode code, String message) {
     while (!batches.isEmpty()) {
       OutgoingBatch batch = batches.removeFirst();
@@ -395,6 +395,6 @@ final class Appender {
   void close() {
     closed = true;
     queue.takeFrom(inbox);
-    endAll(ErrorCode.CLOSED, closedMessage());
+    endAll(ErrorCode.CLOSED, settings.closedMessage());
   }
 }

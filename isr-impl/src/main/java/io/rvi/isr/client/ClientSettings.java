@@ -48,6 +48,10 @@ record ClientSettings(
         settings.get(CommonSettings.FAILURE_DETECTION).toNanos());
   }
 
+  String closedMessage() {
+    return "client " + clientId + " is closed";
+  }
+
   /** How often pending appends are looked at. */
   long tickNanos() {
     return Math.min(TICK_NANOS_MAX, Math.min(suspicionNanos(), deadlineNanos / TICKS_PER_DEADLINE));

@@ -59,7 +59,7 @@ final class IsrLog implements ReplicatedLog {
         new PendingAppend(payload.clone(), System.nanoTime() + settings.endNanos());
     if (!client.hand(appender, append)) {
       client.unreserve(payload.length);
-      return failed(ErrorCode.CLOSED, "client " + settings.clientId() + " is closed");
+      return failed(ErrorCode.CLOSED, settings.closedMessage());
     }
     return append;
   }

@@ -108,6 +108,14 @@ final class OutgoingBatch {
     return appends.get(0).endNanos();
   }
 
+  /**
+   * Whether the reply to another attempt might miss the deadline. That would give an unknown
+   * outcome to records that so far are certainly not stored.
+   */
+  boolean isTooLateToRetry(long nowNanos, ClientSettings settings) {
+    return !maybeStored && !awaiting && endNanos() - nowNanos < 2 * settings.tickNanos();
+  }
+
   boolean awaiting() {
     return awaiting;
   }

@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -392,9 +393,9 @@ class IsrLogClientTest {
       value = WireError.class,
       names = {"NOT_ENOUGH_REPLICAS", "NOT_LEADER", "OVERLOADED"})
   void shouldSayThatNothingWasStoredWhenEveryAttemptWasRefused(WireError error) throws Exception {
-    // given
-    one.refuseAll(error);
-    ReplicatedLog log = log("request.deadline", "500ms", "failureDetection", "10s");
+    // given a leader so slow to refuse that an attempt is in flight half of the time
+    one.refuseAll(error, Duration.ofMillis(100));
+    ReplicatedLog log = log("request.deadline", "5s", "failureDetection", "10s");
 
     // when, then
     assertThat(failure(append(log, "a"))).isInstanceOf(NotCommittedException.class);

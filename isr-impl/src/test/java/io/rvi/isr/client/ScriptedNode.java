@@ -22,6 +22,7 @@ import io.rvi.isr.wire.WireError;
 import io.rvi.spi.Endpoint;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -43,6 +44,7 @@ final class ScriptedNode implements RequestHandler, AutoCloseable {
   private volatile int partitions = 1;
   private volatile boolean topicKnown = true;
   private volatile @Nullable WireError refusal;
+  private volatile Duration refusalDelay = Duration.ZERO;
   private volatile long highWatermark;
 
   ScriptedNode(int id, int leader) throws IOException {
@@ -118,6 +120,11 @@ final class ScriptedNode implements RequestHandler, AutoCloseable {
 
   /** From now on refuses every produce request at once. */
   void refuseAll(WireError error) {
+    refuseAll(error, Duration.ZERO);
+  }
+
+  void refuseAll(WireError error, Duration delay) {
+    refusalDelay = delay;
     refusal = error;
   }
 
@@ -170,7 +177,9 @@ final class ScriptedNode implements RequestHandler, AutoCloseable {
   private void produced(Connection connection, int correlation, byte[] bytes) {
     WireError error = refusal;
     if (error != null) {
-      connection.refuse(correlation, error, 0, "scripted");
+      Runnable refuse = () -> connection.refuse(correlation, error, 0, "scripted");
+      var unused =
+          connection.eventLoop().schedule(refuse, refusalDelay.toNanos(), TimeUnit.NANOSECONDS);
     } else {
       produces.add(new Produce(connection, correlation, bytes));
     }
