@@ -1,0 +1,300 @@
+package io.rvi.reference.kv;
+
+import io.rvi.api.Consistency;
+import io.rvi.api.ErrorCode;
+import io.rvi.api.LogClient;
+import io.rvi.api.LogConsumer;
+import io.rvi.api.NodeId;
+import io.rvi.api.ReplicatedLog;
+import io.rvi.api.RequestFailedException;
+import io.rvi.api.TopicDescription;
+import io.rvi.spi.ClientSpec;
+import io.rvi.spi.CommonSettings;
+import io.rvi.spi.PollingConsumer;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+
+/** The log API on a {@link Store}. */
+public final class KvClient implements LogClient {
+  /** A description reads all heads of a topic in one request. */
+  public static final int PARTITIONS_MAX = 1000;
+
+  static final String CLOSED = "the client is closed";
+
+  private static final Pattern TOPIC = Pattern.compile("[A-Za-z0-9._-]{1,100}");
+
+  /** So that pendingBytes also bounds empty records. */
+  private static final int PENDING_BYTES_MIN = 16;
+
+  final Store store;
+  final List<NodeId> nodes;
+  final Loop loop;
+  final Router router;
+  final Duration deadline;
+  final int recordBytesMax;
+  final int batchBytes;
+  final long retentionBytes;
+
+  private final boolean canLinearize;
+  private final int pendingBytesMax;
+  private final Describer describer = new Describer(this);
+  private final AtomicLong pendingBytes = new AtomicLong();
+  private final AtomicBoolean closed = new AtomicBoolean();
+  private final Map<String, Integer> partitionCounts = new ConcurrentHashMap<>();
+  private final Map<PartitionKeys, KvLog> logs = new ConcurrentHashMap<>();
+
+  /** Only on the client's thread. */
+  private final Map<Object, CompletableFuture<?>> requests = new HashMap<>();
+
+  /**
+   * Takes over the store.
+   *
+   * @param canLinearize whether the store honours linearizable reads
+   * @param retentionBytes how much of a topic to keep; 0 keeps everything
+   */
+  public KvClient(ClientSpec spec, Store store, boolean canLinearize, long retentionBytes) {
+    this.store = store;
+    this.canLinearize = canLinearize;
+    this.retentionBytes = retentionBytes;
+    nodes = spec.nodes().keySet().stream().sorted().toList();
+    deadline = spec.settings().get(CommonSettings.REQUEST_DEADLINE);
+    recordBytesMax = spec.settings().get(CommonSettings.RECORD_BYTES_MAX);
+    batchBytes = spec.settings().get(CommonSettings.BATCH_BYTES);
+    pendingBytesMax = spec.settings().get(CommonSettings.PENDING_BYTES);
+    loop = new Loop("kv-client-" + spec.clientId());
+    router = new Router(store, nodes, loop, KvBackend.attemptTimeout(spec.settings()));
+  }
+
+  @Override
+  public CompletableFuture<Void> createTopic(String name, int partitions, int replicas) {
+    if (isClosed()) {
+      return failed(ErrorCode.CLOSED, CLOSED);
+    }
+    if (!TOPIC.matcher(name).matches()) {
+      return failed(
+          ErrorCode.INVALID_ARGUMENT,
+          "topic \"" + name + "\" must be 1 to 100 letters, digits, dots, underscores or hyphens");
+    }
+    if (partitions < 1 || partitions > PARTITIONS_MAX) {
+      return failed(
+          ErrorCode.INVALID_ARGUMENT,
+          "partitions must be 1 to " + PARTITIONS_MAX + ", not " + partitions);
+    }
+    if (replicas != nodes.size()) {
+      return failed(
+          replicas < 1 || replicas > nodes.size()
+              ? ErrorCode.INVALID_ARGUMENT
+              : ErrorCode.UNSUPPORTED,
+          "every node holds every topic, so replicas must be "
+              + nodes.size()
+              + ", not "
+              + replicas);
+    }
+    byte[] shape = ByteBuffer.allocate(Integer.BYTES).putInt(partitions).array();
+    Store.Write write = new Store.Write(PartitionKeys.ofTopic(name), 0, shape, Map.of(), List.of());
+    return request(
+        "creating topic " + name,
+        node ->
+            store
+                .write(node, write)
+                .thenCompose(any -> partitions(node, name))
+                .thenAccept(
+                    found -> {
+                      if (found != partitions) {
+                        throw new RequestFailedException(
+                            ErrorCode.TOPIC_EXISTS,
+                            "topic " + name + " exists with " + found + " partitions");
+                      }
+                    }));
+  }
+
+  @Override
+  public CompletableFuture<TopicDescription> describe(String topic) {
+    String what = "describing topic " + topic;
+    Integer known = partitionCounts.get(topic);
+    if (known != null) {
+      // Needs no leader, so it also works during an election.
+      return submit(what, () -> describer.describe(topic, known));
+    }
+    return submit(
+        what,
+        () -> {
+          CompletableFuture<Integer> count = router.call(node -> partitions(node, topic));
+          CompletableFuture<TopicDescription> described =
+              count.thenCompose(partitions -> describer.describe(topic, partitions));
+          var unused = described.whenComplete((value, failure) -> count.cancel(false));
+          return described;
+        });
+  }
+
+  @Override
+  public CompletableFuture<Void> reassign(String topic, int partition, List<NodeId> replicas) {
+    return failed(ErrorCode.UNSUPPORTED, "a key-value store keeps every partition on every node");
+  }
+
+  @Override
+  public CompletableFuture<Void> transferLeadership(String topic, int partition, NodeId leader) {
+    return failed(ErrorCode.UNSUPPORTED, "a key-value store has one leader for all partitions");
+  }
+
+  @Override
+  public ReplicatedLog open(String topic, int partition) {
+    return logs.computeIfAbsent(new PartitionKeys(topic, partition), keys -> new KvLog(this, keys));
+  }
+
+  @Override
+  public LogConsumer consumer(String topic) {
+    return new PollingConsumer(this, topic);
+  }
+
+  @Override
+  public void close() {
+    if (closed.getAndSet(true)) {
+      return;
+    }
+    loop.execute(
+        () -> {
+          logs.values().forEach(KvLog::close);
+          for (CompletableFuture<?> request : List.copyOf(requests.values())) {
+            request.completeExceptionally(new RequestFailedException(ErrorCode.CLOSED, CLOSED));
+          }
+        });
+    loop.stop();
+    store.close();
+  }
+
+  boolean isClosed() {
+    return closed.get();
+  }
+
+  /** Runs a request on the leader until the deadline. */
+  <T> CompletableFuture<T> request(String what, Function<NodeId, CompletableFuture<T>> attempt) {
+    return submit(what, () -> router.call(attempt));
+  }
+
+  private <T> CompletableFuture<T> submit(String what, Supplier<CompletableFuture<T>> operation) {
+    CompletableFuture<T> result = new CompletableFuture<>();
+    if (!loop.execute(() -> run(what, operation, result))) {
+      return failed(ErrorCode.CLOSED, CLOSED);
+    }
+    return result;
+  }
+
+  private <T> void run(
+      String what, Supplier<CompletableFuture<T>> operation, CompletableFuture<T> result) {
+    if (isClosed()) {
+      result.completeExceptionally(new RequestFailedException(ErrorCode.CLOSED, CLOSED));
+      return;
+    }
+    CompletableFuture<T> work = operation.get();
+    Object id = new Object();
+    requests.put(id, work);
+    var timer =
+        loop.schedule(
+            () ->
+                work.completeExceptionally(
+                    new RequestFailedException(timeoutCode(), what + ": " + timeoutText())),
+            deadline.toNanos());
+    var unused =
+        work.whenComplete(
+            (value, failure) -> {
+              requests.remove(id);
+              timer.cancel(false);
+              if (failure == null) {
+                result.complete(value);
+              } else {
+                result.completeExceptionally(Router.unwrap(failure));
+              }
+            });
+  }
+
+  ErrorCode timeoutCode() {
+    return router.hasLeader() ? ErrorCode.DEADLINE_EXCEEDED : ErrorCode.NO_LEADER;
+  }
+
+  String timeoutText() {
+    return (router.hasLeader() ? "no result" : "no leader")
+        + " within request.deadline, "
+        + deadline.toMillis()
+        + " ms"
+        + router.lastFailure();
+  }
+
+  boolean isLinearizable(Consistency consistency) {
+    if (consistency == Consistency.LINEARIZABLE && !canLinearize) {
+      throw new RequestFailedException(
+          ErrorCode.UNSUPPORTED, "this store has no linearizable reads; read at COMMITTED");
+    }
+    return consistency == Consistency.LINEARIZABLE;
+  }
+
+  CompletableFuture<Void> requirePartition(NodeId node, PartitionKeys keys) {
+    return partitions(node, keys.topic())
+        .thenAccept(
+            count -> {
+              if (keys.partition() < 0 || keys.partition() >= count) {
+                throw new RequestFailedException(
+                    ErrorCode.UNKNOWN_PARTITION,
+                    "topic %s has partitions 0 to %s, not %s"
+                        .formatted(keys.topic(), count - 1, keys.partition()));
+              }
+            });
+  }
+
+  /** For a topic whose head was read before. */
+  int knownPartitions(String topic) {
+    return partitionCounts.getOrDefault(topic, 1);
+  }
+
+  private CompletableFuture<Integer> partitions(NodeId node, String topic) {
+    Integer known = partitionCounts.get(topic);
+    if (known != null) {
+      return CompletableFuture.completedFuture(known);
+    }
+    if (!TOPIC.matcher(topic).matches()) {
+      return CompletableFuture.failedFuture(unknown(topic));
+    }
+    return store
+        .get(node, List.of(PartitionKeys.ofTopic(topic)), canLinearize)
+        .thenApply(
+            values -> {
+              int count = ByteBuffer.wrap(values.get(0).orElseThrow(() -> unknown(topic))).getInt();
+              partitionCounts.put(topic, count);
+              return count;
+            });
+  }
+
+  private static RequestFailedException unknown(String topic) {
+    return new RequestFailedException(
+        ErrorCode.UNKNOWN_TOPIC, "no topic " + topic + "; create it first");
+  }
+
+  /** A lone record is admitted even if it exceeds the bound. */
+  boolean reserve(byte[] payload) {
+    int bytes = Math.max(PENDING_BYTES_MIN, payload.length);
+    long total = pendingBytes.addAndGet(bytes);
+    if (total > pendingBytesMax && total > bytes) {
+      release(payload);
+      return false;
+    }
+    return true;
+  }
+
+  void release(byte[] payload) {
+    pendingBytes.addAndGet(-Math.max(PENDING_BYTES_MIN, payload.length));
+  }
+
+  static <T> CompletableFuture<T> failed(ErrorCode code, String message) {
+    return CompletableFuture.failedFuture(new RequestFailedException(code, message));
+  }
+}
