@@ -72,6 +72,8 @@
     <tests.groups/>
     <!-- After so long a JVM of tests is taken to hang. -->
     <tests.seconds>1500</tests.seconds>
+    <!-- When the distribution and its licence lists are built; none skips them. -->
+    <archive.phase>package</archive.phase>
     <tests.forks>2</tests.forks>
     <!-- C2 would take the cores from short tests without paying off. -->
     <argLine>-XX:TieredStopAtLevel=1</argLine>
@@ -150,6 +152,24 @@
       <plugins>
         <plugin><artifactId>maven-shade-plugin</artifactId><version>3.6.2</version></plugin>
         <plugin><artifactId>maven-site-plugin</artifactId><version>3.22.0</version></plugin>
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>license-maven-plugin</artifactId>
+          <version>2.7.0</version>
+          <executions>
+            <execution>
+              <phase>${archive.phase}</phase>
+              <goals><goal>add-third-party</goal></goals>
+              <configuration>
+                <outputDirectory>${project.build.directory}/licenses</outputDirectory>
+                <excludedScopes>test,provided</excludedScopes>
+                <excludedGroups>io\.rvi</excludedGroups>
+                <failOnMissing>true</failOnMissing>
+                <force>true</force>
+              </configuration>
+            </execution>
+          </executions>
+        </plugin>
       </plugins>
     </pluginManagement>
     <plugins>

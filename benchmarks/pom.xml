@@ -5,10 +5,6 @@
   <artifactId>benchmarks</artifactId>
   <name>rvi benchmarks</name>
 
-  <properties>
-    <archive.phase>package</archive.phase>
-  </properties>
-
   <dependencies>
     <dependency><groupId>io.rvi</groupId><artifactId>common-api</artifactId></dependency>
     <dependency><groupId>io.rvi</groupId><artifactId>isr-impl</artifactId><scope>runtime</scope></dependency>
@@ -129,20 +125,6 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>license-maven-plugin</artifactId>
-        <version>2.7.0</version>
-        <executions>
-          <execution>
-            <phase>${archive.phase}</phase>
-            <goals><goal>add-third-party</goal></goals>
-            <configuration>
-              <outputDirectory>${project.build.directory}/licenses</outputDirectory>
-              <excludedScopes>test,provided</excludedScopes>
-              <excludedGroups>io\.rvi</excludedGroups>
-              <failOnMissing>true</failOnMissing>
-              <force>true</force>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <artifactId>maven-assembly-plugin</artifactId>

@@ -12,6 +12,11 @@
     <module>etcd</module>
   </modules>
 
+  <properties>
+    <!-- Each product's own dependency tree has version conflicts, which Maven resolves as for any of its users. -->
+    <enforcer.skipRules>dependencyConvergence</enforcer.skipRules>
+  </properties>
+
   <!-- For the modules that inherit from this one: target/backend is the backend's own class path. -->
   <dependencies>
     <dependency><groupId>io.rvi</groupId><artifactId>common-api</artifactId><scope>provided</scope></dependency>
@@ -56,6 +61,10 @@
             </configuration>
           </execution>
         </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>license-maven-plugin</artifactId>
       </plugin>
     </plugins>
   </build>

@@ -6,6 +6,9 @@
     <file><source>../rvi</source><outputDirectory>bin</outputDirectory><fileMode>0755</fileMode></file>
     <file><source>${project.build.directory}/benchmarks.jar</source><outputDirectory>lib</outputDirectory></file>
     <file><source>${project.build.directory}/licenses/THIRD-PARTY.txt</source><outputDirectory>licenses</outputDirectory></file>
+    <!-- These backends' jars are not merged, so each keeps its own notices. -->
+    <file><source>../reference-impl/kafka/target/licenses/THIRD-PARTY.txt</source><outputDirectory>licenses</outputDirectory><destName>THIRD-PARTY-kafka.txt</destName></file>
+    <file><source>../reference-impl/etcd/target/licenses/THIRD-PARTY.txt</source><outputDirectory>licenses</outputDirectory><destName>THIRD-PARTY-etcd.txt</destName></file>
     <file><source>../LICENSE</source></file>
     <file><source>../CITATION.cff</source></file>
     <file><source>../README.md</source></file>
