@@ -3,8 +3,10 @@ package io.rvi.bench.cli;
 import io.rvi.bench.config.ConfigFile;
 import io.rvi.bench.config.ParitySheet;
 import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.analysis.CellFilter;
 import io.rvi.bench.internal.analysis.Layouts;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.document.TextRenderer;
@@ -103,7 +105,9 @@ final class RunSession {
       throws IOException, StartException, InterruptedException {
     BundleWriter writer =
         BundleWriter.create(
-            config.output(), Instant.now(), RunJson.write(plan).getBytes(StandardCharsets.UTF_8));
+            config.output(),
+            Instant.now(),
+            planned.withoutDirectories(RunJson.write(plan)).getBytes(StandardCharsets.UTF_8));
     bundle = writer.directory();
     int steps = plan.steps().size() + plan.extras().size();
     context.terminal().say(steps + " steps; bundle " + writer.directory());
@@ -131,7 +135,7 @@ final class RunSession {
     boolean finished;
     try (Lab lab = Lab.open(config.work());
         RunProgress progress = new RunProgress(context.terminal())) {
-      lab.onStart(new ServerConfigurations(writer)::add);
+      lab.onStart(new ServerConfigurations(writer, planned)::add);
       StepRunner runner =
           new StepRunner(
               lab,
@@ -170,7 +174,8 @@ final class RunSession {
 
   /** Servers that start in half the time leave the cores to what is measured. */
   private void shareClasses(Lab lab, RunProgress progress) throws InterruptedException {
-    if (config.topology() != Topology.PROCESSES) {
+    if (config.topology() != Topology.PROCESSES
+        || CellFilter.cells(planned.plan()).allMatch(cell -> cell.has(Cell.Trait.EXTERNAL))) {
       return;
     }
     try {

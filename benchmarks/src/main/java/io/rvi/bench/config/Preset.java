@@ -32,7 +32,30 @@ public enum Preset {
   /**
    * What people deploy: three zones, twelve partitions, and two copies before an acknowledgement.
    */
-  THREE_ZONES;
+  THREE_ZONES,
+  /** isr and raft beside Kafka, etcd and ZooKeeper, at three replicas. */
+  REFERENCE;
+
+  private static final Map<String, String> FIVE_BACKENDS =
+      Map.ofEntries(
+          Map.entry("backend", "isr, raft, kafka, etcd, zookeeper"),
+          Map.entry("experiment", "latency, tolerance, outage"),
+          Map.entry("replicas", "3"),
+          // The only class that all five have.
+          Map.entry("flush", "none"),
+          // The 3,000 appends that a p99 needs.
+          Map.entry("ratePerSecond", "250"),
+          Map.entry("duration", "12s"),
+          Map.entry("warmup", "600ms"),
+          Map.entry("warmupMax", "5min"),
+          Map.entry("saturation", "2250ms"),
+          Map.entry("resumeMax", "5s"),
+          // Only isr and raft could run these.
+          Map.entry("lossRecords", "0"),
+          Map.entry("colocatedReplicas", "none"),
+          Map.entry(
+              "outageEvents", "none, leader-kill, follower-kill, leader-paused, leader-isolated"),
+          Map.entry("outageTrials", "5"));
 
   private static final Map<String, String> ZONES =
       Map.ofEntries(
@@ -162,6 +185,7 @@ public enum Preset {
       case STANDARD -> ONE_TO_FIVE_REPLICAS;
       case FULL -> ALL_EXPERIMENTS;
       case THREE_ZONES -> ZONES;
+      case REFERENCE -> FIVE_BACKENDS;
       case PARITY -> LATENCY_AT_THREE;
       case KAFKA_DEFAULTS -> with(LATENCY_AT_THREE, UpstreamDefaults.KAFKA);
       case RATIS_DEFAULTS -> with(LATENCY_AT_THREE, UpstreamDefaults.RATIS);

@@ -33,7 +33,7 @@ public final class RunKeys {
           SettingType.oneOf(Preset.class),
           "quick",
           "Starting values, which other keys override: smoke, quick, standard, full,"
-              + " parity, kafka-defaults, ratis-defaults or three-zones.");
+              + " parity, kafka-defaults, ratis-defaults, three-zones or reference.");
 
   static final Setting<List<String>> BACKEND =
       new Setting<>(

@@ -60,6 +60,8 @@ public record Cell(
     EXTERNAL,
     /** Its servers are not JVMs. */
     NATIVE,
+    /** It maps the log onto a key-value store. */
+    KEY_VALUE_STORE,
     /** Its clusters include controllers, which hold no records. */
     CONTROLLERS,
     /** Its nodes notice a killed peer without waiting for a timer. */

@@ -72,7 +72,7 @@ public final class ReportFiles {
     DecisionTable table = RunJson.table(bundle.read(RunJson.TABLE_PATH));
     Map<String, String> claims =
         bundle.has(CLAIMS_PATH) ? Map.of(DerivedTables.CLAIMS, bundle.read(CLAIMS_PATH)) : Map.of();
-    return of(
+    ReportData data =
         ReportData.of(
             new Derived(table, bundle.figures(), List.of(), claims),
             Conditions.of(
@@ -81,7 +81,11 @@ public final class ReportFiles {
                 bundle.read(Conditions.ENV_PATH)),
             bundle.read(RunJson.PLAN_PATH),
             bundle.read(Conditions.PARITY_PATH),
-            sections(bundle)));
+            sections(bundle));
+    return of(
+        bundle.has(ReportData.BACKENDS_PATH)
+            ? RunReport.parse(bundle, ReportData.BACKENDS_PATH, data::withBackends)
+            : data);
   }
 
   /**

@@ -74,7 +74,8 @@ final class Samples {
         List.of(),
         List.of(),
         true,
-        Map.of());
+        Map.of(),
+        List.of());
   }
 
   static ReportData declaring(ReportData data, Map<String, Cell.Declaration> declarations) {
@@ -87,7 +88,8 @@ final class Samples {
         data.claims(),
         data.tables(),
         data.marksFigures(),
-        declarations);
+        declarations,
+        data.notes());
   }
 
   static String file(ReportData data, String path) {

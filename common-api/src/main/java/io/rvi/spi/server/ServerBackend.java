@@ -31,6 +31,11 @@ public interface ServerBackend extends LogBackend {
     return true;
   }
 
+  /** Whether the product is a key-value store used as a log. Reports say so. */
+  default boolean isKeyValueStore() {
+    return false;
+  }
+
   /** Whether nodes notice a killed peer by its closed connections, without waiting for a timer. */
   default boolean noticesKills() {
     return false;

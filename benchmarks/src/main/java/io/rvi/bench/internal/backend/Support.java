@@ -31,6 +31,7 @@ public record Support(LogBackend backend) {
     return switch (trait) {
       case EXTERNAL -> backend instanceof ServerBackend;
       case NATIVE -> backend instanceof ServerBackend servers && !servers.runsOnJvm();
+      case KEY_VALUE_STORE -> backend instanceof ServerBackend servers && servers.isKeyValueStore();
       case CONTROLLERS -> backend instanceof ServerBackend servers && servers.hasCoordinators();
       case NOTICES_KILLS -> backend instanceof ServerBackend servers && servers.noticesKills();
       case NO_LINK_FAULTS -> lacks(Feature.LINK_FAULTS).isPresent();
@@ -51,7 +52,8 @@ public record Support(LogBackend backend) {
             .filter(one -> lacks(Feature.of(one)).isEmpty())
             .map(CommonSettings.FLUSH.type().writer())
             .collect(Collectors.joining(" or "));
-    return lacks(Feature.of(flush)).map(why -> why + "; use " + others);
+    return lacks(Feature.of(flush))
+        .map(why -> why.contains("; use ") ? why : why + "; use flush " + others);
   }
 
   /** Why it cannot run in a topology, and which to use. */

@@ -18,8 +18,9 @@ import java.util.Set;
 /**
  * Judges claims per backend, so that one implementation's trials never count for another.
  *
- * <p>The plain ids belong to the first backend of each protocol. Each further backend takes that
- * one's place in turn, and the claims that its data affects get ids like {@code C01@kafka}.
+ * <p>The plain ids belong to the first backend of each protocol, rvi's own before other products.
+ * Each further backend takes that one's place in turn, and the claims that its data affects get ids
+ * like {@code C01@kafka}.
  */
 public final class ClaimJudge {
   private ClaimJudge() {}
@@ -35,7 +36,9 @@ public final class ClaimJudge {
   private static List<Claim> perBackend(RunData run) {
     List<Cell> cells = CellFilter.cells(run.plan()).filter(Cell::declaresProtocol).toList();
     Map<Replication, String> first = new HashMap<>();
-    cells.forEach(cell -> first.putIfAbsent(Replication.of(cell), cell.backend()));
+    cells.stream()
+        .sorted(Comparator.comparing(cell -> cell.has(Cell.Trait.EXTERNAL)))
+        .forEach(cell -> first.putIfAbsent(Replication.of(cell), cell.backend()));
     List<Claim> claims = new ArrayList<>(judge(run, first));
     Set<String> judged = new HashSet<>(first.values());
     for (Cell cell : cells) {

@@ -8,9 +8,12 @@ import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.JvmSpec;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.ServiceSpec;
+import io.rvi.bench.result.Json;
+import io.rvi.spi.Settings;
 import io.rvi.spi.StartException;
 import io.rvi.spi.server.Installation;
 import io.rvi.spi.server.ServerBackend;
+import java.io.File;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -71,6 +74,24 @@ public record PlannedRun(
       }
     }
     return found;
+  }
+
+  /** JSON for the bundle: a backend setting that names a file keeps only the file's own name. */
+  public String withoutDirectories(String json) {
+    String text = json;
+    for (Settings settings : config.settings().values()) {
+      for (String value : settings.given().values()) {
+        File file = new File(value);
+        if (file.getParent() != null && file.isFile()) {
+          text = text.replace(quoted(value), quoted(file.getName()));
+        }
+      }
+    }
+    return text;
+  }
+
+  private static String quoted(String value) {
+    return Json.text(Json.object().stringNode(value)).strip();
   }
 
   /** How node JVMs are started. */

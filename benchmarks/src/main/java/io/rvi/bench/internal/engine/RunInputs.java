@@ -48,9 +48,11 @@ public final class RunInputs {
       writer.add(Section.CONFIG, "input.yaml", file.bytes());
     }
     writer.add(
-        Section.CONFIG, "resolved.json", ConfigJson.writePublic(EffectiveSettings.of(config)));
+        Section.CONFIG,
+        "resolved.json",
+        run.withoutDirectories(ConfigJson.writePublic(EffectiveSettings.of(config))));
     for (Map.Entry<String, String> own : run.files().entrySet()) {
-      writer.add(Section.CONFIG, own.getKey(), own.getValue());
+      writer.add(Section.CONFIG, own.getKey(), run.withoutDirectories(own.getValue()));
     }
     writer.add(Section.CONFIG, "backends.json", Json.text(backends(run)));
     ObjectNode sheet = Json.object();

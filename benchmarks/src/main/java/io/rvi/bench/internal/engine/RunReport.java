@@ -103,6 +103,9 @@ public final class RunReport {
     ReportData data =
         ReportData.of(
             derived, conditions, read(RunJson.PLAN_PATH), read(Conditions.PARITY_PATH), tables());
+    if (run.has(ReportData.BACKENDS_PATH)) {
+      data = data.withBackends(read(ReportData.BACKENDS_PATH));
+    }
     return new ReportDocument(reports, data).files();
   }
 

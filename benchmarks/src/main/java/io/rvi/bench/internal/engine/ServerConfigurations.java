@@ -16,10 +16,12 @@ import tools.jackson.databind.node.ObjectNode;
 /** Writes the files and command lines of other products' servers to a bundle, once per setup. */
 public final class ServerConfigurations {
   private final BundleWriter writer;
+  private final PlannedRun run;
   private final Set<ClusterSpec> seen = new HashSet<>();
 
   /** A recorder for one bundle. */
-  public ServerConfigurations(BundleWriter writer) {
+  public ServerConfigurations(BundleWriter writer, PlannedRun run) {
+    this.run = run;
     this.writer = writer;
   }
 
@@ -39,7 +41,10 @@ public final class ServerConfigurations {
     new TreeMap<>(spec.settings()).forEach(root.putObject("settings")::put);
     files.forEach(root.putObject("files")::put);
     try {
-      writer.add(Section.CONFIG, "servers-" + seen.size() + ".json", Json.text(root));
+      writer.add(
+          Section.CONFIG,
+          "servers-" + seen.size() + ".json",
+          run.withoutDirectories(Json.text(root)));
     } catch (BundleException e) {
       throw new UncheckedIOException(e);
     }

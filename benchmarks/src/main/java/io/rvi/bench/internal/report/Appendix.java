@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.report;
 
+import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Claims;
 import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.experiment.Prediction;
@@ -87,7 +88,12 @@ record Appendix(List<ExperimentReport> reports, ReportData data) {
   private Section decision() {
     List<Row> rows = data.table().rows();
     Columns<Row> columns =
-        DecisionView.REPORT.columns(reports, rows, data.book(), data::usesInSyncSet);
+        DecisionView.REPORT.columns(
+            reports,
+            rows,
+            data.book(),
+            data::usesInSyncSet,
+            backend -> data.has(backend, Cell.Trait.CONTROLLERS));
     return new Section(
         "decision",
         "All configurations",

@@ -29,7 +29,8 @@ public enum DecisionView {
       List<ExperimentReport> reports,
       List<Row> rows,
       FigureBook book,
-      Predicate<String> usesInSyncSet) {
+      Predicate<String> usesInSyncSet,
+      Predicate<String> hasControllers) {
     Columns<Row> columns = new Columns<>();
     columns.showsIntervals = true;
     columns.show("n", Row::replicas).number().legend("replicas");
@@ -42,7 +43,13 @@ public enum DecisionView {
     if (varies(rows, Row::recordBytes)) {
       columns.show("bytes", Row::recordBytes);
     }
-    reports.forEach(report -> report.decisionColumns(this, columns, book));
+    reports.forEach(
+        report ->
+            report.decisionColumns(
+                this,
+                columns,
+                book,
+                rows.stream().map(Row::backend).filter(hasControllers).toList()));
     if (this == REPORT) {
       columns.removeUnmeasured(1, rows);
     }
@@ -68,7 +75,8 @@ public enum DecisionView {
       blocks.addAll(List.of(new Paragraph(table.stamp()), new Paragraph("")));
     }
     // A stored table does not hold the declared protocols.
-    SHOW.addTable(reports, rows, new FigureBook(List.of()), "isr"::equals, blocks);
+    SHOW.addTable(
+        reports, rows, new FigureBook(List.of()), "isr"::equals, backend -> false, blocks);
     for (Row row : rows) {
       row.marks().forEach(mark -> blocks.add(new Paragraph("! " + row.cell() + ": " + mark)));
     }
@@ -92,7 +100,12 @@ public enum DecisionView {
       FigureBook book =
           new FigureBook(
               reports.stream().flatMap(one -> one.headlineFigures(run).stream()).toList());
-      SUMMARY.addTable(reports, rows, book, inSync::contains, blocks);
+      List<String> withControllers =
+          DecisionTables.tabled(run.plan()).stream()
+              .filter(cell -> cell.has(Cell.Trait.CONTROLLERS))
+              .map(Cell::backend)
+              .toList();
+      SUMMARY.addTable(reports, rows, book, inSync::contains, withControllers::contains, blocks);
       reports.forEach(
           one -> one.summaryNotes(run).forEach(note -> blocks.add(new Paragraph(note))));
     }
@@ -109,8 +122,9 @@ public enum DecisionView {
       List<Row> rows,
       FigureBook book,
       Predicate<String> usesInSyncSet,
+      Predicate<String> hasControllers,
       List<Block> blocks) {
-    Columns<Row> columns = columns(reports, rows, book, usesInSyncSet);
+    Columns<Row> columns = columns(reports, rows, book, usesInSyncSet, hasControllers);
     blocks.addAll(List.of(columns.table("", rows), new Paragraph("")));
     columns.markLegend(rows).ifPresent(legend -> blocks.add(new Paragraph(legend)));
   }

@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.report;
 
+import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.result.CitedFigure;
 import java.util.Optional;
@@ -13,6 +14,14 @@ public final class Deployments {
   public static final String COLOCATED = "colocated.writes-resume";
 
   private Deployments() {}
+
+  /** The name of a backend's servers that hold no records; empty if it has none. */
+  public static String service(Cell.Declaration declared) {
+    if (declared.zooKeeper()) {
+      return "ZooKeeper";
+    }
+    return declared.traits().contains(Cell.Trait.CONTROLLERS) ? "controllers" : "";
+  }
 
   /** The crashes tolerated with ZooKeeper co-located: as measured, or else in theory. */
   public static Optional<CitedFigure> colocated(FigureBook book, Row row) {

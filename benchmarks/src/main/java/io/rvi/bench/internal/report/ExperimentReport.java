@@ -56,7 +56,8 @@ public interface ExperimentReport {
   }
 
   /** Adds columns to the decision table. */
-  default void decisionColumns(DecisionView view, Columns<Row> columns, FigureBook book) {}
+  default void decisionColumns(
+      DecisionView view, Columns<Row> columns, FigureBook book, List<String> withControllers) {}
 
   /** Lines below the decision table in the summary of a run. */
   default List<String> summaryNotes(RunData run) {

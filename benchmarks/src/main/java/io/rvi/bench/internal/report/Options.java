@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.report;
 
+import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.experiment.DecisionTable.Tolerance;
 import io.rvi.bench.internal.document.Block.Chooser;
@@ -130,7 +131,12 @@ record Options(ReportData data) {
                     one.bareText(),
                     List.of(one.id()),
                     Setup.join(machines, Deployments.isMeasured(one) ? theory : "theory only")))
-        .orElse(data.needsZooKeeper(row.backend()) ? missing() : Table.Cell.of("no ZooKeeper"));
+        .orElse(data.service(row.backend()).isEmpty() ? Table.Cell.of(noService(row)) : missing());
+  }
+
+  /** For the backend of that name, "no ZooKeeper" would read as nonsense. */
+  private String noService(Row row) {
+    return data.has(row.backend(), Cell.Trait.EXTERNAL) ? "not applicable" : "no ZooKeeper";
   }
 
   private static <T> Table build(
@@ -156,14 +162,15 @@ record Options(ReportData data) {
   }
 
   private Table.Cell machines(Row row) {
-    if (!data.needsZooKeeper(row.backend())) {
+    String service = data.service(row.backend());
+    if (service.isEmpty()) {
       return Table.Cell.of(Integer.toString(row.replicas()));
     }
 
     return new Table.Cell(
         Integer.toString(row.replicas() + Deployments.ZOOKEEPER_MACHINES),
         List.of(),
-        row.replicas() + " + " + Deployments.ZOOKEEPER_MACHINES + " ZooKeeper");
+        row.replicas() + " + " + Deployments.ZOOKEEPER_MACHINES + " " + service);
   }
 
   private Table.Cell tolerated(Row row, String metric, Tolerance of) {
@@ -255,6 +262,9 @@ record Options(ReportData data) {
     facts.put("replicas", Integer.toString(row.replicas()));
     facts.put(
         "zookeeper", Boolean.toString(data.needsZooKeeper(row.backend()) && !choice.isColocated()));
+    if (data.has(row.backend(), Cell.Trait.CONTROLLERS)) {
+      facts.put("controllers", "true");
+    }
     if (choice.isColocated()) {
       CitedFigure crashes = Deployments.colocated(data.book(), row).orElseThrow();
       facts.put("crashes", crashes.bareText());
@@ -299,6 +309,9 @@ record Options(ReportData data) {
         + " acknowledged record."
         + (data.backends().stream().anyMatch(data::usesInSyncSet) ? minIsr : "")
         + (data.backends().stream().anyMatch(data::needsZooKeeper) ? zooKeeper : "")
+        + (data.services().contains("controllers")
+            ? " Controllers take three more machines and are assumed to stay up."
+            : "")
         + " Ranges are 95% confidence intervals.";
   }
 }

@@ -1,7 +1,9 @@
 package io.rvi.bench.internal.report;
 
+import io.rvi.bench.experiment.Cell;
 import io.rvi.spi.ReplicationProtocol;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
@@ -20,7 +22,10 @@ final class Palette {
           data.declarations().entrySet().stream()
               .filter(entry -> entry.getValue().protocol() == protocol)
               .map(Map.Entry::getKey)
-              .sorted()
+              // rvi's own backends keep their colours beside other products.
+              .sorted(
+                  Comparator.comparing((String name) -> data.has(name, Cell.Trait.EXTERNAL))
+                      .thenComparing(Comparator.naturalOrder()))
               .findFirst()
               .orElse(""));
     }

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -54,6 +55,14 @@ public record ParityRow(
             .collect(Collectors.joining(" "));
   }
 
+  /** Whether it differs only because a product cannot follow the shared settings. */
+  boolean isProductsLimit() {
+    return !isEqual
+        && isInherent
+        && Stream.of(ParityItem.values())
+            .noneMatch(item -> item.isInherent() && item.key().equals(key));
+  }
+
   /** Whether the values are equal, in words. */
   String verdict() {
     if (isEqual) {
@@ -61,6 +70,9 @@ public record ParityRow(
     }
     if (key.equals(ParityItem.REPLICATION_WINDOW.key())) {
       return "no; set " + key + " to match them";
+    }
+    if (isProductsLimit()) {
+      return "no; a product cannot match it";
     }
     return isInherent ? "no, by design" : "NO";
   }

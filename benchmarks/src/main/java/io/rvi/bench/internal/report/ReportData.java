@@ -8,6 +8,7 @@ import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Prediction;
 import io.rvi.bench.internal.analysis.DecisionTables;
 import io.rvi.bench.internal.document.Section;
+import io.rvi.bench.internal.document.Sentence;
 import io.rvi.bench.report.Conditions;
 import io.rvi.bench.report.Derived;
 import io.rvi.bench.report.DerivedTables;
@@ -15,12 +16,14 @@ import io.rvi.bench.report.RunJson;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.Json;
 import io.rvi.spi.ReplicationProtocol;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The stored results that a report is made of.
@@ -29,6 +32,7 @@ import java.util.stream.Stream;
  * @param tables the experiments' own sections
  * @param marksFigures whether figures have their own marks, as they do from rules version 2
  * @param declarations what each backend declared of itself
+ * @param notes what the plan left out, and why
  */
 public record ReportData(
     DecisionTable table,
@@ -39,7 +43,11 @@ public record ReportData(
     List<Claims.Claim> claims,
     List<Section> tables,
     boolean marksFigures,
-    Map<String, Cell.Declaration> declarations) {
+    Map<String, Cell.Declaration> declarations,
+    List<String> notes) {
+  /** Where a bundle describes its backends. */
+  public static final String BACKENDS_PATH = "config/backends.json";
+
   /**
    * Three replicas, the fewest with which a majority survives a crash; then five; then the nearest.
    */
@@ -66,7 +74,33 @@ public record ReportData(
         tables,
         planned.marksFigures(),
         Stream.concat(planned.cells().stream(), DecisionTables.tabled(planned).stream())
-            .collect(Collectors.toMap(Cell::backend, Cell::declaration, (first, other) -> first)));
+            .collect(Collectors.toMap(Cell::backend, Cell::declaration, (first, other) -> first)),
+        List.of());
+  }
+
+  /** With the plan's notes and the products' versions, from the text of {@link #BACKENDS_PATH}. */
+  public ReportData withBackends(String text) {
+    JsonNode root = Json.parse(text);
+    List<Conditions.Fact> facts = new ArrayList<>(conditions.facts());
+    root.path("backends").properties().stream()
+        .filter(backend -> backend.getValue().has("product"))
+        .forEach(
+            backend ->
+                facts.add(
+                    new Conditions.Fact(
+                        "product: " + backend.getKey(),
+                        backend.getValue().path("product").asString())));
+    return new ReportData(
+        table,
+        book,
+        new Conditions(conditions.standing(), facts, conditions.command()),
+        parity,
+        predictions,
+        claims,
+        tables,
+        marksFigures,
+        declarations,
+        root.path("notes").valueStream().map(JsonNode::asString).toList());
   }
 
   /** The backends by name. */
@@ -81,6 +115,24 @@ public record ReportData(
   public boolean needsZooKeeper(String backend) {
     Cell.Declaration declared = declarations.get(backend);
     return declared != null && declared.zooKeeper();
+  }
+
+  /** Whether a backend declared a trait. */
+  public boolean has(String backend, Cell.Trait trait) {
+    Cell.Declaration declared = declarations.get(backend);
+    return declared != null && declared.traits().contains(trait);
+  }
+
+  /** The name of a backend's servers that hold no records; empty if it has none. */
+  public String service(String backend) {
+    Cell.Declaration declared = declarations.get(backend);
+    return declared == null ? "" : Deployments.service(declared);
+  }
+
+  /** Such as {@code ZooKeeper and controllers}; empty if no backend has such servers. */
+  public String services() {
+    return Sentence.names(
+        backends().stream().map(this::service).filter(name -> !name.isEmpty()).sorted());
   }
 
   /** Whether a backend waits for an in-sync set. */

@@ -45,7 +45,13 @@ public final class ReportDocument {
   /** The texts of all its files, by their paths under {@code report/}. */
   public Map<String, String> files() {
     List<Block> body = new ArrayList<>(options());
+    new Families(data).section().ifPresent(body::add);
     body.addAll(outline.answers);
+    if (!data.notes().isEmpty()) {
+      body.add(
+          new Section(
+              "skipped", "Skipped work and other limits of the plan", Items.of(data.notes())));
+    }
     if (!outline.unmeasured.isEmpty()) {
       body.add(new Section("unmeasured", "Not answered by this run", unmeasured()));
     }
@@ -85,10 +91,21 @@ public final class ReportDocument {
     blocks.add(new Group("findings", List.of(new Items(outline.findings()))));
     blocks.add(
         new Paragraph(
-            Style.SOFT, new Setup(data).line() + " Times and ratios apply to this setup only."));
+            Style.SOFT,
+            Sentence.of(new Setup(data).line() + " Times and ratios apply to this setup only.")
+                .append(unmatched())));
     blocks.add(caveats.isGrave() ? 0 : blocks.size(), caveats.status());
     blocks.add(new Group("overview", List.copyOf(outline.overview)));
     return blocks;
+  }
+
+  private Sentence unmatched() {
+    String keys =
+        Sentence.names(
+            data.parity().stream().filter(ParityRow::isProductsLimit).map(ParityRow::key));
+    return keys.isEmpty()
+        ? new Sentence()
+        : Sentence.of(" Not every product can match " + keys + ".").link("Values", "parity");
   }
 
   private String implementations() {
@@ -108,7 +125,8 @@ public final class ReportDocument {
             case MAJORITY -> "a majority acknowledges";
             case UNDECLARED -> "protocol not declared";
           };
-      String text = rule + (entry.getValue().zooKeeper() ? "; needs ZooKeeper" : "");
+      String service = Deployments.service(entry.getValue());
+      String text = rule + (service.isEmpty() ? "" : "; needs " + service);
       backends.computeIfAbsent(text, key -> new ArrayList<>()).add(entry.getKey());
     }
     return backends.entrySet().stream()
@@ -131,6 +149,9 @@ public final class ReportDocument {
             + (data.backends().stream().anyMatch(data::needsZooKeeper)
                 ? " To survive f failures, ZooKeeper needs 2f + 1 servers; one ensemble can"
                     + " serve many logs."
+                : "")
+            + (data.services().contains("controllers")
+                ? " Surviving f controller failures takes 2f + 1 controllers."
                 : "");
     return List.of(
         new Section(

@@ -121,7 +121,7 @@
     var servers = 2 * failures + 1;
     var cell = row.querySelector('[data-label=Machines]');
     cell.firstChild.textContent = replicas + servers;
-    cell.lastChild.textContent = replicas + ' + ' + servers + ' ZooKeeper';
+    cell.lastChild.textContent = replicas + ' + ' + servers + (row.dataset.controllers ? ' controllers' : ' ZooKeeper');
   }
 
   function choose() {
@@ -134,7 +134,7 @@
       row.dataset.verdict = verdict[0];
       row.lastChild.textContent = verdict[1];
       counts[verdict[0]]++;
-      if (!invalid && row.dataset.zookeeper === 'true') { countMachines(row, Math.max(wanted.crashes, wanted.losses)); }
+      if (!invalid && (row.dataset.zookeeper === 'true' || row.dataset.controllers)) { countMachines(row, Math.max(wanted.crashes, wanted.losses)); }
     });
     form.querySelector('output').textContent = invalid
       ? invalid.parentNode.textContent.trim() + ': ' + invalid.validationMessage

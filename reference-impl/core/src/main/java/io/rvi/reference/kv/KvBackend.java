@@ -41,6 +41,11 @@ public abstract class KvBackend implements ServerBackend {
   }
 
   @Override
+  public boolean isKeyValueStore() {
+    return true;
+  }
+
+  @Override
   public Map<Feature, String> missingFeatures() {
     Map<Feature, String> missing = new EnumMap<>(Feature.class);
     missing.put(Feature.EMBEDDED, "its servers run only as separate processes");

@@ -157,9 +157,14 @@ final class OutageClaims {
 
   private Claim equalDetection() {
     String id = "C34";
+    boolean hasControllers = !cells(cell -> cell.has(Cell.Trait.CONTROLLERS)).isEmpty();
     String claim =
         "with equal detection times, failover differs only by ISR's controller and"
-            + " ZooKeeper writes";
+            + (hasControllers ? " metadata" : " ZooKeeper")
+            + " writes";
+    if (!cells(cell -> cell.has(Cell.Trait.NOTICES_KILLS)).isEmpty()) {
+      return Verdicts.notRun(id, claim, "a backend notices a kill without its detection timer");
+    }
     double[][] inSync = killsMs(true, trial -> true);
     double[][] majority = killsMs(false, trial -> true);
     if (trials(inSync) < TRIALS_MIN || trials(majority) < TRIALS_MIN) {

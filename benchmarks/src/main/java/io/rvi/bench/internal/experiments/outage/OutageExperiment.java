@@ -13,6 +13,7 @@ import io.rvi.bench.experiment.Prediction;
 import io.rvi.bench.experiment.Replication;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
+import io.rvi.bench.internal.analysis.LoadFigures;
 import io.rvi.bench.internal.analysis.Predictions;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.engine.Experiment;
@@ -149,7 +150,9 @@ public final class OutageExperiment implements Experiment {
       int trials = isMain ? experiments.outageTrials() : experiments.outageTrialsElsewhere();
       if (point.flush() == config.grid().mainFlush() && trials > 0) {
         Cell cell = draft.cell(point, Map.of());
-        int clusters = Math.max(1, trials / TRIALS_A_CLUSTER);
+        // Trials that suffice for an interval also need a second cluster.
+        int clusters =
+            Math.max(LoadFigures.hasInterval(trials, 2) ? 2 : 1, trials / TRIALS_A_CLUSTER);
         List<OutageEvent> wanted = isMain ? events : elsewhere;
         noteSkipped(draft, cell, wanted);
         if (wanted.stream().anyMatch(event -> appliesTo(event, cell))) {

@@ -87,7 +87,8 @@ public final class LatencyReporter implements ExperimentReport {
   }
 
   @Override
-  public void decisionColumns(DecisionView view, Columns<Row> c, FigureBook book) {
+  public void decisionColumns(
+      DecisionView view, Columns<Row> c, FigureBook book, List<String> withControllers) {
     c.show("p50", row -> row.load().p50())
         .links(row -> book.find("latency", row, P50))
         .legend("median response time of an append from its intended start, open loop");

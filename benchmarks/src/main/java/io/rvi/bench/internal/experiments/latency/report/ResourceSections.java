@@ -21,7 +21,7 @@ final class ResourceSections {
 
   private static final List<String> CPU =
       List.of(
-          "CPU time per committed append. nodes: all nodes except ZooKeeper, including"
+          "CPU time per committed append. nodes: the replicas' processes, without any separate ZooKeeper or controllers, including"
               + " background work, which a higher rate spreads over more appends. client: the"
               + " sending process. waited: time that node threads spent waiting for a CPU,"
               + " relative to the time they ran.");

@@ -162,7 +162,9 @@ record OutageAnswers(ReportData data, Outline outline) {
     String text =
         "The timer is a setting: the mean time until the detector that writes wait for fires."
             + " For a lost leader that is a session or election timeout. For a lost follower it is"
-            + " the lag limit of an in-sync set; a majority waits for none. The overhead is the"
+            + " the lag limit of an in-sync set"
+            + (data.services().contains("controllers") ? ", or a broker's session" : "")
+            + "; a majority waits for none. The overhead is the"
             + " measured rest: election, metadata writes, the client's retry and the usual gap"
             + " between appends.";
     Setup setup = new Setup(data);

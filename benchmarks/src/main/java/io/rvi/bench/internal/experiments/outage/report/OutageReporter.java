@@ -132,7 +132,8 @@ public final class OutageReporter implements ExperimentReport {
   }
 
   @Override
-  public void decisionColumns(DecisionView view, Columns<Row> c, FigureBook book) {
+  public void decisionColumns(
+      DecisionView view, Columns<Row> c, FigureBook book, List<String> withControllers) {
     // Without outage trials, the first kill of the crash trials takes their place.
     Function<Row, List<CitedFigure>> leader =
         row -> book.first("outage", row, "leader-kill.p50", "leader-kill");

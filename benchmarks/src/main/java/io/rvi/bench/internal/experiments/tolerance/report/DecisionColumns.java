@@ -8,17 +8,26 @@ import io.rvi.bench.internal.report.DecisionView;
 import io.rvi.bench.internal.report.Deployments;
 import io.rvi.bench.internal.report.FigureBook;
 import io.rvi.bench.result.CitedFigure;
+import java.util.List;
 import java.util.function.Function;
 
 /** The tolerance experiment's columns of the decision table. */
-record DecisionColumns(DecisionView view, Columns<Row> c, FigureBook book) {
+record DecisionColumns(
+    DecisionView view, Columns<Row> c, FigureBook book, List<String> withControllers) {
   void add() {
     boolean isSummary = view == DecisionView.SUMMARY;
     tolerance(isSummary ? "crashes" : "W", "writes-resume", 0, row -> row.faults().writesResume())
         .legend(
             "crashes after which writes resume; in parentheses theory only, (!) against theory");
-    if (book.matching("tolerance", "colocated.*").findAny().isPresent()) {
-      deployments();
+    boolean hasColocated = book.matching("tolerance", "colocated.*").findAny().isPresent();
+    if (hasColocated || !withControllers.isEmpty()) {
+      machines();
+    }
+    if (hasColocated) {
+      c.show("co-located", this::colocated)
+          .links(row -> Deployments.colocated(book, row).stream().toList())
+          .dropOrder(1)
+          .legend("W, of the n machines, when they also run ZooKeeper");
     }
     if (!isSummary) {
       c.show("lost acked", DecisionColumns::lost)
@@ -39,21 +48,20 @@ record DecisionColumns(DecisionView view, Columns<Row> c, FigureBook book) {
     }
   }
 
-  private void deployments() {
+  private void machines() {
     c.show(
             "machines",
-            row ->
-                row.replicas()
-                    + Deployments.colocated(book, row)
-                        .map(unused -> "+" + Deployments.ZOOKEEPER_MACHINES)
-                        .orElse(""))
+            row -> row.replicas() + (hasService(row) ? "+" + Deployments.ZOOKEEPER_MACHINES : ""))
         .number()
         .dropOrder(1)
-        .legend("replicas + a separate ZooKeeper ensemble, which trials keep running");
-    c.show("co-located", this::colocated)
-        .links(row -> Deployments.colocated(book, row).stream().toList())
-        .dropOrder(1)
-        .legend("W, of the n machines, when they also run ZooKeeper");
+        .legend(
+            "replicas + a separate ZooKeeper ensemble"
+                + (withControllers.isEmpty() ? "" : " or controllers")
+                + ", which trials keep running");
+  }
+
+  private boolean hasService(Row row) {
+    return withControllers.contains(row.backend()) || Deployments.colocated(book, row).isPresent();
   }
 
   private String colocated(Row row) {

@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.experiments.tolerance.report;
 
+import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.experiment.DecisionTable.Tolerance;
 import io.rvi.bench.internal.document.BarPlot;
@@ -73,12 +74,15 @@ record ToleranceAnswers(ReportData data, Outline outline) {
     Sentence finding = finding(crashes, rows).append(colocated(first.replicas(), rows));
     outline.overview(
         new Setup(data).chart("tolerance", finding, title, plot, "trial", machines(rows)));
-    if (!zooKeeper().isEmpty() && rows.stream().allMatch(row -> find(row, COLOCATED).isEmpty())) {
+    if (data.backends().stream().anyMatch(data::needsZooKeeper)
+        && rows.stream().allMatch(row -> find(row, COLOCATED).isEmpty())) {
       outline.unmeasured(
           "Machine failures tolerated with ZooKeeper co-located",
           RUN + " -P colocatedReplicas=every");
     }
-    if (crashes.with("tolerance", LOSSES).isEmpty()) {
+    if (crashes.with("tolerance", LOSSES).isEmpty()
+        && !data.backends().stream()
+            .allMatch(name -> data.has(name, Cell.Trait.NO_OFFLINE_READING))) {
       outline.unmeasured("Disk losses tolerated", RUN);
     }
     if (data.lacksHigherMinIsr()) {
@@ -95,21 +99,23 @@ record ToleranceAnswers(ReportData data, Outline outline) {
   }
 
   private Chart chart(String id, Sentence finding, String title, Plot plot) {
-    return new Setup(data).chart(id, finding, title, plot, "trial", zooKeeper());
+    return new Setup(data).chart(id, finding, title, plot, "trial", keptRunning());
   }
 
-  private String zooKeeper() {
-    return data.backends().stream().anyMatch(data::needsZooKeeper) ? "ZooKeeper kept running" : "";
+  private String keptRunning() {
+    return data.services().isEmpty() ? "" : data.services() + " kept running";
   }
 
   private String machines(List<Row> rows) {
     boolean hasColocated = rows.stream().anyMatch(row -> find(row, COLOCATED).isPresent());
     return Setup.join(
-        zooKeeper().isEmpty()
+        keptRunning().isEmpty()
             ? ""
             : "one machine per replica plus "
                 + Deployments.ZOOKEEPER_MACHINES
-                + " for ZooKeeper (kept running)",
+                + " for "
+                + data.services().replace(" and ", " or ")
+                + " (kept running)",
         hasColocated ? "or none if co-located" : "");
   }
 
@@ -213,7 +219,7 @@ record ToleranceAnswers(ReportData data, Outline outline) {
     }
     return words.between(
         "With " + crashes.replicas() + ", ",
-        new Readings(data, stated).reservations("trial", "worst case", zooKeeper()));
+        new Readings(data, stated).reservations("trial", "worst case", keptRunning()));
   }
 
   private String names(List<Row> rows) {
@@ -304,6 +310,6 @@ record ToleranceAnswers(ReportData data, Outline outline) {
   private String size(Row row) {
     return row.replicas()
         + " replicas"
-        + (data.needsZooKeeper(row.backend()) ? " + ZooKeeper" : "");
+        + (data.service(row.backend()).isEmpty() ? "" : " + " + data.service(row.backend()));
   }
 }

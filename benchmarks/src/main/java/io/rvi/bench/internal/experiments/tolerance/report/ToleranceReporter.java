@@ -9,6 +9,7 @@ import io.rvi.bench.experiment.LossFinding;
 import io.rvi.bench.experiment.ToleranceTable;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.document.Section;
+import io.rvi.bench.internal.document.Sentence;
 import io.rvi.bench.internal.experiments.tolerance.Colocation;
 import io.rvi.bench.internal.experiments.tolerance.ToleranceTables;
 import io.rvi.bench.internal.raw.RawCheck;
@@ -74,8 +75,9 @@ public final class ToleranceReporter implements ExperimentReport {
   }
 
   @Override
-  public void decisionColumns(DecisionView view, Columns<Row> c, FigureBook book) {
-    new DecisionColumns(view, c, book).add();
+  public void decisionColumns(
+      DecisionView view, Columns<Row> c, FigureBook book, List<String> withControllers) {
+    new DecisionColumns(view, c, book, withControllers).add();
   }
 
   @Override
@@ -88,6 +90,14 @@ public final class ToleranceReporter implements ExperimentReport {
     if (!colocated.isEmpty()) {
       notes.add(
           "m: min.insync.replicas. +3: ZooKeeper, kept running. Co-located: crashes of the n machines if they also run it.");
+    }
+    String withControllers =
+        Sentence.names(
+            run.plan().cells().stream()
+                .filter(cell -> cell.has(Cell.Trait.CONTROLLERS))
+                .map(Cell::backend));
+    if (!withControllers.isEmpty()) {
+      notes.add("+3 for " + withControllers + ": controllers, kept running.");
     }
     for (ColocatedColumns.Row row : colocated) {
       addContradiction(row.cell().name(), "machine failures", row.tolerance(), notes);

@@ -1,0 +1,292 @@
+package io.rvi.bench.internal.report;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.OutageEvent;
+import io.rvi.bench.internal.document.Block;
+import io.rvi.bench.internal.document.Block.Items;
+import io.rvi.bench.internal.document.Block.Paragraph;
+import io.rvi.bench.internal.document.Block.Style;
+import io.rvi.bench.internal.document.Section;
+import io.rvi.bench.internal.document.Sentence;
+import io.rvi.bench.internal.document.Table;
+import io.rvi.bench.internal.report.Readings.Reading;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.spi.ReplicationProtocol;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.stream.Stream;
+
+/** Tells findings that hold across a protocol family from those of one implementation. */
+record Families(ReportData data) {
+  /** Values differ when the larger exceeds the smaller by more than 30%. */
+  private static final double DIFFERENT = 1.3;
+
+  /** A gap in writes is a stall from this multiple of the gap without an event. */
+  private static final double STALL = 2;
+
+  private static final String OUTAGE = "outage";
+  private static final String TOLERANCE = "tolerance";
+
+  private static final List<ReplicationProtocol> FAMILIES =
+      List.of(ReplicationProtocol.IN_SYNC_SET, ReplicationProtocol.MAJORITY);
+
+  /** What is compared; {@code sample} is what its sample size counts. */
+  private record Metric(String title, String experiment, String name, String sample) {}
+
+  /** Empty unless a family has a figure for two of its members. */
+  Optional<Section> section() {
+    List<Sentence> shared = new ArrayList<>();
+    List<Sentence> own = new ArrayList<>();
+    List<Sentence> outages = new ArrayList<>();
+    List<Metric> compared = metrics().filter(this::isCompared).toList();
+    for (Metric metric : compared) {
+      separation(metric).ifPresent(shared::add);
+      for (ReplicationProtocol family : FAMILIES) {
+        Readings members = members(metric, family);
+        if (members.all().size() > 1) {
+          agreement(metric, family, members)
+              .ifPresentOrElse(
+                  shared::add,
+                  () ->
+                      (metric.experiment().equals(OUTAGE) ? outages : own)
+                          .addAll(differences(metric, family, members)));
+        }
+      }
+    }
+    if (compared.isEmpty()) {
+      return Optional.empty();
+    }
+    List<Block> blocks = new ArrayList<>(List.of(new Paragraph(introduction()), table(compared)));
+    blocks.add(list("Holds across a family", shared));
+    blocks.add(list("Belongs to an implementation", own));
+    if (compared.stream().anyMatch(metric -> metric.experiment().equals(OUTAGE))) {
+      blocks.add(list("Outages that differ by more than 30% within a family", outages));
+    }
+    return Optional.of(new Section("families", "What holds across a protocol family?", blocks));
+  }
+
+  private static Section list(String title, List<Sentence> findings) {
+    return Section.of(
+        title,
+        findings.isEmpty()
+            ? new Paragraph(Style.SOFT, "None in this run.")
+            : new Items(findings.stream().map(one -> one.between("", ".")).toList()));
+  }
+
+  private static Stream<Metric> metrics() {
+    return Stream.concat(
+        Stream.of(
+            new Metric("Crashes tolerated", TOLERANCE, "writes-resume.measured", "trial"),
+            new Metric("Median latency", "latency", "append.response.p50", "cluster"),
+            new Metric("p99 latency", "latency", "append.response.p99", "cluster"),
+            new Metric("Burst throughput", "throughput", "append.saturation", "cluster")),
+        Stream.of(OutageEvent.values())
+            .filter(event -> event != OutageEvent.NONE)
+            .map(
+                event ->
+                    new Metric(
+                        "Median outage, " + event.label(),
+                        OUTAGE,
+                        event.label() + ".p50",
+                        "trial")));
+  }
+
+  private boolean isCompared(Metric metric) {
+    return FAMILIES.stream().anyMatch(family -> members(metric, family).all().size() > 1);
+  }
+
+  private Readings members(Metric metric, ReplicationProtocol family) {
+    Readings all =
+        Readings.of(data, metric.experiment(), metric.name())
+            .where(one -> backends(family).contains(one.row().backend()));
+    // Different values of min ISR tolerate different crashes in every implementation.
+    return all.where(
+        one ->
+            !metric.experiment().equals(TOLERANCE)
+                || data.minIsr(one.row()).equals(data.minIsr(all.rows().get(0))));
+  }
+
+  private List<String> backends(ReplicationProtocol family) {
+    return data.declarations().entrySet().stream()
+        .filter(entry -> entry.getValue().protocol() == family)
+        .map(Map.Entry::getKey)
+        .sorted()
+        .toList();
+  }
+
+  private static String name(ReplicationProtocol family) {
+    return family == ReplicationProtocol.IN_SYNC_SET ? "in-sync set" : "majority";
+  }
+
+  private String introduction() {
+    StringJoiner text = new StringJoiner(" ");
+    FAMILIES.stream()
+        .filter(family -> !backends(family).isEmpty())
+        .forEach(
+            family ->
+                text.add(
+                    "The "
+                        + name(family)
+                        + " family is "
+                        + Sentence.names(backends(family).stream())
+                        + "."));
+    text.add("Members agree if their counts are equal and their times or rates are within 30%.");
+    String stores = having(Cell.Trait.KEY_VALUE_STORE);
+    if (!stores.isEmpty()) {
+      text.add(
+          "Key-value stores used as a log: "
+              + stores
+              + ". Their latency and throughput include that mapping, and do not rate them as stores.");
+    }
+    String noticing = having(Cell.Trait.NOTICES_KILLS);
+    if (!noticing.isEmpty()) {
+      text.add(
+          "A kill closes connections, which "
+              + noticing
+              + " notices without its detection timer; compare pauses there.");
+    }
+    return text.toString();
+  }
+
+  private String having(Cell.Trait trait) {
+    return Sentence.names(data.backends().stream().filter(name -> data.has(name, trait)));
+  }
+
+  private Table table(List<Metric> metrics) {
+    List<String> names = FAMILIES.stream().flatMap(family -> backends(family).stream()).toList();
+    List<Table.Heading> headings = new ArrayList<>(List.of(new Table.Heading("Measure", false, 0)));
+    names.forEach(name -> headings.add(new Table.Heading(name, true, 0)));
+    List<Table.Row> rows = new ArrayList<>();
+    for (Metric metric : metrics) {
+      Readings all = Readings.of(data, metric.experiment(), metric.name());
+      List<Table.Cell> cells =
+          new ArrayList<>(
+              List.of(
+                  new Table.Cell(
+                      metric.title(),
+                      List.of(),
+                      all.replicas() + ", " + Setup.flush(all.rows().get(0)))));
+      for (String name : names) {
+        cells.add(
+            all.all().stream()
+                .filter(one -> one.row().backend().equals(name))
+                .findAny()
+                .map(one -> cell(metric, one.figure()))
+                .orElse(Table.Cell.of("not measured")));
+      }
+      rows.add(new Table.Row("", "", cells));
+    }
+    return new Table("", headings, rows);
+  }
+
+  private static Table.Cell cell(Metric metric, CitedFigure figure) {
+    return new Table.Cell(
+        metric.experiment().equals(TOLERANCE) ? figure.bareText() : figure.shortText(),
+        List.of(figure.id()),
+        Figures.hasInterval(figure)
+            ? figure.shortInterval()
+            : Figures.sample(List.of(figure), metric.sample()));
+  }
+
+  /** The finding that every member of one family lies above every member of the other. */
+  private Optional<Sentence> separation(Metric metric) {
+    for (ReplicationProtocol family : FAMILIES) {
+      ReplicationProtocol other = FAMILIES.get(1 - FAMILIES.indexOf(family));
+      List<Reading> high = members(metric, family).all();
+      List<Reading> low = members(metric, other).all();
+      if (high.size() > 1
+          && low.size() > 1
+          && high.stream()
+              .allMatch(one -> low.stream().allMatch(below -> exceeds(metric, one, below)))) {
+        Readings both = new Readings(data, Stream.concat(high.stream(), low.stream()).toList());
+        return Optional.of(
+            Sentence.of(
+                metric.title()
+                    + ": higher for every "
+                    + name(family)
+                    + " backend than for any "
+                    + name(other)
+                    + " backend"
+                    + both.reservations(metric.sample())));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private Optional<Sentence> agreement(
+      Metric metric, ReplicationProtocol family, Readings members) {
+    List<Reading> all = members.all();
+    if (all.stream()
+        .anyMatch(
+            one ->
+                one.figure().atLeast()
+                    || all.stream().anyMatch(other -> exceeds(metric, one, other)))) {
+      return Optional.empty();
+    }
+    String words =
+        all.stream().allMatch(one -> isUsualGap(metric, one))
+            ? "no " + name(family) + " backend stalled"
+            : "the " + name(family) + " backends agree";
+    return Optional.of(
+        members
+            .values()
+            .between(
+                metric.title() + ": " + words + ", with ", members.reservations(metric.sample())));
+  }
+
+  /** For outages, each pair that differs; otherwise, or if only bounds are known, all values. */
+  private List<Sentence> differences(Metric metric, ReplicationProtocol family, Readings members) {
+    List<Sentence> pairs = new ArrayList<>();
+    for (Reading one : members.all()) {
+      for (Reading other : members.all()) {
+        if (exceeds(metric, one, other)) {
+          Readings pair = new Readings(data, List.of(one, other));
+          String ratio =
+              String.format(
+                  Locale.ROOT,
+                  ", a ratio of %s%.2f",
+                  one.figure().atLeast() ? "at least " : "",
+                  one.value() / other.value());
+          pairs.add(
+              pair.values()
+                  .between(metric.title() + ": ", ratio + pair.reservations(metric.sample())));
+        }
+      }
+    }
+    if (!pairs.isEmpty() && metric.experiment().equals(OUTAGE)) {
+      return pairs;
+    }
+    String words =
+        pairs.isEmpty()
+            ? "cannot be compared, because a value is only a lower bound: "
+            : "differ, with ";
+    return List.of(
+        members
+            .values()
+            .between(
+                metric.title() + ": the " + name(family) + " backends " + words,
+                members.reservations(metric.sample())));
+  }
+
+  /** Whether one value is clearly the larger. Nothing is known to exceed a lower bound. */
+  private boolean exceeds(Metric metric, Reading one, Reading other) {
+    double factor = metric.experiment().equals(TOLERANCE) ? 1 : DIFFERENT;
+    return !other.figure().atLeast()
+        && !isUsualGap(metric, one)
+        && one.value() > factor * other.value();
+  }
+
+  /** The ratio of two gaps that occur without any event would only compare noise. */
+  private boolean isUsualGap(Metric metric, Reading one) {
+    return metric.experiment().equals(OUTAGE)
+        && !one.figure().atLeast()
+        && data.book()
+            .measured(OUTAGE, one.row().cell(), "none.p50")
+            .filter(control -> one.value() <= STALL * Figures.high(control))
+            .isPresent();
+  }
+}

@@ -1,0 +1,241 @@
+package io.rvi.bench.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rvi.bench.config.ConfigSources;
+import io.rvi.bench.config.ParitySheet;
+import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.config.RunConfigReader;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.SlowLevel;
+import io.rvi.bench.experiment.Step;
+import io.rvi.bench.internal.engine.PlanDraft;
+import io.rvi.bench.internal.engine.PlannedRun;
+import io.rvi.bench.jmh.JmhCommand;
+import io.rvi.bench.lab.Lab;
+import io.rvi.bench.report.RunJson;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Plans with the reference backends. Nothing here needs their programs. */
+final class ReferencePlanTest {
+  private final Shell shell = new Shell();
+
+  private String plan(int exitCode, String... properties) {
+    return shell.run(
+        exitCode,
+        Stream.concat(Stream.of("plan"), Stream.of(properties).map(one -> "-P" + one)).toArray());
+  }
+
+  private Plan planned(String... properties) {
+    return PlanDraft.plan(config(properties)).plan();
+  }
+
+  private static RunConfig config(String... properties) {
+    return new RunConfigReader(Lab.backends())
+        .read(new ConfigSources(null, Map.of(), List.of(properties)));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "kafka | flush=group | kafka skips flush=group | none or each",
+        "etcd | flush=each | etcd skips flush=each | none or group",
+        "zookeeper | topology=embedded | zookeeper skips topology=embedded | topology=processes",
+        "kafka | experiment=durability | kafka skips durability | stopped",
+      })
+  void shouldExplainAnEmptyPlan(String backend, String property, String skipped, String remedy) {
+    plan(ExitCode.CONFIGURATION, "backend=" + backend, property);
+
+    assertThat(shell.errors()).contains("nothing to run", skipped, remedy).hasLineCount(1);
+  }
+
+  @Test
+  void shouldRunTheOthersInAFlushClassThatOneLacks() {
+    assertThat(plan(ExitCode.FINE, "backend=isr,kafka", "flush=none,group", "replicas=3"))
+        .contains("isr-n3-group", "kafka-n3-none")
+        .doesNotContain("kafka-n3-group");
+    assertThat(shell.errors())
+        .contains(
+            "kafka skips flush=group", "kafka skips disk losses", "kafka skips machine failures");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "experiment=latency | linkDelay=1ms | etcd skips latency with linkDelay",
+        "experiment=outage | outageEvents=leader-isolated | etcd skips leader-isolated",
+        "experiment=outage | outageEvents=zookeeper-quorum-lost | etcd skips zookeeper-quorum-lost",
+        "experiment=slow | slowPause=0ms | etcd skips delayed and cut links",
+        "experiment=deployment | seed=1 | etcd skips deployment",
+      })
+  void shouldSkipWhatNeedsLinksOrZooKeeper(String experiment, String property, String note) {
+    assertThat(plan(ExitCode.FINE, "backend=isr,etcd", "replicas=3", experiment, property))
+        .contains("isr-n3")
+        .doesNotContain("etcd-n3");
+    assertThat(shell.errors()).contains(note);
+  }
+
+  @Test
+  void shouldOnlyPauseAFollowerWhoseLinksCannotBeDelayed() {
+    Plan plan = planned("backend=etcd", "experiment=slow", "linkCut=1s");
+
+    assertThat(plan.steps())
+        .flatMap(step -> ((Step.SlowStep) step).levels())
+        .map(SlowLevel::label)
+        .containsExactly("pauses-300ms");
+    assertThat(plan.extras()).isEmpty();
+  }
+
+  @Test
+  void shouldInjectOnlyTheFaultsThatABackendCanSuffer() {
+    assertThat(
+            planned("backend=raft,etcd", "replicas=3", "faults=[{fault: isolate, at: 1s, for: 1s}]")
+                .extras())
+        .extracting(trial -> trial.cell().backend())
+        .containsExactly("raft");
+    assertThat(
+            planned("backend=raft,etcd", "replicas=3", "faults=[{fault: kill, at: 1s, for: 1s}]")
+                .extras())
+        .extracting(trial -> trial.cell().backend())
+        .containsExactly("raft", "etcd");
+  }
+
+  @Test
+  void shouldGiveEachReplicaCountItsOwnClusterWithoutPlacement() {
+    assertThat(planned("backend=kafka,etcd", "replicas=1,3", "experiment=latency").steps())
+        .filteredOn(Step.LoadStep.class::isInstance)
+        .map(step -> ((Step.LoadStep) step).cells().stream().map(Cell::name).toList())
+        .containsExactlyInAnyOrder(
+            List.of("kafka-n3-none-1024", "kafka-n1-none-1024"),
+            List.of("etcd-n1-none-1024"),
+            List.of("etcd-n3-none-1024"));
+  }
+
+  @Test
+  void shouldReplanTheSameStepsFromTheStoredTraitsAlone() {
+    String stored =
+        RunJson.write(planned("backend=etcd", "experiment=latency,outage", "replicas=1,3"))
+            .replace("etcd", "absent");
+
+    assertThat(RunJson.write(RunJson.plan(stored))).isEqualTo(stored);
+  }
+
+  @Test
+  void shouldFitTheReferencePresetInto25Minutes() {
+    PlannedRun run = PlanDraft.plan(config("preset=reference"));
+
+    assertThat(PlannedRun.total(PlannedRun.times(run.plan(), run.extras())))
+        .isLessThan(Duration.ofMinutes(25));
+    assertThat(run.plan().predictions())
+        .filteredOn(one -> one.metric().equals("leader-kill.p50"))
+        .map(one -> one.cell().replaceFirst("-.*", ""))
+        .as("ZooKeeper does not wait for a timer after a kill")
+        .containsExactly("isr", "raft", "kafka", "etcd");
+  }
+
+  @Test
+  void shouldShowWhatAProductCannotMatchWithoutBlockingTheRun() {
+    ParitySheet sheet = ParitySheet.of(config("backend=raft,etcd", "inFlight=3"), Lab.backends());
+
+    assertThat(sheet.differences()).isEmpty();
+    assertThat(sheet.rows())
+        .contains(
+            new ParitySheet.Row("inFlight", Map.of("raft", "3", "etcd", "1"), true),
+            new ParitySheet.Row(
+                "heap", Map.of("raft", "536870912B a node", "etcd", "not a JVM"), true))
+        .anyMatch(row -> row.key().equals("peerLinks") && !row.isEqual());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "raft.inFlight=2, inFlight",
+    "kafka.linger=5ms, linger",
+    "zookeeper.failureDetection=1200ms, failureDetection"
+  })
+  void shouldBlockADifferenceThatTheUserCaused(String property, String item) {
+    plan(ExitCode.CONFIGURATION, "preset=reference", property);
+
+    assertThat(shell.errors()).contains("parity: backends differ in " + item);
+  }
+
+  @Test
+  void shouldNeedTheExecutableOnlyToRun(@TempDir Path temp) throws IOException {
+    String missing = "etcd.executable=" + temp.resolve("etcd");
+    Path output = temp.resolve("results");
+
+    plan(ExitCode.FINE, "backend=etcd", missing);
+    assertThat(
+            shell.run(
+                ExitCode.MACHINE,
+                "doctor",
+                "-Pbackend=etcd",
+                "-P" + missing,
+                "-Pwork=" + temp,
+                "-o",
+                output))
+        .contains("UNFIT  programs", "etcd-server");
+    shell.run(
+        ExitCode.MACHINE, "run", "-Pbackend=etcd", "-P" + missing, "-Pwork=" + temp, "-o", output);
+    assertThat(shell.errors()).contains("etcd-server");
+    assertThat(output).doesNotExist();
+    assertThat(
+            jmh(
+                ExitCode.MACHINE,
+                "AppendLatency",
+                "-p",
+                "backend=etcd",
+                "-p",
+                "settings=" + missing,
+                "-p",
+                "dataDir=" + temp))
+        .contains("etcd-server");
+  }
+
+  @Test
+  void shouldKeepTheExecutablesDirectoryOutOfTheBundle(@TempDir Path temp) throws IOException {
+    Path executable = Files.createFile(temp.resolve("my-etcd"));
+    PlannedRun run = PlanDraft.plan(config("backend=etcd", "etcd.executable=" + executable));
+
+    assertThat(run.withoutDirectories(RunJson.write(run.plan())))
+        .contains("\"my-etcd\"")
+        .doesNotContain(temp.toString());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "AppendLatency -p backend=kafka -p flush=group | kafka cannot run -p flush=group",
+        "AppendLatency -p backend=etcd -p topology=embedded | use topology=processes",
+        "Failover -p backend=etcd -p event=LEADER_ISOLATED | LEADER_ISOLATED cannot happen",
+        "ReadLatency -p backend=kafka | use -p consistency=COMMITTED",
+      })
+  void shouldRefuseTheSameUnderJmh(String arguments, String complaint) throws IOException {
+    assertThat(jmh(ExitCode.USAGE, arguments.split(" "))).contains(complaint);
+  }
+
+  private static String jmh(int exitCode, String... arguments) throws IOException {
+    ByteArrayOutputStream text = new ByteArrayOutputStream();
+    PrintStream stream = new PrintStream(text, true, StandardCharsets.UTF_8);
+    assertThat(new JmhCommand(stream, stream).run(List.of(arguments), Map.of()))
+        .as("%s", text)
+        .isEqualTo(exitCode);
+    return text.toString(StandardCharsets.UTF_8);
+  }
+}
