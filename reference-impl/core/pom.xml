@@ -8,6 +8,7 @@
   <dependencies>
     <dependency><groupId>io.rvi</groupId><artifactId>common-api</artifactId></dependency>
     <dependency><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId></dependency>
+    <dependency><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper-jute</artifactId></dependency>
     <!-- javac warns about the annotations on ZooKeeper's classes unless it can read them. -->
     <dependency><groupId>com.github.spotbugs</groupId><artifactId>spotbugs-annotations</artifactId><scope>provided</scope></dependency>
   </dependencies>
