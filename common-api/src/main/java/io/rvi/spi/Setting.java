@@ -67,7 +67,13 @@ public record Setting<T>(
    * LogBackend#derivedSettings}.
    */
   public static Setting<String> passThrough(String meaning) {
-    return of(ANY_KEY, SettingType.TEXT, "", meaning);
+    // JMH carries all settings in one parameter, separated by semicolons.
+    return new Setting<>(
+        ANY_KEY,
+        SettingType.TEXT,
+        "",
+        meaning,
+        value -> value.contains(";") ? "must not contain a semicolon" : "");
   }
 
   /** Whether this is a {@link #passThrough} setting. */

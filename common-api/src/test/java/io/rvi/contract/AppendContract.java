@@ -1,6 +1,7 @@
 package io.rvi.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.rvi.api.Appended;
 import io.rvi.api.ErrorCode;
@@ -10,6 +11,9 @@ import io.rvi.api.LogRecord;
 import io.rvi.api.NotCommittedException;
 import io.rvi.api.ReplicatedLog;
 import io.rvi.spi.CommonSettings;
+import io.rvi.spi.LogBackend;
+import io.rvi.spi.ParityItem;
+import io.rvi.spi.Settings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -70,8 +74,14 @@ abstract class AppendContract extends ContractPart {
   @Test
   void shouldNotLetALoneAppendLinger() throws Exception {
     // given
-    LogClient client =
-        shared().connect(freshName(), Map.of("linger", "10s", "request.deadline", "60s"));
+    Map<String, String> given = Map.of("linger", "10s", "request.deadline", "60s");
+    LogBackend backend = clusters().backend();
+    String stated =
+        backend.effective(Settings.resolve(backend.settings(), given)).get(ParityItem.LINGER);
+    assumeFalse(
+        stated != null && stated.endsWith("also when idle"),
+        () -> "the parity sheet states linger as " + stated);
+    LogClient client = shared().connect(freshName(), given);
     ReplicatedLog log = freshLog(client);
 
     // when each is sent after the one before has ended

@@ -25,7 +25,7 @@ final class BackendPagesTest {
   private static final Path DOCS = Path.of("../docs");
 
   @ParameterizedTest
-  @CsvSource({"isr, isr-protocol.md", "raft, raft.md"})
+  @CsvSource({"isr, isr-protocol.md", "raft, raft.md", "kafka, kafka.md"})
   void shouldListEachSettingWithItsDefaultAndDescription(String name, String page)
       throws IOException {
     List<String> lines = Files.readAllLines(DOCS.resolve(page));
@@ -34,7 +34,7 @@ final class BackendPagesTest {
             .map(ServiceLoader.Provider::get)
             .filter(backend -> backend.name().equals(name))
             .flatMap(backend -> backend.settings().stream())
-            .filter(setting -> !CommonSettings.all().contains(setting))
+            .filter(setting -> !CommonSettings.all().contains(setting) && !setting.isPassThrough())
             .toList();
 
     assertThat(settings).isNotEmpty();

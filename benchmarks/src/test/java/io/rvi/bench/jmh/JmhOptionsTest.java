@@ -50,6 +50,46 @@ final class JmhOptionsTest {
   }
 
   @Test
+  void shouldPassNativeKeysOnlyToTheirBackend() throws Exception {
+    JmhOptions options =
+        options(
+            "backend: isr, kafka\nkafka.num.io.threads: 4\nkafka.broker.rack: 'a=b: c'",
+            Map.of("RVI_KAFKA_NUM_NETWORK_THREADS", "2"),
+            "-p settings=kafka.producer.compression.type=lz4");
+
+    assertThat(settings(options, "kafka"))
+        .isEqualTo(
+            Map.of(
+                "num.io.threads", "4",
+                "broker.rack", "a=b: c",
+                "num.network.threads", "2",
+                "producer.compression.type", "lz4"));
+    assertThat(settings(options, "isr")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "kafka.num.io.thread=4, num.io.thread, did you mean num.io.threads?",
+    "num.io.threads=4, num.io.threads, no such key",
+    "kafka.log.dirs=data, log.dirs, remove the key",
+    "kafka:producer.acks=1, producer.acks, remove the key"
+  })
+  void shouldRejectANativeKeyBeforeAnyFork(String setting, String key, String remedy) {
+    assertThatThrownBy(() -> options("", Map.of(), "-p backend=kafka -p settings=" + setting))
+        .isInstanceOf(ConfigException.class)
+        .hasMessageContainingAll(key + ":", remedy);
+  }
+
+  @Test
+  void shouldRejectANativeValueThatWouldAddASetting() {
+    String yaml = "backend: kafka\nkafka.broker.rack: a;kafka:num.io.threads=1";
+
+    assertThatThrownBy(() -> options(yaml, Map.of(), "-f 1"))
+        .isInstanceOf(ConfigException.class)
+        .hasMessageContainingAll("kafka.broker.rack", "semicolon");
+  }
+
+  @Test
   void shouldWarnOfEverythingThatHasNoEffect() throws Exception {
     options("linkDelay: 5ms\nisr.linger: 1ms", Map.of(), "AppendLatency -p backend=raft");
 

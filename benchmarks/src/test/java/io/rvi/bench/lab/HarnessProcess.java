@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /**
  * A harness in a process of its own, for tests of how one dies: it starts a cluster of two nodes,
@@ -20,13 +21,14 @@ final class HarnessProcess {
   /**
    * The harness itself.
    *
-   * @param arguments its base directory, and the {@link Volumes} to use
+   * @param arguments its base directory, the {@link Volumes} to use, and the backend
    */
   public static void main(String[] arguments) throws Exception {
     Lab lab = Lab.open(Path.of(arguments[0]));
     Cluster cluster =
         lab.start(
-            ClusterSpec.of("stub", 2, Topology.PROCESSES)
+            ClusterSpec.of(arguments[2], 2, Topology.PROCESSES)
+                .withSettings(Map.of("flush", "none"))
                 .withVolumes(Volumes.valueOf(arguments[1])));
     cluster.pause(new NodeId(2));
     ProcessHandle.current().children().forEach(child -> System.out.println(child.pid()));
@@ -41,6 +43,10 @@ final class HarnessProcess {
 
   /** Starts one and waits until it is up. */
   static Started start(Path base, Volumes volumes) throws IOException {
+    return start(base, volumes, "stub");
+  }
+
+  static Started start(Path base, Volumes volumes, String backend) throws IOException {
     Process process =
         new ProcessBuilder(
                 ProcessHandle.current().info().command().orElseThrow(),
@@ -49,7 +55,8 @@ final class HarnessProcess {
                 "-Dlogback.configurationFile=io/rvi/bench/lab/server-logback.xml",
                 HarnessProcess.class.getName(),
                 base.toString(),
-                volumes.name())
+                volumes.name(),
+                backend)
             .redirectError(ProcessBuilder.Redirect.INHERIT)
             .start();
     BufferedReader lines =

@@ -30,6 +30,7 @@ final class KafkaServers {
 
   private static final Map<String, String> LOGGING =
       Map.of(
+          "log4j.provider", "org.apache.logging.log4j.simple.internal.SimpleProvider",
           "org.slf4j.simpleLogger.defaultLogLevel", "info",
           "org.slf4j.simpleLogger.showDateTime", "true",
           "org.slf4j.simpleLogger.dateTimeFormat", "HH:mm:ss.SSS");

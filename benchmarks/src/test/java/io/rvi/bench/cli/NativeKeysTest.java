@@ -1,0 +1,59 @@
+package io.rvi.bench.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rvi.bench.result.Json;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Keys that pass through to Kafka are checked against its own definitions before a run. */
+final class NativeKeysTest {
+  private final Shell shell = new Shell();
+
+  @TempDir private Path temp;
+
+  @ParameterizedTest
+  @CsvSource({
+    "kafka.num.io.thread, 4, did you mean num.io.threads?",
+    "kafka.num.io.threads, many, Not a number",
+    "kafka.batch.size, 1, kafka.producer.batch.size",
+    "kafka.log.dirs, data, remove the key",
+    "kafka.node.id, 7, remove the key",
+    "kafka.advertised.listeners, none, remove the key",
+    "kafka.producer.acks, 1, remove the key",
+    "num.io.threads, 4, no such key"
+  })
+  void shouldNameTheKeyAndTheRemedy(String key, String value, String remedy) {
+    shell.run(ExitCode.CONFIGURATION, "plan", "-P", "backend=kafka", "-P", key + "=" + value);
+
+    assertThat(shell.errors()).contains(key, remedy).hasLineCount(1);
+  }
+
+  @Test
+  void shouldKeepNativeValuesAsText() throws Exception {
+    String yaml = "backend: kafka\nkafka:\n  broker.rack: 'a \"b\" \\ #c'\n";
+    Path file = Files.writeString(temp.resolve("run.yaml"), yaml);
+
+    String config = shell.run(ExitCode.FINE, "config", "-c", file, "--json");
+
+    assertThat(Json.parse(config).toString()).contains("a \\\"b\\\" \\\\ #c");
+  }
+
+  @Test
+  void shouldStopAtTheParityGateOnlyIfANativeKeyChangesAMatchedItem() {
+    shell.run(ExitCode.FINE, "plan", "-P", "backend=isr,kafka", "-P", "kafka.num.io.threads=4");
+    shell.run(
+        ExitCode.CONFIGURATION,
+        "plan",
+        "-P",
+        "backend=isr,kafka",
+        "-P",
+        "kafka.producer.linger.ms=5");
+
+    assertThat(shell.errors()).contains("parity", "producer.linger.ms=5");
+  }
+}

@@ -1,0 +1,149 @@
+package io.rvi.reference.kafka;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.rvi.spi.Endpoint;
+import io.rvi.spi.ParityItem;
+import io.rvi.spi.SettingException;
+import io.rvi.spi.Settings;
+import io.rvi.spi.server.ServerId;
+import io.rvi.spi.server.ServerSite;
+import java.io.ByteArrayInputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The configuration that Kafka is given, and what the parity sheet says of it. */
+final class KafkaConfigurationTest {
+  private static Settings settings(Map<String, String> given) {
+    return Settings.resolve(KafkaSettings.ALL, given);
+  }
+
+  private static Properties broker(Map<String, String> given) throws Exception {
+    Site site = new Site(new ServerId(ServerId.Role.NODE, 2), settings(given));
+    String text = KafkaServers.launch(site, List.of()).files().values().iterator().next();
+    Properties loaded = new Properties();
+    loaded.load(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)));
+    return loaded;
+  }
+
+  @Test
+  void shouldLeadEachPeerThroughItsOwnLink() throws Exception {
+    assertThat(broker(Map.of()))
+        .containsEntry("inter.broker.listener.name", "FROM2")
+        .containsEntry("controller.quorum.voters", "1001@n2-to-ctl1:1")
+        .containsEntry(
+            "advertised.listeners",
+            "CLIENT://clients:1,FROM1://n1-to-n2:1,FROM2://n2-to-n2:1,OBSERVER://n2-observer:1");
+  }
+
+  @Test
+  void shouldDeriveTimersAndFlushing() throws Exception {
+    assertThat(broker(Map.of("flush", "each")))
+        .containsEntry("broker.session.timeout.ms", "612")
+        .containsEntry("broker.heartbeat.interval.ms", "100")
+        .containsEntry("replica.lag.time.max.ms", "612")
+        .containsEntry("log.flush.interval.messages", "1");
+    assertThat(broker(Map.of("flush", "none"))).doesNotContainKey("log.flush.interval.messages");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"a\nlog.dirs=/elsewhere", "ends\\", " zoné 東"})
+  void shouldKeepAValueAsText(String value) throws Exception {
+    assertThat(broker(Map.of("broker.rack", value)))
+        .containsEntry("broker.rack", value)
+        .containsEntry("log.dirs", "data");
+  }
+
+  @Test
+  void shouldSendProducerKeysOnlyToTheProducer() {
+    Settings given = settings(Map.of("producer.linger.ms", "5", "producer.id.expiration.ms", "9"));
+
+    assertThat(KafkaSettings.producer(given))
+        .containsEntry("linger.ms", "5")
+        .doesNotContainKey("id.expiration.ms");
+    assertThat(KafkaSettings.server(given))
+        .containsEntry("producer.id.expiration.ms", "9")
+        .doesNotContainKey("producer.linger.ms");
+    assertThat(KafkaParity.effective(given))
+        .containsEntry(ParityItem.LINGER, "0ms; overridden by producer.linger.ms=5");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "failureDetection, 100ms, 100ms",
+    "failureDetection, 7s, 7000ms",
+    "broker.session.timeout, 1600ms, 1650ms",
+    "replica.lag.time.max, 200ms, 600ms but 250ms for followers"
+  })
+  void shouldStateTheDetectionInEffect(String key, String value, String stated) {
+    assertThat(KafkaParity.effective(settings(Map.of(key, value))))
+        .containsEntry(ParityItem.FAILURE_DETECTION, stated);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "log.dirs, /x",
+    "listeners, x",
+    "inter.broker.listener.name, x",
+    "producer.acks, 1",
+    "consumer.fetch.min.bytes, 1",
+    "inFlight, 6",
+    "replicationWindow, 2",
+    "broker.session.timeout, 150ms",
+    "replica.fetch.wait.max, 1s"
+  })
+  void shouldRefuseWhatCannotTakeEffect(String key, String value) {
+    assertThatThrownBy(() -> new KafkaBackend().derivedSettings(settings(Map.of(key, value)), 3))
+        .isInstanceOf(SettingException.class)
+        .hasMessageStartingWith("setting " + key + ":");
+  }
+
+  /** Two brokers and a controller, whose host names say what each address is for. */
+  private record Site(ServerId self, Settings settings) implements ServerSite {
+    @Override
+    public String cluster() {
+      return "cluster";
+    }
+
+    @Override
+    public List<ServerId> servers(ServerId.Role role) {
+      return IntStream.rangeClosed(1, role == ServerId.Role.NODE ? 2 : 1)
+          .mapToObj(number -> new ServerId(role, number))
+          .toList();
+    }
+
+    @Override
+    public Path dataDir() {
+      return Path.of("data");
+    }
+
+    @Override
+    public Path configFile(String name) {
+      return Path.of(name);
+    }
+
+    @Override
+    public Endpoint listen(ServerId server, String port) {
+      return new Endpoint(server + "-" + port, 1);
+    }
+
+    @Override
+    public Endpoint route(ServerId dialer, ServerId target, String port) {
+      return new Endpoint(dialer + "-to-" + target, 1);
+    }
+
+    @Override
+    public Endpoint clientRoute() {
+      return new Endpoint("clients", 1);
+    }
+  }
+}

@@ -1,0 +1,266 @@
+package io.rvi.reference.kafka.adapter;
+
+import io.rvi.api.Appended;
+import io.rvi.api.ErrorCode;
+import io.rvi.api.LogException;
+import io.rvi.api.NotCommittedException;
+import io.rvi.api.UnknownOutcomeException;
+import io.rvi.spi.ClientSpec;
+import io.rvi.spi.CommonSettings;
+import io.rvi.spi.Endpoint;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.producer.BufferExhaustedException;
+import org.apache.kafka.clients.producer.Callback;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.NotEnoughReplicasAfterAppendException;
+import org.apache.kafka.common.errors.NotEnoughReplicasException;
+import org.apache.kafka.common.errors.RecordTooLargeException;
+import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A client's appends, through Kafka's producer. Once that knows a partition, an append is a direct
+ * call of {@code send}, which copies the payload into a batch and cannot block.
+ */
+final class Appends implements AutoCloseable {
+  private final Map<String, Object> config;
+  private final Topics topics;
+  private final Operations operations;
+  private final int recordBytesMax;
+  private final int pendingBytesMax;
+  private final long deadlineNs;
+  private final AtomicLong pendingBytes = new AtomicLong();
+
+  // Guarded by this. Created on first use, as observers and readers need none.
+  private @Nullable Producer<byte[], byte[]> producer;
+  private volatile boolean closed;
+
+  Appends(ClientSpec spec, Map<String, String> given, Topics topics, Operations operations) {
+    this.config = new HashMap<>(given);
+    config.put("client.id", spec.cluster() + "-" + spec.clientId());
+    config.put(
+        "bootstrap.servers",
+        spec.nodes().values().stream().map(Endpoint::toString).collect(Collectors.joining(",")));
+    this.topics = topics;
+    this.operations = operations;
+    this.recordBytesMax = spec.settings().get(CommonSettings.RECORD_BYTES_MAX);
+    this.pendingBytesMax = spec.settings().get(CommonSettings.PENDING_BYTES);
+    this.deadlineNs = spec.settings().get(CommonSettings.REQUEST_DEADLINE).toNanos();
+  }
+
+  private synchronized Producer<byte[], byte[]> producer() {
+    if (closed) {
+      throw Operations.closed();
+    }
+    if (producer == null) {
+      producer = new KafkaProducer<>(config, new ByteArraySerializer(), new ByteArraySerializer());
+    }
+    return producer;
+  }
+
+  /**
+   * The outcome of a failed append. Once the producer has accepted a record, no error proves that
+   * it is absent: an earlier attempt may have stored it.
+   */
+  static LogException outcome(Exception failure, boolean wasAccepted, boolean isClosed) {
+    ErrorCode code = isClosed ? ErrorCode.CLOSED : code(failure);
+    String message = (isClosed ? "the client is closed: " : "Kafka: ") + failure.getMessage();
+    return wasAccepted
+        ? new UnknownOutcomeException(code, message, failure)
+        : new NotCommittedException(code, message, failure);
+  }
+
+  private static ErrorCode code(Exception failure) {
+    if (failure instanceof BufferExhaustedException) {
+      return ErrorCode.OVERLOADED;
+    } else if (failure instanceof TimeoutException) {
+      return ErrorCode.DEADLINE_EXCEEDED;
+    } else if (failure instanceof RecordTooLargeException) {
+      return ErrorCode.RECORD_TOO_LARGE;
+    } else if (failure instanceof NotEnoughReplicasException
+        || failure instanceof NotEnoughReplicasAfterAppendException) {
+      return ErrorCode.NOT_ENOUGH_REPLICAS;
+    }
+    return failure instanceof RetriableException ? ErrorCode.LEADER_CHANGED : ErrorCode.INTERNAL;
+  }
+
+  @Override
+  public void close() {
+    Producer<byte[], byte[]> used;
+    synchronized (this) {
+      closed = true;
+      used = producer;
+    }
+    if (used != null) {
+      used.close(Duration.ZERO);
+    }
+  }
+
+  /** The appends to one partition. */
+  final class Lane {
+    private final String topic;
+    private final Integer partition;
+
+    // Guarded by this. Holds copies until the producer knows the partition.
+    private final Queue<Waiting> waiting = new ArrayDeque<>();
+    private boolean isPreparing;
+    private volatile @Nullable Producer<byte[], byte[]> ready;
+
+    Lane(String topic, int partition) {
+      this.topic = topic;
+      this.partition = partition;
+    }
+
+    CompletableFuture<Appended> append(byte[] payload) {
+      int bytes = payload.length;
+      if (closed) {
+        return refuse(ErrorCode.CLOSED, "the client is closed");
+      } else if (bytes > recordBytesMax) {
+        return refuse(
+            ErrorCode.RECORD_TOO_LARGE,
+            "a record of " + bytes + " bytes exceeds record.bytes.max, " + recordBytesMax);
+      }
+      Pending append = new Pending(this, Math.max(1, bytes));
+      long before = pendingBytes.getAndAdd(append.bytes);
+      if (before > 0 && before + append.bytes > pendingBytesMax) {
+        pendingBytes.addAndGet(-append.bytes);
+        return refuse(
+            ErrorCode.OVERLOADED, "pending appends exceed pendingBytes, " + pendingBytesMax);
+      }
+      Producer<byte[], byte[]> known = ready;
+      if (known == null) {
+        enqueue(append, payload);
+      } else {
+        append.send(known, payload);
+      }
+      return append;
+    }
+
+    private CompletableFuture<Appended> refuse(ErrorCode code, String message) {
+      return CompletableFuture.failedFuture(new NotCommittedException(code, message));
+    }
+
+    private synchronized void enqueue(Pending append, byte[] payload) {
+      Producer<byte[], byte[]> known = ready;
+      if (known != null) {
+        append.send(known, payload);
+        return;
+      }
+      waiting.add(new Waiting(append, payload.clone(), System.nanoTime() + deadlineNs));
+      if (!isPreparing) {
+        isPreparing = true;
+        var unused =
+            operations.start("finding topic " + topic, this::prepare).whenComplete(this::release);
+      }
+    }
+
+    private Producer<byte[], byte[]> prepare() throws IOException, InterruptedException {
+      var unused = topics.partition(topic, partition, false);
+      try {
+        if (producer().partitionsFor(topic).size() > partition) {
+          return producer();
+        }
+        throw new IOException("the producer does not know partition " + partition + " yet");
+      } catch (TimeoutException e) {
+        throw new IOException("the producer has no metadata yet", e);
+      }
+    }
+
+    private synchronized void release(
+        @Nullable Producer<byte[], byte[]> prepared, @Nullable Throwable failure) {
+      if (prepared == null) {
+        LogException why = (LogException) Objects.requireNonNull(failure);
+        // A continuation may append again, which starts another attempt.
+        Queue<Waiting> refused = new ArrayDeque<>(waiting);
+        waiting.clear();
+        isPreparing = false;
+        refused.forEach(
+            one ->
+                one.append.fail(
+                    new NotCommittedException(why.code(), String.valueOf(why.getMessage()), why)));
+        return;
+      }
+      for (Waiting one = waiting.poll(); one != null; one = waiting.poll()) {
+        Pending append = one.append;
+        append.send(prepared, one.payload);
+        // The producer's own deadline does not include the time spent waiting here.
+        CompletableFuture.delayedExecutor(
+                one.endNs - System.nanoTime(), TimeUnit.NANOSECONDS, Runnable::run)
+            .execute(append::expire);
+      }
+      ready = prepared;
+    }
+  }
+
+  @SuppressWarnings("ArrayRecordComponent") // A private copy that is never compared.
+  private record Waiting(Pending append, byte[] payload, long endNs) {}
+
+  /** One append, which is its own callback to save an allocation. */
+  private final class Pending extends CompletableFuture<Appended> implements Callback {
+    private final Lane lane;
+    private final int bytes;
+
+    /** The thread inside {@code send}. A callback on that thread is a refusal of the record. */
+    private @Nullable Thread sender;
+
+    Pending(Lane lane, int bytes) {
+      this.lane = lane;
+      this.bytes = bytes;
+    }
+
+    void send(Producer<byte[], byte[]> to, byte[] payload) {
+      sender = Thread.currentThread();
+      try {
+        var unused = to.send(new ProducerRecord<>(lane.topic, lane.partition, null, payload), this);
+      } catch (KafkaException | IllegalStateException e) {
+        // The producer is closed or has failed for good, which it may notice after queuing.
+        fail(outcome(e, true, closed));
+      } finally {
+        sender = null;
+      }
+    }
+
+    @Override
+    public void onCompletion(RecordMetadata metadata, @Nullable Exception failure) {
+      if (failure != null) {
+        fail(outcome(failure, !Thread.currentThread().equals(sender), closed));
+      } else if (metadata.hasOffset()) {
+        pendingBytes.addAndGet(-bytes);
+        complete(new Appended(metadata.offset(), topics.epoch(lane.topic, lane.partition)));
+      } else {
+        fail(
+            new UnknownOutcomeException(
+                ErrorCode.LEADER_CHANGED, "Kafka acknowledged a duplicate without its offset"));
+      }
+    }
+
+    void fail(LogException failure) {
+      pendingBytes.addAndGet(-bytes);
+      completeExceptionally(failure);
+    }
+
+    void expire() {
+      if (!isDone()) {
+        completeExceptionally(
+            new UnknownOutcomeException(
+                ErrorCode.DEADLINE_EXCEEDED, "no acknowledgement within request.deadline"));
+      }
+    }
+  }
+}

@@ -1,0 +1,26 @@
+package io.rvi.reference.kafka.adapter;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import kafka.Kafka;
+import kafka.tools.StorageTool;
+
+/**
+ * Runs {@code kafka-storage format} on a new data directory, then Kafka's own main method. In a JVM
+ * of its own, formatting would spend seconds loading classes that the server needs too.
+ */
+public final class ServerMain {
+  private ServerMain() {}
+
+  /** Takes the properties file, the data directory and the cluster id. */
+  public static void main(String[] arguments) {
+    if (!Files.exists(Path.of(arguments[1], "meta.properties"))) {
+      String[] format = {"format", "--config", arguments[0], "--cluster-id", arguments[2]};
+      int code = StorageTool.execute(format, System.err);
+      if (code != 0) {
+        System.exit(code);
+      }
+    }
+    Kafka.main(new String[] {arguments[0]});
+  }
+}

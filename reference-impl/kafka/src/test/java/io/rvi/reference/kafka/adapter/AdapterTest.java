@@ -1,0 +1,117 @@
+package io.rvi.reference.kafka.adapter;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.rvi.api.ErrorCode;
+import io.rvi.api.LogException;
+import io.rvi.api.NotCommittedException;
+import io.rvi.api.UnknownOutcomeException;
+import io.rvi.reference.kafka.KafkaBackend;
+import io.rvi.spi.SettingException;
+import java.util.Arrays;
+import org.apache.kafka.clients.producer.BufferExhaustedException;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.protocol.Errors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What the adapter decides without a cluster. */
+final class AdapterTest {
+  @Test
+  void shouldNameTheVersionOnTheClassPath() {
+    String version = KafkaBackend.PRODUCT.replace("Apache Kafka ", "");
+
+    assertThat(KafkaProducer.class.getProtectionDomain().getCodeSource().getLocation().getPath())
+        .endsWith("kafka-clients-" + version + ".jar");
+  }
+
+  @Test
+  void shouldNeverCallAnAcceptedRecordNotCommitted() {
+    for (Errors error : Errors.values()) {
+      if (error != Errors.NONE) {
+        assertThat(Appends.outcome(error.exception(), true, false))
+            .isInstanceOf(UnknownOutcomeException.class);
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "REQUEST_TIMED_OUT, DEADLINE_EXCEEDED",
+    "NOT_LEADER_OR_FOLLOWER, LEADER_CHANGED",
+    "NOT_ENOUGH_REPLICAS, NOT_ENOUGH_REPLICAS",
+    "MESSAGE_TOO_LARGE, RECORD_TOO_LARGE",
+    "UNKNOWN_SERVER_ERROR, INTERNAL"
+  })
+  void shouldTranslateErrors(Errors error, ErrorCode code) {
+    assertThat(Appends.outcome(error.exception(), true, false).code()).isEqualTo(code);
+  }
+
+  @Test
+  void shouldRefuseAsOverloadedWhenTheBufferIsFull() {
+    LogException outcome = Appends.outcome(new BufferExhaustedException("full"), false, false);
+
+    assertThat(outcome).isInstanceOf(NotCommittedException.class);
+    assertThat(outcome.code()).isEqualTo(ErrorCode.OVERLOADED);
+  }
+
+  @Test
+  void shouldLeaveTheOutcomeUnknownWhenClosedInFlight() {
+    LogException outcome = Appends.outcome(new KafkaException("aborted"), true, true);
+
+    assertThat(outcome).isInstanceOf(UnknownOutcomeException.class);
+    assertThat(outcome.code()).isEqualTo(ErrorCode.CLOSED);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "num.io.threads, 4",
+    "producer.compression.type, lz4",
+    "producer.id.expiration.ms, 9"
+  })
+  void shouldAcceptNativeKeys(String key, String value) {
+    assertThatCode(() -> new Adapter().check(key, value)).doesNotThrowAnyException();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "num.io.thread, 4, did you mean num.io.threads?",
+    "num.io.threads, many, Not a number",
+    "num.io.threads, 0, at least 1",
+    "producer.compression.type, rar, lz4",
+    "batch.size, 1, kafka.producer.batch.size"
+  })
+  void shouldRejectWhatKafkaWouldIgnoreOrRefuse(String key, String value, String advice) {
+    assertThatThrownBy(() -> new Adapter().check(key, value))
+        .isInstanceOf(SettingException.class)
+        .hasMessageContaining("setting " + key + ":")
+        .hasMessageContaining(advice);
+  }
+
+  @Test
+  void shouldSpreadLeadersAndReplicasEvenly() {
+    for (int nodes = 1; nodes <= 9; nodes++) {
+      for (int replicas = 1; replicas <= nodes; replicas++) {
+        for (int partitions = 1; partitions <= 20; partitions++) {
+          int[] led = new int[nodes];
+          int[] held = new int[nodes];
+          for (int partition = 0; partition < partitions; partition++) {
+            int[] placed = Topics.place(partition, partitions, replicas, nodes).toArray();
+            assertThat(placed).hasSize(replicas).doesNotHaveDuplicates();
+            led[placed[0]]++;
+            Arrays.stream(placed).forEach(node -> held[node]++);
+          }
+          assertThat(Math.max(range(led), range(held))).isLessThanOrEqualTo(1);
+        }
+      }
+    }
+  }
+
+  private static int range(int[] counts) {
+    return Arrays.stream(counts).max().orElseThrow() - Arrays.stream(counts).min().orElseThrow();
+  }
+}
