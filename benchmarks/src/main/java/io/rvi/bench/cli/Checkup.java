@@ -5,6 +5,7 @@ import com.sun.management.UnixOperatingSystemMXBean;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.internal.backend.BackendPath;
 import io.rvi.bench.internal.engine.PlanDraft;
+import io.rvi.bench.internal.fleet.Fleet;
 import io.rvi.bench.internal.host.ChildJvm;
 import io.rvi.bench.lab.ExternalZooKeeper;
 import io.rvi.bench.lab.LoopVolume;
@@ -27,7 +28,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** Looks at what a run needs of a machine; starts nothing and leaves nothing. */
+/** Looks at what a run needs of a machine; starts no server. */
 final class Checkup {
   /** How bad. */
   enum Grade {
@@ -58,9 +59,15 @@ final class Checkup {
 
   List<Result> results() {
     List<Result> results = new ArrayList<>();
-    results.add(processors());
+    if (config.topology() == Topology.HOSTS) {
+      results.addAll(new HostChecks(config, Fleet.current()).results());
+    } else {
+      results.add(processors());
+    }
     if (ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system) {
-      results.add(memory(system));
+      if (config.topology() != Topology.HOSTS) {
+        results.add(memory(system));
+      }
       results.add(load(system));
       if (system instanceof UnixOperatingSystemMXBean unix) {
         results.add(openFiles(unix));
@@ -82,10 +89,13 @@ final class Checkup {
    * @throws CliException when a run would fail
    */
   void requireFit(Terminal terminal) {
-    for (Result result : results()) {
+    List<Result> results = results();
+    for (Result result : results) {
       if (result.grade() == Grade.UNFIT) {
         throw new CliException(ExitCode.MACHINE, result.check() + ": " + result.text());
       }
+    }
+    for (Result result : results) {
       if (result.grade() == Grade.POOR) {
         terminal.say("note: " + result.check() + ": " + result.text());
       }

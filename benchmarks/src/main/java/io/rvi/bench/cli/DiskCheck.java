@@ -10,6 +10,7 @@ import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.lab.Lab;
+import io.rvi.bench.lab.Topology;
 import io.rvi.bench.result.BundleWriter;
 import io.rvi.bench.result.Environment;
 import java.io.IOException;
@@ -18,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,12 +58,25 @@ final class DiskCheck {
     }
   }
 
-  private Result space(Path place) throws IOException {
+  /** What a host needs for the one replica that it has of each topic. */
+  long bytesPerHost() {
+    return needed(cell -> 1);
+  }
+
+  private long needed(ToIntFunction<Cell> copies) {
     Plan plan = PlanDraft.plan(config).plan();
     // Each step's cluster is deleted before the next starts.
     double largest =
-        plan.steps().stream().mapToDouble(step -> bytes(plan.shape(), step)).max().orElse(0);
-    long needed = (long) (RESERVE_BYTES + largest);
+        plan.steps().stream()
+            .mapToDouble(step -> bytes(plan.shape(), step, copies))
+            .max()
+            .orElse(0);
+    return (long) (RESERVE_BYTES + largest);
+  }
+
+  private Result space(Path place) throws IOException {
+    boolean holdsData = config.topology() != Topology.HOSTS;
+    long needed = holdsData ? needed(Cell::replicas) : RESERVE_BYTES;
     FileStore store = Files.getFileStore(place);
     long free = store.getUsableSpace();
     String text =
@@ -78,6 +93,9 @@ final class DiskCheck {
           text
               + "; set -P work=DIR to a larger disk, or lower ratePerSecond, duration or recordBytes");
     }
+    if (!holdsData) {
+      return result(Grade.FINE, text);
+    }
     text += " plus what warm-ups and full-speed loads write";
     if (Environment.isInMemory(place)) {
       boolean flushes = config.grid().flushes().stream().anyMatch(flush -> flush != Flush.NONE);
@@ -86,9 +104,11 @@ final class DiskCheck {
     return result(Grade.FINE, text);
   }
 
-  private double bytes(Shape shape, Step step) {
+  private double bytes(Shape shape, Step step, ToIntFunction<Cell> copies) {
     List<Cell> cells = step instanceof Step.LoadStep load ? load.cells() : List.of();
-    return cells.stream().mapToDouble(cell -> cell.replicas() * replicaBytes(shape, cell)).sum();
+    return cells.stream()
+        .mapToDouble(cell -> copies.applyAsInt(cell) * replicaBytes(shape, cell))
+        .sum();
   }
 
   private double replicaBytes(Shape shape, Cell cell) {

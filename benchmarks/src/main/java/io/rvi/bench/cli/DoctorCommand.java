@@ -1,6 +1,9 @@
 package io.rvi.bench.cli;
 
 import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.internal.engine.HostKeys;
+import io.rvi.bench.internal.fleet.Fleet;
+import io.rvi.bench.internal.input.UserPaths;
 import io.rvi.bench.result.Json;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -26,7 +29,11 @@ final class DoctorCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     RunConfig config = options.read(context);
-    List<Checkup.Result> results = new Checkup(config, context).results();
+    List<Checkup.Result> results;
+    Fleet fleet = Fleet.open(HostKeys.hosts(config, UserPaths.home(context.environment())));
+    try (fleet) {
+      results = new Checkup(config, context).results();
+    }
     if (json) {
       ArrayNode nodes = Json.object().putArray("checks");
       results.forEach(

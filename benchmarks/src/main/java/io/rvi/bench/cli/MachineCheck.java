@@ -3,6 +3,9 @@ package io.rvi.bench.cli;
 import io.rvi.bench.config.Preset;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.internal.engine.HarnessNoise;
+import io.rvi.bench.internal.fleet.Fleet;
+import io.rvi.bench.internal.fleet.FleetRecord;
+import io.rvi.bench.internal.fleet.RemoteHost;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.load.Calibration;
 import io.rvi.bench.load.Calibrator;
@@ -11,7 +14,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** What the machine takes for the steps of a replicated log, measured before a run begins. */
 final class MachineCheck {
@@ -39,6 +44,12 @@ final class MachineCheck {
     } finally {
       delete(scratch);
     }
+  }
+
+  /** Measures the hosts; null unless the topology has some. */
+  @Nullable FleetRecord survey() throws IOException {
+    List<RemoteHost> hosts = Fleet.current().hosts();
+    return hosts.isEmpty() ? null : FleetRecord.measure(hosts, config.load().recordBytes(), each());
   }
 
   private Duration each() {

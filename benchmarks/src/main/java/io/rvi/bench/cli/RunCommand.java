@@ -1,6 +1,9 @@
 package io.rvi.bench.cli;
 
 import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.internal.engine.HostKeys;
+import io.rvi.bench.internal.fleet.Fleet;
+import io.rvi.bench.internal.input.UserPaths;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.util.concurrent.Callable;
@@ -30,7 +33,10 @@ final class RunCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, StartException, InterruptedException {
     RunConfig config = options.read(context);
-    new Checkup(config, context).requireFit(context.terminal());
-    return new RunSession(context, config, options.file()).run(json);
+    Fleet fleet = Fleet.open(HostKeys.hosts(config, UserPaths.home(context.environment())));
+    try (fleet) {
+      new Checkup(config, context).requireFit(context.terminal());
+      return new RunSession(context, config, options.file()).run(json);
+    }
   }
 }

@@ -18,6 +18,8 @@ import io.rvi.bench.internal.engine.ServerConfigurations;
 import io.rvi.bench.internal.engine.StepRunner;
 import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.internal.engine.Verdict;
+import io.rvi.bench.internal.fleet.FleetRecord;
+import io.rvi.bench.internal.fleet.RemoteHost;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.Calibration;
@@ -51,6 +53,7 @@ final class RunSession {
   private final PlannedRun planned;
   private final WorkPlace workPlace;
   private @Nullable Path bundle;
+  private @Nullable FleetRecord hosts;
 
   RunSession(Context context, RunConfig config, @Nullable ConfigFile file) {
     this.context = context;
@@ -83,7 +86,10 @@ final class RunSession {
 
   private Calibration calibrate() throws StartException, InterruptedException {
     try {
-      return new MachineCheck(config).calibrate();
+      MachineCheck check = new MachineCheck(config);
+      Calibration own = check.calibrate();
+      hosts = check.survey();
+      return hosts == null ? own : hosts.calibration(own);
     } catch (IOException e) {
       throw new StartException(
           StartException.Kind.MACHINE,
@@ -112,7 +118,7 @@ final class RunSession {
     int steps = plan.steps().size() + plan.extras().size();
     context.terminal().say(steps + " steps; bundle " + writer.directory());
     try {
-      RunInputs.write(writer, planned, file, parity, calibration, VersionProvider.version());
+      RunInputs.write(writer, planned, file, parity, calibration, hosts, VersionProvider.version());
       return measure(plan, writer, json);
     } catch (IOException | StartException | RuntimeException | Error e) {
       abandonAfter(e, writer);
@@ -131,7 +137,7 @@ final class RunSession {
 
   private int measure(Plan plan, BundleWriter writer, boolean json)
       throws IOException, StartException, InterruptedException {
-    Findings findings;
+    HostWatch watch;
     boolean finished;
     try (Lab lab = Lab.open(config.work());
         RunProgress progress = new RunProgress(context.terminal())) {
@@ -144,13 +150,17 @@ final class RunSession {
               (step, name) -> writer.raw(RunData.place(step.name(), step.fork()) + name));
       Interruption interruption =
           new Interruption(context.terminal(), writer, runner::findings, progress, workPlace);
+      watch = new HostWatch(progress, runner);
       interruption.arm();
       try {
         shareClasses(lab, progress);
-        findings = runner.run(plan, progress);
+        var unused = runner.run(plan, watch);
+        watch.check();
         new JmhSession(writer, config.work(), JMH_FORKS, plan.shape().warmUpLimits().max())
             .run(planned.jmhCells(), Layouts.of(plan.shape()), progress);
-        runExtras(plan, runner, progress);
+        runExtras(plan, runner, progress, watch);
+      } catch (HostWatch.Lost e) {
+        progress.say("a host was lost, so the last trial is void and the run ends");
       } catch (UncheckedIOException e) {
         throw new BundleException(
             "cannot write to " + writer.directory() + ": " + e.getMessage(), e);
@@ -158,15 +168,16 @@ final class RunSession {
         finished = interruption.disarm();
       }
     }
-    return finished ? conclude(plan, findings, writer, json) : ExitCode.INTERRUPTED;
+    return finished ? conclude(plan, watch, writer, json) : ExitCode.INTERRUPTED;
   }
 
-  private void runExtras(Plan plan, StepRunner runner, RunProgress progress)
+  private void runExtras(Plan plan, StepRunner runner, RunProgress progress, HostWatch watch)
       throws InterruptedException {
     int number = 0;
     for (Map.Entry<Plan.Extra, Task> extra : planned.extras().entrySet()) {
       number++;
       String line = runner.run(plan, plan.steps().size() + number, List.of(extra.getValue()));
+      watch.requireConnected();
       String position = extra.getKey().experiment() + " " + number + "/" + plan.extras().size();
       progress.say("[" + position + "] " + extra.getKey().cell().name() + ": " + line);
     }
@@ -185,14 +196,15 @@ final class RunSession {
     }
   }
 
-  private int conclude(Plan plan, Findings findings, BundleWriter writer, boolean json)
+  private int conclude(Plan plan, HostWatch watch, BundleWriter writer, boolean json)
       throws IOException {
+    Findings findings = watch.trusted();
     RunData run = new RunData(plan, findings, writer.directory());
 
     writer.add(Section.RAW, "findings.json", RunJson.write(findings));
     String digest = writer.seal();
 
-    Verdict verdict = Verdict.of(run, config, Environment.isInMemory(config.work()));
+    Verdict verdict = judge(run, watch);
     RunReport report = new RunReport(run);
     report.write(
         writer,
@@ -211,7 +223,32 @@ final class RunSession {
       report.summary(RunProgress.width(context.terminal())).forEach(context.terminal()::print);
     }
     conclude(verdict, writer);
+    RemoteHost lost = watch.lost().orElse(null);
+    if (lost != null) {
+      throw new CliException(
+          ExitCode.MACHINE,
+          "host "
+              + lost.spec().destination()
+              + ": "
+              + lost.loss().orElseThrow()
+              + "; the bundle keeps the earlier results; check the host and run again");
+    }
     return ExitCode.of(verdict);
+  }
+
+  private Verdict judge(RunData run, HostWatch watch) throws IOException {
+    if (hosts == null) {
+      return Verdict.of(run, config, Environment.isInMemory(config.work()));
+    }
+    Verdict verdict = Verdict.of(run, config, hosts.hasDiskInMemory());
+    hosts
+        .sharedKernels()
+        .forEach(group -> verdict.add(Verdict.Severity.DEGRADED, FleetRecord.sharing(group)));
+    watch
+        .lost()
+        .flatMap(RemoteHost::loss)
+        .ifPresent(why -> verdict.add(Verdict.Severity.INVALID, why));
+    return verdict;
   }
 
   private void conclude(Verdict verdict, BundleWriter writer) {

@@ -6,7 +6,10 @@ import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.internal.analysis.DecisionTables;
+import io.rvi.bench.internal.engine.HostKeys;
 import io.rvi.bench.internal.engine.PlanDraft;
+import io.rvi.bench.internal.fleet.Fleet;
+import io.rvi.bench.internal.input.UserPaths;
 import io.rvi.bench.report.RunJson;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
@@ -62,13 +65,20 @@ final class SensitivityCommand implements Callable<Integer> {
       configs.add(config(name));
     }
     for (RunConfig config : configs) {
-      new Checkup(config, context).requireFit(context.terminal());
+      Fleet fleet = connect(config);
+      try (fleet) {
+        new Checkup(config, context).requireFit(context.terminal());
+      }
     }
     List<Ratio> ratios = new ArrayList<>();
     for (int i = 0; i < configs.size(); i++) {
       context.terminal().say("run " + (i + 1) + " of " + configs.size() + ": " + names.get(i));
       RunSession session = new RunSession(quiet(), configs.get(i), options.file());
-      int exitCode = session.run(false);
+      int exitCode;
+      Fleet fleet = connect(configs.get(i));
+      try (fleet) {
+        exitCode = session.run(false);
+      }
       if (exitCode == ExitCode.INTERRUPTED) {
         return exitCode;
       }
@@ -76,6 +86,10 @@ final class SensitivityCommand implements Callable<Integer> {
     }
     print(ratios);
     return ExitCode.gravest(ratios.stream().map(Ratio::exitCode).toList());
+  }
+
+  private Fleet connect(RunConfig config) {
+    return Fleet.open(HostKeys.hosts(config, UserPaths.home(context.environment())));
   }
 
   private RunConfig config(String variation) {

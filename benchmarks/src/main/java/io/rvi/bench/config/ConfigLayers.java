@@ -2,6 +2,7 @@ package io.rvi.bench.config;
 
 import io.rvi.bench.config.Origin.Kind;
 import io.rvi.bench.internal.backend.BackendPath;
+import io.rvi.bench.internal.engine.HostKeys;
 import io.rvi.bench.internal.engine.WorkloadKeys;
 import io.rvi.bench.internal.input.GivenValues;
 import io.rvi.bench.internal.input.GivenValues.Sourced;
@@ -31,7 +32,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Lays the sources over each other: for each key the strongest text and its origin. */
-final class ConfigLayers {
+final class ConfigLayers implements HostKeys.Values {
   /** The settings that a run sets once for all backends; {@code flush} is an axis instead. */
   static final List<Setting<?>> COMMON = withoutFlush(CommonSettings.all());
 
@@ -186,7 +187,8 @@ final class ConfigLayers {
     }
   }
 
-  String expand(String path) {
+  @Override
+  public String expand(String path) {
     return UserPaths.expand(path, home);
   }
 
@@ -208,7 +210,8 @@ final class ConfigLayers {
     return given.getOrDefault(key, new Sourced(setting.defaultText(), DEFAULT));
   }
 
-  <T> T value(Setting<T> setting) {
+  @Override
+  public <T> T value(Setting<T> setting) {
     return setting.parse(sourced(setting.key(), setting).text());
   }
 
@@ -219,6 +222,11 @@ final class ConfigLayers {
   /** How a message names a key and where its text came from. */
   String at(String key) {
     return Problems.at(key, origin(key));
+  }
+
+  @Override
+  public String at(Setting<?> setting) {
+    return at(setting.key());
   }
 
   boolean isUsers(Setting<?> setting) {

@@ -1,7 +1,9 @@
 package io.rvi.bench.config;
 
+import io.rvi.bench.internal.engine.HostKeys;
 import io.rvi.bench.internal.engine.WorkloadKeys;
 import io.rvi.bench.internal.input.Problems;
+import io.rvi.bench.internal.ssh.HostSpec;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingType;
@@ -72,6 +74,16 @@ public final class JmhParameters {
     map("dataDir", RunKeys.WORK, work -> List.of(layers.expand(work)));
     mapWorkload();
     mapSettings();
+    mapHosts();
+  }
+
+  private void mapHosts() {
+    Collection<String> topologies =
+        values.getOrDefault("topology", List.copyOf(explicit.apply("topology")));
+    if (topologies.stream().anyMatch(name -> name.strip().equalsIgnoreCase("hosts"))) {
+      HostKeys.ALL.forEach(key -> used.add(key.key()));
+      values.put("hostsFile", List.of(HostSpec.write(HostKeys.hosts(layers)).toString()));
+    }
   }
 
   /** The configured values by parameter; explicit settings go after the configured ones. */
@@ -105,6 +117,9 @@ public final class JmhParameters {
   }
 
   private String whyUnused(String key) {
+    if (HostKeys.ALL.stream().anyMatch(host -> host.key().equals(key))) {
+      return "not used, because the topology is not hosts";
+    }
     if (key.equals(RunKeys.PRESET.key())) {
       return "JMH uses only the preset's backend settings";
     }

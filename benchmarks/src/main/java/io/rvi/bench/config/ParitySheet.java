@@ -133,7 +133,7 @@ public record ParitySheet(List<Row> rows) {
 
   /** What the harness decides for every JVM. */
   private static Row jvm(RunConfig config, List<Statement> all, String key, String value) {
-    String text = config.topology() == Topology.PROCESSES ? value : "shared";
+    String text = config.topology() != Topology.EMBEDDED ? value : "shared";
     return new Row(
         key,
         values(all, one -> one.has(Cell.Trait.NATIVE) ? "not a JVM" : text),

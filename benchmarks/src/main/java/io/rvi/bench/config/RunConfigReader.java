@@ -3,12 +3,15 @@ package io.rvi.bench.config;
 import io.rvi.bench.internal.backend.BackendPath;
 import io.rvi.bench.internal.backend.Support;
 import io.rvi.bench.internal.engine.Experiments;
+import io.rvi.bench.internal.engine.HostKeys;
 import io.rvi.bench.internal.engine.KeyChecks;
 import io.rvi.bench.internal.engine.WorkloadKeys;
 import io.rvi.bench.internal.input.Problems;
+import io.rvi.bench.lab.Topology;
 import io.rvi.bench.lab.fault.FaultSchedule;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.LogBackend;
+import io.rvi.spi.Setting;
 import io.rvi.spi.SettingException;
 import io.rvi.spi.Settings;
 import java.nio.file.Path;
@@ -52,7 +55,8 @@ public final class RunConfigReader {
     FaultSchedule faults = ReleasedFields.faults(layers, problems);
     // Combinations are checked only once every value is valid by itself.
     problems.throwIfAny();
-    Grid grid = grid(layers);
+    int hosts = hosts(layers, notes);
+    Grid grid = grid(layers, hosts, notes);
     RunConfig config =
         new RunConfig(
             layers.value(RunKeys.PRESET),
@@ -74,6 +78,9 @@ public final class RunConfigReader {
             layers.assignments(grid.backends()));
     checkCombinations(layers, config, problems);
     ParitySheet.of(config, given).refuseUnless(config.allowed());
+    if (config.topology() == Topology.HOSTS) {
+      HostKeys.check(config, hosts);
+    }
     layers.workloadNotes().forEach(notes);
     for (String name : layers.backends()) {
       List<String> keys = layers.keysOf(name);
@@ -82,6 +89,21 @@ public final class RunConfigReader {
       }
     }
     return config;
+  }
+
+  /** How many replicas can have a machine to run on. */
+  private static int hosts(ConfigLayers layers, Consumer<String> notes) {
+    if (layers.value(RunKeys.TOPOLOGY) == Topology.HOSTS) {
+      return HostKeys.hosts(layers).size();
+    }
+    for (Setting<?> key : HostKeys.ALL.stream().filter(layers::isUsers).toList()) {
+      if (!layers.isUsers(RunKeys.TOPOLOGY)) {
+        throw new ConfigException(
+            layers.at(key) + "applies only to topology hosts; set topology=hosts");
+      }
+      notes.accept("not used, because the topology is not hosts: " + key.key());
+    }
+    return Integer.MAX_VALUE;
   }
 
   private static List<String> allowed(ConfigLayers layers) {
@@ -93,8 +115,16 @@ public final class RunConfigReader {
    * Setting {@code flush} alone runs every class at every count; a preset's {@code flushReplicas}
    * hold as far as they are among {@code replicas}.
    */
-  private static Grid grid(ConfigLayers layers) {
+  private static Grid grid(ConfigLayers layers, int hosts, Consumer<String> notes) {
     List<Integer> replicas = layers.value(RunKeys.REPLICAS).stream().sorted().toList();
+    List<Integer> fitting = replicas.stream().filter(count -> count <= hosts).toList();
+    if (!layers.isUsers(RunKeys.REPLICAS) && !fitting.isEmpty() && !fitting.equals(replicas)) {
+      notes.accept(
+          "the preset's replica counts above "
+              + hosts
+              + " are left out: each replica needs a host");
+      replicas = fitting;
+    }
     List<Integer> further =
         layers.isUsers(RunKeys.FLUSH) && !layers.isUsers(RunKeys.FLUSH_REPLICAS)
             ? replicas

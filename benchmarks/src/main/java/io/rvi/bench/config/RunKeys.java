@@ -2,6 +2,7 @@ package io.rvi.bench.config;
 
 import io.rvi.api.Flush;
 import io.rvi.bench.internal.engine.Experiments;
+import io.rvi.bench.internal.engine.HostKeys;
 import io.rvi.bench.internal.engine.KeyChecks;
 import io.rvi.bench.internal.engine.WorkloadKeys;
 import io.rvi.bench.internal.input.UserPaths;
@@ -149,7 +150,8 @@ public final class RunKeys {
           "topology",
           SettingType.oneOf(Topology.class),
           "processes",
-          "Where nodes run: processes (one JVM each) or embedded (one shared JVM, not citable).");
+          "Where nodes run: processes (one JVM each), hosts (one machine each, over SSH)"
+              + " or embedded (one shared JVM, not citable).");
 
   static final Setting<String> ZOOKEEPER =
       new Setting<>(
@@ -195,15 +197,18 @@ public final class RunKeys {
     all.addAll(WorkloadKeys.LAYOUT);
     all.add(WorkloadKeys.FILE);
     all.addAll(List.of(WARMUP, WARMUP_MAX, DURATION, RESUME_MAX, JMH, REPETITIONS));
-    all.addAll(List.of(TOPOLOGY, ZOOKEEPER, NODE_HEAP, OPTIMIZING_COMPILER));
+    all.add(TOPOLOGY);
+    all.addAll(HostKeys.ALL);
+    all.addAll(List.of(ZOOKEEPER, NODE_HEAP, OPTIMIZING_COMPILER));
     all.addAll(List.of(SEED, OUTPUT, WORK, Experiments.KEY));
     Experiments.all().forEach(experiment -> all.addAll(experiment.keys()));
     return List.copyOf(all);
   }
 
-  /** Whether a key's value is a path of the machine. */
+  /** Whether a key's value is a path, or otherwise identifies the user's machines. */
   public static boolean isPath(String key) {
-    return Stream.of(OUTPUT, WORK, BACKEND_PATH, WorkloadKeys.FILE)
+    return Stream.concat(
+            Stream.of(OUTPUT, WORK, BACKEND_PATH, WorkloadKeys.FILE), HostKeys.ALL.stream())
         .anyMatch(path -> path.key().equals(key));
   }
 

@@ -1,5 +1,6 @@
 package io.rvi.bench.experiment;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param processors what the same processes took of the processors; null where the kernel did not
  *     count it for all of them, and in bundles of earlier versions
  * @param cores the CPUs available to those processes; null if not recorded
+ * @param machines replaces {@code cores} where the processes ran on hosts; otherwise null
  */
 public record LoadConditions(
     long measuredNs,
@@ -29,12 +31,39 @@ public record LoadConditions(
     @Nullable Long leaderMoves,
     List<JvmPauses> jvms,
     @Nullable List<ProcessorUse> processors,
-    @Nullable Integer cores) {
+    @Nullable Integer cores,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<Machine> machines) {
+
+  /** The processes that ran under one kernel, and the CPUs available to them. */
+  public record Machine(List<String> processes, int cores) {}
 
   /** Copies the lists. */
   public LoadConditions {
     jvms = List.copyOf(jvms);
     processors = processors == null ? null : List.copyOf(processors);
+    machines = machines == null ? null : List.copyOf(machines);
+  }
+
+  /** Conditions on one machine. */
+  public LoadConditions(
+      long measuredNs,
+      boolean senderRealTime,
+      @Nullable Double senderCores,
+      @Nullable Double harnessCores,
+      @Nullable Long leaderMoves,
+      List<JvmPauses> jvms,
+      @Nullable List<ProcessorUse> processors,
+      @Nullable Integer cores) {
+    this(
+        measuredNs,
+        senderRealTime,
+        senderCores,
+        harnessCores,
+        leaderMoves,
+        jvms,
+        processors,
+        cores,
+        null);
   }
 
   /** Conditions without a CPU count. */

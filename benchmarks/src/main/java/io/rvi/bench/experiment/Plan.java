@@ -179,23 +179,24 @@ public record Plan(
         StepOrder.of(plan), Experiments.predictions(plan), List.of(), RULES, List.of());
   }
 
-  /**
-   * What all figures of the run are measured under, each a phrase: they are those of one host,
-   * which nodes that each have their own do not share.
-   */
+  /** What all figures of the run are measured under, each a phrase. */
   public List<String> circumstances() {
     boolean inOneJvm =
         CellFilter.cells(this).anyMatch(cell -> cell.topology() == Topology.EMBEDDED);
     String delay = shape.linkDelay();
+    boolean onHosts = CellFilter.isOnHosts(this);
+    String links = onHosts ? "links over the hosts' network" : "links over loopback";
     List<String> phrases =
         new ArrayList<>(
             inOneJvm
                 ? List.of("all nodes in one JVM")
                 : List.of(
-                    "all nodes on one host, its processors and its disk",
+                    onHosts
+                        ? "one host per node"
+                        : "all nodes on one host, its processors and its disk",
                     delay == null
-                        ? "links over loopback"
-                        : "links over loopback, delayed by " + delay + " each way under load"));
+                        ? links
+                        : links + ", delayed by " + delay + " each way under load"));
     if (!Layouts.isSingle(shape)
         && (Loads.hasLoad(shape)
             || rate != null

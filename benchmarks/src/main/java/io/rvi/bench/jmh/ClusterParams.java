@@ -2,14 +2,20 @@ package io.rvi.bench.jmh;
 
 import io.rvi.api.Flush;
 import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.internal.fleet.Fleet;
+import io.rvi.bench.internal.ssh.HostSpec;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
 import io.rvi.spi.SettingType;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
+import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
 /** What every benchmark here can be asked about. */
@@ -17,6 +23,8 @@ import org.openjdk.jmh.annotations.State;
 public class ClusterParams {
   /** What stands between two settings. */
   static final String SETTING_END = ";";
+
+  static final String HOSTS_FILE = "hostsFile";
 
   /** The backend's name. */
   @Param({"isr", "raft"})
@@ -34,7 +42,7 @@ public class ClusterParams {
   @Param("none")
   public String flush = "";
 
-  /** Where the nodes run: processes, or embedded for a first look. */
+  /** Where the nodes run: processes, hosts, or embedded for a first look. */
   @Param("processes")
   public String topology = "";
 
@@ -48,6 +56,19 @@ public class ClusterParams {
   /** Where clusters keep their data while they run; on the disk that is to be measured. */
   @Param("rvi-lab")
   public String dataDir = "";
+
+  /** Set by rvi from the keys of topology hosts, which keeps host names out of the results. */
+  @Param("")
+  public String hostsFile = "";
+
+  /** Connects to the hosts, if the topology has some. The connections end with the fork. */
+  @Setup(Level.Trial)
+  public void connect() throws IOException {
+    if (!hostsFile.isEmpty()) {
+      boolean isUsed = SettingType.oneOf(Topology.class).parse(topology) == Topology.HOSTS;
+      var unused = Fleet.open(isUsed ? HostSpec.read(Path.of(hostsFile)) : List.of()).hosts();
+    }
+  }
 
   /** These parameters as a cell. */
   Cell cell(boolean crashes) {

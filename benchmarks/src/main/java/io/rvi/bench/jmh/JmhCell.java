@@ -2,6 +2,10 @@ package io.rvi.bench.jmh;
 
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Workload.Layout;
+import io.rvi.bench.internal.fleet.Fleet;
+import io.rvi.bench.internal.fleet.RemoteHost;
+import io.rvi.bench.internal.ssh.HostSpec;
+import io.rvi.bench.lab.Topology;
 import io.rvi.bench.stats.Mark;
 import io.rvi.spi.CommonSettings;
 import java.nio.file.Path;
@@ -92,6 +96,10 @@ public final class JmhCell {
             .resultFormat(ResultFormatType.JSON)
             .result(json.toString())
             .output(log.toString());
+    if (cell.topology() == Topology.HOSTS) {
+      List<HostSpec> hosts = Fleet.current().hosts().stream().map(RemoteHost::spec).toList();
+      options.param(ClusterParams.HOSTS_FILE, HostSpec.write(hosts).toString());
+    }
     if (!cell.settings().isEmpty()) {
       options.param("settings", settings(cell));
     }

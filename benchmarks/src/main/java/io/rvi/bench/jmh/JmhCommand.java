@@ -38,6 +38,8 @@ public final class JmhCommand {
 
         -p workload=<file>          Set the parameters from an OpenMessaging Benchmark
                                     workload file.
+        -p hosts=<a,b,c>            With -p topology=hosts, run the nodes on these SSH
+                                    hosts. The other keys of that topology work too.
       """;
 
   private final PrintStream out;
@@ -104,6 +106,7 @@ public final class JmhCommand {
     Preflight.checkPaths(options);
     try {
       Preflight.install(options);
+      Preflight.checkHosts(options);
     } catch (StartException e) {
       return fail(
           e.kind() == StartException.Kind.CONFIGURATION ? USAGE : MACHINE,

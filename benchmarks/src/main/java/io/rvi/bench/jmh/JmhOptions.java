@@ -3,9 +3,11 @@ package io.rvi.bench.jmh;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.ConfigSources;
 import io.rvi.bench.config.JmhParameters;
+import io.rvi.bench.internal.engine.HostKeys;
 import io.rvi.bench.internal.engine.WorkloadKeys;
 import io.rvi.bench.internal.input.UserPaths;
 import io.rvi.bench.lab.Lab;
+import io.rvi.spi.Setting;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -33,6 +35,8 @@ final class JmhOptions extends CommandLineOptions {
   /** Given with {@code -p}, but it sets other parameters and is not one itself. */
   private static final String WORKLOAD = WorkloadKeys.FILE.key();
 
+  private static final List<String> HOST_KEYS = HostKeys.ALL.stream().map(Setting::key).toList();
+
   private final TreeMap<String, List<String>> configured = new TreeMap<>();
   private final TreeSet<String> explicitNames = new TreeSet<>();
   private String home = "";
@@ -42,7 +46,7 @@ final class JmhOptions extends CommandLineOptions {
     // JMH does not list the names that it parsed, but it answers for any candidate.
     for (String argument : arguments) {
       String name = argument.replaceFirst("^--?p=?", "").split("=", 2)[0];
-      if (!explicit(name).isEmpty() && !name.equals(WORKLOAD)) {
+      if (!explicit(name).isEmpty() && !name.equals(WORKLOAD) && !HOST_KEYS.contains(name)) {
         explicitNames.add(name);
       }
     }
@@ -88,7 +92,12 @@ final class JmhOptions extends CommandLineOptions {
     if (explicit(WORKLOAD).size() > 1) {
       throw new ConfigException("-p workload: give one file, without a comma in its path");
     }
-    List<String> keys = explicit(WORKLOAD).stream().map(path -> WORKLOAD + "=" + path).toList();
+    // JMH has split these at their commas.
+    List<String> keys =
+        Stream.concat(Stream.of(WORKLOAD), HOST_KEYS.stream())
+            .filter(key -> !explicit(key).isEmpty())
+            .map(key -> key + "=" + String.join(",", explicit(key)))
+            .toList();
     JmhParameters parameters =
         new JmhParameters(
             Lab.backends(), new ConfigSources(file, environment, keys), this::explicit);

@@ -9,8 +9,11 @@ import io.rvi.bench.internal.backend.Support;
 import io.rvi.bench.internal.engine.KeyChecks;
 import io.rvi.bench.internal.engine.WorkloadKeys;
 import io.rvi.bench.internal.experiments.outage.OutageExperiment;
+import io.rvi.bench.internal.fleet.Fleet;
 import io.rvi.bench.internal.input.Problems;
+import io.rvi.bench.internal.ssh.HostSpec;
 import io.rvi.bench.lab.Lab;
+import io.rvi.bench.lab.LabException;
 import io.rvi.bench.lab.Topology;
 import io.rvi.spi.Capability;
 import io.rvi.spi.CommonSettings;
@@ -21,6 +24,7 @@ import io.rvi.spi.SettingType;
 import io.rvi.spi.Settings;
 import io.rvi.spi.StartException;
 import io.rvi.spi.server.ServerBackend;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
 
 /** Finds before the first fork what would otherwise end in a stack trace, or go unnoticed. */
 final class Preflight {
@@ -55,6 +60,7 @@ final class Preflight {
     preflight.normalize();
     preflight.problems.throwIfAny();
     preflight.checkClusters();
+    preflight.checkHostCount();
     preflight.checkOpenLoop();
     preflight.checkWorkload();
     preflight.problems.throwIfAny();
@@ -137,6 +143,33 @@ final class Preflight {
 
   private void refuse(String backend, String what, Optional<String> reason) {
     reason.ifPresent(why -> impossible(backend + " cannot run " + what + ": " + why));
+  }
+
+  /** Connects once, so that an unusable host is reported before the first fork. */
+  static void checkHosts(JmhOptions options) throws IOException, StartException {
+    for (String file : options.getParameter(ClusterParams.HOSTS_FILE).orElse(List.of())) {
+      try (Fleet fleet = Fleet.open(HostSpec.read(Path.of(file)))) {
+        var unused = fleet.hosts();
+      } catch (LabException e) {
+        throw new StartException(StartException.Kind.MACHINE, String.valueOf(e.getMessage()), e);
+      }
+    }
+  }
+
+  private void checkHostCount() {
+    for (String file : options.getParameter(ClusterParams.HOSTS_FILE).orElse(List.of())) {
+      try {
+        int hosts = HostSpec.read(Path.of(file)).size();
+        if (largest("replicas") > hosts) {
+          impossible(
+              "-p replicas: each replica needs a host, and there are "
+                  + hosts
+                  + "; add hosts or lower it");
+        }
+      } catch (IOException | JacksonException e) {
+        problems.add("-p hostsFile: is set by rvi; use -p hosts or -p inventory");
+      }
+    }
   }
 
   /** Finds or fetches every backend's program, so that no fork does. */

@@ -82,9 +82,12 @@ public final class Cluster implements AutoCloseable {
     this.onClose = onClose;
     this.wires = new Wires(spec, directory, placement);
     this.launcher =
-        spec.topology() == Topology.EMBEDDED
-            ? new EmbeddedLauncher()
-            : new ProcessLauncher(directory, spec.jvm(), classArchive, wires::entering);
+        switch (spec.topology()) {
+          case EMBEDDED -> new EmbeddedLauncher();
+          case PROCESSES ->
+              new ProcessLauncher(directory, spec.jvm(), classArchive, wires::entering);
+          case HOSTS -> new RemoteLauncher(placement, spec.jvm());
+        };
     this.external =
         backend instanceof ServerBackend servers
             ? new ExternalServers(servers, spec, settings, name, placement, wires)
@@ -287,7 +290,7 @@ public final class Cluster implements AutoCloseable {
     return slot(node).pid().stream().anyMatch(place(node).host()::isStopped);
   }
 
-  /** A node's data directory. Its files are the node's own while it runs. */
+  /** A node's data directory, on its host. Its files are the node's own while it runs. */
   public Path dataDir(NodeId node) {
     slot(node);
     return directories.dataDir(node);
@@ -314,9 +317,9 @@ public final class Cluster implements AutoCloseable {
     return Objects.requireNonNull(endpoints.get(node));
   }
 
-  /** The process of a node that runs in one of its own. */
+  /** The process of a node that runs in one of its own on this machine. */
   public OptionalLong pid(NodeId node) {
-    return slot(node).pid();
+    return spec.topology() == Topology.HOSTS ? OptionalLong.empty() : slot(node).pid();
   }
 
   /** The links, when the cluster is wired {@link Wiring#PROXIED}. */

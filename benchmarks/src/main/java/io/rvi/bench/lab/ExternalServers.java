@@ -1,6 +1,7 @@
 package io.rvi.bench.lab;
 
 import io.rvi.api.NodeId;
+import io.rvi.bench.internal.fleet.Fleet;
 import io.rvi.spi.Endpoint;
 import io.rvi.spi.Settings;
 import io.rvi.spi.StartException;
@@ -106,10 +107,11 @@ final class ExternalServers {
     }
     texts.put("command", command + "\n");
     Path directory = placement.of(party(server)).directory();
-    // Bundles are published, so they name no directory of the machine.
+    // Bundles are published, so they name no directory or address of a machine.
     texts.forEach(
         (name, text) ->
-            configuration.put(server + "/" + name, text.replace(directory.toString(), "$WORK")));
+            configuration.put(
+                server + "/" + name, Fleet.redact(text.replace(directory.toString(), "$WORK"))));
   }
 
   static Party party(ServerId server) {

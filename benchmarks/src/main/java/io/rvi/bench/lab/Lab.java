@@ -150,7 +150,7 @@ public final class Lab implements AutoCloseable {
       }
       started++;
       Path directory = Objects.requireNonNull(run).path().resolve("c" + started);
-      Placement placement = new Placement(List.of(local.place(directory)), spec.nodes());
+      Placement placement = Placement.of(spec, local.place(directory));
       cluster =
           new Cluster(spec, backend, settings, directory, classArchive, placement, this::forget);
       clusters.add(cluster);

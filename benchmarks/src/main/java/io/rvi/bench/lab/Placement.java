@@ -1,7 +1,10 @@
 package io.rvi.bench.lab;
 
 import io.rvi.api.NodeId;
+import io.rvi.bench.internal.fleet.Fleet;
+import io.rvi.bench.internal.fleet.RemoteHost;
 import io.rvi.bench.internal.host.Place;
+import io.rvi.spi.StartException;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -12,9 +15,36 @@ import java.util.List;
  * @param places the cluster's directory on each host
  */
 record Placement(List<Place> places, int nodes) {
+  /** The hosts of a cluster whose directory is {@code local} on this machine. */
+  static Placement of(ClusterSpec spec, Place local) throws StartException {
+    if (spec.topology() != Topology.HOSTS) {
+      return new Placement(List.of(local), spec.nodes());
+    }
+    List<RemoteHost> hosts = Fleet.current().hosts();
+    if (hosts.size() < spec.nodes()) {
+      throw refusal(spec.nodes() + " nodes need as many hosts, not " + hosts.size());
+    }
+    if (spec.wiring() == Wiring.NAMESPACES || spec.volumes() == Volumes.LOOP_MOUNTS) {
+      throw refusal("network namespaces and loop mounts need topology processes");
+    }
+    // Several labs may use the same hosts, so the name includes that of the lab's directory.
+    Path path = local.directory();
+    String name = path.getName(path.getNameCount() - 2) + "-" + path.getFileName();
+    return new Placement(
+        hosts.stream().map(host -> host.place().resolve(name)).toList(), spec.nodes());
+  }
+
+  private static StartException refusal(String why) {
+    return new StartException(StartException.Kind.CONFIGURATION, "topology hosts: " + why, null);
+  }
+
   Place of(Party server) {
+    return places.get(index(server));
+  }
+
+  int index(Party server) {
     int index = Integer.parseInt(server.name().replaceFirst("^\\D+", "")) - 1;
-    return places.get((server.kind() == Party.Kind.NODE ? index : nodes + index) % places.size());
+    return (server.kind() == Party.Kind.NODE ? index : nodes + index) % places.size();
   }
 
   Place of(NodeId node) {

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * ({@code n1.log}, over all its lives), the log of the collector ({@code n1.gc.log}, of the last)
  * and the process's record ({@code n1.pid}) while it lives.
  */
-final class ProcessLauncher implements Launcher {
+final class ProcessLauncher implements Launcher, HostLauncher {
   /** ZooKeeper holds a few kilobytes of state here. */
   private static final JvmSpec ZOOKEEPER_JVM =
       new JvmSpec(96, List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
@@ -51,6 +51,7 @@ final class ProcessLauncher implements Launcher {
   private final @Nullable Path classArchive;
   private final Function<String, List<String>> entering;
   private final Set<ProcessServer> living = new HashSet<>();
+  private boolean guardsAll;
   private boolean closed;
 
   /**
@@ -72,17 +73,32 @@ final class ProcessLauncher implements Launcher {
     this.classArchive = classArchive;
   }
 
+  /** For a host that nobody may come back to: even a paused server dies with this JVM. */
+  static ProcessLauncher guarded(Path directory, JvmSpec jvm) {
+    ProcessLauncher launcher = new ProcessLauncher(directory, jvm, null, name -> List.of());
+    launcher.guardsAll = true;
+    return launcher;
+  }
+
   @Override
   public Server node(LogBackend backend, NodeSpec spec) throws StartException {
-    String name = spec.id().toString();
-    return launch(
-        name, jvm, "node", ServerJson.MAPPER.writeValueAsString(NodeFile.of(backend, spec)));
+    return startNode(NodeFile.of(backend, spec));
+  }
+
+  @Override
+  public Server startNode(NodeFile spec) throws StartException {
+    return launch("n" + spec.id(), jvm, "node", ServerJson.MAPPER.writeValueAsString(spec));
   }
 
   @Override
   public Server zooKeeper(ZooKeeperSpec spec) throws StartException {
-    String json = ServerJson.MAPPER.writeValueAsString(ZooKeeperFile.of(spec));
-    return launch(spec.name(), ZOOKEEPER_JVM, "zookeeper", json);
+    return startZooKeeper(ZooKeeperFile.of(spec));
+  }
+
+  @Override
+  public Server startZooKeeper(ZooKeeperFile spec) throws StartException {
+    String json = ServerJson.MAPPER.writeValueAsString(spec);
+    return launch("zk" + spec.id(), ZOOKEEPER_JVM, "zookeeper", json);
   }
 
   /**
@@ -214,7 +230,7 @@ final class ProcessLauncher implements Launcher {
       Process process =
           builder.redirectError(ProcessBuilder.Redirect.appendTo(log(name).toFile())).start();
       // Our own servers stop in order when their input ends.
-      if (!builder.command().contains(ServerProcess.class.getName())) {
+      if (guardsAll || !builder.command().contains(ServerProcess.class.getName())) {
         Watchdog.guard(process);
       }
       return new ProcessServer(

@@ -1,5 +1,6 @@
 package io.rvi.bench.lab;
 
+import io.rvi.bench.internal.host.Remote;
 import io.rvi.spi.NodeStatus;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -8,7 +9,7 @@ import java.util.OptionalLong;
  * One started server of a cluster, a node or a ZooKeeper server, whatever it runs in. Safe for use
  * by several threads. Once stopped or killed it never runs again; the cluster starts another.
  */
-interface Server {
+interface Server extends Remote {
   /** Whether it runs, paused or not. */
   boolean alive();
 
@@ -31,7 +32,7 @@ interface Server {
   /** Thaws it (SIGCONT); nothing when it is not paused. */
   void resume();
 
-  /** Its process, where it has one of its own. */
+  /** Its process on its host, where it has one of its own. */
   OptionalLong pid();
 
   /**

@@ -1,5 +1,7 @@
 package io.rvi.bench.lab;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.rvi.bench.internal.host.Linux;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -18,8 +20,9 @@ import org.jspecify.annotations.Nullable;
  * tells of the time between.
  */
 public final class ThreadTimes {
-  private final Map<String, Spent> threads;
+  @JsonProperty private final Map<String, Spent> threads;
 
+  @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
   private ThreadTimes(Map<String, Spent> threads) {
     this.threads = Map.copyOf(threads);
   }

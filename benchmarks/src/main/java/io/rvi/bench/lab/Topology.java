@@ -5,5 +5,10 @@ public enum Topology {
   /** All in this JVM, ZooKeeper too. For first contact and tests; its figures are not citable. */
   EMBEDDED,
   /** One JVM on this host for each node and each ZooKeeper server, clients in this one. */
-  PROCESSES
+  PROCESSES,
+  /**
+   * Each node on a machine of its own, reached over SSH; clients in this JVM. The command line and
+   * JMH connect to the hosts.
+   */
+  HOSTS
 }

@@ -58,6 +58,11 @@ public final class Calibrator {
         null);
   }
 
+  /** Measures only round trips, over a connection whose peer echoes what it receives. */
+  public Calibration.Sample measureRoundTrips(Socket connection) throws IOException {
+    return Calibration.Sample.of(roundTrips(connection));
+  }
+
   private Histogram fsync() throws IOException {
     Path file = Files.createTempFile(directory, "calibration", ".tmp");
     Histogram histogram = Histograms.empty();

@@ -118,12 +118,16 @@ public record Conditions(Standing standing, List<Fact> facts, String command) {
     JsonNode keys = Json.parse(config);
     JsonNode env = Json.parse(environment);
     List<Fact> facts = new ArrayList<>();
-    facts.add(new Fact("machine", machine(env)));
+    facts.add(new Fact(env.has("hosts") ? "client machine" : "machine", machine(env)));
     facts.add(new Fact("load average at start", text(env, "machine", "loadAverageAtStart")));
-    facts.add(new Fact("disk", disk(env)));
+    if (env.has("hosts")) {
+      hosts(env.path("hosts"), facts);
+    } else {
+      facts.add(new Fact("disk", disk(env)));
+    }
     facts.add(new Fact("jvm", text(env, "jvm", "name") + " " + text(env, "jvm", "version")));
     facts.add(new Fact("source", source(env.path("source"))));
-    calibration(env.path("calibration"), facts);
+    calibration(env.path("calibration"), env.has("hosts"), facts);
     StringBuilder command = new StringBuilder("./rvi run");
     keys.properties()
         .forEach(
@@ -141,8 +145,48 @@ public record Conditions(Standing standing, List<Fact> facts, String command) {
     return new Conditions(standing, facts, command.toString());
   }
 
+  private static void hosts(JsonNode hosts, List<Fact> facts) {
+    int count = hosts.path("machines").size();
+    String sharing =
+        hosts
+            .path("sharedKernels")
+            .valueStream()
+            .map(
+                group ->
+                    group
+                        .valueStream()
+                        .map(JsonNode::asString)
+                        .collect(Collectors.joining(", ", " (", " share a kernel)")))
+            .collect(Collectors.joining());
+    facts.add(
+        new Fact("placement", Figures.count(count, "host", "hosts") + sharing + ", one per node"));
+    for (JsonNode host : hosts.path("machines")) {
+      JsonNode env = host.path("environment");
+      facts.add(
+          new Fact(
+              host.path("name").asString(""),
+              String.join(
+                  "; ",
+                  machine(env),
+                  disk(env),
+                  "Java " + text(env, "jvm", "version"),
+                  "fsync " + median(host.at("/calibration/fsync")),
+                  "cuts by " + host.path("cuts").asString(""))));
+    }
+    for (JsonNode trip : hosts.path("roundTrips")) {
+      String pair = trip.path("from").asString("") + " to " + trip.path("to").asString("");
+      facts.add(new Fact("round trip, " + pair, median(trip.path("times"))));
+    }
+  }
+
+  private static String median(JsonNode sample) {
+    int at = sample.path("shares").valueStream().map(JsonNode::asDouble).toList().indexOf(0.5);
+    return String.format(
+        Locale.ROOT, "p50 %.1f us", sample.path("quantilesUs").path(at).asDouble(0));
+  }
+
   /** What was measured of the machine; nothing for a bundle that is older than that. */
-  private static void calibration(JsonNode found, List<Fact> facts) {
+  private static void calibration(JsonNode found, boolean onHosts, List<Fact> facts) {
     if (!found.isObject()) {
       return;
     }
@@ -158,7 +202,8 @@ public record Conditions(Standing standing, List<Fact> facts, String command) {
                 sample.path("quantilesUs").get(i).asDouble()));
       }
       long count = sample.path("count").asLong(0);
-      facts.add(new Fact("calibration: " + part, String.join(", ", words) + "; of " + count));
+      String name = onHosts && part.equals("loopback") ? "round trip between hosts" : part;
+      facts.add(new Fact("calibration: " + name, String.join(", ", words) + "; of " + count));
     }
     facts.add(new Fact("calibration: timer grain", found.path("timerGrainNs").asLong(0) + " ns"));
     JsonNode noise = found.path("noise");

@@ -35,14 +35,20 @@ public final class Environment {
    * @throws IOException when the directory's file system cannot be asked
    */
   public static ObjectNode capture(Path work) throws IOException {
+    ObjectNode root = ofMachine(work);
+    root.set("source", source());
+    ObjectNode libraries = root.putObject("libraries");
+    Libraries.onClassPath().forEach(libraries::put);
+    return root;
+  }
+
+  /** The part of {@link #capture} that describes the machine rather than the program. */
+  public static ObjectNode ofMachine(Path work) throws IOException {
     ObjectNode root = Json.object();
     root.set("machine", machine());
     root.set("system", system());
     root.set("jvm", jvm());
     root.set("disk", disk(work));
-    root.set("source", source());
-    ObjectNode libraries = root.putObject("libraries");
-    Libraries.onClassPath().forEach(libraries::put);
     return root;
   }
 

@@ -25,6 +25,7 @@ public final class FigureBasis {
   private final Bundle bundle;
   private final JsonNode plan;
   private final JsonNode config;
+  private final boolean sharesKernel;
   private final JsonNode parity;
   private final JsonNode findings;
   private final List<CitedFigure> figures;
@@ -34,6 +35,7 @@ public final class FigureBasis {
     this.bundle = bundle;
     plan = read(bundle, BundleLayout.PLAN);
     config = read(bundle, "config/resolved.json");
+    sharesKernel = !read(bundle, "env/environment.json").at("/hosts/sharedKernels").isEmpty();
     parity = read(bundle, "config/parity.json");
     findings = read(bundle, "raw/findings.json");
     figures = bundle.figures();
@@ -168,9 +170,11 @@ public final class FigureBasis {
     }
     conditions.add(setting("optimizingCompiler").equals("false") ? "C2 off" : "");
     conditions.add(
-        cell.path("topology").asString("").equals("EMBEDDED")
-            ? "one JVM (not citable)"
-            : "one host");
+        switch (cell.path("topology").asString("")) {
+          case "EMBEDDED" -> "one JVM (not citable)";
+          case "HOSTS" -> sharesKernel ? "hosts that share a kernel" : "one host per node";
+          default -> "one host";
+        });
     conditions.addAll(settings);
     conditions.removeIf(String::isEmpty);
     return conditions;

@@ -195,7 +195,7 @@ final class RunConfigReaderTest {
           ratePerSecond=1.5          | ratePerSecond      | a whole number
           flush=fsync                | flush              | one of none, group, each
           flushReplicas=4            | flushReplicas      | must be among replicas
-          topology=hosts             | topology           | embedded, processes
+          topology=cloud             | topology           | embedded, processes, hosts
           preset=fast                | preset             | smoke, quick
           isr.min.insync.replicas=2  | min.insync.replicas| exceeds replicas 1
           isr.min.insync=2           | isr.min.insync     | did you mean isr.min.insync.replicas?

@@ -81,6 +81,25 @@ final class LoadMarksTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"1000, false", "1990, true"})
+  void shouldJudgeEachHostByItsOwnCpus(long leaderNs, boolean isStarved) {
+    List<ProcessorUse> use =
+        List.of(new ProcessorUse("n1", leaderNs, 0), new ProcessorUse("n2", 1_000, 0));
+    List<LoadConditions.Machine> machines =
+        List.of(
+            new LoadConditions.Machine(List.of("n1"), 2),
+            new LoadConditions.Machine(List.of("n2"), 64));
+    LoadFinding load =
+        SampleLoads.load(
+            0,
+            0,
+            false,
+            new LoadConditions(1_000, true, null, null, 0L, List.of(), use, 1, machines));
+
+    assertThat(load.marks(load.p50())).isEqualTo(only(Mark.CPU_STARVED, isStarved));
+  }
+
+  @ParameterizedTest
   @CsvSource({
     "0.15, 0, 10, JVM_PAUSES, false, false",
     "0.15, 0, 11, JVM_PAUSES, false, true",

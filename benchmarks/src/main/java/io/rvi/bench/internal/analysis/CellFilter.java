@@ -8,6 +8,7 @@ import io.rvi.bench.experiment.OutagePlan;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.RatePlan;
 import io.rvi.bench.experiment.SlowPlan;
+import io.rvi.bench.lab.Topology;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -25,6 +26,11 @@ public final class CellFilter {
   /** The cells of all experiments; one may appear several times. */
   public static Stream<Cell> cells(Plan plan) {
     return Stream.concat(plan.cells().stream(), trialCells(plan));
+  }
+
+  /** Whether the plan's nodes run on hosts of their own. */
+  public static boolean isOnHosts(Plan plan) {
+    return cells(plan).anyMatch(cell -> cell.topology() == Topology.HOSTS);
   }
 
   /** The plan of the cells to keep. */

@@ -157,18 +157,34 @@ public final class ConditionMarks {
     if (seen.processors() == null || seen.cores() == null) {
       return Optional.empty();
     }
-    double running =
-        seen.processors().stream().mapToDouble(ProcessorUse::ranNs).sum() / seen.measuredNs();
-    double waiting =
-        seen.processors().stream().mapToDouble(ProcessorUse::waitedNs).sum() / seen.measuredNs();
+    List<ProcessorUse> all = seen.processors();
+    if (seen.machines() == null) {
+      return starvation(all, seen.cores(), seen.measuredNs());
+    }
+    return seen.machines().stream()
+        .flatMap(
+            machine ->
+                starvation(
+                    all.stream()
+                        .filter(use -> machine.processes().contains(use.process()))
+                        .toList(),
+                    machine.cores(),
+                    seen.measuredNs())
+                    .stream())
+        .findFirst();
+  }
+
+  private static Optional<Warning> starvation(List<ProcessorUse> uses, int cores, long measuredNs) {
+    double running = uses.stream().mapToDouble(ProcessorUse::ranNs).sum() / measuredNs;
+    double waiting = uses.stream().mapToDouble(ProcessorUse::waitedNs).sum() / measuredNs;
     String detail =
         String.format(
             Locale.ROOT,
             "%.2f of %d CPUs busy and %.1f threads waiting on average",
             running,
-            seen.cores(),
+            cores,
             waiting);
-    return running > UTILIZATION_MAX * seen.cores() || waiting > WAITING_MAX * seen.cores()
+    return running > UTILIZATION_MAX * cores || waiting > WAITING_MAX * cores
         ? Optional.of(new Warning(Mark.CPU_STARVED, detail))
         : Optional.empty();
   }

@@ -62,7 +62,7 @@ public final class Predictions {
         || workload.kind() != Workload.Kind.APPEND
         || !Layouts.isSingle(shape)
         || (isDelayed && !isEven)
-        || cell.topology() != Topology.PROCESSES
+        || cell.topology() == Topology.EMBEDDED
         || (isDelayed && Loads.appendsPerRoundTrip(shape) >= Loads.APART_BELOW)) {
       return List.of();
     }
@@ -87,7 +87,8 @@ public final class Predictions {
             cell.replicas());
     String links =
         isDelayed ? ", links delayed " + shape.linkDelay() + ", one append at a time" : "";
-    String basis = "loopback and fsync as calibrated" + links + ", no time of the implementation";
+    String trips = cell.topology() == Topology.HOSTS ? "round trips between hosts" : "loopback";
+    String basis = trips + " and fsync as calibrated" + links + ", no time of the implementation";
     List<Prediction> predictions = new ArrayList<>();
     if (latency.p50Ms() != null && latency.p99Ms() != null) {
       predictions.add(new Prediction(cell.name(), "p50", digits(latency.p50Ms()), "ms", basis));

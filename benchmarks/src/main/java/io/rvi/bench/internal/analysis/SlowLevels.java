@@ -26,7 +26,7 @@ public final class SlowLevels {
   public static boolean appliesTo(SlowLevel level, Cell cell) {
     return cell.replicas() > level.followers()
         && (level.kind() == Kind.PAUSES || !cell.has(Cell.Trait.NO_LINK_FAULTS))
-        && (level.kind() != Kind.PAUSES || cell.topology() == Topology.PROCESSES)
+        && (level.kind() != Kind.PAUSES || cell.topology() != Topology.EMBEDDED)
         && (level.kind() != Kind.LINK_CUT || cell.replicas() >= CUT_REPLICAS_MIN);
   }
 

@@ -5,6 +5,7 @@ import io.rvi.bench.config.ParitySheet;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.internal.backend.BackendPath;
 import io.rvi.bench.internal.backend.EffectiveSettings;
+import io.rvi.bench.internal.fleet.FleetRecord;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.load.Calibration;
 import io.rvi.bench.report.RunJson;
@@ -41,6 +42,7 @@ public final class RunInputs {
       @Nullable ConfigFile file,
       ParitySheet parity,
       Calibration calibration,
+      @Nullable FleetRecord hosts,
       String version)
       throws IOException, StartException {
     RunConfig config = run.config();
@@ -69,6 +71,9 @@ public final class RunInputs {
     jvm.put("heapMiB", PlannedRun.jvm(config).heapMiB());
     jvm.put("flags", String.join(" ", PlannedRun.jvm(config).flags()));
     environment.set("calibration", Json.parse(RunJson.write(calibration)));
+    if (hosts != null) {
+      environment.set("hosts", Json.parse(RunJson.write(hosts)));
+    }
     writer.add(Section.ENV, "environment.json", Json.text(environment));
   }
 

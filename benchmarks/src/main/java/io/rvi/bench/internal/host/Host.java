@@ -19,6 +19,9 @@ public interface Host extends Remote {
   /** Starts a class of the harness that uses only the JDK. It never outlives the harness. */
   Child startJvm(List<String> flags, String mainClass, List<String> arguments) throws IOException;
 
+  /** The kernel that it runs on. */
+  Kernel kernel();
+
   /** Whether a process exists. */
   boolean exists(long pid);
 
@@ -51,6 +54,14 @@ public interface Host extends Remote {
 
   /** Deletes a directory and its contents, if it exists. */
   void deleteTree(Path directory) throws IOException;
+
+  /**
+   * A running kernel.
+   *
+   * @param id equal for containers of one machine
+   * @param cores the CPUs that the host may use
+   */
+  record Kernel(String id, int cores) {}
 
   /**
    * A file of a listing.

@@ -4,6 +4,7 @@ import io.rvi.bench.lab.ThreadTimes;
 import io.rvi.spi.Endpoint;
 import io.rvi.spi.StartException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
@@ -52,6 +53,18 @@ public final class LocalHost implements Host, AutoCloseable {
   public Child startJvm(List<String> flags, String mainClass, List<String> arguments)
       throws IOException {
     return new LocalChild(flags, mainClass, arguments);
+  }
+
+  @Override
+  public Host.Kernel kernel() {
+    try {
+      Optional<Path> bootId = Linux.file("/proc/sys/kernel/random/boot_id");
+      String id =
+          bootId.isPresent() ? Files.readAllLines(bootId.get()).get(0) : address.getHostAddress();
+      return new Host.Kernel(id, Runtime.getRuntime().availableProcessors());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   @Override

@@ -31,8 +31,6 @@ import java.util.stream.Stream;
 record Appendix(List<ExperimentReport> reports, ReportData data) {
   private static final List<String> LIMITS =
       List.of(
-          "All nodes and the client share one host. Times and ratios change with the"
-              + " machine, the network and the load.",
           "Crashes tolerated (W) counts killed replica processes whose disks stay"
               + " intact. Disk losses tolerated (L) assumes that a record was acknowledged by"
               + " as few replicas as the protocol allows.",
@@ -75,6 +73,13 @@ record Appendix(List<ExperimentReport> reports, ReportData data) {
       row.marks().forEach(mark -> warnings.add(row.cell() + ": " + mark));
     }
     List<String> lines = new ArrayList<>(LIMITS);
+    lines.add(
+        0,
+        data.conditions()
+                .value("placement")
+                .map(text -> "Measured on " + text + ".")
+                .orElse("All nodes and the client share one host.")
+            + " Times and ratios change with the machine, the network and the load.");
     lines.addAll(data.table().notes());
     for (Map.Entry<Mark, String> mark : new TreeMap<>(MARKS).entrySet()) {
       if (warnings.stream().anyMatch(warning -> warning.contains(mark.getKey().label()))) {

@@ -87,6 +87,10 @@ public record Setup(ReportData data) {
   }
 
   private String host() {
+    return data.conditions().value("placement").orElseGet(this::oneHost);
+  }
+
+  private String oneHost() {
     String cpus =
         data.conditions()
             .value("machine")

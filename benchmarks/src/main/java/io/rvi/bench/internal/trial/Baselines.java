@@ -8,6 +8,7 @@ import io.rvi.bench.experiment.Step;
 import io.rvi.bench.internal.analysis.Floors;
 import io.rvi.bench.internal.analysis.Loads;
 import io.rvi.bench.internal.analysis.SlowLevels;
+import io.rvi.bench.internal.fleet.Fleet;
 import io.rvi.bench.internal.host.Child;
 import io.rvi.bench.internal.host.LocalHost;
 import io.rvi.bench.lab.LabException;
@@ -68,7 +69,9 @@ public final class Baselines {
         BaselineFaults faults = new BaselineFaults(seed);
         RunningFloor floor =
             new RunningFloor(
-                spec, List.of(local.place(base)), proxied ? faults::proxy : RunningFloor.DIRECT)) {
+                spec,
+                Fleet.placesOr(local.place(base)),
+                proxied ? faults::proxy : RunningFloor.DIRECT)) {
       Histogram closed = warmUp(floor, faults, delayedLinks);
       faults.delay(delayedLinks, delay);
       LoadResult paced = floor.paced(arrivals, length(shape, arrivals, delay), () -> {});
@@ -89,7 +92,8 @@ public final class Baselines {
     FloorSpec spec = Floors.under(step.cell());
     try (LocalHost local = new LocalHost();
         BaselineFaults faults = new BaselineFaults(seed);
-        RunningFloor floor = new RunningFloor(spec, List.of(local.place(base)), faults::proxy)) {
+        RunningFloor floor =
+            new RunningFloor(spec, Fleet.placesOr(local.place(base)), faults::proxy)) {
       Histogram closed = warmUp(floor, faults, spec.replicas() - 1);
       for (SlowLevel level : levels) {
         LoadResult paced = slowed(floor, faults, level, plan);

@@ -7,11 +7,13 @@ import io.rvi.bench.experiment.JvmPauses;
 import io.rvi.bench.experiment.LoadConditions;
 import io.rvi.bench.experiment.ProcessorUse;
 import io.rvi.bench.internal.host.Host;
+import io.rvi.bench.internal.host.LocalHost;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.LabException;
 import io.rvi.bench.lab.NodeHosts;
 import io.rvi.bench.lab.PauseLog;
 import io.rvi.bench.lab.ThreadTimes;
+import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.SenderCost;
 import java.io.IOException;
 import java.lang.management.GarbageCollectorMXBean;
@@ -44,6 +46,7 @@ final class LoadWatch {
   private final Map<NodeId, Long> logOffsets = new TreeMap<>();
   private final Map<NodeId, String> pauseLogs = new TreeMap<>();
   private final Map<String, Supplier<Optional<ThreadTimes>>> processes = new LinkedHashMap<>();
+  private final Map<String, Host> hosts = new LinkedHashMap<>();
   private final Map<String, ThreadTimes> threads = new LinkedHashMap<>();
   private final Map<String, ProcessorUse> uses = new LinkedHashMap<>();
   private @Nullable Long epochBefore;
@@ -67,12 +70,14 @@ final class LoadWatch {
   void beforeFirstRound() {
     Optional<TopicDescription> description = describe();
     epochBefore = description.map(LoadWatch::epochs).orElse(null);
+    hosts.put(JvmPauses.HARNESS, new LocalHost());
     processes.put(JvmPauses.HARNESS, () -> ThreadTimes.of(ProcessHandle.current().pid()));
     for (NodeId node : description.map(Topics::replicas).orElse(cluster.nodes())) {
       Host host = NodeHosts.of(cluster, node);
       NodeHosts.pid(cluster, node)
           .ifPresent(
               pid -> {
+                hosts.put(node.toString(), host);
                 processes.put(node.toString(), () -> host.threadTimes(pid));
                 // A server that is no JVM has none.
                 if (host.size(PauseLog.of(cluster, node)) >= 0) {
@@ -130,7 +135,19 @@ final class LoadWatch {
         epochBefore == null || epochAfter == null ? null : epochAfter - epochBefore,
         jvms,
         isCpuTimeComplete ? List.copyOf(uses.values()) : null,
-        Runtime.getRuntime().availableProcessors());
+        Runtime.getRuntime().availableProcessors(),
+        cluster.spec().topology() == Topology.HOSTS ? machines() : null);
+  }
+
+  /** Hosts that share a kernel compete for its CPUs. */
+  private List<LoadConditions.Machine> machines() {
+    Map<Host.Kernel, List<String>> byKernel = new LinkedHashMap<>();
+    hosts.forEach(
+        (process, host) ->
+            byKernel.computeIfAbsent(host.kernel(), absent -> new ArrayList<>()).add(process));
+    return byKernel.entrySet().stream()
+        .map(one -> new LoadConditions.Machine(one.getValue(), one.getKey().cores()))
+        .toList();
   }
 
   private void addCpuTime(String process, @Nullable ThreadTimes now, long atLeastNs) {

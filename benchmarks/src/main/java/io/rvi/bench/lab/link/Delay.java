@@ -1,5 +1,7 @@
 package io.rvi.bench.lab.link;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.rvi.spi.SettingType;
 import java.io.FileNotFoundException;
 import java.nio.file.Path;
@@ -107,8 +109,15 @@ public sealed interface Delay {
     /** Fine enough for a p99.9 to show. */
     private static final int QUANTILES = 10_000;
 
-    private final String name;
-    private final long[] quantilesNs;
+    @JsonProperty private final String name;
+    @JsonProperty private final long[] quantilesNs;
+
+    /** For the copy that a remote host's proxies use. */
+    @JsonCreator
+    private Recorded(String name, long[] quantilesNs) {
+      this.name = name;
+      this.quantilesNs = quantilesNs;
+    }
 
     /**
      * A delay drawn from recorded values.

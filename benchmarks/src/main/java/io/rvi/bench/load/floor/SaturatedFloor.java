@@ -1,10 +1,10 @@
 package io.rvi.bench.load.floor;
 
+import io.rvi.bench.internal.fleet.Fleet;
 import io.rvi.bench.internal.host.LocalHost;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 
@@ -31,7 +31,8 @@ public final class SaturatedFloor {
   public static double perSecond(
       FloorSpec spec, int underWay, Path base, Duration warmUp, Duration measured)
       throws IOException {
-    try (FloorChain chain = FloorChain.startPipelined(spec, List.of(new LocalHost().place(base)))) {
+    try (FloorChain chain =
+        FloorChain.startPipelined(spec, Fleet.placesOr(new LocalHost().place(base)))) {
       CompletableFuture<Void> watchdog =
           chain.killAfter(warmUp.plus(measured).plus(Floor.STALL_MAX));
       Semaphore window = new Semaphore(underWay);

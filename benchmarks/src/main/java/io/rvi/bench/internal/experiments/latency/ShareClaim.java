@@ -7,9 +7,11 @@ import io.rvi.bench.experiment.Claims.Status;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.analysis.CellFilter;
 import io.rvi.bench.internal.analysis.Loads;
 import io.rvi.bench.internal.analysis.Verdicts;
 import io.rvi.bench.internal.trial.CellSettings;
+import io.rvi.bench.lab.Topology;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -64,9 +66,11 @@ record ShareClaim(Plan plan, Findings findings) {
         String.join("; ", seen.stream().map(Added::words).toList())
             + String.format(
                 Locale.ROOT,
-                ". That is at %.0f appends a second alone, not also at 70 %% of full speed, and"
-                    + " with the processor time that more nodes take from this host",
-                plan.shape().ratePerSecond())
+                ". That is at %.0f appends a second alone, not also at 70 %% of full speed, and %s",
+                plan.shape().ratePerSecond(),
+                CellFilter.isOnHosts(plan)
+                    ? "with the delay on top of the hosts' own round trips"
+                    : "with the processor time that more nodes take from this host")
             + leftOut,
         repetitions,
         DATA);
@@ -117,9 +121,10 @@ record ShareClaim(Plan plan, Findings findings) {
     String words() {
       return String.format(
           Locale.ROOT,
-          "%s: two more replicas on this host added %.2f ms of a %s of %.2f ms, %.0f %% (%.0f to"
+          "%s: two more replicas%s added %.2f ms of a %s of %.2f ms, %.0f %% (%.0f to"
               + " %.0f %%)",
           three.cell().name(),
+          three.cell().topology() == Topology.HOSTS ? "" : " on this host",
           three.median() - one.median(),
           three.metric(),
           three.median(),

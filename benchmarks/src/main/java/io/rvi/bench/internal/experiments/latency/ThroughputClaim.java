@@ -62,7 +62,9 @@ record ThroughputClaim(Plan plan, Findings findings) {
             Status.INCONCLUSIVE,
             "the same ratio at every count as at two replicas, where both protocols do the same",
             String.join("; ", seen)
-                + ". All nodes share this host's processors, which are what is full",
+                + (CellFilter.isOnHosts(plan)
+                    ? ". One client offers all the load, and may be what is full"
+                    : ". All nodes share this host's processors, which are what is full"),
             trials,
             List.of("derived/figures.csv"));
   }

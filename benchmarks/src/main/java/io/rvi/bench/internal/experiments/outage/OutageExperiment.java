@@ -350,7 +350,7 @@ public final class OutageExperiment implements Experiment {
           cell.replicas() > 1 && !cell.has(Cell.Trait.NO_LINK_FAULTS);
       case CONTROLLER_KILL, ZOOKEEPER_SERVER_LOST, ZOOKEEPER_QUORUM_LOST -> zooKeeper;
       case QUORUM_AND_FOLLOWER_LOST -> zooKeeper && cell.replicas() > 1;
-      case LEADER_PAUSED -> cell.topology() == Topology.PROCESSES;
+      case LEADER_PAUSED -> cell.topology() != Topology.EMBEDDED;
     };
   }
 }

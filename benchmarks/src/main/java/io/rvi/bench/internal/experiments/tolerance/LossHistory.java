@@ -12,6 +12,7 @@ import io.rvi.bench.check.RecordedProducer;
 import io.rvi.bench.check.Verdict;
 import io.rvi.bench.experiment.TrialException;
 import io.rvi.bench.internal.trial.Clusters;
+import io.rvi.bench.internal.trial.OfflineData;
 import io.rvi.bench.internal.trial.Waiting;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.spi.OfflineLog;
@@ -77,7 +78,8 @@ record LossHistory(Cluster cluster, String topic, Path directory) {
       copyAppends(history);
       LogScan scan = new LogScan(history, HistoryClock::nowNs);
       for (NodeId replica : replicas) {
-        try (OfflineLog log = cluster.backend().readOffline(cluster.dataDir(replica), topic, 0)) {
+        try (OfflineData data = new OfflineData(cluster, replica);
+            OfflineLog log = cluster.backend().readOffline(data.directory(), topic, 0)) {
           String complaint = scan.offline(replica.toString(), log);
           if (!complaint.isEmpty()) {
             throw new TrialException(

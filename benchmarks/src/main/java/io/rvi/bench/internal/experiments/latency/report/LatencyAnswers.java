@@ -168,8 +168,10 @@ record LatencyAnswers(ReportData data, Outline outline) {
       String text =
           "Appends are sent on a schedule and timed from when they were due, so stalls"
               + " count in full. Each curve ends at the highest percentile that its sample"
-              + " supports. All nodes share one host, so the tail includes contention for its"
-              + " CPUs and disk.";
+              + " supports."
+              + (data.conditions().value("placement").isPresent()
+                  ? ""
+                  : " All nodes share one host, so the tail includes contention for its CPUs and disk.");
       outline.answer(
           Rank.MINOR,
           "How slow are the slowest appends?",

@@ -121,7 +121,11 @@ public final class LatencyReporter implements ExperimentReport {
                 ? ""
                 : first.recordBytes() + " B records, ")
             + (DecisionView.varies(rows, Row::flush) ? "" : "flush " + first.flush() + ", ")
-            + (first.topology().equals("embedded") ? "one JVM (not citable)" : "one host")
+            + switch (first.topology()) {
+              case "embedded" -> "one JVM (not citable)";
+              case "hosts" -> "one host per node";
+              default -> "one host";
+            }
             + (shape.linkDelay() == null ? "." : ", links delayed by " + shape.linkDelay() + ".");
     return List.of(conditions, LoadNotes.warmUp(run.plan(), run.findings()));
   }

@@ -94,7 +94,7 @@ public final class DetectionExperiment implements Experiment {
   @Override
   public void plan(PlanDraft draft) {
     RunConfig config = draft.config();
-    if (config.topology() != Topology.PROCESSES) {
+    if (config.topology() == Topology.EMBEDDED) {
       throw config.refusal(PAUSE, "only a process can be paused; use topology=processes");
     }
     List<Integer> counts = config.value(OutageExperiment.REPLICAS);

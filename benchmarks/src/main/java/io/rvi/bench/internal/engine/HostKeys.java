@@ -1,0 +1,196 @@
+package io.rvi.bench.internal.engine;
+
+import io.rvi.bench.config.ConfigException;
+import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.analysis.CellFilter;
+import io.rvi.bench.internal.input.Problems;
+import io.rvi.bench.internal.input.UserPaths;
+import io.rvi.bench.internal.ssh.HostSpec;
+import io.rvi.bench.internal.ssh.Inventory;
+import io.rvi.bench.lab.Topology;
+import io.rvi.spi.Setting;
+import io.rvi.spi.SettingType;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The keys of topology {@code hosts}, and what that topology cannot run. */
+public final class HostKeys {
+  private static final String NONE = "none";
+  private static final HostSpec PLAIN =
+      new HostSpec("host", new HostSpec.Login("", "", ""), "", "~", "java", false);
+
+  /** The others need loop devices, or model a network that real hosts already have. */
+  private static final List<String> EXPERIMENTS =
+      List.of("latency", "tolerance", "rate", "outage", "detection", "slow");
+
+  public static final Setting<List<String>> HOSTS =
+      new Setting<>(
+          "hosts",
+          KeyChecks.listOf(SettingType.TEXT),
+          NONE,
+          "SSH destinations for topology hosts, each as host, user@host or host=data-address.",
+          entries -> complaint(() -> entries.forEach(PLAIN::at)));
+
+  public static final Setting<String> INVENTORY =
+      UserPaths.file("inventory", NONE, "Ansible inventory to take the hosts from instead.");
+
+  public static final Setting<String> SSH_CONFIG =
+      UserPaths.file("sshConfig", NONE, "SSH configuration file to use in place of ~/.ssh/config.");
+
+  public static final Setting<String> WORK =
+      remotePath(
+          "hostWork",
+          PLAIN.work(),
+          "Directory on each host, in which rvi uses only rvi-work. Put it on the disk you want to measure.");
+
+  public static final Setting<String> JAVA =
+      remotePath("hostJava", PLAIN.java(), "The java command on each host, 17 or later.");
+
+  public static final Setting<Boolean> SUDO =
+      Setting.of(
+          "hostSudo",
+          SettingType.BOOLEAN,
+          "false",
+          "Whether link cuts may drop packets with nftables, through sudo on each host.");
+
+  /** All of them. They describe the user's machines, so a bundle holds none. */
+  public static final List<Setting<?>> ALL =
+      List.of(HOSTS, INVENTORY, SSH_CONFIG, WORK, JAVA, SUDO);
+
+  private HostKeys() {}
+
+  /** The values of a configuration. */
+  public interface Values {
+    /** The effective value of a key. */
+    <T> T value(Setting<T> key);
+
+    /** How a message names a key and where its value came from. */
+    String at(Setting<?> key);
+
+    /** A local path without its leading {@code ~}. */
+    String expand(String path);
+  }
+
+  private static Setting<String> remotePath(String key, String standard, String meaning) {
+    return new Setting<>(
+        key,
+        SettingType.TEXT,
+        standard,
+        meaning,
+        path ->
+            complaint(
+                () -> {
+                  var unused = new HostSpec("host", PLAIN.login(), "", path, path, false);
+                }));
+  }
+
+  private static String complaint(Runnable check) {
+    try {
+      check.run();
+      return "";
+    } catch (IllegalArgumentException e) {
+      return String.valueOf(e.getMessage());
+    }
+  }
+
+  /** The hosts of a checked configuration; empty in other topologies. */
+  public static List<HostSpec> hosts(RunConfig config, String home) {
+    return config.topology() != Topology.HOSTS
+        ? List.of()
+        : hosts(
+            new Values() {
+              @Override
+              public <T> T value(Setting<T> key) {
+                return config.value(key);
+              }
+
+              @Override
+              public String at(Setting<?> key) {
+                return Problems.at(key.key(), config.origin(key));
+              }
+
+              @Override
+              public String expand(String path) {
+                return UserPaths.expand(path, home);
+              }
+            });
+  }
+
+  /** Reads the list or the inventory, or throws a {@link ConfigException}. */
+  public static List<HostSpec> hosts(Values values) {
+    List<String> listed = values.value(HOSTS);
+    String inventory = values.value(INVENTORY);
+    if (listed.equals(List.of(NONE)) == inventory.equals(NONE)) {
+      throw new ConfigException(
+          values.at(HOSTS) + "topology hosts needs either hosts or inventory, as in hosts=a,b,c");
+    }
+    String config =
+        values.value(SSH_CONFIG).equals(NONE) ? "" : values.expand(values.value(SSH_CONFIG));
+    if (!config.isEmpty() && !Files.isRegularFile(Path.of(config))) {
+      throw new ConfigException(values.at(SSH_CONFIG) + "no file " + config + "; check the path");
+    }
+    HostSpec defaults =
+        new HostSpec(
+            "host",
+            new HostSpec.Login(config, "", ""),
+            "",
+            values.value(WORK),
+            values.value(JAVA),
+            values.value(SUDO));
+    try {
+      List<HostSpec> hosts =
+          inventory.equals(NONE)
+              ? listed.stream().map(defaults::at).toList()
+              : Inventory.read(Path.of(values.expand(inventory)), defaults);
+      Set<List<String>> seen = new HashSet<>();
+      for (HostSpec host : hosts) {
+        if (!seen.add(List.of(host.destination(), host.login().port()))) {
+          throw new IllegalArgumentException(host.destination() + " is listed twice; list it once");
+        }
+      }
+      return hosts;
+    } catch (IllegalArgumentException e) {
+      throw new ConfigException(
+          values.at(inventory.equals(NONE) ? HOSTS : INVENTORY) + e.getMessage());
+    }
+  }
+
+  /** Refuses by name what cannot run on so many hosts. */
+  public static void check(RunConfig config, int hosts) {
+    Plan plan = PlanDraft.plan(config).plan();
+    List<String> refused =
+        Stream.concat(
+                config.value(Experiments.KEY).stream(),
+                plan.extras().stream().map(Plan.Extra::experiment))
+            .filter(name -> !EXPERIMENTS.contains(name))
+            .distinct()
+            .toList();
+    if (!refused.isEmpty()) {
+      throw config.refusal(
+          Experiments.KEY,
+          String.join(", ", refused)
+              + " cannot run with topology hosts; use topology processes, or choose among "
+              + String.join(", ", EXPERIMENTS));
+    }
+    for (Cell cell :
+        Stream.concat(CellFilter.cells(plan), plan.extras().stream().map(Plan.Extra::cell))
+            .toList()) {
+      if (cell.replicas() > hosts) {
+        throw new ConfigException(
+            "hosts: "
+                + cell.name()
+                + " needs "
+                + cell.replicas()
+                + " hosts, one per replica, but there are "
+                + hosts
+                + "; add hosts, or lower replicas and the experiments' own counts, such as outageReplicas");
+      }
+    }
+  }
+}

@@ -1,0 +1,181 @@
+package io.rvi.bench.internal.ssh;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** One ssh process, which runs {@link SshCommand#SCRIPT} on a host. */
+public final class SshSession implements AutoCloseable {
+  private static final long SETUP_MAX_S = 90;
+
+  /** A copy that is slower than this counts as stalled. */
+  private static final long BYTES_PER_SECOND_MIN = 50_000;
+
+  /** For the remote command to clean up after its input has ended. */
+  private static final long END_MAX_S = 30;
+
+  private static final long LAST_WORDS_MAX_S = 2;
+
+  private final HostSpec host;
+  private final Process process;
+  private final BufferedReader output;
+  private final CompletableFuture<String> errors;
+  private String word = "";
+
+  /** Starts ssh. */
+  public SshSession(HostSpec host) throws IOException {
+    this(host, new ProcessBuilder(SshCommand.of(host)).start());
+  }
+
+  SshSession(HostSpec host, Process process) {
+    this.host = host;
+    this.process = process;
+    this.output = process.inputReader(StandardCharsets.UTF_8);
+    this.errors = ProcessOutput.all(process.getErrorStream());
+  }
+
+  /**
+   * Copies the files that the host's cache lacks, and returns the paths of all of them there.
+   *
+   * @throws IOException with the cause and the remedy
+   */
+  public List<Path> cache(List<Upload> uploads) throws IOException {
+    long bytes = uploads.stream().mapToLong(upload -> upload.file().toFile().length()).sum();
+    return within(
+        SETUP_MAX_S + bytes / BYTES_PER_SECOND_MIN,
+        () -> {
+          say(SshCommand.settings(host));
+          Path cache = Path.of(expect("cache "));
+          for (Upload upload : uploads) {
+            say(upload.name() + " " + Files.size(upload.file()));
+            expect("send", "have");
+            if (word.equals("send")) {
+              Files.copy(upload.file(), input());
+              input().flush();
+              expect("have");
+            }
+          }
+          say("");
+          return uploads.stream().map(upload -> cache.resolve(upload.name())).toList();
+        });
+  }
+
+  /**
+   * Runs a class on the files of {@link #cache}. Its arguments are rvi's directory, the data
+   * address and whether sudo is allowed. It prints {@link #ready} or {@link #failed}.
+   *
+   * @return the text that it gave to {@link #ready}
+   */
+  public String start(String mainClass) throws IOException {
+    return within(
+        SETUP_MAX_S,
+        () -> {
+          say(mainClass);
+          return expect("ready ");
+        });
+  }
+
+  /** The line by which a started class reports success. */
+  public static String ready(String text) {
+    return SshCommand.MARK + "ready " + text;
+  }
+
+  /** The line by which it reports a cause and a remedy instead. */
+  public static String failed(String text) {
+    return SshCommand.MARK + "error " + text.replaceAll("\\s+", " ");
+  }
+
+  /** The remote command's standard input. */
+  public OutputStream input() {
+    return process.getOutputStream();
+  }
+
+  /** Its standard output. */
+  public BufferedReader output() {
+    return output;
+  }
+
+  private <T> T within(long seconds, Exchange<T> exchange) throws IOException {
+    CompletableFuture<Boolean> stalled = new CompletableFuture<>();
+    var unused =
+        stalled
+            .completeOnTimeout(true, seconds, TimeUnit.SECONDS)
+            .thenAccept(
+                late -> {
+                  if (late) {
+                    abort();
+                  }
+                });
+    try {
+      return exchange.run();
+    } catch (IOException e) {
+      // A failed write leaves the script's last word unread.
+      if (output.ready()) {
+        next();
+      }
+      String text = errors.copy().completeOnTimeout("", LAST_WORDS_MAX_S, TimeUnit.SECONDS).join();
+      abort();
+      throw new IOException(Diagnosis.of(host, word, text), e);
+    } finally {
+      stalled.complete(false);
+    }
+  }
+
+  private void say(String line) throws IOException {
+    input().write((line + "\n").getBytes(StandardCharsets.UTF_8));
+    input().flush();
+  }
+
+  /** Returns what follows one of the prefixes in the script's next line. */
+  private String expect(String... prefixes) throws IOException {
+    next();
+    for (String prefix : prefixes) {
+      if (word.startsWith(prefix)) {
+        return word.substring(prefix.length());
+      }
+    }
+    throw new IOException("expected " + prefixes[0] + ", not \"" + word + "\"");
+  }
+
+  private void next() throws IOException {
+    word = "";
+    for (String line = output.readLine(); line != null; line = output.readLine()) {
+      int mark = line.indexOf(SshCommand.MARK);
+      if (mark >= 0) {
+        word = line.substring(mark + SshCommand.MARK.length());
+        return;
+      }
+    }
+  }
+
+  /** Kills ssh, which also frees threads that are blocked on it. */
+  public void abort() {
+    process.toHandle().destroyForcibly();
+  }
+
+  /** Ends the input, and waits for the remote command to finish. */
+  @Override
+  public void close() {
+    try {
+      input().close();
+      process.waitFor(END_MAX_S, TimeUnit.SECONDS);
+    } catch (IOException alreadyGone) {
+      // Nothing is left to wait for.
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } finally {
+      abort();
+    }
+  }
+
+  /** Part of the dialogue with the script. */
+  private interface Exchange<T> {
+    T run() throws IOException;
+  }
+}

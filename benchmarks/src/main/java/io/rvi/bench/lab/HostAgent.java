@@ -1,0 +1,103 @@
+package io.rvi.bench.lab;
+
+import io.rvi.bench.internal.fleet.LocalSurvey;
+import io.rvi.bench.internal.fleet.Survey;
+import io.rvi.bench.internal.host.Firewall;
+import io.rvi.bench.internal.host.Host;
+import io.rvi.bench.internal.host.LocalHost;
+import io.rvi.bench.internal.rpc.Callee;
+import io.rvi.bench.internal.rpc.Wire;
+import io.rvi.bench.internal.ssh.SshSession;
+import io.rvi.spi.StartException;
+import java.io.BufferedOutputStream;
+import java.io.BufferedReader;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.PrintStream;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Objects;
+
+/**
+ * The process that ssh starts on a host. It serves the harness on its standard streams, and removes
+ * its processes, firewall table and files when its lease ends.
+ */
+final class HostAgent {
+  private HostAgent() {}
+
+  /** Takes rvi's directory, the data address and whether sudo is allowed. */
+  public static void main(String[] arguments) {
+    PrintStream out =
+        new PrintStream(
+            new BufferedOutputStream(new FileOutputStream(FileDescriptor.out)),
+            false,
+            StandardCharsets.UTF_8);
+    // Whatever a library prints must not get between the replies.
+    System.setOut(System.err);
+    int exit = ServerProcess.EXIT_MACHINE;
+    try {
+      serve(Path.of(arguments[0]), address(arguments[1]), Boolean.parseBoolean(arguments[2]), out);
+      exit = ServerProcess.EXIT_FINE;
+    } catch (IOException | StartException | InterruptedException | RuntimeException e) {
+      out.println(SshSession.failed(Objects.requireNonNullElse(e.getMessage(), e.toString())));
+      out.flush();
+    } finally {
+      // Watchdogs take care of whatever is left.
+      Runtime.getRuntime().halt(exit);
+    }
+  }
+
+  private static void serve(Path work, InetAddress address, boolean sudo, PrintStream out)
+      throws IOException, StartException, InterruptedException {
+    // Hosts may share a home directory, and must not take each other's runs for dead ones.
+    Path base = work.resolve(address.getHostAddress());
+    Leftovers.clear(base);
+    try (RunDirectory run = RunDirectory.create(base);
+        Firewall firewall = sudo ? firewall(address) : null;
+        LocalHost host = new LocalHost(address, firewall)) {
+      Callee callee =
+          new Callee(out)
+              .offer(Host.class, host)
+              .offer(Survey.class, new LocalSurvey(host.place(run.path())))
+              .offer(HostLaunchers.class, ProcessLauncher::guarded);
+      out.println(
+          SshSession.ready(Wire.VERSION + " " + address.getHostAddress() + " " + run.path()));
+      out.flush();
+      callee.serve(
+          new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)), Wire.LEASE);
+    }
+  }
+
+  private static InetAddress address(String text) throws IOException {
+    String remedy = "; give its data address as in hosts=name=10.0.0.5, or as rvi_address";
+    try {
+      for (InetAddress address : InetAddress.getAllByName(text)) {
+        if (address instanceof Inet4Address && !address.isAnyLocalAddress()) {
+          new ServerSocket(0, 1, address).close();
+          return address;
+        }
+      }
+    } catch (IOException e) {
+      throw new IOException("cannot bind " + text + " (" + e.getMessage() + ")" + remedy, e);
+    }
+    throw new IOException(text + " is not one IPv4 address" + remedy);
+  }
+
+  private static Firewall firewall(InetAddress address) throws IOException {
+    try {
+      return new Firewall(address);
+    } catch (LabException e) {
+      String why = String.valueOf(e.getMessage()).lines().reduce((first, last) -> last).orElse("");
+      throw new IOException(
+          "cannot use nftables ("
+              + why
+              + "); install nftables and allow \"sudo -n nft\", or set hostSudo=false",
+          e);
+    }
+  }
+}

@@ -1,0 +1,75 @@
+package io.rvi.bench.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.engine.HostKeys;
+import io.rvi.bench.internal.engine.PlanDraft;
+import io.rvi.bench.lab.Lab;
+import io.rvi.bench.report.RunJson;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What a configuration with hosts plans and refuses. Nothing here connects to one. */
+final class HostKeysTest {
+  private final List<String> notes = new ArrayList<>();
+
+  @Test
+  void shouldFitThePresetToTheHostsAndSaySo() {
+    RunConfig config = read("topology=hosts hosts=a,me@b,c=10.0.0.3");
+
+    assertThat(config.grid().replicas()).containsExactly(1, 2, 3);
+    assertThat(notes).anyMatch(note -> note.contains("above 3 are left out"));
+    assertThat(HostKeys.hosts(config, ""))
+        .extracting(host -> host.destination() + " " + host.address())
+        .containsExactly("a ", "me@b ", "c 10.0.0.3");
+    assertThat(PlanDraft.plan(config).plan().circumstances())
+        .contains("one host per node")
+        .noneMatch(text -> text.contains("loopback"));
+  }
+
+  @Test
+  void shouldPlanTheSameTrialsAsWithLocalProcesses() {
+    String run = "replicas=3 experiment=latency,tolerance,rate,outage,detection,slow";
+    Plan local = PlanDraft.plan(read(run)).plan();
+    Plan remote = PlanDraft.plan(read(run + " topology=hosts hosts=a,b,c,d,e")).plan();
+
+    assertThat(RunJson.write(remote).replace("\"HOSTS\"", "\"PROCESSES\""))
+        .isEqualTo(RunJson.write(local));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "topology=hosts | needs either hosts or inventory",
+        "topology=hosts hosts=a inventory=i | needs either hosts or inventory",
+        "hosts=a,b,c | set topology=hosts",
+        "topology=hosts hosts=a,-v | not an SSH destination",
+        "topology=hosts hosts=a,b,a=10.0.0.1 | a is listed twice",
+        "topology=hosts inventory=absent.ini | cannot read absent.ini",
+        "topology=hosts hosts=a sshConfig=absent | no file absent",
+        "topology=hosts hosts=a,b,c replicas=5 | needs 5 hosts",
+        "topology=hosts hosts=a,b experiment=slow | needs 3 hosts",
+        "topology=hosts hosts=a,b,c experiment=durability,deployment | durability, deployment cannot run",
+        "topology=hosts hosts=a,b,c -c faults.yaml | faults cannot run"
+      })
+  void shouldRefuse(String keys, String message) {
+    assertThatThrownBy(() -> read(keys))
+        .isInstanceOf(ConfigException.class)
+        .hasMessageContaining(message);
+  }
+
+  private RunConfig read(String words) {
+    String[] parts = words.split(" -c ", 2);
+    Path file = parts.length == 1 ? null : Path.of("src/main/resources/examples", parts[1]);
+    ConfigSources sources = new ConfigSources(file, Map.of(), List.of(parts[0].split(" ")));
+    return new RunConfigReader(Lab.backends()).read(sources, sources.readFile(), notes::add);
+  }
+}
