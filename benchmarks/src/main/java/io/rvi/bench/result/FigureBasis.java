@@ -194,6 +194,14 @@ public final class FigureBasis {
         && cell.at("/declaration/zooKeeper").asBoolean(isIsr)) {
       conditions.add("separate ZooKeeper kept running");
     }
+    List<String> traits =
+        cell.at("/declaration/traits").valueStream().map(JsonNode::asString).toList();
+    if (id.metric().startsWith("writes-resume.") && traits.contains("CONTROLLERS")) {
+      conditions.add("separate controllers kept running");
+    }
+    if (traits.contains("KEY_VALUE_STORE")) {
+      conditions.add("a key-value store used as a log");
+    }
     return conditions;
   }
 

@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.analysis;
 
+import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellFinding;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.LoadFinding;
@@ -70,6 +71,10 @@ public final class LoadNotes {
             ? "Each replica count, repetition and crash trial has its own cluster."
             : "Each repetition measures all replica counts of a backend on one cluster, in interleaved"
                 + " rounds. Crash trials use separate clusters.");
+    if (plan.cells().stream().anyMatch(cell -> cell.has(Cell.Trait.NO_PLACEMENT))) {
+      notes.add(
+          "A backend that keeps every topic on every node gets a cluster for each replica count instead.");
+    }
     return notes;
   }
 

@@ -54,7 +54,7 @@ final class MatchedWindows {
         .reduce((int) Math.min(IN_FLIGHT_MAX, needed), Math::max);
   }
 
-  private static boolean statesWindow(Cell cell) {
+  static boolean statesWindow(Cell cell) {
     return Lab.backend(cell.backend())
         .effective(settings(cell), cell.replicas())
         .containsKey(ParityItem.REPLICATION_WINDOW);

@@ -156,6 +156,15 @@ public final class SlowExperiment implements Experiment {
     if (config.value(MATCHED)) {
       Shape shape = draft.shape();
       List<Cell> cells = MatchedWindows.cells(own);
+      planned.stream()
+          .filter(
+              cell ->
+                  !MatchedWindows.levels(own, cell).isEmpty() && !MatchedWindows.statesWindow(cell))
+          .forEach(
+              cell ->
+                  draft.note(
+                      cell.backend()
+                          + " skips matched windows: it has no replication window to set"));
       for (int fork = 0; fork < own.clusters(); fork++) {
         for (Cell cell : cells) {
           draft.trial(cell, fork, extra -> matchedTask(shape, own, extra));
