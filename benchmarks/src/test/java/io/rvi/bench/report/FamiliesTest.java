@@ -84,7 +84,10 @@ final class FamiliesTest {
     add("latency", "append.response.p50", 0.3, 1.2, 1.0, 1.1, 1.25);
 
     assertThat(items("Holds across"))
-        .anyMatch(item -> item.contains("Crashes tolerated: higher for every in-sync set backend"))
+        .anyMatch(
+            item ->
+                item.contains(
+                    "Crashes tolerated: higher for the in-sync set family (isr and kafka)"))
         .anyMatch(item -> item.contains("Median latency: the majority backends agree"))
         .noneMatch(
             item ->
@@ -109,7 +112,7 @@ final class FamiliesTest {
         .contains("leader-kill", "for etcd", "for raft", "a ratio of 1.32");
     assertThat(items("Holds across"))
         .anyMatch(item -> item.contains("follower-kill: no majority backend stalled"))
-        .anyMatch(item -> item.contains("follower-kill: higher for every in-sync set backend"));
+        .anyMatch(item -> item.contains("follower-kill: higher for the in-sync set family"));
   }
 
   @Test

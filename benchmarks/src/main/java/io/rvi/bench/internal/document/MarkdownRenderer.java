@@ -98,12 +98,13 @@ public final class MarkdownRenderer extends Renderer {
     return escape(cell.text() + (cell.detail().isEmpty() ? "" : " (" + cell.detail() + ")"));
   }
 
+  /** Empty for a row that compares backends, which has no cell of its own. */
   private static String cellName(Table.Row row) {
-    return row.cells().stream()
-        .flatMap(cell -> cell.ids().stream())
-        .map(FigureId::cell)
-        .findFirst()
-        .orElse("");
+    List<String> names =
+        row.cells().stream().flatMap(cell -> cell.ids().stream()).map(FigureId::cell).toList();
+    long backends =
+        names.stream().map(name -> name.replaceFirst("-n\\d+-.*", "")).distinct().count();
+    return backends == 1 ? names.get(0) : "";
   }
 
   private Optional<String> ids(Table table, int column) {

@@ -117,7 +117,9 @@ record Appendix(List<ExperimentReport> reports, ReportData data) {
     Columns<ParityRow> columns = new Columns<>();
     columns.show("setting", ParityRow::key);
     columns.show("values", ParityRow::text);
-    columns.show("equal", ParityRow::verdict);
+    boolean hasProducts =
+        data.backends().stream().anyMatch(name -> data.has(name, Cell.Trait.EXTERNAL));
+    columns.show("equal", row -> row.verdict(hasProducts));
     return columns.table("Settings compared across backends", data.parity());
   }
 

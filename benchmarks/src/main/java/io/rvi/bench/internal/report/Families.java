@@ -11,6 +11,7 @@ import io.rvi.bench.internal.document.Sentence;
 import io.rvi.bench.internal.document.Table;
 import io.rvi.bench.internal.report.Readings.Reading;
 import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.stats.Mark;
 import io.rvi.spi.ReplicationProtocol;
 import java.util.ArrayList;
 import java.util.List;
@@ -122,6 +123,11 @@ record Families(ReportData data) {
     return family == ReplicationProtocol.IN_SYNC_SET ? "in-sync set" : "majority";
   }
 
+  /** Such as {@code majority (etcd and raft)}: only the members that have the figure. */
+  private String label(Metric metric, ReplicationProtocol family) {
+    return "the " + name(family) + " family (" + members(metric, family).backends() + ")";
+  }
+
   private String introduction() {
     StringJoiner text = new StringJoiner(" ");
     FAMILIES.stream()
@@ -176,7 +182,7 @@ record Families(ReportData data) {
                 .filter(one -> one.row().backend().equals(name))
                 .findAny()
                 .map(one -> cell(metric, one.figure()))
-                .orElse(Table.Cell.of("not measured")));
+                .orElse(Table.Cell.of("-")));
       }
       rows.add(new Table.Row("", "", cells));
     }
@@ -184,12 +190,16 @@ record Families(ReportData data) {
   }
 
   private static Table.Cell cell(Metric metric, CitedFigure figure) {
+    String marks = Mark.suffix(figure.marks());
     return new Table.Cell(
-        metric.experiment().equals(TOLERANCE) ? figure.bareText() : figure.shortText(),
+        metric.experiment().equals(TOLERANCE)
+            ? figure.bareText()
+            : figure.shortText().replace(marks, ""),
         List.of(figure.id()),
-        Figures.hasInterval(figure)
-            ? figure.shortInterval()
-            : Figures.sample(List.of(figure), metric.sample()));
+        (Figures.hasInterval(figure)
+                ? figure.shortInterval()
+                : Figures.sample(List.of(figure), metric.sample()))
+            + marks);
   }
 
   /** The finding that every member of one family lies above every member of the other. */
@@ -203,14 +213,21 @@ record Families(ReportData data) {
           && high.stream()
               .allMatch(one -> low.stream().allMatch(below -> exceeds(metric, one, below)))) {
         Readings both = new Readings(data, Stream.concat(high.stream(), low.stream()).toList());
+        String marks =
+            Mark.suffix(
+                both.all().stream()
+                    .flatMap(one -> one.figure().marks().stream())
+                    .distinct()
+                    .sorted()
+                    .toList());
         return Optional.of(
             Sentence.of(
                 metric.title()
-                    + ": higher for every "
-                    + name(family)
-                    + " backend than for any "
-                    + name(other)
-                    + " backend"
+                    + ": higher for "
+                    + label(metric, family)
+                    + " than for "
+                    + label(metric, other)
+                    + marks
                     + both.reservations(metric.sample())));
       }
     }
@@ -226,6 +243,13 @@ record Families(ReportData data) {
                 one.figure().atLeast()
                     || all.stream().anyMatch(other -> exceeds(metric, one, other)))) {
       return Optional.empty();
+    }
+    if (metric.experiment().equals(TOLERANCE)) {
+      CitedFigure count = all.get(0).figure();
+      return Optional.of(
+          Sentence.of(metric.title() + ": ")
+              .show(count, count.bareText())
+              .say(" throughout " + label(metric, family) + members.reservations(metric.sample())));
     }
     String words =
         all.stream().allMatch(one -> isUsualGap(metric, one))

@@ -1,9 +1,12 @@
 package io.rvi.bench.internal.report;
 
 import io.rvi.spi.ParityItem;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -36,12 +39,26 @@ public record ParityRow(
         .collect(Collectors.joining(", "));
   }
 
+  /** The most common value, then the others, such as {@code 5 (etcd: 1)}. */
+  String withExceptions() {
+    String usual =
+        Collections.max(
+            byBackend.values(),
+            Comparator.comparingInt(value -> Collections.frequency(byBackend.values(), value)));
+    return byBackend.entrySet().stream()
+        .filter(one -> !one.getValue().equals(usual))
+        .map(one -> one.getKey() + ": " + one.getValue())
+        .collect(Collectors.joining("; ", usual + " (", ")"));
+  }
+
   /** What each backend that states it says that it is; empty for any other row. */
   SortedMap<String, String> implementations() {
     SortedMap<String, String> stated = new TreeMap<>();
     if (key.equals(ParityItem.IMPLEMENTATION.key())) {
       stated.putAll(byBackend);
       stated.values().removeIf("not stated"::equals);
+      // Avoids "etcd is etcd, ...".
+      stated.replaceAll((name, text) -> text.replaceFirst("^" + Pattern.quote(name + ", "), ""));
     }
     return stated;
   }
@@ -64,12 +81,12 @@ public record ParityRow(
   }
 
   /** Whether the values are equal, in words. */
-  String verdict() {
+  String verdict(boolean hasProducts) {
     if (isEqual) {
       return "yes";
     }
     if (key.equals(ParityItem.REPLICATION_WINDOW.key())) {
-      return "no; set " + key + " to match them";
+      return "no; set " + key + " to match " + (hasProducts ? "rvi's own backends" : "them");
     }
     if (isProductsLimit()) {
       return "no; a product cannot match it";

@@ -166,13 +166,24 @@ public final class ReportDocument {
             new Paragraph(Style.SOFT, note)));
   }
 
+  /** The stored command leaves out the backends that a preset selects. */
+  private String presetsBackends() {
+    return data.conditions().facts().stream()
+        .filter(fact -> fact.name().equals("backend") && fact.text().contains("(preset"))
+        .findAny()
+        .flatMap(fact -> data.conditions().value("backend"))
+        .filter(names -> names.matches("[a-z0-9, ]+") && !names.equals("isr, raft"))
+        .map(names -> " -P backend=" + names.replace(" ", ""))
+        .orElse("");
+  }
+
   private Items unmeasured() {
     String run =
         BACKENDS
             .matcher(data.conditions().command())
             .results()
             .map(MatchResult::group)
-            .collect(Collectors.joining("", "./rvi run", " "));
+            .collect(Collectors.joining("", "./rvi run" + presetsBackends(), " "));
     return new Items(
         outline.unmeasured.entrySet().stream()
             .map(one -> Sentence.of(one.getKey() + ": ").code(run + one.getValue()))

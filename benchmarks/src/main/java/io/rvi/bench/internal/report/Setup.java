@@ -44,7 +44,13 @@ public record Setup(ReportData data) {
   public String detection() {
     return data.parity().stream()
         .filter(row -> row.key().equals("failureDetection"))
-        .map(row -> row.isEqual() ? row.values().replaceFirst(".* ", "") : row.values())
+        .map(
+            row ->
+                row.isProductsLimit()
+                    ? row.withExceptions()
+                    : row.isEqual()
+                        ? row.byBackend().get(row.byBackend().firstKey())
+                        : row.values())
         .findFirst()
         .or(() -> data.conditions().value("failureDetection"))
         .map(time -> "failure detection " + time)
