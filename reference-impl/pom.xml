@@ -12,11 +12,6 @@
     <module>etcd</module>
   </modules>
 
-  <properties>
-    <!-- Each product's own dependency tree has version conflicts, which Maven resolves as for any of its users. -->
-    <enforcer.skipRules>dependencyConvergence</enforcer.skipRules>
-  </properties>
-
   <!-- For the modules that inherit from this one: target/backend is the backend's own class path. -->
   <dependencies>
     <dependency><groupId>io.rvi</groupId><artifactId>common-api</artifactId><scope>provided</scope></dependency>
