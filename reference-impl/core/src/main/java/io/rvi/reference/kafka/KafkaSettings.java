@@ -217,10 +217,12 @@ public final class KafkaSettings {
     // then.
     long attempt = Math.max(1_000, detectionMs(settings) * 5 / 3);
     config.put("request.timeout.ms", Math.min(attempt, deadline - linger));
-    for (String backoff : List.of("retry.backoff", "reconnect.backoff")) {
-      config.put(backoff + ".ms", 2);
-      config.put(backoff + ".max.ms", 100);
-    }
+    config.put("retry.backoff.ms", 2);
+    config.put("retry.backoff.max.ms", 100);
+    // Kafka's default. The producer waits for a pending connection before it asks another broker
+    // for metadata, so redialing a silent leader at once can cost a second request timeout.
+    config.put("reconnect.backoff.ms", 50);
+    config.put("reconnect.backoff.max.ms", 100);
     // With these, send never waits and never forgets a topic's partitions.
     config.put("max.block.ms", 0);
     config.put("metadata.max.idle.ms", Duration.ofDays(365).toMillis());
