@@ -40,7 +40,8 @@ record HostChecks(RunConfig config, Fleet fleet) {
           new Result(
               "placement",
               Grade.POOR,
-              FleetRecord.sharing(group) + "; use separate machines for figures to cite"));
+              String.join(", ", group)
+                  + " share a kernel; use separate machines for figures to cite"));
     }
     return results;
   }

@@ -241,9 +241,8 @@ final class RunSession {
       return Verdict.of(run, config, Environment.isInMemory(config.work()));
     }
     Verdict verdict = Verdict.of(run, config, hosts.hasDiskInMemory());
-    hosts
-        .sharedKernels()
-        .forEach(group -> verdict.add(Verdict.Severity.DEGRADED, FleetRecord.sharing(group)));
+    verdict.addIf(
+        !hosts.sharedKernels().isEmpty(), Verdict.Severity.DEGRADED, "hosts share a kernel");
     watch
         .lost()
         .flatMap(RemoteHost::loss)

@@ -68,9 +68,14 @@ final class RemoteLauncher implements Launcher {
       return new Program.Jvm(
           host.copy(jvm.classPath()), jvm.properties(), jvm.mainClass(), jvm.arguments());
     } catch (IOException e) {
+      // The cause names the host and its paths, and the exception's message goes into the bundle.
+      System.getLogger(RemoteLauncher.class.getName())
+          .log(
+              System.Logger.Level.WARNING,
+              "host " + host.spec().destination() + ": " + e.getMessage());
       throw new StartException(
           StartException.Kind.MACHINE,
-          "cannot copy the server's files to " + host.name() + ": " + e.getMessage(),
+          "cannot copy the server's files to " + host.name() + "; check its space and its login",
           e);
     }
   }

@@ -27,7 +27,7 @@ public final class ClaimJudge {
 
   /** All claims, sorted by id. */
   public static Claims of(RunData run) {
-    List<Claim> claims = new ArrayList<>(UnjudgedClaims.ALL);
+    List<Claim> claims = new ArrayList<>(UnjudgedClaims.of(run.plan()));
     claims.addAll(run.plan().rules() < 3 ? pooled(run) : perBackend(run));
     claims.sort(Comparator.comparing(Claim::id));
     return new Claims(claims);

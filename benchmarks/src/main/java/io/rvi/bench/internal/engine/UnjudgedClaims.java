@@ -1,12 +1,18 @@
 package io.rvi.bench.internal.engine;
 
 import io.rvi.bench.experiment.Claims.Claim;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.analysis.CellFilter;
 import io.rvi.bench.internal.analysis.Verdicts;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Claims that no run is judged for, each with what would show it. */
 final class UnjudgedClaims {
-  static final List<Claim> ALL =
+  private static final String SCALING =
+      "going from three replicas to five costs 30 to 35 % of throughput, mostly in CPU time";
+
+  private static final List<Claim> ALL =
       List.of(
           Verdicts.notRun(
               "C17",
@@ -41,10 +47,6 @@ final class UnjudgedClaims {
               "batching and pipelining matter more than the choice of protocol",
               "no experiment varies the number of appends in flight"),
           Verdicts.notRun(
-              "C29",
-              "going from three replicas to five costs 30 to 35 % of throughput, mostly in CPU time",
-              "needs a host per replica; on one host, followers take CPU time from the leader"),
-          Verdicts.notRun(
               "C30",
               "at equal crash tolerance, ISR with f + 1 replicas has up to twice the network"
                   + " headroom of a majority with 2f + 1",
@@ -61,4 +63,12 @@ final class UnjudgedClaims {
               "no run applies both loops to one stall; docs/methodology.md has a simulated example"));
 
   private UnjudgedClaims() {}
+
+  static List<Claim> of(Plan plan) {
+    String why =
+        CellFilter.isOnHosts(plan)
+            ? "not judged; experiment=latency with replicas=3,5 measures both throughputs"
+            : "needs a host per replica; on one host, followers take CPU time from the leader";
+    return Stream.concat(ALL.stream(), Stream.of(Verdicts.notRun("C29", SCALING, why))).toList();
+  }
 }

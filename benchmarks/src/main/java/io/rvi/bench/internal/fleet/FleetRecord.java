@@ -116,11 +116,6 @@ public record FleetRecord(
     return byKernel.values().stream().filter(group -> group.size() > 1).toList();
   }
 
-  /** One of {@link #sharedKernels} in words. */
-  public static String sharing(List<String> group) {
-    return String.join(", ", group) + " share a kernel, so they are one machine";
-  }
-
   /**
    * The client's calibration, with the fsync of the median host and the median pair's round trip.
    */

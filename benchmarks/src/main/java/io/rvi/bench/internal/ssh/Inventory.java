@@ -8,10 +8,12 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -101,16 +103,19 @@ public final class Inventory {
           "ansible-inventory did not print JSON; run it with --list to see why", e);
     }
     // A group without hosts appears only as a child of another.
-    boolean hasGroup =
-        root.has(GROUP)
-            || root.valueStream()
-                .flatMap(group -> group.path("children").valueStream())
-                .anyMatch(child -> text(child).equals(GROUP));
+    Optional<String> own =
+        Stream.concat(
+                root.propertyNames().stream(),
+                root.valueStream()
+                    .flatMap(group -> group.path("children").valueStream())
+                    .map(Inventory::text))
+            .filter(GROUP::equalsIgnoreCase)
+            .findFirst();
     Set<String> names = new LinkedHashSet<>();
-    collect(root, hasGroup ? GROUP : "all", names);
+    collect(root, own.orElse("all"), names);
     if (names.isEmpty()) {
       throw new IllegalArgumentException(
-          "lists no hosts" + (hasGroup ? " in group " + GROUP : "") + "; add some");
+          "lists no hosts" + (own.isPresent() ? " in group " + GROUP : "") + "; add some");
     }
     List<HostSpec> hosts = new ArrayList<>();
     for (String name : names) {

@@ -47,7 +47,7 @@ final class InventoryTest {
     assertThat(Inventory.parse(groups, DEFAULTS))
         .extracting(HostSpec::destination)
         .containsExactly("w", "c", "a");
-    assertThat(Inventory.parse(groups.replace("NAME", "rvi"), DEFAULTS))
+    assertThat(Inventory.parse(groups.replace("NAME", "RVI"), DEFAULTS))
         .extracting(HostSpec::destination)
         .containsExactly("c", "a");
   }
