@@ -84,6 +84,12 @@ public record Readings(ReportData data, List<Reading> all) {
       return Sentence.list(all.stream().map(this::value).toList());
     }
     List<Reading> sorted = sorted();
+    CitedFigure first = sorted.get(0).figure();
+    if (all.stream().allMatch(one -> one.figure().shortText().equals(first.shortText()))) {
+      return new Sentence()
+          .show(first, first.shortText().replace(">=", "at least"))
+          .say(" for " + backends());
+    }
     return value(sorted.get(0))
         .between("between ", " and ")
         .append(value(sorted.get(all.size() - 1)));
