@@ -2,9 +2,11 @@ package io.rvi.bench.cli;
 
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Workload.Layout;
+import io.rvi.bench.internal.fleet.Fleet;
 import io.rvi.bench.jmh.JmhCell;
 import io.rvi.bench.result.BundleWriter;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -34,19 +36,32 @@ final class JmhSession {
    * Runs JMH on some cells.
    *
    * @throws CliException when a benchmark failed: the figures are not all there
+   * @throws HostWatch.Lost instead, if a host was lost
    */
-  void run(List<Cell> cells, Layout layout, RunProgress progress) throws IOException {
+  void run(List<Cell> cells, Layout layout, RunProgress progress, HostWatch watch)
+      throws IOException {
     for (Cell cell : cells) {
       String place = String.format(Locale.ROOT, "%s/f%02d/", cell.name(), 0);
       Path log = writer.raw(place + "jmh.log");
+      Path json = writer.raw(place + "jmh.json");
       try {
-        String score = jmh.run(cell, layout, writer.raw(place + "jmh.json"), log);
+        String score = jmh.run(cell, layout, json, log);
+        requireHosts(watch, json);
         progress.say("[jmh] " + cell.name() + ": append, closed loop, " + score);
       } catch (RunnerException e) {
+        requireHosts(watch, json);
         throw new CliException(
             ExitCode.RUN_INVALID,
             "jmh: " + cell.name() + " failed (" + e.getMessage() + "); see " + log);
       }
+    }
+  }
+
+  /** A fork has its own leases, and may have noticed a silent host before this process did. */
+  private static void requireHosts(HostWatch watch, Path json) throws IOException {
+    if (Fleet.current().probeLost().isPresent()) {
+      Files.deleteIfExists(json);
+      watch.requireConnected();
     }
   }
 }

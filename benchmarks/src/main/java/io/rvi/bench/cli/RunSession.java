@@ -157,10 +157,10 @@ final class RunSession {
         var unused = runner.run(plan, watch);
         watch.check();
         new JmhSession(writer, config.work(), JMH_FORKS, plan.shape().warmUpLimits().max())
-            .run(planned.jmhCells(), Layouts.of(plan.shape()), progress);
+            .run(planned.jmhCells(), Layouts.of(plan.shape()), progress, watch);
         runExtras(plan, runner, progress, watch);
       } catch (HostWatch.Lost e) {
-        progress.say("a host was lost, so the last trial is void and the run ends");
+        progress.say("a host was lost, so the whole step is discarded and the run ends");
       } catch (UncheckedIOException e) {
         throw new BundleException(
             "cannot write to " + writer.directory() + ": " + e.getMessage(), e);

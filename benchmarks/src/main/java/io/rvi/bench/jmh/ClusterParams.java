@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.Param;
@@ -66,7 +67,17 @@ public class ClusterParams {
   public void connect() throws IOException {
     if (!hostsFile.isEmpty()) {
       boolean isUsed = SettingType.oneOf(Topology.class).parse(topology) == Topology.HOSTS;
-      var unused = Fleet.open(isUsed ? HostSpec.read(Path.of(hostsFile)) : List.of()).hosts();
+      List<HostSpec> hosts = isUsed ? HostSpec.read(Path.of(hostsFile)) : List.of();
+      requireConnected(hosts, Fleet.open(hosts).problems().keySet());
+    }
+  }
+
+  /** JMH logs the exception to the bundle, so it has neither the destination nor ssh's message. */
+  static void requireConnected(List<HostSpec> hosts, Set<HostSpec> failed) throws IOException {
+    for (int i = 0; i < hosts.size(); i++) {
+      if (failed.contains(hosts.get(i))) {
+        throw new IOException("cannot use " + Fleet.name(i) + "; run rvi doctor for the cause");
+      }
     }
   }
 

@@ -6,6 +6,8 @@ import io.rvi.bench.lab.LabException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -35,7 +38,7 @@ public final class Fleet implements AutoCloseable {
     current.close();
     List<CompletableFuture<RemoteHost>> attempts = new ArrayList<>();
     for (HostSpec spec : specs) {
-      String name = "host" + (attempts.size() + 1);
+      String name = name(attempts.size());
       attempts.add(
           CompletableFuture.supplyAsync(
               () -> connect(name, spec), task -> new Thread(task, name + "-connect").start()));
@@ -52,6 +55,11 @@ public final class Fleet implements AutoCloseable {
     }
     current = new Fleet(List.copyOf(connected), problems);
     return current;
+  }
+
+  /** The neutral name of the host at an index of the user's list. */
+  public static String name(int index) {
+    return "host" + (index + 1);
   }
 
   private static RemoteHost connect(String name, HostSpec spec) {
@@ -73,13 +81,26 @@ public final class Fleet implements AutoCloseable {
     return places.isEmpty() ? List.of(local) : places;
   }
 
-  /** Replaces the hosts' data addresses with their neutral names. */
+  /** Replaces the hosts' directories and data addresses with neutral names. */
   public static String redact(String text) {
-    String redacted = text;
+    Map<String, String> names = new HashMap<>();
     for (RemoteHost host : current.connected) {
+      names.put(host.place().directory().toString(), "$WORK");
+      names.put(host.workRoot().toString(), "$HOST_WORK/rvi-work");
+      names.putIfAbsent(host.place().address(), host.name());
+    }
+    return redact(text, names);
+  }
+
+  /** Longest first, because a run directory contains both its host's root and its address. */
+  static String redact(String text, Map<String, String> names) {
+    String redacted = text;
+    for (String name :
+        names.keySet().stream().sorted(Comparator.comparing(String::length).reversed()).toList()) {
+      String start = name.startsWith("/") ? "" : "(?<![\\d.])";
       redacted =
           redacted.replaceAll(
-              "(?<![\\d.])" + Pattern.quote(host.place().address()) + "(?!\\d)", host.name());
+              start + Pattern.quote(name) + "(?!\\d)", Matcher.quoteReplacement(names.get(name)));
     }
     return redacted;
   }
@@ -109,6 +130,18 @@ public final class Fleet implements AutoCloseable {
   /** The first host whose connection has been lost. */
   public Optional<RemoteHost> lost() {
     return connected.stream().filter(host -> host.loss().isPresent()).findFirst();
+  }
+
+  /** Like {@link #lost}, but first waits for each host to answer or for its lease to end. */
+  public Optional<RemoteHost> probeLost() {
+    for (RemoteHost host : connected) {
+      try {
+        var unused = host.place().host().kernel();
+      } catch (LabException e) {
+        break; // The host has recorded its loss.
+      }
+    }
+    return lost();
   }
 
   /** Disconnects, and waits for the agents to clean up. */

@@ -32,6 +32,7 @@ public final class RemoteHost implements AutoCloseable {
   private final SshSession session;
   private final Caller caller;
   private final Place place;
+  private final Path workRoot;
   private final Map<Path, Path> copies = new HashMap<>();
 
   /** Connects, copies the harness if necessary, and starts its agent. */
@@ -45,19 +46,13 @@ public final class RemoteHost implements AutoCloseable {
             .toList();
     List<Upload> uploads = uploads(classPath);
     session = new SshSession(spec);
-    var unused = session.cache(uploads);
+    workRoot = session.cache(uploads).get(0).resolve("../..").normalize();
     String[] ready = session.start(AGENT).split(" ", 3);
     if (!ready[0].equals(Integer.toString(Wire.VERSION))) {
       session.abort();
       throw new IOException("its agent speaks version " + ready[0] + "; rebuild rvi");
     }
-    caller =
-        new Caller(
-            name,
-            session.output(),
-            session.input(),
-            Wire.LEASE,
-            text -> Fleet.redact(text.replace(ready[2], "$WORK")));
+    caller = new Caller(name, session.output(), session.input(), Wire.LEASE, Fleet::redact);
     caller.whenLost(session::abort);
     place = new Place(caller.root(Host.class), ready[1], Path.of(ready[2]));
   }
@@ -82,6 +77,11 @@ public final class RemoteHost implements AutoCloseable {
     return place;
   }
 
+  /** Its {@code rvi-work}, which holds the cache and the run directories. */
+  Path workRoot() {
+    return workRoot;
+  }
+
   /** Another object that the agent offers. */
   public <T extends Remote> T root(Class<T> type) {
     return caller.root(type);
@@ -92,7 +92,11 @@ public final class RemoteHost implements AutoCloseable {
     return caller.loss();
   }
 
-  /** The paths of local files on the host. Copying has its own connection, to spare the lease. */
+  /**
+   * The paths of local files on the host. Copying has its own ssh process, so heartbeats do not
+   * queue behind a file. It shares the TCP connection only if the user has a control master
+   * running.
+   */
   public synchronized List<Path> copy(List<Path> files) throws IOException {
     if (!copies.keySet().containsAll(files)) {
       List<Upload> uploads = uploads(files);

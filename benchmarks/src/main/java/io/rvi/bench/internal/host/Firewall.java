@@ -82,7 +82,7 @@ public final class Firewall implements AutoCloseable {
     }
   }
 
-  /** Waits until the kernel has all earlier changes; throws if one ever failed or had no effect. */
+  /** Waits until the kernel has all earlier changes; throws if one failed or had no effect. */
   void awaitApplied() {
     if (!applied.equals(wanted)) {
       CompletableFuture.runAsync(() -> apply(false), worker)
@@ -95,11 +95,29 @@ public final class Firewall implements AutoCloseable {
     }
   }
 
+  /** Once no drop is wanted, forgets a failure, so that it ends with the cluster that had it. */
+  void reset() {
+    CompletableFuture.runAsync(this::recover, worker)
+        .orTimeout(APPLY_MAX_S, TimeUnit.SECONDS)
+        .join();
+  }
+
+  private void recover() {
+    if (failure != null && wanted.isEmpty()) {
+      failure = null;
+      // A failed change may have left entries that are not in applied.
+      write(Set.of());
+    }
+  }
+
   private void apply(boolean renew) {
     Set<Drop> next = Set.copyOf(wanted);
-    if (next.equals(applied) && (!renew || next.isEmpty())) {
-      return;
+    if (!next.equals(applied) || (renew && !next.isEmpty())) {
+      write(next);
     }
+  }
+
+  private void write(Set<Drop> next) {
     try {
       String before = nft("list counter " + table + " dropped");
       nft(fill("requests", next, Direction.FORWARD) + fill("replies", next, Direction.BACKWARD));

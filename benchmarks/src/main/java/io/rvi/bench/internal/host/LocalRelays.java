@@ -43,6 +43,7 @@ public final class LocalRelays implements Relays {
     network.close();
     if (firewall != null) {
       relays.forEach(relay -> firewall.allow(relay.listen().port()));
+      firewall.reset();
     }
     relays.clear();
   }

@@ -12,9 +12,10 @@ final class SshCommand {
   static final String MARK = "rvi: ";
 
   /**
-   * Reads the host's settings; then a name and size per file to cache, and an empty line; then, if
-   * the input goes on, a main class to run on those files. It has no single quote, backslash or
-   * exclamation mark, and is sent as one line, so every login shell passes it on unchanged.
+   * Reads the host's settings; then a name, size and timeout per file to cache, and an empty line;
+   * then, if the input goes on, a main class to run on those files. It has no single quote,
+   * backslash or exclamation mark, and is sent as one line, so every login shell passes it on
+   * unchanged.
    */
   static final String SCRIPT =
       """
@@ -27,11 +28,11 @@ final class SshCommand {
         work=$(cd "$work/rvi-work" && pwd -P) || { say no-directory; exit 1; };
       say "cache $work/cache";
       jars=;
-      while read -r name size && [ -n "$name" ]; do
+      while read -r name size seconds && [ -n "$name" ]; do
         file=$work/cache/$name; jars=${jars:+$jars:}$file;
         intact "$file" || {
           say send;
-          part=$(mktemp "$file.XXXXXX") && timeout 3600 head -c "$size" >"$part" &&
+          part=$(mktemp "$file.XXXXXX") && timeout "$seconds" head -c "$size" >"$part" &&
             intact "$part" && chmod u+x "$part" && mv -f "$part" "$file" ||
             { rm -f "$part"; say no-space; exit 1; }; };
         say have;
@@ -41,6 +42,7 @@ final class SshCommand {
       unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS;
       export LC_ALL=C.UTF-8;
       exec "$java" -XX:+UseSerialGC -Xmx512m -XX:-UsePerfData -Xlog:disable
+        "-XX:ErrorFile=$work/agent-%p.crash"
         "-Djava.io.tmpdir=$work" "-Djna.tmpdir=$work" -cp "$jars" "$main" "$work" "${address:-$3}" "$sudo"
       """
           .strip()
@@ -59,6 +61,8 @@ final class SshCommand {
         List.of(
             "BatchMode=yes",
             "ConnectTimeout=" + CONNECT_MAX_S,
+            // A master would carry the user's own sessions, and rvi kills its ssh at the end.
+            "ControlMaster=no",
             "ClearAllForwardings=yes",
             "RemoteCommand=none")) {
       line.addAll(List.of("-o", option));

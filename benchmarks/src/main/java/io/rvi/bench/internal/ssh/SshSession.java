@@ -48,12 +48,14 @@ public final class SshSession implements AutoCloseable {
   public List<Path> cache(List<Upload> uploads) throws IOException {
     long bytes = uploads.stream().mapToLong(upload -> upload.file().toFile().length()).sum();
     return within(
-        SETUP_MAX_S + bytes / BYTES_PER_SECOND_MIN,
+        copyMaxSeconds(bytes),
         () -> {
           say(SshCommand.settings(host));
           Path cache = Path.of(expect("cache "));
           for (Upload upload : uploads) {
-            say(upload.name() + " " + Files.size(upload.file()));
+            long size = Files.size(upload.file());
+            // There is no lease yet, so the host needs a limit of its own.
+            say(upload.name() + " " + size + " " + copyMaxSeconds(size));
             expect("send", "have");
             if (word.equals("send")) {
               Files.copy(upload.file(), input());
@@ -64,6 +66,10 @@ public final class SshSession implements AutoCloseable {
           say("");
           return uploads.stream().map(upload -> cache.resolve(upload.name())).toList();
         });
+  }
+
+  private static long copyMaxSeconds(long bytes) {
+    return SETUP_MAX_S + bytes / BYTES_PER_SECOND_MIN;
   }
 
   /**

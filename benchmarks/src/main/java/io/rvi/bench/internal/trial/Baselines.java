@@ -212,6 +212,6 @@ public final class Baselines {
 
   /** A baseline that could not be measured. */
   public static FloorFinding failed(String floor, int fork, String why) {
-    return new FloorFinding(floor, fork, 0, 0, 0, 0, "floor: " + why, 0L, 0L);
+    return new FloorFinding(floor, fork, 0, 0, 0, 0, "floor: " + Fleet.redact(why), 0L, 0L);
   }
 }

@@ -1,6 +1,7 @@
 package io.rvi.bench.internal.trial;
 
 import io.rvi.bench.experiment.TrialException;
+import io.rvi.bench.internal.fleet.Fleet;
 import io.rvi.bench.lab.LabException;
 import io.rvi.spi.StartException;
 import java.io.IOException;
@@ -15,7 +16,7 @@ public interface StepWork {
   /**
    * Does it, and takes whatever fails for a finding.
    *
-   * @return why it was not done to its end, in one line; null when it was
+   * @return why it was not done to its end, in one line that names no host; null when it was
    */
   static @Nullable String failure(StepWork work) throws InterruptedException {
     try {
@@ -23,10 +24,10 @@ public interface StepWork {
       return null;
     } catch (StartException | TrialException | IOException | LabException e) {
       // Some have none, such as that of a closed channel; null would say that nothing failed.
-      return e.getMessage() == null ? e.toString() : e.getMessage();
+      return Fleet.redact(e.getMessage() == null ? e.toString() : e.getMessage());
     } catch (RuntimeException e) {
       // A fault of a backend or of the harness must not take the other steps with it.
-      return e.toString();
+      return Fleet.redact(e.toString());
     }
   }
 }

@@ -1,9 +1,16 @@
 package io.rvi.bench.lab.fault;
 
+import io.rvi.bench.internal.fleet.Fleet;
+
 /**
  * Whether a fault landed, and how that is known.
  *
  * @param landed whether
  * @param evidence what was seen
  */
-public record Proof(boolean landed, String evidence) {}
+public record Proof(boolean landed, String evidence) {
+  /** Evidence goes into bundles, so it must not name a host's address or directory. */
+  public Proof {
+    evidence = Fleet.redact(evidence);
+  }
+}

@@ -102,7 +102,9 @@ final class FloorChain implements AutoCloseable {
                 place.directory().resolve("floor-" + UUID.randomUUID()).toString(),
                 place.address()));
     arguments.addAll(more);
-    processes.add(place.host().startJvm(JVM_FLAGS, FloorMain.class.getName(), arguments));
+    List<String> flags = new ArrayList<>(JVM_FLAGS);
+    flags.add("-XX:ErrorFile=" + place.directory().resolve("floor-%p.crash"));
+    processes.add(place.host().startJvm(flags, FloorMain.class.getName(), arguments));
   }
 
   private static String endpoint(Child node, Place place, RunningFloor.Route route)

@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import io.rvi.bench.result.Sha256;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -123,16 +125,55 @@ final class SshCommandTest {
     assertThat(cache(at("~", "sh"), jar)).hasContent("content");
   }
 
+  @Test
+  void shouldNeverBecomeTheUsersControlMaster() {
+    assertThat(SshCommand.of(PLAIN)).containsSequence("-o", "ControlMaster=no");
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void shouldDeleteAStalledCopyWhenItsTimeIsUp() throws IOException, InterruptedException {
+    Process shell = shell(PLAIN);
+    try {
+      String input = SshCommand.settings(at("~", "sh")) + "\nsome.jar 100 1\npart";
+      shell.getOutputStream().write(input.getBytes(StandardCharsets.UTF_8));
+      shell.getOutputStream().flush();
+
+      assertThat(shell.waitFor(60, TimeUnit.SECONDS)).isTrue();
+      assertThat(home.resolve("rvi-work/cache")).isEmptyDirectory();
+    } finally {
+      shell.destroyForcibly();
+    }
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void shouldKeepTheAgentsCrashReportInTheWorkDirectory() throws IOException {
+    Path java = Files.writeString(home.resolve("java"), "#!/bin/sh\necho \"rvi: ready $*\"\n");
+    assertThat(java.toFile().setExecutable(true)).isTrue();
+    HostSpec host = at("a b", java.toString());
+
+    try (SshSession session = new SshSession(host, shell(host))) {
+      var unused = session.cache(List.of());
+      assertThat(session.start("Main"))
+          .contains("-XX:ErrorFile=" + home.toRealPath() + "/a b/rvi-work/agent-%p.crash");
+    }
+  }
+
   private static HostSpec at(String work, String java) {
     return new HostSpec("a", LOGIN, "", work, java, false);
   }
 
   /** As sshd does, gives the last argument of ssh to a shell in the home directory. */
-  private Path cache(HostSpec host, Path file) throws IOException {
+  private Process shell(HostSpec host) throws IOException {
     List<String> line = SshCommand.of(host);
-    Process shell =
-        new ProcessBuilder("sh", "-c", line.get(line.size() - 1)).directory(home.toFile()).start();
-    try (SshSession session = new SshSession(host, shell)) {
+    return new ProcessBuilder("sh", "-c", line.get(line.size() - 1))
+        .directory(home.toFile())
+        .start();
+  }
+
+  private Path cache(HostSpec host, Path file) throws IOException {
+    try (SshSession session = new SshSession(host, shell(host))) {
       return session.cache(List.of(Upload.of(file))).get(0);
     }
   }

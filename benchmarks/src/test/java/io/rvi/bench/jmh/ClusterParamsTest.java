@@ -1,0 +1,22 @@
+package io.rvi.bench.jmh;
+
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+import io.rvi.bench.internal.ssh.HostSpec;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** What a fork writes to the JMH log of a bundle names no host. */
+final class ClusterParamsTest {
+  @Test
+  void shouldGiveOnlyTheNeutralNameOfAnUnusableHost() {
+    HostSpec first = new HostSpec("alpha", new HostSpec.Login("", "", ""), "", "~", "java", false);
+    HostSpec second = first.at("ann@bravo");
+
+    assertThatIOException()
+        .isThrownBy(() -> ClusterParams.requireConnected(List.of(first, second), Set.of(second)))
+        .withMessage("cannot use host2; run rvi doctor for the cause")
+        .withNoCause();
+  }
+}
