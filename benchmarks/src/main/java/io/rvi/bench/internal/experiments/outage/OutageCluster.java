@@ -103,13 +103,7 @@ public final class OutageCluster implements AutoCloseable {
       Path historyFile,
       long seed)
       throws StartException, TrialException, IOException, InterruptedException {
-    ClusterSpec spec =
-        tuning.apply(CellCluster.spec(cell)).startingOften().withWiring(Wiring.PROXIED);
-    if (spec.services().external().isEmpty()) {
-      // One server could not be lost without the quorum.
-      spec = spec.withServices(spec.services().withServers(3));
-    }
-    Cluster cluster = lab.start(spec);
+    Cluster cluster = lab.start(spec(cell, tuning));
     try {
       LoadedCluster.Load load = new LoadedCluster.Load(ratePerSecond, LOAD_MAX);
       LogClient client = cluster.connect("load", Map.of());
@@ -123,6 +117,16 @@ public final class OutageCluster implements AutoCloseable {
       cluster.close();
       throw e;
     }
+  }
+
+  static ClusterSpec spec(Cell cell, UnaryOperator<ClusterSpec> tuning) {
+    ClusterSpec spec =
+        tuning.apply(CellCluster.spec(cell)).startingOften().withWiring(Wiring.PROXIED);
+    // One server could not be lost without the quorum. An external ZooKeeper replaces no
+    // controller.
+    return spec.services().external().isEmpty() || cell.has(Cell.Trait.CONTROLLERS)
+        ? spec.withServices(spec.services().withServers(3))
+        : spec;
   }
 
   /**

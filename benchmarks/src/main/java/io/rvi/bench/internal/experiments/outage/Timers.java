@@ -50,14 +50,14 @@ public record Timers(Timer leader, Timer killed, Timer follower, Duration cycle,
     Timer leader =
         new Timer(
             sessionMs.isPresent() || hasControllers ? "session expiry" : "leader timeout", meanMs);
+    Optional<Double> lagMs = millis(derived.get("replica.lag.time.max"));
     Timer follower =
         switch (cell.declaration().protocol()) {
           case MAJORITY -> NONE;
           case IN_SYNC_SET ->
               hasControllers
-                  ? leader
-                  : new Timer(
-                      "lag limit", millis(derived.get("replica.lag.time.max")).orElse(meanMs));
+                  ? evictionOrExpiry(lagMs, leader)
+                  : new Timer("lag limit", lagMs.orElse(meanMs));
           case UNDECLARED -> UNKNOWN;
         };
     // A ZooKeeper client pings three times per session timeout.
@@ -84,6 +84,16 @@ public record Timers(Timer leader, Timer killed, Timer follower, Duration cycle,
       case CONTROLLER_KILL -> leaderControls ? leader : follower;
       case NONE, LEADER_STOP, ROLLING_RESTART, ZOOKEEPER_SERVER_LOST, ZOOKEEPER_QUORUM_LOST -> NONE;
     };
+  }
+
+  /** Kafka's leader checks twice per lag limit, so it evicts after 5/4 of the limit on average. */
+  private static Timer evictionOrExpiry(Optional<Double> lagMs, Timer session) {
+    Double expiryMs = session.meanMs();
+    return lagMs
+        .map(limit -> limit * 5 / 4)
+        .filter(evictionMs -> expiryMs != null && evictionMs < expiryMs)
+        .map(evictionMs -> new Timer("lag limit", evictionMs))
+        .orElse(session);
   }
 
   private static Optional<Double> ratis(Map<String, String> derived, Cell cell) {

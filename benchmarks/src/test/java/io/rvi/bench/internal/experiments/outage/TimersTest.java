@@ -28,6 +28,9 @@ final class TimersTest {
     "isr, replica.lag.time.max, 30s, FOLLOWER_KILL, false, lag limit, 30000",
     "isr, replica.lag.time.max, 300ms, LEADER_PAUSED, false, session expiry, 600",
     "isr, zookeeper.session.timeout, 18s, LEADER_ISOLATED, false, session expiry, 15050",
+    "kafka, failureDetection, 600ms, FOLLOWER_KILL, false, session expiry, 600",
+    "kafka, replica.lag.time.max, 200ms, FOLLOWER_KILL, false, lag limit, 250",
+    "kafka, replica.lag.time.max, 200ms, LEADER_KILL, false, session expiry, 600",
     "raft, failureDetection, 2s, LEADER_KILL, false, leader timeout, 2000",
     "raft, failureDetection, 2s, FOLLOWER_KILL, false, none, 0"
   })

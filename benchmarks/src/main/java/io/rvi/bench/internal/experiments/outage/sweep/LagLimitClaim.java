@@ -25,6 +25,8 @@ final class LagLimitClaim {
         plan.extras().stream()
             .map(Plan.Extra::cell)
             .filter(cell -> cell.declaration().protocol() == ReplicationProtocol.IN_SYNC_SET)
+            // With controllers, the sweep also changes the session that removes a follower.
+            .filter(cell -> !cell.has(Cell.Trait.CONTROLLERS))
             .map(Cell::name)
             .distinct()
             .toList();
@@ -50,7 +52,13 @@ final class LagLimitClaim {
       }
     }
     if (parts.isEmpty()) {
-      return Verdicts.notRun(ID, CLAIM, "needs experiment=detection with two lag limits or more");
+      return Verdicts.notRun(
+          ID,
+          CLAIM,
+          "needs experiment=detection with two lag limits or more"
+              + (plan.extras().stream().anyMatch(extra -> extra.cell().has(Cell.Trait.CONTROLLERS))
+                  ? ", on a backend without controllers"
+                  : ""));
     }
     return new Claim(
         ID,

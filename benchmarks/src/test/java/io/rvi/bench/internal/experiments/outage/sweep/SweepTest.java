@@ -143,4 +143,21 @@ final class SweepTest {
     Set<NodeId> inSync = Set.copyOf(all.subList(0, isInSync ? 2 : 1));
     return new TopicDescription.Partition(0, leader, epoch, all, inSync, 0, 0, List.of());
   }
+
+  @Test
+  void shouldNotJudgeTheLagLimitWhereTheSweepChangesTheSessionToo() {
+    Cell kafka = new Cell("kafka", 3, Flush.NONE, 128, Topology.PROCESSES, Map.of(), false);
+    Shape shape =
+        new Shape(200, Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ofSeconds(5), 0);
+    Plan plan =
+        Plan.of("test", 1, 1, shape, List.of(kafka), null)
+            .withExtras(List.of(new Plan.Extra("detection", kafka, 0)));
+    List<Level> levels = List.of(level(200, 180, 200, 10), level(600, 660, 700, 0));
+    List<SweepFinding> found =
+        List.of(
+            new SweepFinding(kafka.name(), 0, 1, 300, levels),
+            new SweepFinding(kafka.name(), 1, 1, 300, levels));
+
+    assertThat(LagLimitClaim.judge(plan, found).status()).isEqualTo(Status.NOT_RUN);
+  }
 }
