@@ -8,6 +8,7 @@ import io.rvi.bench.internal.backend.Support;
 import io.rvi.bench.lab.JvmSpec;
 import io.rvi.bench.lab.Topology;
 import io.rvi.spi.CommonSettings;
+import io.rvi.spi.Feature;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.ParityItem;
 import io.rvi.spi.SettingException;
@@ -118,7 +119,7 @@ public record ParitySheet(List<Row> rows) {
   private static boolean isProductsLimit(ParityItem item, List<Statement> all) {
     return all.stream().map(one -> one.text(item)).distinct().count() > 1
         && all.stream()
-                .filter(one -> !one.isLimited())
+                .filter(one -> !one.isLimited(item))
                 .map(one -> one.text(item))
                 .distinct()
                 .count()
@@ -184,8 +185,19 @@ public record ParitySheet(List<Row> rows) {
       return Support.traits(backend).contains(trait);
     }
 
-    boolean isLimited() {
-      return has(Cell.Trait.EXTERNAL) || !backend.missingFeatures().isEmpty();
+    /**
+     * Another program may be unable to follow any item; a missing feature explains only its own.
+     */
+    boolean isLimited(ParityItem item) {
+      Set<Feature> explaining =
+          switch (item) {
+            case FLUSH, UNAWAITED_FSYNC ->
+                Set.of(Feature.FLUSH_NONE, Feature.FLUSH_GROUP, Feature.FLUSH_EACH);
+            case LEADER_PLACEMENT, LEADER_BALANCE -> Set.of(Feature.PLACEMENT);
+            default -> Set.of();
+          };
+      return has(Cell.Trait.EXTERNAL)
+          || !Collections.disjoint(explaining, backend.missingFeatures().keySet());
     }
   }
 
