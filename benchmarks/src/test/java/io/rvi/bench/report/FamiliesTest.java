@@ -158,4 +158,49 @@ final class FamiliesTest {
     assertThat(Samples.page(data).select("#families")).isEmpty();
     assertThat(Samples.page(data()).select("#families")).hasSize(1);
   }
+
+  @Test
+  void shouldStateTheConditionsOfCrashesTolerated() {
+    assertThat(items("Holds across"))
+        .filteredOn(item -> item.contains("Crashes tolerated") && item.contains("in-sync set"))
+        .hasSize(2)
+        .allMatch(
+            item ->
+                item.contains(
+                    "min ISR 1, ZooKeeper or controllers kept running on extra machines"));
+    assertThat(Samples.page(data()).select("table").text())
+        .contains(
+            "min ISR 1, ZooKeeper kept running on extra machines",
+            "min ISR 1, controllers kept running on extra machines");
+  }
+
+  @Test
+  void shouldNameWhoStalledInsteadOfAgreeingOnDifferentGaps() {
+    add("outage", "none.p50", 10, 10, 25, 2);
+    add("outage", "follower-kill.p50", 650, 600, 40, 10);
+
+    assertThat(items("Holds across"))
+        .noneMatch(item -> item.contains("follower-kill: the majority backends agree"));
+    assertThat(items("Outages that differ"))
+        .singleElement()
+        .asString()
+        .contains("a ratio of 4.00; only etcd stalled");
+  }
+
+  @Test
+  void shouldNotAgreeWhenOnlyTheMembersThatDidNotStallDiffer() {
+    add("outage", "none.p50", 10, 10, 10, 2, 10);
+    add("outage", "follower-kill.p50", 650, 600, 10, 12.5, 15);
+
+    assertThat(items("Outages that differ"))
+        .singleElement()
+        .asString()
+        .contains("majority backends differ", "only etcd stalled");
+  }
+
+  @Test
+  void shouldSayThatCrashTrialsRanOneController() {
+    assertThat(Samples.page(data()).text())
+        .contains("controllers are counted as three machines, and these trials ran one");
+  }
 }

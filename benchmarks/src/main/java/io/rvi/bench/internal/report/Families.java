@@ -1,6 +1,7 @@
 package io.rvi.bench.internal.report;
 
 import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.experiment.OutageEvent;
 import io.rvi.bench.internal.document.Block;
 import io.rvi.bench.internal.document.Block.Items;
@@ -19,6 +20,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Tells findings that hold across a protocol family from those of one implementation. */
@@ -181,7 +183,7 @@ record Families(ReportData data) {
             all.all().stream()
                 .filter(one -> one.row().backend().equals(name))
                 .findAny()
-                .map(one -> cell(metric, one.figure()))
+                .map(one -> cell(metric, one))
                 .orElse(Table.Cell.of("-")));
       }
       rows.add(new Table.Row("", "", cells));
@@ -189,17 +191,40 @@ record Families(ReportData data) {
     return new Table("", headings, rows);
   }
 
-  private static Table.Cell cell(Metric metric, CitedFigure figure) {
+  private Table.Cell cell(Metric metric, Reading reading) {
+    CitedFigure figure = reading.figure();
     String marks = Mark.suffix(figure.marks());
     return new Table.Cell(
         metric.experiment().equals(TOLERANCE)
             ? figure.bareText()
             : figure.shortText().replace(marks, ""),
         List.of(figure.id()),
-        (Figures.hasInterval(figure)
-                ? figure.shortInterval()
-                : Figures.sample(List.of(figure), metric.sample()))
-            + marks);
+        Setup.join(
+            (Figures.hasInterval(figure)
+                    ? figure.shortInterval()
+                    : Figures.sample(List.of(figure), metric.sample()))
+                + marks,
+            conditions(metric, List.of(reading.row()))));
+  }
+
+  /** What a count of crashes depends on; empty for other metrics. */
+  private String conditions(Metric metric, List<Row> rows) {
+    if (!metric.experiment().equals(TOLERANCE)) {
+      return "";
+    }
+    String services =
+        rows.stream()
+            .map(row -> data.service(row.backend()))
+            .filter(name -> !name.isEmpty())
+            .distinct()
+            .collect(Collectors.joining(" or "));
+    return Setup.join(
+        Setup.join(rows.stream().map(data::minIsr).distinct().toArray(String[]::new)),
+        services.isEmpty() ? "" : services + " kept running on extra machines");
+  }
+
+  private String reservations(Metric metric, Readings readings) {
+    return readings.reservations(metric.sample(), conditions(metric, readings.rows()));
   }
 
   /** The finding that every member of one family lies above every member of the other. */
@@ -228,7 +253,7 @@ record Families(ReportData data) {
                     + " than for "
                     + label(metric, other)
                     + marks
-                    + both.reservations(metric.sample())));
+                    + reservations(metric, both)));
       }
     }
     return Optional.empty();
@@ -237,11 +262,13 @@ record Families(ReportData data) {
   private Optional<Sentence> agreement(
       Metric metric, ReplicationProtocol family, Readings members) {
     List<Reading> all = members.all();
-    if (all.stream()
-        .anyMatch(
-            one ->
-                one.figure().atLeast()
-                    || all.stream().anyMatch(other -> exceeds(metric, one, other)))) {
+    boolean noneStalled = all.stream().allMatch(one -> isUsualGap(metric, one));
+    if (!noneStalled
+        && all.stream()
+            .anyMatch(
+                one ->
+                    one.figure().atLeast()
+                        || all.stream().anyMatch(other -> isLarger(metric, one, other)))) {
       return Optional.empty();
     }
     if (metric.experiment().equals(TOLERANCE)) {
@@ -249,10 +276,10 @@ record Families(ReportData data) {
       return Optional.of(
           Sentence.of(metric.title() + ": ")
               .show(count, count.bareText())
-              .say(" throughout " + label(metric, family) + members.reservations(metric.sample())));
+              .say(" throughout " + label(metric, family) + reservations(metric, members)));
     }
     String words =
-        all.stream().allMatch(one -> isUsualGap(metric, one))
+        noneStalled
             ? "no " + name(family) + " backend stalled"
             : "the " + name(family) + " backends agree";
     return Optional.of(
@@ -267,7 +294,8 @@ record Families(ReportData data) {
     List<Sentence> pairs = new ArrayList<>();
     for (Reading one : members.all()) {
       for (Reading other : members.all()) {
-        if (exceeds(metric, one, other)) {
+        if (isLarger(metric, one, other)
+            && !(isUsualGap(metric, one) && isUsualGap(metric, other))) {
           Readings pair = new Readings(data, List.of(one, other));
           String ratio =
               String.format(
@@ -277,7 +305,9 @@ record Families(ReportData data) {
                   one.value() / other.value());
           pairs.add(
               pair.values()
-                  .between(metric.title() + ": ", ratio + pair.reservations(metric.sample())));
+                  .between(
+                      metric.title() + ": ",
+                      ratio + stalled(metric, pair) + reservations(metric, pair)));
         }
       }
     }
@@ -285,7 +315,7 @@ record Families(ReportData data) {
       return pairs;
     }
     String words =
-        pairs.isEmpty()
+        pairs.isEmpty() && members.all().stream().anyMatch(one -> one.figure().atLeast())
             ? "cannot be compared, because a value is only a lower bound: "
             : "differ, with ";
     return List.of(
@@ -293,15 +323,25 @@ record Families(ReportData data) {
             .values()
             .between(
                 metric.title() + ": the " + name(family) + " backends " + words,
-                members.reservations(metric.sample())));
+                stalled(metric, members) + reservations(metric, members)));
+  }
+
+  /** Such as {@code "; only etcd stalled"}; empty if all did. */
+  private String stalled(Metric metric, Readings readings) {
+    Readings stalled = readings.where(one -> !isUsualGap(metric, one));
+    return stalled.all().size() == readings.all().size()
+        ? ""
+        : "; only " + stalled.backends() + " stalled";
+  }
+
+  private boolean exceeds(Metric metric, Reading one, Reading other) {
+    return !isUsualGap(metric, one) && isLarger(metric, one, other);
   }
 
   /** Whether one value is clearly the larger. Nothing is known to exceed a lower bound. */
-  private boolean exceeds(Metric metric, Reading one, Reading other) {
+  private static boolean isLarger(Metric metric, Reading one, Reading other) {
     double factor = metric.experiment().equals(TOLERANCE) ? 1 : DIFFERENT;
-    return !other.figure().atLeast()
-        && !isUsualGap(metric, one)
-        && one.value() > factor * other.value();
+    return !other.figure().atLeast() && one.value() > factor * other.value();
   }
 
   /** The ratio of two gaps that occur without any event would only compare noise. */

@@ -115,7 +115,9 @@ record ToleranceAnswers(ReportData data, Outline outline) {
                 + Deployments.ZOOKEEPER_MACHINES
                 + " for "
                 + data.services().replace(" and ", " or ")
-                + " (kept running)",
+                + (data.services().contains("controllers")
+                    ? " (kept running; controllers are counted as three machines, and these trials ran one)"
+                    : " (kept running)"),
         hasColocated ? "or none if co-located" : "");
   }
 

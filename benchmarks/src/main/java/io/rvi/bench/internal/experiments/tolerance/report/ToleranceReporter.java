@@ -97,7 +97,10 @@ public final class ToleranceReporter implements ExperimentReport {
                 .filter(cell -> cell.has(Cell.Trait.CONTROLLERS))
                 .map(Cell::backend));
     if (!withControllers.isEmpty()) {
-      notes.add("+3 for " + withControllers + ": controllers, kept running.");
+      notes.add(
+          "+3 for "
+              + withControllers
+              + ": controllers, counted as three machines. Crash and latency trials ran one and kept it running.");
     }
     for (ColocatedColumns.Row row : colocated) {
       addContradiction(row.cell().name(), "machine failures", row.tolerance(), notes);
