@@ -103,7 +103,8 @@ public final class EtcdBackend extends KvBackend {
         ParityItem.IMPLEMENTATION,
         "etcd, a key-value store used as a log: an unmodified server, written in Go, to which JVM"
             + " settings do not apply; rvi's client on jetcd's gRPC stubs writes each batch in one"
-            + " compare-and-set transaction, so producers of one partition compete");
+            + " compare-and-set transaction, so producers of one partition compete; snapshot-count is"
+            + " 10000 and pre-vote is on, whatever the version's defaults");
     return stated;
   }
 

@@ -14,7 +14,8 @@ final class KafkaParity {
           + " with KRaft, unmodified: the official producer, whose inFlight counts per broker and"
           + " whose batchBytes include record headers; with flush each, a follower syncs once per"
           + " fetch; reads are plain fetch requests. Unlike Kafka's defaults: session, heartbeat,"
-          + " lag, fetch wait and request timeouts scaled to failureDetection, size limits from"
+          + " lag and fetch wait scaled to failureDetection, a producer request timeout of 5/3 of it"
+          + " but at least 1 s (a paused leader stops writes for that long), size limits from"
           + " rvi's settings, a 10 ms fetch backoff, no controller linger, a 2 MiB compaction"
           + " buffer, no automatic topic creation, and a producer that never blocks or rebootstraps";
 
@@ -47,7 +48,9 @@ final class KafkaParity {
     stated.put(ParityItem.FAILURE_DETECTION, detection(settings));
     stated.put(ParityItem.STALL_MAX, "no limit");
     stated.put(ParityItem.RETRIES, "until request.deadline");
-    stated.put(ParityItem.LEADER_PLACEMENT, "the preferred leaders, spread evenly over nodes");
+    stated.put(
+        ParityItem.LEADER_PLACEMENT,
+        "spread evenly over nodes at creation; rvi cannot spread them again after warm-up");
     stated.put(ParityItem.LEADER_BALANCE, KafkaSettings.balanceSeconds(settings) * 1_000 + "ms");
     stated.put(
         ParityItem.RETRY_PAUSE,

@@ -83,6 +83,12 @@ public final class KafkaSettings {
 
   private static final int IDEMPOTENT_IN_FLIGHT_MAX = 5;
 
+  /**
+   * A limit, not an allocation, and one that pendingBytes always reaches first. Every open or
+   * in-flight batch takes a whole buffer: at most 6 of 16 MiB for each of 10,000 partitions.
+   */
+  private static final long BUFFER_MEMORY = 1L << 40;
+
   private KafkaSettings() {}
 
   private static Setting<Duration> derivable(String key, String meaning) {
@@ -210,8 +216,7 @@ public final class KafkaSettings {
     config.put("batch.size", settings.get(CommonSettings.BATCH_BYTES));
     config.put("max.in.flight.requests.per.connection", settings.get(CommonSettings.IN_FLIGHT));
     config.put("max.request.size", batchBytesMax(settings));
-    // The adapter enforces pendingBytes. Buffers are allocated on demand and may be half empty.
-    config.put("buffer.memory", 2L * settings.get(CommonSettings.PENDING_BYTES) + (64 << 20));
+    config.put("buffer.memory", BUFFER_MEMORY);
     config.put("delivery.timeout.ms", deadline);
     // Only this timeout frees a batch from a silent leader, whose successor should be known by
     // then.
@@ -227,7 +232,48 @@ public final class KafkaSettings {
     config.put("max.block.ms", 0);
     config.put("metadata.max.idle.ms", Duration.ofDays(365).toMillis());
     config.put("metadata.recovery.strategy", "none");
-    return withNativeKeys(config, settings, true);
+    Map<String, String> merged = withNativeKeys(config, settings, true);
+    requireConsistent(merged, settings);
+    return merged;
+  }
+
+  /** What the producer's constructor would refuse, although each value is valid by itself. */
+  private static void requireConsistent(Map<String, String> producer, Settings settings) {
+    if (producer.containsKey("retries") && number(producer, "retries") < 1) {
+      throw new SettingException(
+          PRODUCER + "retries", "Kafka's idempotent producer needs at least 1");
+    }
+    String inFlight = "max.in.flight.requests.per.connection";
+    if (number(producer, inFlight) > IDEMPOTENT_IN_FLIGHT_MAX) {
+      throw new SettingException(
+          PRODUCER + inFlight, "Kafka's idempotent producer allows at most 5");
+    }
+    long delivery = number(producer, "delivery.timeout.ms");
+    long linger = number(producer, "linger.ms");
+    long request = number(producer, "request.timeout.ms");
+    if (delivery - linger < request) {
+      // The derived values always fit, so one of these was given.
+      String key =
+          Stream.of("request.timeout.ms", "linger.ms", "delivery.timeout.ms")
+              .map(PRODUCER::concat)
+              .filter(nativeKeys(settings)::containsKey)
+              .findFirst()
+              .orElseThrow();
+      throw new SettingException(
+          key,
+          "linger.ms (%s) plus request.timeout.ms (%s) must not exceed delivery.timeout.ms (%s),"
+                  .formatted(linger, request, delivery)
+              + " which defaults to request.deadline");
+    }
+  }
+
+  private static long number(Map<String, String> producer, String key) {
+    String text = producer.getOrDefault(key, "");
+    try {
+      return Long.parseLong(text.trim());
+    } catch (NumberFormatException e) {
+      throw new SettingException(PRODUCER + key, "must be a whole number, not \"" + text + "\"");
+    }
   }
 
   private static int batchBytesMax(Settings settings) {

@@ -230,12 +230,14 @@ public final class KvClient implements LogClient {
         + router.lastFailure();
   }
 
-  boolean isLinearizable(Consistency consistency) {
-    if (consistency == Consistency.LINEARIZABLE && !canLinearize) {
-      throw new RequestFailedException(
+  /** As {@link #request}, but refuses an unsupported consistency without waiting for a leader. */
+  <T> CompletableFuture<T> read(
+      String what, Consistency consistency, Function<NodeId, CompletableFuture<T>> attempt) {
+    if (consistency == Consistency.LINEARIZABLE && !canLinearize && !isClosed()) {
+      return failed(
           ErrorCode.UNSUPPORTED, "this store has no linearizable reads; read at COMMITTED");
     }
-    return consistency == Consistency.LINEARIZABLE;
+    return request(what, attempt);
   }
 
   CompletableFuture<Void> requirePartition(NodeId node, PartitionKeys keys) {

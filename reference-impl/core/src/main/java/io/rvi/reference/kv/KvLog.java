@@ -73,9 +73,10 @@ final class KvLog implements ReplicatedLog {
       return KvClient.failed(
           ErrorCode.INVALID_ARGUMENT, "maxBytes must be 1 or more, not " + maxBytes);
     }
-    return client.request(
+    return client.read(
         "read of " + keys,
-        node -> reader.read(node, fromOffset, maxBytes, client.isLinearizable(consistency)));
+        consistency,
+        node -> reader.read(node, fromOffset, maxBytes, consistency == Consistency.LINEARIZABLE));
   }
 
   @Override
@@ -87,11 +88,12 @@ final class KvLog implements ReplicatedLog {
 
   @Override
   public CompletableFuture<Long> highWatermark(Consistency consistency) {
-    return client.request(
+    return client.read(
         "high watermark of " + keys,
+        consistency,
         node ->
             reader
-                .head(node, client.isLinearizable(consistency))
+                .head(node, consistency == Consistency.LINEARIZABLE)
                 .thenApply(head -> reader.highWatermark()));
   }
 

@@ -50,7 +50,7 @@ final class Router {
     calls.add(call);
     if (leader != null) {
       call.send(leader);
-    } else if (!ticking) {
+    } else {
       poll();
     }
     keepTicking();

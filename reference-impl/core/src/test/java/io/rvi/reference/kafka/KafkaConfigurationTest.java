@@ -107,6 +107,50 @@ final class KafkaConfigurationTest {
         .hasMessageStartingWith("setting " + key + ":");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "producer.request.timeout.ms, 10001",
+    "producer.linger.ms, 9001",
+    "producer.linger.ms, soon",
+    "producer.delivery.timeout.ms, 999",
+    "producer.retries, 0",
+    "producer.max.in.flight.requests.per.connection, 6"
+  })
+  void shouldRefuseProducerKeysThatConflict(String key, String value) {
+    assertThatThrownBy(() -> KafkaSettings.producer(settings(Map.of(key, value))))
+        .isInstanceOf(SettingException.class)
+        .hasMessageStartingWith("setting " + key + ":");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "request.timeout.ms, 10000",
+    "retries, 1",
+    "max.in.flight.requests.per.connection, 5"
+  })
+  void shouldAcceptProducerKeysAtTheirLimits(String key, String value) {
+    assertThat(KafkaSettings.producer(settings(Map.of("producer." + key, value))))
+        .containsEntry(key, value);
+  }
+
+  @Test
+  void shouldHaveABufferForEveryBatchOfTheLargestTopic() {
+    Map<String, String> producer = KafkaSettings.producer(settings(Map.of("batchBytes", "16MiB")));
+
+    assertThat(Long.parseLong(producer.getOrDefault("buffer.memory", "0")))
+        .isGreaterThan(10_000L * 6 * (16 << 20));
+  }
+
+  @Test
+  void shouldStateWhatDoesNotFollowTheSharedSettings() {
+    Map<ParityItem, String> stated =
+        KafkaParity.effective(settings(Map.of("failureDetection", "100ms")));
+
+    assertThat(stated.get(ParityItem.RETRY_PAUSE)).endsWith("after 1000 ms");
+    assertThat(stated.get(ParityItem.IMPLEMENTATION)).contains("at least 1 s");
+    assertThat(stated.get(ParityItem.LEADER_PLACEMENT)).contains("cannot spread them again");
+  }
+
   /** Two brokers and a controller, whose host names say what each address is for. */
   private record Site(ServerId self, Settings settings) implements ServerSite {
     @Override

@@ -195,18 +195,56 @@ final class KvClientTest {
     assertThat(append(log, "b").join().offset()).isEqualTo(2);
   }
 
+  @Test
+  void shouldLookForALostLeaderWithoutWaitingForATick() {
+    KvClient client = client(PATIENT, 0);
+    Router router = client.router;
+
+    CompletableFuture<Integer> polls =
+        CompletableFuture.completedFuture(router)
+            .thenComposeAsync(
+                any ->
+                    router
+                        .call(CompletableFuture::completedFuture)
+                        .thenApply(
+                            leader -> {
+                              router.sawEpoch(2);
+                              int before = store.polls();
+                              var unused = router.call(CompletableFuture::completedFuture);
+                              return store.polls() - before;
+                            }),
+                client.loop::execute);
+
+    assertThat(polls.join()).isEqualTo(2);
+  }
+
+  @Test
+  void shouldRefuseAnUnsupportedReadWithoutALeader() {
+    ReplicatedLog log = client(HASTY, false, 0).open("t", 0);
+    store.elect(0);
+
+    assertThat(failure(log.read(0, 1, Consistency.LINEARIZABLE)).code())
+        .isEqualTo(ErrorCode.UNSUPPORTED);
+    assertThat(failure(log.highWatermark(Consistency.LINEARIZABLE)).code())
+        .isEqualTo(ErrorCode.UNSUPPORTED);
+  }
+
   private void script(Fate... first) {
     Deque<Fate> fates = new ArrayDeque<>(List.of(first));
     store.script(() -> Objects.requireNonNullElse(fates.poll(), Fate.DELIVERED));
   }
 
   private KvClient client(Map<String, String> given, long retentionBytes) {
+    return client(given, true, retentionBytes);
+  }
+
+  private KvClient client(Map<String, String> given, boolean canLinearize, long retentionBytes) {
     Endpoint unused = new Endpoint("127.0.0.1", 1);
     Map<NodeId, Endpoint> nodes = Map.of(new NodeId(1), unused, new NodeId(2), unused);
     Settings settings = Settings.resolve(CommonSettings.all(), given);
     KvClient client =
         new KvClient(
-            new ClientSpec("test", "client", nodes, settings), store, true, retentionBytes);
+            new ClientSpec("test", "client", nodes, settings), store, canLinearize, retentionBytes);
     clients.add(client);
     return client;
   }

@@ -36,6 +36,7 @@ final class ScriptedStore implements Store {
   private Supplier<Fate> fates = () -> Fate.DELIVERED;
   private int leader = 1;
   private long epoch = 1;
+  private int polls;
 
   synchronized void script(Supplier<Fate> next) {
     fates = next;
@@ -47,12 +48,17 @@ final class ScriptedStore implements Store {
     epoch++;
   }
 
+  synchronized int polls() {
+    return polls;
+  }
+
   synchronized int keys() {
     return values.size();
   }
 
   @Override
   public synchronized CompletableFuture<Status> status(NodeId node) {
+    polls++;
     return CompletableFuture.completedFuture(new Status(node.value() == leader, epoch));
   }
 

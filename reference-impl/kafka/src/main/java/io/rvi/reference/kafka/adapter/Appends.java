@@ -163,7 +163,11 @@ final class Appends implements AutoCloseable {
         return;
       }
       waiting.add(new Waiting(append, payload.clone(), System.nanoTime() + deadlineNs));
-      if (!isPreparing) {
+      lookUp();
+    }
+
+    private synchronized void lookUp() {
+      if (!isPreparing && !waiting.isEmpty()) {
         isPreparing = true;
         var unused =
             operations.start("finding topic " + topic, this::prepare).whenComplete(this::release);
@@ -186,30 +190,47 @@ final class Appends implements AutoCloseable {
         @Nullable Producer<byte[], byte[]> prepared, @Nullable Throwable failure) {
       if (prepared == null) {
         LogException why = (LogException) Objects.requireNonNull(failure);
-        // A continuation may append again, which starts another attempt.
-        Queue<Waiting> refused = new ArrayDeque<>(waiting);
-        waiting.clear();
         isPreparing = false;
-        refused.forEach(
-            one ->
-                one.append.fail(
-                    new NotCommittedException(why.code(), String.valueOf(why.getMessage()), why)));
+        boolean timedOut = why.code() == ErrorCode.DEADLINE_EXCEEDED;
+        if (timedOut) {
+          // Later appends have time left, but less than the next lookup may take.
+          waiting.forEach(one -> one.atDeadline(() -> failWaiting(why, true)));
+        }
+        failWaiting(why, timedOut);
+        lookUp();
         return;
       }
       for (Waiting one = waiting.poll(); one != null; one = waiting.poll()) {
         Pending append = one.append;
         append.send(prepared, one.payload);
         // The producer's own deadline does not include the time spent waiting here.
-        CompletableFuture.delayedExecutor(
-                one.endNs - System.nanoTime(), TimeUnit.NANOSECONDS, Runnable::run)
-            .execute(append::expire);
+        one.atDeadline(append::expire);
       }
       ready = prepared;
+    }
+
+    private synchronized void failWaiting(LogException why, boolean onlyOverdue) {
+      // A continuation may append again, so the queue is settled before any runs.
+      Queue<Waiting> refused = new ArrayDeque<>();
+      long now = System.nanoTime();
+      while (!waiting.isEmpty() && (!onlyOverdue || waiting.element().endNs - now <= 0)) {
+        refused.add(waiting.remove());
+      }
+      for (Waiting one : refused) {
+        one.append.fail(
+            new NotCommittedException(why.code(), String.valueOf(why.getMessage()), why));
+      }
     }
   }
 
   @SuppressWarnings("ArrayRecordComponent") // A private copy that is never compared.
-  private record Waiting(Pending append, byte[] payload, long endNs) {}
+  private record Waiting(Pending append, byte[] payload, long endNs) {
+    void atDeadline(Runnable action) {
+      CompletableFuture.delayedExecutor(
+              endNs - System.nanoTime(), TimeUnit.NANOSECONDS, Runnable::run)
+          .execute(action);
+    }
+  }
 
   /** One append, which is its own callback to save an allocation. */
   private final class Pending extends CompletableFuture<Appended> implements Callback {

@@ -106,9 +106,13 @@ final class Operations implements AutoCloseable {
           ErrorCode.DEADLINE_EXCEEDED,
           what + " did not finish within " + deadline.toMillis() + " ms: " + obstacle.get());
     }
-    return failure instanceof LogException known
-        ? known
-        : new RequestFailedException(ErrorCode.INTERNAL, what + " failed: " + failure, failure);
+    if (failure instanceof LogException known) {
+      return known;
+    }
+    // Kafka wraps the reason, as in "Failed to construct kafka producer".
+    String cause = failure.getCause() == null ? "" : ": " + failure.getCause();
+    return new RequestFailedException(
+        ErrorCode.INTERNAL, what + " failed: " + failure + cause, failure);
   }
 
   static RequestFailedException closed() {

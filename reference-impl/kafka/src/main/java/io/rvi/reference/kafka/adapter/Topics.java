@@ -7,6 +7,7 @@ import io.rvi.api.TopicDescription;
 import io.rvi.api.TopicDescription.ReplicaState;
 import io.rvi.spi.ClientSpec;
 import io.rvi.spi.CommonSettings;
+import io.rvi.spi.Settings;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -17,11 +18,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -47,7 +48,7 @@ final class Topics implements AutoCloseable {
   private final Map<String, TopicDescription> latest = new ConcurrentHashMap<>();
 
   /** The last probe of each broker that let one time out. Descriptions do not wait for these. */
-  private final Map<NodeId, Future<?>> silent = new ConcurrentHashMap<>();
+  private final Map<NodeId, CompletableFuture<Report>> silent = new ConcurrentHashMap<>();
 
   /** What one broker knows of a topic, by partition. */
   private record Report(
@@ -56,11 +57,19 @@ final class Topics implements AutoCloseable {
       Map<Integer, ReplicaState> own) {}
 
   Topics(ClientSpec spec) {
-    patienceMs = spec.settings().get(CommonSettings.FAILURE_DETECTION).toMillis();
+    patienceMs = patienceMs(spec.settings());
     probes = Executors.newCachedThreadPool(Operations.threads(spec.clientId()));
-    int timeoutMs = (int) Math.max(1_000, patienceMs);
+    long detectionMs = spec.settings().get(CommonSettings.FAILURE_DETECTION).toMillis();
+    int timeoutMs = (int) Math.max(1_000, detectionMs);
     spec.nodes()
         .forEach((id, at) -> brokers.put(id, new Broker(id, at, spec.clientId(), timeoutMs)));
+  }
+
+  /** How long a survey waits for a silent broker. Most of the deadline remains for the request. */
+  static long patienceMs(Settings settings) {
+    long detection = settings.get(CommonSettings.FAILURE_DETECTION).toMillis();
+    long deadline = settings.get(CommonSettings.REQUEST_DEADLINE).toMillis();
+    return Math.min(1_000, Math.min(detection, deadline / 4));
   }
 
   Broker broker(NodeId node) {
@@ -156,17 +165,15 @@ final class Topics implements AutoCloseable {
 
   private List<Report> survey(String topic) throws IOException, InterruptedException {
     long endNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(patienceMs);
-    Map<NodeId, Future<Report>> awaited = new TreeMap<>();
+    Map<NodeId, CompletableFuture<Report>> awaited = new TreeMap<>();
     for (Broker broker : brokers.values()) {
-      if (silent.computeIfPresent(
-              broker.id(), (id, last) -> last.isDone() ? probe(broker, topic) : last)
-          == null) {
+      if (!isSilent(broker, topic)) {
         awaited.put(broker.id(), probe(broker, topic));
       }
     }
     List<Report> reports = new ArrayList<>();
     String obstacle = "no broker responds";
-    for (Map.Entry<NodeId, Future<Report>> probe : awaited.entrySet()) {
+    for (Map.Entry<NodeId, CompletableFuture<Report>> probe : awaited.entrySet()) {
       try {
         reports.add(probe.getValue().get(endNs - System.nanoTime(), TimeUnit.NANOSECONDS));
       } catch (TimeoutException e) {
@@ -181,13 +188,30 @@ final class Topics implements AutoCloseable {
     return reports;
   }
 
-  private Future<Report> probe(Broker broker, String topic) {
-    return probes.submit(
+  /** A broker stays silent until its last probe has succeeded. One that failed is repeated. */
+  private boolean isSilent(Broker broker, String topic) {
+    return silent.computeIfPresent(
+            broker.id(),
+            (id, last) -> {
+              if (!last.isDone()) {
+                return last;
+              }
+              return last.isCompletedExceptionally() ? probe(broker, topic) : null;
+            })
+        != null;
+  }
+
+  private CompletableFuture<Report> probe(Broker broker, String topic) {
+    CompletableFuture<Report> result = new CompletableFuture<>();
+    probes.execute(
         () -> {
-          Report report = report(broker, topic);
-          silent.remove(broker.id());
-          return report;
+          try {
+            result.complete(report(broker, topic));
+          } catch (IOException | RuntimeException | LinkageError e) {
+            result.completeExceptionally(e);
+          }
         });
+    return result;
   }
 
   /** The debugging replica id makes followers answer too, and with their log end. */

@@ -5,12 +5,25 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rvi.api.ErrorCode;
+import io.rvi.api.LogClient;
 import io.rvi.api.LogException;
+import io.rvi.api.NodeId;
 import io.rvi.api.NotCommittedException;
+import io.rvi.api.ReplicatedLog;
 import io.rvi.api.UnknownOutcomeException;
 import io.rvi.reference.kafka.KafkaBackend;
+import io.rvi.spi.ClientSpec;
+import io.rvi.spi.CommonSettings;
+import io.rvi.spi.Endpoint;
 import io.rvi.spi.SettingException;
+import io.rvi.spi.Settings;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.time.Duration;
 import java.util.Arrays;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.producer.BufferExhaustedException;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.KafkaException;
@@ -108,6 +121,55 @@ final class AdapterTest {
           assertThat(Math.max(range(led), range(held))).isLessThanOrEqualTo(1);
         }
       }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"600ms, 10s, 600", "10s, 10s, 1000", "600ms, 1s, 250"})
+  void shouldLeaveTimeForARequestAfterASilentBroker(String detection, String deadline, long ms) {
+    Map<String, String> given = Map.of("failureDetection", detection, "request.deadline", deadline);
+
+    assertThat(Topics.patienceMs(Settings.resolve(CommonSettings.all(), given))).isEqualTo(ms);
+  }
+
+  @Test
+  void shouldGiveAWaitingAppendItsOwnDeadline() throws Exception {
+    Settings settings = Settings.resolve(CommonSettings.all(), Map.of("request.deadline", "400ms"));
+    try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+      Map<NodeId, Endpoint> nodes =
+          Map.of(
+              new NodeId(1),
+              new Endpoint(silent.getInetAddress().getHostAddress(), silent.getLocalPort()));
+      try (LogClient client =
+          new Adapter().connect(new ClientSpec("test", "client", nodes, settings), Map.of())) {
+        ReplicatedLog log = client.open("t", 0);
+        var first = log.append(new byte[1]);
+        long startNs =
+            CompletableFuture.supplyAsync(
+                    System::nanoTime, CompletableFuture.delayedExecutor(200, TimeUnit.MILLISECONDS))
+                .join();
+        var late = log.append(new byte[1]);
+
+        assertThatThrownBy(first::join).hasCauseInstanceOf(NotCommittedException.class);
+        assertThatThrownBy(late::join).hasCauseInstanceOf(NotCommittedException.class);
+        // A lower bound, which a slow machine cannot break.
+        assertThat(Duration.ofNanos(System.nanoTime() - startNs))
+            .isGreaterThanOrEqualTo(Duration.ofMillis(400));
+      }
+    }
+  }
+
+  @Test
+  void shouldSayWhyAProducerCannotBeConstructed() {
+    try (Operations operations = new Operations("client", Duration.ofMinutes(1))) {
+      CompletableFuture<String> failed =
+          operations.start(
+              "finding topic t",
+              () -> {
+                throw new KafkaException("Failed to construct", new KafkaException("the reason"));
+              });
+
+      assertThatThrownBy(failed::join).hasMessageContaining("the reason");
     }
   }
 
