@@ -25,7 +25,13 @@ final class BackendPagesTest {
   private static final Path DOCS = Path.of("../docs");
 
   @ParameterizedTest
-  @CsvSource({"isr, isr-protocol.md", "raft, raft.md", "kafka, kafka.md"})
+  @CsvSource({
+    "isr, isr-protocol.md",
+    "raft, raft.md",
+    "kafka, kafka.md",
+    "etcd, key-value-stores.md",
+    "zookeeper, key-value-stores.md"
+  })
   void shouldListEachSettingWithItsDefaultAndDescription(String name, String page)
       throws IOException {
     List<String> lines = Files.readAllLines(DOCS.resolve(page));
