@@ -7,6 +7,7 @@ import io.rvi.bench.experiment.CellCluster;
 import io.rvi.bench.experiment.OutageEvent;
 import io.rvi.bench.experiment.OutageFinding;
 import io.rvi.bench.experiment.TrialException;
+import io.rvi.bench.internal.fleet.Fleet;
 import io.rvi.bench.internal.trial.CellSettings;
 import io.rvi.bench.internal.trial.LoadedCluster;
 import io.rvi.bench.internal.trial.Waiting;
@@ -176,7 +177,8 @@ public final class OutageCluster implements AutoCloseable {
       try {
         injected = inject(event, scene);
       } catch (LabException e) {
-        return failed(event, injectedNs, setup, "could not be done: " + e.getMessage());
+        String why = Fleet.redact(String.valueOf(e.getMessage()));
+        return failed(event, injectedNs, setup, "could not be done: " + why);
       }
       long effectiveNs = loop.elapsedNs();
       boolean resumed = Waiting.until(() -> loop.committedSince(effectiveNs), resumeMax);
