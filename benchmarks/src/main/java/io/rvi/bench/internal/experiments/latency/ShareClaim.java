@@ -70,7 +70,7 @@ record ShareClaim(Plan plan, Findings findings) {
                 plan.shape().ratePerSecond(),
                 CellFilter.isOnHosts(plan)
                     ? "with the delay on top of the hosts' own round trips"
-                    : "with the processor time that more nodes take from this host")
+                    : "with the CPU time that more nodes take from this host")
             + leftOut,
         repetitions,
         DATA);

@@ -32,12 +32,14 @@ final class KafkaLogClient implements LogClient {
 
   @Override
   public CompletableFuture<Void> createTopic(String name, int partitions, int replicas) {
-    return operations.start(
-        "creating topic " + name,
-        () -> {
-          topics.create(name, partitions, replicas);
-          return null;
-        });
+    return operations
+        .start(
+            "creating topic " + name,
+            () -> {
+              topics.create(name, partitions, replicas);
+              return name;
+            })
+        .thenAccept(created -> {});
   }
 
   @Override
