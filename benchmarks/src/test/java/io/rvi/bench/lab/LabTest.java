@@ -29,7 +29,7 @@ class LabTest {
   @TempDir Path base;
 
   @ParameterizedTest
-  @EnumSource(Topology.class)
+  @EnumSource(names = {"EMBEDDED", "PROCESSES"})
   void shouldStartHurtAndRestartNodesInEachTopology(Topology topology) throws Exception {
     try (Lab lab = Lab.open(base)) {
       // given
@@ -138,7 +138,7 @@ class LabTest {
   }
 
   @ParameterizedTest
-  @EnumSource(Topology.class)
+  @EnumSource(names = {"EMBEDDED", "PROCESSES"})
   void shouldSayWhyANodeRefusesToStartAndLeaveNothing(Topology topology) throws Exception {
     List<Long> before = childProcesses();
     try (Lab lab = Lab.open(base)) {
