@@ -68,16 +68,19 @@ final class CompareCommandTest {
   @Test
   void shouldTellTwoBuildsOfAnOutsideBackendApart() throws IOException {
     assertThat(rvi.run(0, "compare", bundle("1", Map.of()), bundle("2", Map.of())))
-        .contains("backendPath/outside.jar: 1 against 2", "No result has a value in both");
+        .containsPattern("backendPath/outside\\.jar: 1+\\S* against 2+")
+        .contains("No result has a value in both");
   }
 
-  private Path bundle(String jarHash, Map<String, Integer> values) throws IOException {
+  private Path bundle(String hashDigit, Map<String, Integer> values) throws IOException {
     Bundle model = Bundle.open(OUTAGES);
     BundleWriter writer =
         BundleWriter.create(temp, Instant.EPOCH, model.read("plan.json").getBytes(UTF_8));
     writer.add(Section.CONFIG, "resolved.json", model.read("config/resolved.json"));
     writer.add(Section.ENV, "environment.json", model.read("env/environment.json"));
-    ObjectNode backends = Json.object();
+    String jarHash = hashDigit.repeat(64);
+    ObjectNode backends = Json.object().put("version", 1);
+    backends.putObject("backends");
     backends.putArray("backendPath").addObject().put("name", "outside.jar").put("sha256", jarHash);
     writer.add(Section.CONFIG, "backends.json", Json.text(backends));
     List<CitedFigure> figures = new ArrayList<>();
