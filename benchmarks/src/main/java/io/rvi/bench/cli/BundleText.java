@@ -16,6 +16,16 @@ final class BundleText {
     return bundle.id() + "  " + key(bundle) + "  " + standing;
   }
 
+  /** The line with what applies to every figure: the bundle's successor, if it has one. */
+  static String lineWithSuccessor(Bundle bundle) throws BundleException {
+    return line(bundle) + bundle.supersededBy().map(key -> "; superseded by " + key).orElse("");
+  }
+
+  /** The line that stands for the whole bundle. */
+  static String summary(Bundle bundle) throws BundleException {
+    return lineWithSuccessor(bundle) + (bundle.hasColdJvms() ? "; latencies from cold JVMs" : "");
+  }
+
   /** {@code rvi:} and the digits that result ids hold; dots where the run did not end. */
   static String key(Bundle bundle) {
     return "rvi:"
@@ -45,5 +55,7 @@ final class BundleText {
     bundle.conditions().forEach(conditions::add);
     bundle.digest().ifPresentOrElse(d -> node.put("digest", d), () -> node.putNull("digest"));
     bundle.started().ifPresentOrElse(s -> node.put("started", s), () -> node.putNull("started"));
+    node.put("coldJvms", bundle.hasColdJvms());
+    node.put("supersededBy", bundle.supersededBy().orElse(null));
   }
 }

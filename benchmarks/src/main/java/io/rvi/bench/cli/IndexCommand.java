@@ -1,14 +1,38 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
+import io.rvi.bench.result.BundleIndex;
+import io.rvi.bench.result.NoSuchBundleException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** Writes the index of a directory of bundles. */
-@Command(description = "Rebuild the index of a results directory.")
+@Command(description = "Rebuild the index of a results directory, or mark bundles as superseded.")
 final class IndexCommand implements Callable<Integer> {
   @Mixin private ShelfOptions options = new ShelfOptions();
+
+  @Option(
+      names = "--supersede",
+      arity = "1..*",
+      paramLabel = "OLD",
+      description = "Mark these bundles as superseded. Their files and ids do not change.")
+  private List<String> older = List.of();
+
+  @Option(names = "--by", paramLabel = "NEW", description = "The bundle that supersedes them.")
+  private @Nullable String successor;
+
+  @Option(
+      names = "--reinstate",
+      arity = "1..*",
+      paramLabel = "OLD",
+      description = "Remove the mark from these superseded bundles.")
+  private List<String> reinstated = List.of();
 
   private final Context context;
 
@@ -17,14 +41,41 @@ final class IndexCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() throws BundleException {
+  public Integer call() throws BundleException, NoSuchBundleException {
+    if (older.isEmpty() != (successor == null) || (successor != null && !reinstated.isEmpty())) {
+      throw new CliException(
+          ExitCode.USAGE, "use either --supersede OLD... --by NEW, or --reinstate OLD...");
+    }
     if (options.shelf().directories().isEmpty()) {
       throw new CliException(
           ExitCode.USAGE,
           "no bundles found; create one with \"rvi run\" or choose a directory with -o DIR");
     }
-    options.shelf().index().update();
+    BundleIndex index = options.shelf().index();
+    try {
+      if (successor != null) {
+        index.supersede(find(older), options.shelf().find(successor));
+      } else if (!reinstated.isEmpty()) {
+        index.reinstate(find(reinstated));
+      } else {
+        index.update();
+      }
+    } catch (IllegalArgumentException e) {
+      throw new CliException(ExitCode.USAGE, String.valueOf(e.getMessage()));
+    }
     context.terminal().say(options.shelf().directories().size() + " bundles listed");
-    return ExitCode.FINE;
+    // A mark whose successor was removed is kept, because only the user knows what should replace
+    // it.
+    List<String> problems = index.verify();
+    problems.forEach(context.terminal()::complain);
+    return problems.isEmpty() ? ExitCode.FINE : ExitCode.VERIFICATION;
+  }
+
+  private List<Bundle> find(List<String> names) throws BundleException, NoSuchBundleException {
+    List<Bundle> bundles = new ArrayList<>();
+    for (String name : names) {
+      bundles.add(options.shelf().find(name));
+    }
+    return bundles;
   }
 }

@@ -215,7 +215,7 @@ final class RunSession {
         BundleReadme.citation(writer.started(), digest, verdict, plan.circumstances()));
     writer.measuredUnder(plan.circumstances());
     writer.close(verdict.validity(), verdict.reasons());
-    new BundleIndex(config.output()).update();
+    updateIndex();
     if (json) {
       context.terminal().out().print(report.json());
     } else {
@@ -257,5 +257,17 @@ final class RunSession {
     }
     Path report = writer.directory().resolve(Rederivation.HTML_PATH);
     terminal.say("Report: " + report + " (or rvi show " + writer.id() + ")");
+  }
+
+  /** A damaged index must not hide the results of a finished run. */
+  private void updateIndex() throws BundleException {
+    try {
+      new BundleIndex(config.output()).update();
+    } catch (BundleException e) {
+      if (!e.isDamaged()) {
+        throw e;
+      }
+      context.terminal().say("note: the index was not updated: " + e.getMessage());
+    }
   }
 }

@@ -66,7 +66,7 @@ final class ShowCommand implements Callable<Integer> {
       String line;
       try {
         Bundle bundle = Bundle.open(directory);
-        line = BundleText.line(bundle);
+        line = BundleText.summary(bundle);
         BundleText.describe(bundle, node);
       } catch (BundleException e) {
         line = directory.getFileName() + "  damaged: " + e.getMessage();
@@ -113,7 +113,7 @@ final class ShowCommand implements Callable<Integer> {
     if (!figure.note().isEmpty()) {
       terminal.print("note: " + figure.note());
     }
-    terminal.print("bundle: " + BundleText.line(bundle));
+    terminal.print("bundle: " + BundleText.lineWithSuccessor(bundle));
     terminal.print("value in: " + bundle.directory().resolve(provenance.derived()));
     terminal.print("follows from:");
     for (String path : provenance.raw()) {
@@ -136,7 +136,7 @@ final class ShowCommand implements Callable<Integer> {
       context.terminal().out().print(Json.text(node));
       return;
     }
-    context.terminal().print(BundleText.line(bundle));
+    context.terminal().print(BundleText.summary(bundle));
     bundle.reasons().forEach(reason -> context.terminal().print("  " + reason));
     if (!bundle.conditions().isEmpty()) {
       context.terminal().print("  measured with " + String.join(", ", bundle.conditions()));

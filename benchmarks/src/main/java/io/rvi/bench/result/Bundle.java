@@ -99,6 +99,34 @@ public final class Bundle {
     return manifest == null ? List.of() : manifest.conditions();
   }
 
+  /**
+   * The key ({@code rvi:<hex>}) of the bundle that supersedes this one, according to the index of
+   * the directory that holds it.
+   *
+   * @throws BundleException when that index cannot be read
+   */
+  public Optional<String> supersededBy() throws BundleException {
+    return manifest == null ? Optional.empty() : Successors.find(directory, manifest.key());
+  }
+
+  /**
+   * Whether its nodes ran without the C2 compiler, which no warm-up makes up for. Reports use the
+   * same rule. False if the settings are missing or damaged, which {@link #verify} reports.
+   */
+  public boolean hasColdJvms() throws BundleException {
+    try {
+      return Json.parse(read("config/resolved.json"))
+          .at("/optimizingCompiler/value")
+          .asString("")
+          .equals("false");
+    } catch (BundleException e) {
+      if (!e.isDamaged()) {
+        throw e;
+      }
+      return false;
+    }
+  }
+
   /** The bundle digest, absent in an incomplete bundle. */
   public Optional<String> digest() {
     return Optional.ofNullable(manifest).map(Manifest::digest);

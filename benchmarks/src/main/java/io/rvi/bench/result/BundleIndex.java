@@ -6,13 +6,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The list of all complete bundles of one directory, for programs and for people: {@code
- * index.json}, and a table between two marks in {@code README.md}. Both follow from the bundles'
- * manifests alone, so that they can be made again and compared.
+ * index.json}, and a table between two marks in {@code README.md}. Both follow from the bundles and
+ * from the marks of superseded bundles in {@code index.json}, so they can be made again and
+ * compared.
  *
  * <p>Bundles that are incomplete or damaged are not in it: a run that was killed leaves it true.
  */
@@ -31,6 +33,8 @@ public final class BundleIndex {
 
   private final Path root;
 
+  private record Entry(Manifest manifest, boolean isCold, @Nullable String successor) {}
+
   /**
    * The index of a directory.
    *
@@ -41,19 +45,77 @@ public final class BundleIndex {
   }
 
   /**
-   * Writes both lists anew, each whole or not at all; the README's other text is left as it is.
+   * Writes both lists anew, each whole or not at all; the README's other text and the marks of
+   * superseded bundles are kept.
    *
    * @throws BundleException when a file cannot be read or written
    */
   public void update() throws BundleException {
-    List<Manifest> manifests = manifests();
-    byte[] json = json(manifests);
+    write(Successors.read(root));
+  }
+
+  /**
+   * Marks bundles as superseded, replacing any earlier mark, and writes both lists.
+   *
+   * @throws IllegalArgumentException when a bundle is not in this index, the successor is INVALID,
+   *     or a bundle would supersede itself; nothing is written then
+   */
+  public void supersede(List<Bundle> older, Bundle successor) throws BundleException {
+    String successorKey = key(successor);
+    if (successor.validity() == Validity.INVALID) {
+      throw new IllegalArgumentException(
+          "bundle " + successor.id() + " is INVALID; choose a successor that can be cited");
+    }
+    Successors successors = Successors.read(root);
+    for (Bundle bundle : older) {
+      String key = key(bundle);
+      successors.put(key, successorKey);
+      if (key.equals(successorKey)) {
+        throw new IllegalArgumentException("bundle " + bundle.id() + " cannot supersede itself");
+      }
+      if (successors.isCircular(key)) {
+        throw new IllegalArgumentException(
+            ("bundle " + bundle.id() + " already supersedes " + successor.id())
+                + ("; first run rvi index with --reinstate " + successor.id()));
+      }
+    }
+    write(successors);
+  }
+
+  /**
+   * Removes the marks of superseded bundles, and writes both lists.
+   *
+   * @throws IllegalArgumentException when a bundle is not in this index
+   */
+  public void reinstate(List<Bundle> bundles) throws BundleException {
+    Successors successors = Successors.read(root);
+    for (Bundle bundle : bundles) {
+      successors.remove(key(bundle));
+    }
+    write(successors);
+  }
+
+  private String key(Bundle bundle) throws BundleException {
+    return bundle
+        .manifest()
+        .map(Manifest::key)
+        .filter(keys(entries(new Successors()))::contains)
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    (bundle.directory() + " is not a complete bundle in " + root)
+                        + "; choose the directory with -o DIR"));
+  }
+
+  private void write(Successors successors) throws BundleException {
+    List<Entry> entries = entries(successors);
+    byte[] json = json(entries);
     BundleSchemas.check(JSON_NAME, json);
     try {
       AtomicFile.write(root.resolve(JSON_NAME), json);
       AtomicFile.write(
           root.resolve(README_NAME),
-          withTable(readme(), table(manifests)).getBytes(StandardCharsets.UTF_8));
+          withTable(readme(), table(entries)).getBytes(StandardCharsets.UTF_8));
     } catch (IOException e) {
       throw new BundleException("index of " + root + ": " + e.getMessage(), e);
     }
@@ -75,19 +137,30 @@ public final class BundleIndex {
     if (!exists()) {
       return List.of();
     }
-    List<Manifest> manifests = manifests();
-    List<String> findings = new ArrayList<>();
+    Successors successors;
+    try {
+      successors = Successors.read(root);
+    } catch (BundleException e) {
+      if (!e.isDamaged()) {
+        throw e;
+      }
+      return List.of(String.valueOf(e.getMessage()));
+    }
+    List<Entry> entries = entries(successors);
+    List<String> findings = new ArrayList<>(successors.problems(keys(entries)));
     try {
       // No hash covers these two files, so their line endings do not matter.
       String stored =
-          new String(Files.readAllBytes(root.resolve(JSON_NAME)), StandardCharsets.UTF_8);
-      if (!stored
-          .replace("\r\n", "\n")
-          .equals(new String(json(manifests), StandardCharsets.UTF_8))) {
+          new String(Files.readAllBytes(root.resolve(JSON_NAME)), StandardCharsets.UTF_8)
+              .replace("\r\n", "\n");
+      String readme = readme().replace("\r\n", "\n");
+      if (isAsReleased(entries, stored, readme)) {
+        return List.of();
+      }
+      if (!stored.equals(new String(json(entries), StandardCharsets.UTF_8))) {
         findings.add(JSON_NAME + ": is not the list of the bundles here; rvi index writes it anew");
       }
-      String readme = readme().replace("\r\n", "\n");
-      if (!readme.equals(withTable(readme, table(manifests)))) {
+      if (!readme.equals(withTable(readme, table(entries)))) {
         findings.add(README_NAME + ": its table is not the list of the bundles here");
       }
     } catch (IOException e) {
@@ -96,11 +169,29 @@ public final class BundleIndex {
     return List.copyOf(findings);
   }
 
-  private List<Manifest> manifests() throws BundleException {
-    List<Manifest> manifests = new ArrayList<>();
+  /** Release 0.1.0 wrote no notes and no singular. Its indexes must still pass. */
+  private static boolean isAsReleased(List<Entry> entries, String stored, String readme) {
+    List<Entry> plain =
+        entries.stream().map(one -> new Entry(one.manifest(), false, null)).toList();
+    return stored.equals(new String(json(plain), StandardCharsets.UTF_8))
+        && readme.equals(withTable(readme, table(plain).replace("(1 reason ", "(1 reasons ")));
+  }
+
+  private static List<String> keys(List<Entry> entries) {
+    return entries.stream().map(entry -> entry.manifest().key()).toList();
+  }
+
+  private List<Entry> entries(Successors successors) throws BundleException {
+    List<Entry> entries = new ArrayList<>();
     for (Path directory : new BundleShelf(root).directories()) {
       try {
-        Bundle.open(directory).manifest().ifPresent(manifests::add);
+        Bundle bundle = Bundle.open(directory);
+        Manifest manifest = bundle.manifest().orElse(null);
+        if (manifest != null) {
+          entries.add(
+              new Entry(
+                  manifest, bundle.hasColdJvms(), successors.of(manifest.key()).orElse(null)));
+        }
       } catch (BundleException e) {
         if (!e.isDamaged()) {
           throw e;
@@ -108,15 +199,16 @@ public final class BundleIndex {
         // A damaged neighbour is found by its own verification, not by the list of the others.
       }
     }
-    return manifests;
+    return entries;
   }
 
-  private static byte[] json(List<Manifest> manifests) {
+  private static byte[] json(List<Entry> entries) {
     ObjectNode root = Json.object();
     root.put("schema", "rvi-index");
     root.put("version", 1);
     ArrayNode nodes = root.putArray("bundles");
-    for (Manifest manifest : manifests) {
+    for (Entry entry : entries) {
+      Manifest manifest = entry.manifest();
       ObjectNode node = nodes.addObject();
       node.put("id", manifest.id());
       node.put("key", manifest.key());
@@ -126,21 +218,36 @@ public final class BundleIndex {
       ArrayNode reasons = node.putArray("reasons");
       manifest.reasons().forEach(reasons::add);
       node.put("seal", manifest.seal());
+      if (entry.isCold()) {
+        node.put("coldJvms", true);
+      }
+      if (entry.successor() != null) {
+        node.put(Successors.FIELD, entry.successor());
+      }
     }
     return Json.bytes(root);
   }
 
-  private static String table(List<Manifest> manifests) {
+  private static String table(List<Entry> entries) {
     StringBuilder table = new StringBuilder();
     table.append("| bundle | cited as | started (UTC) | validity |\n| :-- | :-- | :-- | :-- |\n");
-    for (Manifest manifest : manifests) {
+    for (Entry entry : entries) {
+      Manifest manifest = entry.manifest();
       String id = manifest.id();
       table.append("| [").append(id).append("](").append(id).append("/report/report.md) | `");
       table.append(manifest.key()).append("` | ");
       table.append(manifest.started().replaceAll("\\.\\d+", "")).append(" | ");
       table.append(manifest.validity());
-      if (!manifest.reasons().isEmpty()) {
-        table.append(" (").append(manifest.reasons().size()).append(" reasons in its report)");
+      int reasons = manifest.reasons().size();
+      if (reasons > 0) {
+        table.append(" (").append(reasons).append(reasons == 1 ? " reason" : " reasons");
+        table.append(" in its report)");
+      }
+      if (entry.successor() != null) {
+        table.append("; superseded by `").append(entry.successor()).append('`');
+      }
+      if (entry.isCold()) {
+        table.append("; latencies from cold JVMs");
       }
       table.append(" |\n");
     }

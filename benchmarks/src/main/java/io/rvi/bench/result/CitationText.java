@@ -18,13 +18,14 @@ final class CitationText {
     List<String> caveats =
         phrases(bundle.reasons().stream().map(reason -> Caveat.parse(reason).label()).toList());
     List<String> conditions = phrases(bundle.conditions());
+    String notes = superseded(bundle) + (bundle.hasColdJvms() ? "; latencies from cold JVMs" : "");
     return fit(
-        () -> validity(bundle) + list(": ", "; ", caveats) + list("; ", "; ", conditions),
+        () -> validity(bundle) + list(": ", "; ", caveats) + notes + list("; ", "; ", conditions),
         List.of(conditions, caveats),
         lengthMax);
   }
 
-  /** Value, marks, interval, sample size, note and validity are never left out. */
+  /** Value, marks, interval, sample size, note, validity and successor are never left out. */
   static String of(Bundle bundle, FigureBasis basis, CitedFigure figure, int lengthMax)
       throws BundleException {
     CitedFigure shown = figure.rounded();
@@ -49,12 +50,14 @@ final class CitationText {
         "; bundle "
             + validity(bundle)
             + (isUnaffected && bundle.validity() == Validity.DEGRADED ? " by other figures" : "");
+    String superseded = superseded(bundle);
     return fit(
         () ->
             (value + " (" + String.join("; ", details) + ")")
                 + list(" for ", ", ", Stream.concat(cell.stream(), conditions.stream()).toList())
                 + validity
-                + list(": ", ", ", caveats),
+                + list(": ", ", ", caveats)
+                + superseded,
         // The id repeats the cell, so it goes first.
         List.of(cell, conditions, caveats),
         lengthMax);
@@ -62,6 +65,10 @@ final class CitationText {
 
   private static String validity(Bundle bundle) {
     return bundle.validity() + (bundle.validity() == Validity.INVALID ? " (do not cite)" : "");
+  }
+
+  private static String superseded(Bundle bundle) throws BundleException {
+    return bundle.supersededBy().map(key -> "; superseded by " + key).orElse("");
   }
 
   /** Removes phrases from the ends of the lists, in their order, until the text fits. */

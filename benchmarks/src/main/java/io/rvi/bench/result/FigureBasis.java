@@ -19,6 +19,9 @@ public final class FigureBasis {
   private static final Set<String> FAULTS =
       Set.of("outage", "tolerance", "timeline", "durability", "slow");
 
+  /** The units of times, rates and their ratios, as opposed to counts and sizes. */
+  private static final Set<String> SPEEDS = Set.of("ms", "us", "records/s", "x");
+
   /** Beyond this many, a cell's settings are counted instead of listed. */
   private static final int SETTINGS_MAX = 2;
 
@@ -26,6 +29,7 @@ public final class FigureBasis {
   private final JsonNode plan;
   private final JsonNode config;
   private final boolean sharesKernel;
+  private final boolean isCold;
   private final JsonNode parity;
   private final JsonNode findings;
   private final List<CitedFigure> figures;
@@ -36,6 +40,7 @@ public final class FigureBasis {
     plan = read(bundle, BundleLayout.PLAN);
     config = read(bundle, "config/resolved.json");
     sharesKernel = !read(bundle, "env/environment.json").at("/hosts/sharedKernels").isEmpty();
+    isCold = bundle.hasColdJvms();
     parity = read(bundle, "config/parity.json");
     findings = read(bundle, "raw/findings.json");
     figures = bundle.figures();
@@ -168,7 +173,7 @@ public final class FigureBasis {
     if (isOfFaults(id) && !detection.isEmpty()) {
       conditions.add("failure detection " + detection);
     }
-    conditions.add(setting("optimizingCompiler").equals("false") ? "C2 off" : "");
+    conditions.add(isCold ? "C2 off" : "");
     conditions.add(
         switch (cell.path("topology").asString("")) {
           case "EMBEDDED" -> "one JVM (not citable)";
@@ -223,10 +228,15 @@ public final class FigureBasis {
     };
   }
 
-  /** The bundle's reasons for its validity that apply to this figure, besides its own marks. */
+  /**
+   * What limits this figure besides its own marks, such as the reasons for the bundle's validity.
+   */
   public List<String> caveats(CitedFigure figure) throws BundleException {
     FigureId id = figure.id();
     Set<String> caveats = new LinkedHashSet<>();
+    if (isCold && isSpeed(figure)) {
+      caveats.add("cold JVMs");
+    }
     for (Caveat caveat : bundle.reasons().stream().map(Caveat::parse).toList()) {
       if (caveat.isFailure()) {
         caveats.add(caveat.label() + (caveat.cell().equals(id.cell()) ? "" : " in another cell"));
@@ -317,6 +327,16 @@ public final class FigureBasis {
     return figure.value() == null
         ? !figure.note().startsWith("not measured")
         : figure.forks() > 0 && !figure.id().metric().endsWith(".theory");
+  }
+
+  /** Whether JIT compilation decides the value. Timers decide the length of an outage. */
+  private static boolean isSpeed(CitedFigure figure) {
+    FigureId id = figure.id();
+    boolean isTraffic = id.experiment().equals("deployment") && figure.unit().equals("x");
+    return isMeasured(figure)
+        && !isTraffic
+        && SPEEDS.contains(figure.unit())
+        && (id.experiment().matches("rate|slow") || (isOfLoad(id) && !isDeployedFailure(id)));
   }
 
   /** A baseline runs on bare sockets, without a cluster. */

@@ -43,6 +43,27 @@ final class CitationTest {
         .contains("no interval", "8 appends/s, link delay lognormal(10ms, 0.6)", "PREVIEW");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "latency/isr-n3-none-1024/append.response.p50, true",
+    "throughput/isr-n3-none-1024/append.saturation, true",
+    "rate/isr-n3-none-1024/sustained, true",
+    "tolerance/isr-n3-none-1024/writes-resume.measured, false",
+    "outage/isr-n3-none-1024/leader-kill.p50, false",
+    "slow/isr-n3-none-1024/delay-1ms.evictions, false",
+    "cost/isr-n3-none-1024/stored.measured, false"
+  })
+  void shouldNameColdJvmsOnlyWhereTheyDecideTheValue(String id, boolean isNamed)
+      throws IOException {
+    assertThat(cite(STANDARD, id).contains("cold JVMs")).isEqualTo(isNamed);
+  }
+
+  @Test
+  void shouldNotCallAWarmedBundleCold() throws IOException {
+    assertThat(cite(QUICK, "latency/" + CELL + "/append.response.p50")).doesNotContain("cold");
+    assertThat(new Citation(stored(QUICK)).of(Citation.Style.TEXT)).doesNotContain("cold");
+  }
+
   @Test
   void shouldKeepAMarkToItsOwnFigure() throws IOException {
     assertThat(cite(QUICK, "latency/raft-n3-none-1024/append.response.p50"))
@@ -84,7 +105,11 @@ final class CitationTest {
     FigureBasis basis = new FigureBasis(bundle);
     List<String> keys = new ArrayList<>();
     for (CitedFigure figure : bundle.figures()) {
-      assertThat(citation.of(Citation.Style.TEXT, figure, basis))
+      String text = citation.of(Citation.Style.TEXT, figure, basis);
+      assertThat(text.contains("cold JVMs"))
+          .as(text)
+          .isEqualTo(basis.caveats(figure).contains("cold JVMs"));
+      assertThat(text)
           .hasSizeLessThan(400)
           .hasLineCount(1)
           .contains("#" + figure.id())

@@ -1,0 +1,198 @@
+package io.rvi.bench.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rvi.bench.result.Bundle;
+import io.rvi.bench.result.BundleIndex;
+import io.rvi.bench.result.BundleWriter;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.FigureFiles;
+import io.rvi.bench.result.FigureId;
+import io.rvi.bench.result.Json;
+import io.rvi.bench.result.Section;
+import io.rvi.bench.result.Validity;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A cold bundle and a warmed one, both superseded by a third. */
+final class SupersededBundleTest {
+  private static final String LATENCY = "latency/isr-n3-none-1024/append.response.p50";
+  private static final String CRASHES = "tolerance/isr-n3-none-1024/writes-resume.measured";
+  private static final String COLD = "cold JVMs";
+
+  private final Shell shell = new Shell();
+  @TempDir Path shelf;
+  @TempDir Path elsewhere;
+  private Bundle cold;
+  private Bundle warm;
+  private Bundle latest;
+  private Path index;
+  private String note;
+
+  @BeforeEach
+  void supersede() throws IOException {
+    cold = write(shelf, 1, Validity.DEGRADED, false);
+    warm = write(shelf, 2, Validity.VALID, true);
+    latest = write(shelf, 3, Validity.VALID, true);
+    index = shelf.resolve("index.json");
+    note = "superseded by " + key(latest);
+    rvi(0, "index", "--supersede", cold.id(), key(warm), "--by", latest.directory());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"show", "cite", "cite --style bibtex", "cite --style cff", "cite --style csl"})
+  void shouldAlwaysNameTheSuccessorAndColdJvmsWhereTheyMatter(String command) {
+    assertThat(rvi(0, command, cold.id())).contains(note, COLD);
+    assertThat(rvi(0, command, key(cold) + "#" + LATENCY)).contains(note, COLD);
+    assertThat(rvi(0, command, key(cold) + "#" + CRASHES)).contains(note).doesNotContain(COLD);
+    assertThat(rvi(0, command, key(warm) + "#" + LATENCY)).contains(note).doesNotContain(COLD);
+    assertThat(rvi(0, command, latest.id())).doesNotContain("superseded", COLD);
+  }
+
+  @Test
+  void shouldPutTheNoteInsideAFieldOfEachFormat() {
+    assertThat(Json.parse(rvi(0, "cite --style csl", cold.id())).at("/0/note").asString())
+        .contains(note);
+    assertThat(rvi(0, "cite --style cff", cold.id()))
+        .containsPattern("\nabstract: \".*" + note + ".*\"\n$");
+    assertThat(rvi(0, "cite --style bibtex", cold.id()))
+        .containsPattern("note = \\{.*" + note + ".*}\n}\n$");
+    assertThat(Json.parse(rvi(0, "cite --json", cold.id())).at("/bundle/supersededBy").asString())
+        .isEqualTo(key(latest));
+  }
+
+  @Test
+  void shouldKeepTheMarksAndAddNoneWhenTheIndexIsRebuilt() throws IOException {
+    write(shelf, 4, Validity.VALID, true);
+    rvi(0, "index");
+
+    assertThat(rvi(0, "show").lines().map(line -> line.replaceFirst(".*  ", "")))
+        .containsExactly(
+            "DEGRADED; " + note + "; latencies from cold JVMs", "VALID; " + note, "VALID", "VALID");
+    assertThat(shelf.resolve("README.md"))
+        .content()
+        .contains(
+            "(1 reason in its report); superseded by `" + key(latest) + "`; latencies from cold");
+    assertThat(cold.verify()).isEmpty();
+  }
+
+  @Test
+  void shouldFindTheMarkOfABundleNamedByItsPathOrALink() throws IOException {
+    Path link = Files.createSymbolicLink(elsewhere.resolve("link"), cold.directory());
+
+    assertThat(shell.run(0, "cite", cold.directory().resolve("."), "-o", elsewhere)).contains(note);
+    assertThat(shell.run(0, "cite", link, "-o", elsewhere)).contains(note);
+  }
+
+  @Test
+  void shouldRefuseAWrongMarkAndWriteNothing() throws IOException {
+    Bundle invalid = write(shelf, 4, Validity.INVALID, true);
+    Bundle outside = write(elsewhere, 5, Validity.VALID, true);
+    rvi(0, "index --supersede", cold.id(), "--by", warm.id());
+    String before = Files.readString(index);
+
+    assertRefused("cannot supersede itself", warm.id(), latest.id(), "--by", latest.id());
+    assertRefused("already supersedes", latest.id(), "--by", cold.id());
+    assertRefused("is INVALID", cold.id(), "--by", invalid.id());
+    assertRefused("not a complete bundle in", cold.id(), "--by", outside.directory());
+    assertRefused("no bundle absent", "absent", "--by", latest.id());
+    assertRefused("--by NEW", cold.id());
+    assertRefused("either", cold.id(), "--by", latest.id(), "--reinstate", warm.id());
+    assertThat(index).hasContent(before);
+  }
+
+  @Test
+  void shouldReportARemovedSuccessorUntilItsMarksAreChanged() throws IOException {
+    Files.move(latest.directory(), elsewhere.resolve(latest.id()));
+
+    rvi(8, "index");
+    assertThat(shell.errors()).contains(note + ", which is not here", "--reinstate " + key(cold));
+    assertThat(rvi(8, "verify")).contains("index: index.json: " + key(warm) + " is " + note);
+    assertThat(rvi(0, "cite", cold.id())).contains(note);
+    rvi(8, "index --supersede", cold.id(), "--by", warm.id());
+    rvi(0, "index --reinstate", warm.id());
+    assertThat(rvi(0, "cite", warm.id())).doesNotContain("superseded");
+  }
+
+  @Test
+  void shouldReportACycleThatWasWrittenByHand() throws IOException {
+    edit(index, "(supersededBy\" : \")" + key(latest), "$1" + key(warm));
+
+    assertThat(rvi(8, "verify"))
+        .containsOnlyOnce("forms a cycle")
+        .contains("--reinstate " + key(warm));
+  }
+
+  @Test
+  void shouldOverwriteADamagedIndexOnlyIfItHasNoMarks() throws IOException {
+    String damaged = "<<<<<<< ours\n" + Files.readString(index);
+    Files.writeString(index, damaged);
+
+    rvi(8, "index");
+    assertThat(shell.errors()).contains("index.json: not JSON at line 1", "repair it");
+    assertThat(rvi(8, "verify")).contains("repair it");
+    assertThat(index).hasContent(damaged);
+    Files.writeString(index, "{");
+    rvi(0, "index");
+  }
+
+  @Test
+  void shouldVerifyAnIndexAsTheReleaseWroteIt() throws IOException {
+    edit(index, ",\n *\"(coldJvms|supersededBy)\" : [^,\n]+", "");
+    assertThat(rvi(8, "verify")).contains("index: index.json: is not the list");
+    edit(shelf.resolve("README.md"), "; superseded[^|]+", " ");
+    edit(shelf.resolve("README.md"), "1 reason ", "1 reasons ");
+
+    assertThat(new BundleIndex(shelf).verify()).isEmpty();
+  }
+
+  private void assertRefused(String message, Object... arguments) {
+    rvi(2, "index --supersede", arguments);
+    assertThat(shell.errors()).contains(message);
+  }
+
+  private String rvi(int exitCode, String command, Object... arguments) {
+    return shell.run(
+        exitCode,
+        Stream.of(command.split(" ", -1), arguments, new Object[] {"-o", shelf})
+            .flatMap(Stream::of)
+            .toArray());
+  }
+
+  private static void edit(Path file, String pattern, String replacement) throws IOException {
+    Files.writeString(file, Files.readString(file).replaceAll(pattern, replacement));
+  }
+
+  private static String key(Bundle bundle) {
+    return BundleText.key(bundle);
+  }
+
+  private static Bundle write(Path root, int seed, Validity validity, boolean hasC2)
+      throws IOException {
+    String plan =
+        ("{\"name\":\"test\",\"seed\":" + seed + ",\"repetitions\":1,")
+            + "\"shape\":{\"ratePerSecond\":1.0},\"cells\":[],\"steps\":[],\"predictions\":[]}";
+    BundleWriter writer =
+        BundleWriter.create(root, Instant.EPOCH.plusSeconds(seed), plan.getBytes(UTF_8));
+    writer.add(
+        Section.CONFIG, "resolved.json", "{\"optimizingCompiler\":{\"value\":\"" + hasC2 + "\"}}");
+    FigureFiles.write(
+        List.of(
+            CitedFigure.of(FigureId.parse(LATENCY), 1.5, "ms"),
+            CitedFigure.of(FigureId.parse(CRASHES), 2, "crashes")),
+        writer);
+    writer.close(validity, validity == Validity.VALID ? List.of() : List.of("a reason"));
+    return Bundle.open(writer.directory());
+  }
+}
