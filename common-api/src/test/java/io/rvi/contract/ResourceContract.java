@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -43,7 +44,10 @@ abstract class ResourceContract extends ContractPart {
     }
 
     // then
-    Await.until("no new thread: " + names(newThreads(before)), () -> newThreads(before).isEmpty());
+    Await.until(
+        "no thread that was not running before",
+        () -> newThreads(before).isEmpty(),
+        () -> "but:\n" + stacks(newThreads(before)));
   }
 
   @Test
@@ -101,7 +105,13 @@ abstract class ResourceContract extends ContractPart {
         .collect(Collectors.toSet());
   }
 
-  private static String names(Set<Thread> threads) {
-    return threads.stream().map(Thread::getName).sorted().collect(Collectors.joining(", "));
+  private static String stacks(Set<Thread> threads) {
+    return threads.stream().map(ResourceContract::stack).sorted().collect(Collectors.joining("\n"));
+  }
+
+  private static String stack(Thread thread) {
+    return Stream.of(thread.getStackTrace())
+        .map(frame -> "\n    at " + frame)
+        .collect(Collectors.joining("", thread.getName() + " (" + thread.getState() + ")", ""));
   }
 }
