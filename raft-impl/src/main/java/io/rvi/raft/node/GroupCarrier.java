@@ -182,7 +182,11 @@ final class GroupCarrier {
     try {
       openEnded(entry);
     } finally {
-      opening.remove(entry.name());
+      // When a stopping node interrupts this, Ratis goes on opening the group. Closing it now would
+      // miss the threads that it has yet to start, so that is left to the server, which waits.
+      if (!Thread.currentThread().isInterrupted()) {
+        opening.remove(entry.name());
+      }
     }
   }
 

@@ -6,6 +6,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.AwaitToRun;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,9 +40,9 @@ final class GroupCloser {
   }
 
   /**
-   * Returns once all are closed, or the wait is over.
+   * Returns once all are closed and their {@link RoleThreads} have ended, or the wait is over.
    *
-   * @param groups divisions or what closes as they do
+   * @param groups divisions, or a whole server
    */
   void closeAll(List<? extends Closeable> groups) {
     List<Thread> closing =
@@ -69,8 +71,25 @@ final class GroupCloser {
   private void close(Closeable group) {
     try {
       group.close();
+      endRoleThreads(group);
     } catch (IOException e) {
       LOG.warn("{}: closing a group: {}", name, e.toString());
+    }
+  }
+
+  private static void endRoleThreads(Closeable closed) {
+    Thread.interrupted(); // Left over from a broken deadlock; it would make every wait spin.
+    if (closed instanceof RaftServer.Division division) {
+      RoleThreads.end(division);
+    } else if (closed instanceof RaftServer server) {
+      // Includes the groups that closed themselves or were still being opened.
+      for (RaftGroupId group : server.getGroupIds()) {
+        try {
+          RoleThreads.end(server.getDivision(group));
+        } catch (IOException e) {
+          LOG.debug("{}: {} was removed or never started", server.getId(), group, e);
+        }
+      }
     }
   }
 

@@ -100,7 +100,7 @@ final class PacedAppender extends GrpcLogAppender {
     }
     checks.rounds(this).started(this);
     if (!isRunning()) {
-      checks.rounds(this).ended(this); // It was stopped before it was noted.
+      unregister(); // It was stopped, or its group closed, before it was registered.
     }
     scheduleStagingCheck();
   }
@@ -139,14 +139,18 @@ final class PacedAppender extends GrpcLogAppender {
   public CompletableFuture<LifeCycle.State> stopAsync() {
     boolean stillNeeded = isRunning() && followerIsVoter();
     CompletableFuture<LifeCycle.State> end = super.stopAsync();
-    checks.rounds(this).ended(this);
-    if (shared != null) {
-      shared.remove(this);
-    }
+    unregister();
     if (stillNeeded) {
       stepDown();
     }
     return end;
+  }
+
+  private void unregister() {
+    checks.rounds(this).ended(this);
+    if (shared != null) {
+      shared.remove(this);
+    }
   }
 
   /**

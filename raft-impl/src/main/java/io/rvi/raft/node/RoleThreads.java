@@ -1,0 +1,73 @@
+package io.rvi.raft.node;
+
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.util.LifeCycle;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Ends the follower, candidate and leader threads that survive the close of a division.
+ *
+ * <p>Ratis changes roles under the division's lock but closes without it. A change that overlaps
+ * the close starts the new role's thread after the close has stopped the old one. Follower and
+ * leader threads never check whether their division is closed, but they exit when interrupted.
+ */
+final class RoleThreads {
+  private static final Logger LOG = LoggerFactory.getLogger(RoleThreads.class);
+
+  /** A leader that steps down can hold the division's lock for half of this. */
+  private static final Duration WAIT_MAX = Duration.ofSeconds(10);
+
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(2);
+
+  private RoleThreads() {}
+
+  /** Waits until the division is closed, by whichever thread, and has no thread left. */
+  static void end(RaftServer.Division division) {
+    long startNanos = System.nanoTime();
+    // Interrupting earlier could cut short the close itself, which a role thread may be running.
+    while (division.getInfo().getLifeCycleState() != LifeCycle.State.CLOSED
+        || interruptAny(division)) {
+      if (System.nanoTime() - startNanos > WAIT_MAX.toNanos()) {
+        LOG.warn(
+            "{}: not fully stopped after {}; still running: {}",
+            division.getMemberId(),
+            WAIT_MAX,
+            of(division));
+        return;
+      }
+      LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+    }
+  }
+
+  /**
+   * With the lock held no role change is in progress, and a closed division refuses the requests
+   * that would begin one. So once no thread is found, none can be started.
+   */
+  private static boolean interruptAny(RaftServer.Division division) {
+    synchronized (division) {
+      List<Thread> threads = of(division);
+      threads.forEach(Thread::interrupt);
+      return !threads.isEmpty();
+    }
+  }
+
+  /** Threads of shared pools inherit the thread group of their creator, so the name decides. */
+  private static List<Thread> of(RaftServer.Division division) {
+    ThreadGroup group = division.getThreadGroup();
+    Thread[] threads = new Thread[group.activeCount() + 1];
+    int count = group.enumerate(threads);
+    while (count == threads.length) {
+      threads = new Thread[2 * count];
+      count = group.enumerate(threads);
+    }
+    String prefix = division.getMemberId().toString();
+    return Arrays.stream(threads, 0, count)
+        .filter(thread -> thread.getName().startsWith(prefix))
+        .toList();
+  }
+}
