@@ -1,8 +1,10 @@
 package io.rvi.bench.experiment;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.rvi.bench.internal.analysis.ConditionMarks;
 import io.rvi.bench.load.OutcomeCounts;
 import io.rvi.bench.load.Percentile;
+import io.rvi.bench.load.SlowestTimes;
 import io.rvi.bench.load.warmup.WarmUpCurve;
 import io.rvi.bench.stats.Mark;
 import java.util.List;
@@ -34,6 +36,8 @@ import org.jspecify.annotations.Nullable;
  * @param throughputWarmUp the warm-up before the throughput load; null if not recorded
  * @param endToEnd the same appends timed to their receipt by a consumer, where committed means
  *     received; it repeats neither conditions nor warm-up. Null without consumers
+ * @param slowest what a p99 pooled over repetitions needs; null if the load has its own p99, or if
+ *     not recorded
  */
 public record LoadFinding(
     double targetPerSecond,
@@ -54,10 +58,55 @@ public record LoadFinding(
     @Nullable List<Long> ownNs,
     @Nullable WarmUpCurve warmUp,
     @Nullable WarmUpCurve throughputWarmUp,
-    @Nullable LoadFinding endToEnd) {
+    @Nullable LoadFinding endToEnd,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable SlowestTimes slowest) {
   /** Copies the list. */
   public LoadFinding {
     ownNs = ownNs == null ? null : List.copyOf(ownNs);
+  }
+
+  /** A finding without its slowest times. */
+  public LoadFinding(
+      double targetPerSecond,
+      double achievedPerSecond,
+      Percentile p50,
+      Percentile p99,
+      Percentile p999,
+      long serviceP50Ns,
+      long latenessP99Ns,
+      OutcomeCounts counts,
+      boolean saturated,
+      boolean senderLate,
+      boolean unsteady,
+      double throughputPerSecond,
+      OutcomeCounts throughputCounts,
+      @Nullable LoadConditions conditions,
+      @Nullable LoadBytes bytes,
+      @Nullable List<Long> ownNs,
+      @Nullable WarmUpCurve warmUp,
+      @Nullable WarmUpCurve throughputWarmUp,
+      @Nullable LoadFinding endToEnd) {
+    this(
+        targetPerSecond,
+        achievedPerSecond,
+        p50,
+        p99,
+        p999,
+        serviceP50Ns,
+        latenessP99Ns,
+        counts,
+        saturated,
+        senderLate,
+        unsteady,
+        throughputPerSecond,
+        throughputCounts,
+        conditions,
+        bytes,
+        ownNs,
+        warmUp,
+        throughputWarmUp,
+        endToEnd,
+        null);
   }
 
   /** A finding without consumers. */
@@ -99,6 +148,7 @@ public record LoadFinding(
         ownNs,
         warmUp,
         throughputWarmUp,
+        null,
         null);
   }
 

@@ -84,6 +84,12 @@ public record LoadResult(OpenLoopPlan plan, OperationLog operations, SenderCost 
         : new Percentile(quantile, plan.deadline().toNanos(), true, carried, intended);
   }
 
+  /** The times of all operations, slowest first. */
+  public SlowestTimes slowest() {
+    return SlowestTimes.of(
+        intended(), committedNs(operations::responseNs), committedNs(operations::serviceNs));
+  }
+
   /** Committed operations per second of the measured part, counted when they end in it. */
   public double achievedPerSecond() {
     long fromNs = plan.warmUp().toNanos();

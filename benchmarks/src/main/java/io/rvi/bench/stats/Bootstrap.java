@@ -3,6 +3,7 @@ package io.rvi.bench.stats;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 import java.util.function.DoubleSupplier;
+import java.util.function.ToDoubleFunction;
 
 /**
  * Percentile bootstrap over forks (Efron and Tibshirani, chapter 13): resamples the forks with
@@ -96,6 +97,26 @@ public final class Bootstrap {
     return interval(
         pooledMean(numerator) / pooledMean(denominator),
         () -> drawMean(numerator, random) / drawMean(denominator, random));
+  }
+
+  /**
+   * Any statistic of whole forks.
+   *
+   * @param statistic takes how often each fork was drawn
+   */
+  public Interval ofForks(int forks, ToDoubleFunction<int[]> statistic) {
+    SplittableRandom random = new SplittableRandom(seed);
+    int[] draws = new int[forks];
+    Arrays.fill(draws, 1);
+    return interval(
+        statistic.applyAsDouble(draws),
+        () -> {
+          Arrays.fill(draws, 0);
+          for (int i = 0; i < forks; i++) {
+            draws[random.nextInt(forks)]++;
+          }
+          return statistic.applyAsDouble(draws);
+        });
   }
 
   private static double pooledMean(double[][] forks) {

@@ -150,6 +150,27 @@ final class WorkloadRunTest {
   }
 
   @Test
+  void shouldPoolShortRepetitionsAndVerifyTheirSlowestTimes() throws IOException {
+    rvi(shell, "run", "short", "repetitions=3 ratePerSecond=1200");
+    Bundle pooled = bundle("short");
+    String findings = pooled.read(RunJson.FINDINGS_PATH);
+    RunData edited =
+        new RunData(
+            RunJson.plan(pooled.read(RunJson.PLAN_PATH)),
+            RunJson.findings(findings.replaceFirst("(\"responseNs\" : \\[\\s+)", "$11")),
+            pooled.directory());
+
+    shell.run(0, "verify", pooled.directory());
+    assertThat(new RunReport(edited).check()).singleElement().asString().contains("slowest times");
+    assertThat(bundle.read(RunJson.FINDINGS_PATH)).doesNotContain("slowest");
+    // A stall of the machine can saturate a load.
+    for (String metric : List.of("p98", "p99")) {
+      assertThat(figure(pooled, "latency/" + CELL + "/append.response." + metric).note())
+          .matches("pooled over 3\\d{3} operations|the rate was missed.*");
+    }
+  }
+
+  @Test
   void shouldRefuseMoreConsumersThanPartitions() {
     shell.run(ExitCode.CONFIGURATION, "plan", "-P", "partitions=2", "-P", "consumers=3");
 

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
@@ -57,7 +58,13 @@ public final class DecisionTables {
                     .thenComparing(Cell::backend))
             .map(tables::row)
             .toList();
-    return new DecisionTable(tables.stamp(), tables.notes(), rows);
+    return new DecisionTable(tables.stamp(), tables.notes(rows), rows);
+  }
+
+  /** A sentence on the method of these rows' p99; empty unless one is pooled. */
+  public static Optional<String> pooling(List<DecisionTable.Row> rows) {
+    return PooledPercentile.inWords(rows.stream().map(row -> row.load().p99().remark()))
+        .map(words -> "p99: " + words + " of all repetitions, as one alone has too few.");
   }
 
   /**
@@ -92,7 +99,7 @@ public final class DecisionTables {
     return String.join(". ", stamps);
   }
 
-  private List<String> notes() {
+  private List<String> notes(List<DecisionTable.Row> rows) {
     Shape shape = plan.shape();
     List<String> notes = new ArrayList<>();
     if (plan.cells().stream().noneMatch(cell -> isMeasured(plan, cell))) {
@@ -106,6 +113,7 @@ public final class DecisionTables {
     }
     if (Loads.hasLoad(shape)) {
       notes.addAll(LoadNotes.of(plan, findings));
+      pooling(rows).ifPresent(notes::add);
     }
     notes.add(
         String.format(
@@ -156,7 +164,8 @@ public final class DecisionTables {
         plan.shape().ratePerSecond(),
         figures.median(loads, LoadFinding::achievedPerSecond, "records/s"),
         p50,
-        figures.percentile(loads, LoadFinding::p99),
+        PooledPercentile.p99(loads, plan.seed())
+            .orElseGet(() -> figures.percentile(loads, LoadFinding::p99)),
         plan.shape().saturation().isZero() && !loads.isEmpty()
             ? Figure.missing("records/s", NOT_MEASURED)
             : figures.throughput(loads),

@@ -2,6 +2,7 @@ package io.rvi.bench.internal.raw;
 
 import io.rvi.bench.experiment.SlowFinding;
 import io.rvi.bench.load.LoadResult;
+import io.rvi.bench.load.SlowestTimes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -117,6 +118,11 @@ public final class OperationTimes {
   /** The same quantile without each operation's lateness; null if it lies among failures. */
   public @Nullable Long serviceNs(double quantile) {
     return isAmongFailed(quantile) ? null : (Long) serviceNs[(int) rank(quantile) - 1];
+  }
+
+  /** The times of all operations, slowest first. */
+  public SlowestTimes slowest() {
+    return SlowestTimes.of(intended(), committedNs, serviceNs);
   }
 
   /** Whether the response times do not drift. */

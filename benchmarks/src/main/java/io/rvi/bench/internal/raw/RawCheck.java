@@ -114,6 +114,9 @@ public final class RawCheck {
             "quantile " + one.quantile() + " of " + RunJson.FINDINGS_PATH + " is not this");
       }
     }
+    if (load.slowest() != null && !load.slowest().equals(times.slowest().stored())) {
+      return List.of("the slowest times in " + RunJson.FINDINGS_PATH + " do not match");
+    }
     if (run.plan().marksFigures() && load.unsteady() == times.isSteady()) {
       return List.of("the drift recorded in " + RunJson.FINDINGS_PATH + " does not match");
     }

@@ -204,6 +204,7 @@ record Families(ReportData data) {
                     ? figure.shortInterval()
                     : Figures.sample(List.of(figure), metric.sample()))
                 + marks,
+            Figures.pooling(List.of(figure)).orElse(""),
             conditions(metric, List.of(reading.row()))));
   }
 

@@ -1,11 +1,13 @@
 package io.rvi.bench.internal.report;
 
 import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.internal.analysis.PooledPercentile;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
 import java.math.BigDecimal;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -67,6 +69,11 @@ public final class Figures {
     int least = figures.stream().mapToInt(CitedFigure::forks).min().orElse(0);
     int most = figures.stream().mapToInt(CitedFigure::forks).max().orElse(0);
     return (least == most ? "" : least + " to ") + most + " " + noun + (most == 1 ? "" : "s");
+  }
+
+  /** Such as {@code pooled over 6600 operations}; empty if none is a pooled percentile. */
+  public static Optional<String> pooling(Collection<CitedFigure> figures) {
+    return PooledPercentile.inWords(figures.stream().map(CitedFigure::note));
   }
 
   /** Such as {@code 1 crash} or {@code 2 crashes}. */

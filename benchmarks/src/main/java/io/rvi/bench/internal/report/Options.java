@@ -252,7 +252,7 @@ record Options(ReportData data) {
     return new Table.Cell(
         figure.shortText().replace(marks, ""),
         List.of(figure.id()),
-        Setup.join(spread, remark) + marks);
+        Setup.join(spread, Figures.pooling(List.of(figure)).orElse(""), remark) + marks);
   }
 
   private Map<String, String> facts(Choice choice) {

@@ -29,8 +29,15 @@ public record Readings(ReportData data, List<Reading> all) {
 
   /** Under the conditions that most backends share, preferring three replicas. */
   public static Readings of(ReportData data, String experiment, String metric) {
+    return of(data, experiment, metric, row -> true);
+  }
+
+  /** The same among some of the cells. */
+  public static Readings of(
+      ReportData data, String experiment, String metric, Predicate<Row> among) {
     Map<List<Object>, Map<String, Reading>> groups = new LinkedHashMap<>();
-    for (Row row : data.table().rows().stream().sorted(ReportData.PREFERRED).toList()) {
+    for (Row row :
+        data.table().rows().stream().filter(among).sorted(ReportData.PREFERRED).toList()) {
       List<Object> key = List.of(row.replicas(), row.flush(), row.recordBytes());
       Map<String, Reading> group = groups.computeIfAbsent(key, absent -> new TreeMap<>());
       data.book()
@@ -125,6 +132,7 @@ public record Readings(ReportData data, List<Reading> all) {
       words.add(
           all.size() > 2 ? "some intervals overlap" : "no clear difference: the intervals overlap");
     }
+    Figures.pooling(figures).ifPresent(words::add);
     new Caveats(data).of(figures).forEach(words::add);
     return words.toString();
   }

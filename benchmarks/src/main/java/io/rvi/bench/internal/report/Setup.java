@@ -155,10 +155,22 @@ public record Setup(ReportData data) {
     List<String> footer =
         List.of(
             size
+                + pooling(figures)
                 + "Conditions: "
                 + join(replicas, conditions, records(rows), minInSync(rows), host())
                 + ".",
             data.conditions().standing().citation() + "#" + figures.get(0).id() + more);
     return new Chart(id, finding, title, new Caveats(data).warning(figures), footer, plot);
+  }
+
+  /** Such as {@code "p98 and p99: pooled over 6600 operations. "}; may be empty. */
+  private static String pooling(List<CitedFigure> figures) {
+    Stream<String> names =
+        figures.stream()
+            .filter(one -> Figures.pooling(List.of(one)).isPresent())
+            .map(one -> one.id().metric().replace("append.response.", ""));
+    return Figures.pooling(figures)
+        .map(words -> Sentence.names(names) + ": " + words + ". ")
+        .orElse("");
   }
 }

@@ -239,7 +239,11 @@ public final class LoadTrial implements AutoCloseable {
         ownNs,
         warmUp,
         throughputWarmUp,
-        receipts.isEmpty() ? null : endToEnd(raw.file(step, name + Layouts.END_TO_END_FILE)));
+        receipts.isEmpty() ? null : endToEnd(raw.file(step, name + Layouts.END_TO_END_FILE)),
+        // Only the latency experiment pools its repetitions.
+        name.equals("latency") && !load.percentile(0.99).carried()
+            ? load.slowest().stored()
+            : null);
   }
 
   private LoadFinding endToEnd(Path file) throws IOException {

@@ -21,7 +21,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** Describes latency by replica count and by percentile, its baseline, and throughput. */
 record LatencyAnswers(ReportData data, Outline outline) {
@@ -89,10 +91,28 @@ record LatencyAnswers(ReportData data, Outline outline) {
     String links = new Setup(data).linkDelay().isEmpty() ? "" : " over delayed links";
     Sentence finding =
         medians.statement("Median append latency" + links + under(medians) + " was", CLUSTER);
+    Optional<Readings> other = otherFlush(medians);
+    if (other.isPresent()) {
+      String flush = Setup.flush(other.get().rows().get(0));
+      finding = finding.append(other.get().statement("; with " + flush + " it was", CLUSTER));
+    }
     String title =
         "Append latency "
             + (plot.hasOnePosition() ? "with " + medians.replicas() : "by replica count");
     outline.overview(chart("latency-by-replicas", finding, title, plot));
+  }
+
+  /** The medians of the same replica count and record size in the next flush class. */
+  private Optional<Readings> otherFlush(Readings medians) {
+    Row shown = medians.rows().get(0);
+    Predicate<Row> isSibling =
+        row ->
+            row.replicas() == shown.replicas()
+                && row.recordBytes() == shown.recordBytes()
+                && !row.flush().equals(shown.flush());
+    return Optional.of(Readings.of(data, "latency", LatencyReporter.P50, isSibling))
+        .map(other -> other.where(one -> one.value() > 0))
+        .filter(other -> !other.isEmpty());
   }
 
   private void endToEnd() {
@@ -138,7 +158,9 @@ record LatencyAnswers(ReportData data, Outline outline) {
 
   private void percentiles(Readings medians) {
     LinePlot plot = new LinePlot(data.backends(), new LinePlot.Axis("Percentile", true), TIME);
-    for (Row row : medians.rows()) {
+    List<Row> rows = new ArrayList<>(medians.rows());
+    otherFlush(medians).ifPresent(other -> rows.addAll(other.rows()));
+    for (Row row : rows) {
       List<Point> points = new ArrayList<>();
       for (double quantile : QUANTILES) {
         data.book()
@@ -148,7 +170,8 @@ record LatencyAnswers(ReportData data, Outline outline) {
                     points.add(
                         new Point(1 / (1 - quantile), "p" + Figures.percent(quantile), one)));
       }
-      plot.curve("Latency", row.backend(), row.backend(), points);
+      String panel = Setup.join("Latency", ReportData.differences(row, rows));
+      plot.curve(panel, row.backend(), row.backend(), points);
     }
     double highest =
         QUANTILES.stream()

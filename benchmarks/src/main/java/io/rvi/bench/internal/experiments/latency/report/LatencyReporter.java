@@ -6,6 +6,7 @@ import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.internal.analysis.CellFilter;
+import io.rvi.bench.internal.analysis.DecisionTables;
 import io.rvi.bench.internal.analysis.Layouts;
 import io.rvi.bench.internal.analysis.LoadNotes;
 import io.rvi.bench.internal.analysis.RunData;
@@ -13,6 +14,7 @@ import io.rvi.bench.internal.document.Section;
 import io.rvi.bench.internal.raw.OperationTimes;
 import io.rvi.bench.internal.raw.RawCheck;
 import io.rvi.bench.internal.raw.StoredValues;
+import io.rvi.bench.internal.report.Column;
 import io.rvi.bench.internal.report.Columns;
 import io.rvi.bench.internal.report.DecisionView;
 import io.rvi.bench.internal.report.EndToEnd;
@@ -27,6 +29,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /** Reports append latency and throughput, and what they cost. */
 public final class LatencyReporter implements ExperimentReport {
@@ -92,7 +95,10 @@ public final class LatencyReporter implements ExperimentReport {
     c.show("p50", row -> row.load().p50())
         .links(row -> book.find("latency", row, P50))
         .legend("median response time of an append from its intended start, open loop");
-    c.show("p99", row -> row.load().p99()).links(row -> book.find("latency", row, P99));
+    Column<Row> p99 =
+        c.show("p99", row -> row.load().p99()).links(row -> book.find("latency", row, P99));
+    Figures.pooling(book.matching("latency", Pattern.quote(P99)).toList())
+        .ifPresent(words -> p99.legend(words + " of all repetitions"));
     if (view != DecisionView.SUMMARY) {
       c.show("p50/floor", row -> row.load().floorRatio())
           .links(row -> book.find("floor", row, P50 + ".ratio"))
@@ -127,7 +133,10 @@ public final class LatencyReporter implements ExperimentReport {
               default -> "one host";
             }
             + (shape.linkDelay() == null ? "." : ", links delayed by " + shape.linkDelay() + ".");
-    return List.of(conditions, LoadNotes.warmUp(run.plan(), run.findings()));
+    List<String> notes =
+        new ArrayList<>(List.of(conditions, LoadNotes.warmUp(run.plan(), run.findings())));
+    DecisionTables.pooling(rows).ifPresent(notes::add);
+    return notes;
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.analysis.DecisionTables;
 import io.rvi.bench.internal.document.Section;
 import io.rvi.bench.internal.raw.StoredValues;
 import io.rvi.bench.internal.report.CellName;
@@ -173,9 +174,13 @@ public final class LatencyVerdicts {
             .collect(Collectors.joining(", "));
     String finding =
         "Median append: " + (medians.isEmpty() ? "no other backend to compare with" : medians);
+    List<String> legend = new ArrayList<>(LEGEND);
+    if (DecisionTables.pooling(table.rows()).isPresent()) {
+      legend.add("A pooled p99 gets no verdict, which needs a p99 from each repetition.");
+    }
     return ratios.isEmpty()
         ? List.of()
-        : List.of(columns(table).section("Latency compared", finding, ratios, LEGEND));
+        : List.of(columns(table).section("Latency compared", finding, ratios, legend));
   }
 
   private String words(Ratio ratio) {

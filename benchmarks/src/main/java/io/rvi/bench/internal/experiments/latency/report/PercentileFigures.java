@@ -6,11 +6,13 @@ import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.analysis.LoadFigures;
+import io.rvi.bench.internal.analysis.PooledPercentile;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.raw.OperationTimes;
 import io.rvi.bench.internal.raw.RawCheck;
 import io.rvi.bench.internal.report.Figures;
 import io.rvi.bench.load.Percentile;
+import io.rvi.bench.load.SlowestTimes;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.stats.Mark;
 import io.rvi.bench.stats.SampleSize;
@@ -42,9 +44,16 @@ final class PercentileFigures {
           forks.add(OperationTimes.read(run.path(path), run.plan().shape().warmUp().toNanos()));
         }
       }
+      List<SlowestTimes> times =
+          loads.stream().allMatch(load -> load.slowest() != null)
+              ? forks.stream().map(OperationTimes::slowest).toList()
+              : List.of();
       for (double quantile : loads.isEmpty() ? List.<Double>of() : QUANTILES) {
         String id = "latency/" + cell.name() + "/" + metric(quantile);
-        figures.add(Figures.cite(id, percentile(run.plan(), quantile, forks, loads)));
+        Figure figure =
+            PooledPercentile.of(quantile, loads, times, run.plan().seed())
+                .orElseGet(() -> percentile(run.plan(), quantile, forks, loads));
+        figures.add(Figures.cite(id, figure));
       }
     }
     return figures;

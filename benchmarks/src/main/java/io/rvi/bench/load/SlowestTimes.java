@@ -1,0 +1,42 @@
+package io.rvi.bench.load;
+
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * The slowest operations of a load, from which a percentile of several loads together follows. Each
+ * list is descending and ranked on its own.
+ *
+ * @param operations all that were intended
+ * @param failed those that did not commit, which rank above every listed time
+ * @param responseNs the longest response times of committed operations
+ * @param serviceNs the longest service times of committed operations
+ */
+public record SlowestTimes(
+    long operations, long failed, List<Long> responseNs, List<Long> serviceNs) {
+  /** The slowest 1% of twelve equally long loads fit into an eighth of any one of them. */
+  private static final int KEPT_PART = 8;
+
+  /** Copies the lists. */
+  public SlowestTimes {
+    responseNs = List.copyOf(responseNs);
+    serviceNs = List.copyOf(serviceNs);
+  }
+
+  /** All times of a load, from those of its committed operations in ascending order. */
+  public static SlowestTimes of(long operations, long[] responseNs, long[] serviceNs) {
+    return new SlowestTimes(
+        operations, operations - responseNs.length, reversed(responseNs), reversed(serviceNs));
+  }
+
+  private static List<Long> reversed(long[] times) {
+    return IntStream.range(0, times.length).mapToObj(i -> times[times.length - 1 - i]).toList();
+  }
+
+  /** The part that a finding stores. Stored bundles are verified against this rule. */
+  public SlowestTimes stored() {
+    int kept = (int) Math.min(responseNs.size(), operations / KEPT_PART + 2);
+    return new SlowestTimes(
+        operations, failed, responseNs.subList(0, kept), serviceNs.subList(0, kept));
+  }
+}
