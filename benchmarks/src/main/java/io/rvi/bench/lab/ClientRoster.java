@@ -81,9 +81,16 @@ final class ClientRoster implements AutoCloseable {
 
   @Override
   public void close() {
-    List<LogClient> open;
     synchronized (this) {
       closed = true;
+    }
+    disconnect();
+  }
+
+  /** Closes the present clients; others may follow. */
+  void disconnect() {
+    List<LogClient> open;
+    synchronized (this) {
       open = new ArrayList<>(clients);
       if (observer != null) {
         open.add(observer);

@@ -36,12 +36,9 @@ import org.jspecify.annotations.Nullable;
  * throws {@link IllegalStateException} naming the node.
  */
 public final class Cluster implements AutoCloseable {
-  /** A backend that has this setting is told by it that unflushed bytes may have been lost. */
-  private static final String BOOT_TOKEN = "storage.boot.token";
-
-  private final ClusterSpec spec;
+  private volatile ClusterSpec spec;
+  private volatile Settings settings;
   private final LogBackend backend;
-  private final Settings settings;
   private final String name;
   private final Launcher launcher;
   private final Consumer<Cluster> onClose;
@@ -117,12 +114,13 @@ public final class Cluster implements AutoCloseable {
     }
     for (NodeId id : endpoints.keySet()) {
       directories.create(id);
-      NodeSpec node = nodeSpec(id);
+      // Opens the node's links in a fixed order, on which their seeds depend.
+      var unused = nodeSpec(id);
       nodes.put(
           id,
           new Slot(
               id.toString(),
-              () -> launcher.node(backend, node),
+              () -> launcher.node(backend, nodeSpec(id)),
               up -> wires.changed(Party.node(id), up)));
     }
     Starting.all(List.copyOf(nodes.values()));
@@ -143,7 +141,7 @@ public final class Cluster implements AutoCloseable {
     Starting.all(List.copyOf(nodes.values()));
   }
 
-  private NodeSpec nodeSpec(NodeId id) throws StartException {
+  NodeSpec nodeSpec(NodeId id) throws StartException {
     ZooKeeperEnsemble ensemble = zooKeeper;
     Map<Service, String> services =
         ensemble == null
@@ -156,18 +154,18 @@ public final class Cluster implements AutoCloseable {
         wires.view(Party.node(id), endpoints),
         directories.dataDir(id),
         services,
-        settingsOf(id));
+        directories.withBootToken(id, backend, settings));
   }
 
-  /** The lab decides when a node loses power, so no node depends on the host's boot id. */
-  private Settings settingsOf(NodeId id) {
-    boolean hasKey = backend.settings().stream().anyMatch(known -> known.key().equals(BOOT_TOKEN));
-    if (!hasKey) {
-      return settings;
-    }
-    Map<String, String> given = settings.given();
-    given.putIfAbsent(BOOT_TOKEN, directories.bootToken(id).toString());
-    return Settings.resolve(backend.settings(), given);
+  /** Closes all clients. Clients and nodes that start from now on get these settings. */
+  void reconfigure(Map<String, String> given) {
+    settings = Settings.resolve(backend.settings(), given);
+    spec = spec.withSettings(given);
+    clients.disconnect();
+  }
+
+  boolean isExternal() {
+    return external != null;
   }
 
   /** The backend that its nodes and clients are of. */

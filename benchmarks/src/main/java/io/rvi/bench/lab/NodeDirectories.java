@@ -3,6 +3,8 @@ package io.rvi.bench.lab;
 import io.rvi.api.NodeId;
 import io.rvi.bench.internal.host.LocalHost;
 import io.rvi.bench.internal.host.Place;
+import io.rvi.spi.LogBackend;
+import io.rvi.spi.Settings;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -14,6 +16,9 @@ import java.util.TreeMap;
 final class NodeDirectories implements AutoCloseable {
   /** Sparse, so it takes what is written; large enough for minutes of load. */
   private static final int VOLUME_MIB = 1_024;
+
+  /** A backend that has this setting is told by it that unflushed bytes may have been lost. */
+  private static final String BOOT_TOKEN = "storage.boot.token";
 
   private final Placement placement;
   private final Volumes kind;
@@ -92,6 +97,16 @@ final class NodeDirectories implements AutoCloseable {
    */
   synchronized Optional<LoopVolume> volume(NodeId node) {
     return Optional.ofNullable(volumes.get(node));
+  }
+
+  /** The lab decides when a node loses power, so no node depends on the host's boot id. */
+  Settings withBootToken(NodeId node, LogBackend backend, Settings settings) {
+    if (backend.settings().stream().noneMatch(known -> known.key().equals(BOOT_TOKEN))) {
+      return settings;
+    }
+    Map<String, String> given = settings.given();
+    given.putIfAbsent(BOOT_TOKEN, bootToken(node).toString());
+    return Settings.resolve(backend.settings(), given);
   }
 
   /** A file whose content changes when the node's volume loses power; constant without one. */

@@ -209,7 +209,7 @@ final class ProcessServer implements Server {
     input.flush();
     ServerLine line = nextLine(wait);
     // Skips late responses to requests that timed out.
-    while (line != null && !line.event().equals(request)) {
+    while (line != null && !line.event().equals(request.split(" ", 2)[0])) {
       line = nextLine(wait);
     }
     return line;

@@ -22,6 +22,15 @@ record ServerLine(String event, String kind, String text) {
   /** Requests a garbage collection; also the response's event. */
   static final String COLLECT = "collect";
 
+  /** Requests that the node halt while its JVM goes on; also the response's event. */
+  static final String HALT_NODE = "halt-node";
+
+  /**
+   * Followed by a space and a {@link NodeFile} as JSON, requests a new node in place of a halted
+   * one. The response's text is empty, or says why it did not start.
+   */
+  static final String START_NODE = "start-node";
+
   static final String READY = "ready";
   static final String ERROR = "error";
   static final String STATUS = "status";

@@ -106,13 +106,13 @@ public final class ServerProcess {
    * @return the exit code
    */
   public int runNode(Path specFile) {
-    return run(
-        () -> {
-          NodeFile file = read(specFile, NodeFile.class);
-          LogBackend backend = Lab.backend(file.backend());
-          LogNode node = backend.startNode(file.toSpec(backend));
-          return new Running(node::status, node);
-        });
+    return run(() -> startNode(read(specFile, NodeFile.class)));
+  }
+
+  private static Running startNode(NodeFile file) throws StartException {
+    LogBackend backend = Lab.backend(file.backend());
+    LogNode node = backend.startNode(file.toSpec(backend));
+    return new Running(node::status, node, node::halt);
   }
 
   /**
@@ -126,7 +126,7 @@ public final class ServerProcess {
         () -> {
           ZooKeeperHost host = ZooKeeperHost.start(read(specFile, ZooKeeperFile.class).toSpec());
           NodeStatus fine = new NodeStatus(NodeStatus.State.RUNNING, "serves at " + host.client());
-          return new Running(() -> fine, host);
+          return new Running(() -> fine, host, () -> {});
         });
   }
 
@@ -158,25 +158,43 @@ public final class ServerProcess {
       return EXIT_CONFIGURATION;
     }
     print(ServerLine.ready());
-    answerUntilInputEnds(server.status());
-    return close(server.closeable());
+    return close(answerUntilInputEnds(server).closeable());
   }
 
-  private void answerUntilInputEnds(Supplier<NodeStatus> status) {
+  /** Returns the server that runs in the end. */
+  private Running answerUntilInputEnds(Running first) {
+    Running server = first;
     try (BufferedReader lines =
         new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8))) {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
         if (line.equals(ServerLine.ASK_STATUS)) {
-          print(ServerLine.status(status.get()));
+          print(ServerLine.status(server.status().get()));
         } else if (line.equals(ServerLine.COMPILATION)) {
           print(new ServerLine(line, "", Long.toString(CompilationWatch.ownTotalMs())));
         } else if (line.equals(ServerLine.COLLECT)) {
           System.gc();
           print(new ServerLine(line, "", ""));
+        } else if (line.equals(ServerLine.HALT_NODE)) {
+          server.halt().run();
+          print(new ServerLine(line, "", ""));
+        } else if (line.startsWith(ServerLine.START_NODE + " ")) {
+          server = replace(server, line.substring(ServerLine.START_NODE.length()));
         }
       }
     } catch (IOException e) {
       System.err.println("standard input failed, which is taken for its end: " + e);
+    }
+    return server;
+  }
+
+  private Running replace(Running halted, String json) {
+    try {
+      Running next = startNode(ServerJson.MAPPER.readValue(json, NodeFile.class));
+      print(new ServerLine(ServerLine.START_NODE, "", ""));
+      return next;
+    } catch (StartException | SettingException | IllegalArgumentException | JacksonException e) {
+      print(new ServerLine(ServerLine.START_NODE, "", firstLine(e)));
+      return halted;
     }
   }
 
@@ -213,7 +231,7 @@ public final class ServerProcess {
   }
 
   /** A server that serves. */
-  private record Running(Supplier<NodeStatus> status, AutoCloseable closeable) {}
+  private record Running(Supplier<NodeStatus> status, AutoCloseable closeable, Runnable halt) {}
 
   /** Starts a server. */
   private interface Starter {

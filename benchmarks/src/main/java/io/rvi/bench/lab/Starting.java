@@ -20,17 +20,22 @@ final class Starting {
    *     whatever of them runs
    */
   static void all(List<Slot> slots) throws StartException {
-    ExecutorService threads = Executors.newFixedThreadPool(Math.max(1, slots.size()));
+    concurrently(slots, Slot::start);
+  }
+
+  /** The same for any action on servers. */
+  static <T> void concurrently(List<T> servers, Action<T> action) throws StartException {
+    ExecutorService threads = Executors.newFixedThreadPool(Math.max(1, servers.size()));
     try {
       CompletionService<Void> starts = new ExecutorCompletionService<>(threads);
-      for (Slot slot : slots) {
+      for (T server : servers) {
         starts.submit(
             () -> {
-              slot.start();
+              action.run(server);
               return null;
             });
       }
-      for (int i = 0; i < slots.size(); i++) {
+      for (int i = 0; i < servers.size(); i++) {
         starts.take().get();
       }
     } catch (ExecutionException e) {
@@ -44,5 +49,10 @@ final class Starting {
     } finally {
       threads.shutdownNow();
     }
+  }
+
+  /** What is done to one server. */
+  interface Action<T> {
+    void run(T server) throws StartException;
   }
 }

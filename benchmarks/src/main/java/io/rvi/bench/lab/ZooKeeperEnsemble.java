@@ -226,14 +226,25 @@ public final class ZooKeeperEnsemble {
     }
   }
 
+  /** Deletes what the cluster wrote here. No node may be running. */
+  void deleteClusterState() throws StartException {
+    try (ZooKeeperProbe probe = ZooKeeperProbe.connect(connect())) {
+      // A deletion stops short when one of its znodes vanishes with an expiring session.
+      for (int attempt = 0; probe.exists(root); attempt++) {
+        if (attempt > ClusterSpec.NODES_MAX + 1) {
+          throw new LabException("cannot delete " + root + ": something still writes there");
+        }
+        probe.deleteTree(root);
+      }
+    }
+  }
+
   /** Kills its servers; of an external ensemble, deletes what the cluster wrote there. */
   void discard() throws StartException {
     Closing closing = new Closing();
     slots.forEach(slot -> closing.attempt(slot::discard));
     if (external != null) {
-      try (ZooKeeperProbe probe = ZooKeeperProbe.connect(external)) {
-        probe.deleteTree(root);
-      }
+      deleteClusterState();
     }
     closing.finish("ZooKeeper servers");
   }

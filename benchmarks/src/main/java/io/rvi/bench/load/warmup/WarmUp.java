@@ -21,6 +21,9 @@ public final class WarmUp {
    */
   private static final long FIRST_LOAD_OPERATIONS = 60_000;
 
+  /** Code that only new settings reach must pass C2's largest threshold. */
+  private static final long RENEWED_NODES_OPERATIONS = 15_000;
+
   /** The share of a fixed warm-up that goes to priming. */
   private static final double PRIMING_SHARE = 0.75;
 
@@ -76,6 +79,14 @@ public final class WarmUp {
     further.operationsNeeded = operationsNeeded;
     var unused = compilationMs.getAsLong();
     return further;
+  }
+
+  /**
+   * Counts the operations of an earlier warm-up, which ran in the same JVMs and roles but on other
+   * nodes. All stages and conditions still apply. Call it before any load.
+   */
+  public void continueFrom(WarmUp earlier) {
+    operationsNeeded = Math.max(earlier.operationsNeeded, RENEWED_NODES_OPERATIONS);
   }
 
   private boolean run(WarmUpLoad load, long untilMs) throws InterruptedException {
