@@ -11,12 +11,15 @@ import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Operations on a directory of this machine that a server may be changing meanwhile. */
 public final class DataFiles {
   private static final int BLOCK_BYTES = 4096;
+  private static final int SCAN_BYTES = 64 << 10;
+  private static final byte[] ZEROS = new byte[SCAN_BYTES];
 
   /** Excludes lock files: closing one in an embedded node's JVM would release its lock. */
   private static final long FILE_BYTES_MIN = 1 << 20;
@@ -53,9 +56,13 @@ public final class DataFiles {
   /** The length without trailing zeros. Preallocated space is zeros, and the payload is random. */
   private static long bytesWritten(Path file) throws IOException {
     try (FileChannel channel = FileChannel.open(file)) {
-      ByteBuffer block = ByteBuffer.allocate(BLOCK_BYTES);
-      for (long at = channel.size() / BLOCK_BYTES * BLOCK_BYTES; at >= 0; at -= BLOCK_BYTES) {
-        for (int end = channel.read(block.clear(), at); end > 0; end--) {
+      ByteBuffer block = ByteBuffer.allocate(SCAN_BYTES);
+      for (long at = channel.size() / SCAN_BYTES * SCAN_BYTES; at >= 0; at -= SCAN_BYTES) {
+        int read = Math.max(0, channel.read(block.clear(), at));
+        if (Arrays.equals(block.array(), 0, read, ZEROS, 0, read)) {
+          continue;
+        }
+        for (int end = read; end > 0; end--) {
           if (block.get(end - 1) != 0) {
             return at + end;
           }
