@@ -11,8 +11,8 @@ public enum Preset {
   /** A first picture in minutes: one to five replicas. Its figures are a preview. */
   QUICK,
   /**
-   * Failures tolerated and outages at one to five replicas, over many trials; latency, something
-   * slow, power losses and offered rates at three.
+   * Latency and throughput with intervals at one to five replicas, with and without fsync; failures
+   * tolerated; leader and follower outages.
    */
   STANDARD,
   /** All experiments at one to seven replicas, with repetitions that carry intervals. */
@@ -46,6 +46,7 @@ public enum Preset {
           // The 3,000 appends that a p99 needs.
           Map.entry("ratePerSecond", "250"),
           Map.entry("duration", "12s"),
+          Map.entry("latencyRounds", "6"),
           Map.entry("warmup", "600ms"),
           Map.entry("warmupMax", "5min"),
           Map.entry("saturation", "2250ms"),
@@ -103,24 +104,33 @@ public enum Preset {
 
   private static final Map<String, String> ONE_TO_FIVE_REPLICAS =
       Map.ofEntries(
-          Map.entry("experiment", "latency, tolerance, outage, slow, rate, durability"),
+          Map.entry("experiment", "latency, tolerance, outage"),
           Map.entry("replicas", "1, 2, 3, 4, 5"),
           Map.entry("flush", "none, group"),
-          Map.entry("flushReplicas", "3"),
+          Map.entry("flushReplicas", "1, 2, 3, 4, 5, 6, 7, 8, 9"),
           Map.entry("minInSync", "1, majority"),
-          Map.entry("repetitions", "3"),
+          Map.entry("colocatedReplicas", "3, 5"),
+          // One trial kills replicas in turn, the other all at once.
+          Map.entry("repetitions", "2"),
           // Intervals of percentiles need ten fresh clusters; crashes are counted.
-          Map.entry("latencyReplicas", "3"),
+          Map.entry("latencyReplicas", "1, 2, 3, 4, 5, 6, 7, 8, 9"),
+          Map.entry("latencyRounds", "9"),
           Map.entry("latencyRepetitions", "10"),
           Map.entry("warmupMax", "12min"),
-          // Three nodes of the majority log and the load generator leave half of two cores idle.
-          Map.entry("ratePerSecond", "250"),
-          Map.entry("warmup", "2500ms"),
-          Map.entry("duration", "12s"),
-          Map.entry("saturation", "1500ms"),
+          // At 140/s, five Raft nodes already queue for two cores.
+          Map.entry("ratePerSecond", "100"),
+          Map.entry("warmup", "630ms"),
+          // Pooled over the repetitions, this gives the 3,000 appends that a p99 needs.
+          Map.entry("duration", "4500ms"),
+          Map.entry("saturation", "2250ms"),
           Map.entry("resumeMax", "5s"),
           Map.entry("outageRatePerSecond", "100"),
+          Map.entry("outageEvents", "none, leader-kill, follower-kill"),
+          Map.entry("outageReplicas", "3, 5"),
+          Map.entry("outageTrials", "12"),
+          Map.entry("outageTrialsElsewhere", "0"),
           Map.entry("outageEventsElsewhere", "leader-kill, follower-kill"),
+          // The rest applies if experiment adds slow, rate or durability.
           Map.entry("slowTime", "3s"),
           // Below, too few appends come in four seconds for a p99.
           Map.entry("rates", "1200, 4000, 12000"),
@@ -180,6 +190,7 @@ public enum Preset {
               Map.entry("warmupMax", "12min"),
               // The 3,000 appends that a p99 needs.
               Map.entry("duration", "20s"),
+              Map.entry("latencyRounds", "9"),
               Map.entry("saturation", "2250ms"),
               Map.entry("resumeMax", "3s"));
       case STANDARD -> ONE_TO_FIVE_REPLICAS;

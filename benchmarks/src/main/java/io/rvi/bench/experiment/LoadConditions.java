@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  *     count it for all of them, and in bundles of earlier versions
  * @param cores the CPUs available to those processes; null if not recorded
  * @param machines replaces {@code cores} where the processes ran on hosts; otherwise null
+ * @param steal what the hypervisor took from the harness's machine; null if not recorded
  */
 public record LoadConditions(
     long measuredNs,
@@ -32,10 +33,19 @@ public record LoadConditions(
     List<JvmPauses> jvms,
     @Nullable List<ProcessorUse> processors,
     @Nullable Integer cores,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<Machine> machines) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<Machine> machines,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Steal steal) {
 
   /** The processes that ran under one kernel, and the CPUs available to them. */
   public record Machine(List<String> processes, int cores) {}
+
+  /**
+   * Steal time during a load.
+   *
+   * @param share of all CPU time, in the rounds that count
+   * @param repeatedRounds further rounds, which had too much of it and do not count
+   */
+  public record Steal(double share, int repeatedRounds) {}
 
   /** Copies the lists. */
   public LoadConditions {
@@ -63,6 +73,7 @@ public record LoadConditions(
         jvms,
         processors,
         cores,
+        null,
         null);
   }
 

@@ -54,8 +54,8 @@ public record Plan(
   /**
    * The rules of new runs. Version 1 marks whole cells; version 2 marks individual figures; version
    * 3 judges claims per backend; version 4 judges direction and size separately; version 5 counts
-   * machines, records at risk and detection overhead. A bundle is always derived under the rules it
-   * was recorded with.
+   * machines, records at risk and detection overhead, and lets flush classes share JVMs. A bundle
+   * is always derived under the rules it was recorded with.
    */
   public static final int RULES = 5;
 
@@ -232,7 +232,8 @@ public record Plan(
 
   /** This plan under the rules it was recorded with. */
   public Plan withRules(int version) {
-    return with(steps, predictions, differences, version, extras);
+    Plan recorded = with(steps, predictions, differences, version, extras);
+    return with(StepOrder.of(recorded), predictions, differences, version, extras);
   }
 
   /** Whether its rules attach marks to individual figures. */

@@ -37,7 +37,7 @@ public sealed interface Step {
    *
    * @param cell the one with the most replicas, which determines the cluster
    * @param fork repetition, from 0
-   * @param cells all of them, {@code cell} first; they differ only in their replica count
+   * @param cells all of them, {@code cell} first; they differ only in replica count and flush class
    */
   record LoadStep(Cell cell, int fork, List<Cell> cells) implements Step {
     /** Copies the list. */

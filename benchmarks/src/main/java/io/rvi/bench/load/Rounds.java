@@ -10,6 +10,9 @@ import java.util.List;
  * @param results in order; at least one
  */
 public record Rounds(List<LoadResult> results) {
+  /** The stall that a 12 s load may have at its end without missing its rate. */
+  private static final Duration SHORT_ROUND = Duration.ofMillis(600);
+
   /** Copies the list. */
   public Rounds {
     results = List.copyOf(results);
@@ -69,7 +72,16 @@ public record Rounds(List<LoadResult> results) {
     if (results.size() > 1) {
       due *= 1 - results.stream().mapToDouble(Rounds::fillingShare).min().orElseThrow();
     }
-    return achievedPerSecond() < LoadResult.SATURATED_BELOW * due
+    // One stall at its end empties a short round, whereas an overload shows in every round.
+    boolean areShort = results.size() > 3 && plan.measured().compareTo(SHORT_ROUND) <= 0;
+    double achieved =
+        results.stream()
+            .mapToDouble(LoadResult::achievedPerSecond)
+            .sorted()
+            .skip(areShort ? 1 : 0)
+            .average()
+            .orElseThrow();
+    return achieved < LoadResult.SATURATED_BELOW * due
         || results.stream().anyMatch(round -> round.counts().of(Outcome.OVERFLOWED) > 0);
   }
 

@@ -41,7 +41,7 @@ final class CliTest {
   @TempDir Path temp;
 
   @Test
-  void shouldPlanAllExperimentsOfThePresetStandardInTheDocumentedTime() throws IOException {
+  void shouldPlanThePresetStandardInTheDocumentedTime() throws IOException {
     assertThat(run("plan", "--preset", "standard")).isZero();
 
     Matcher minutes = Pattern.compile("about (\\d+) min").matcher(out.toString(UTF_8));

@@ -57,14 +57,15 @@ final class RunConfigReaderTest {
     assertThat(config.grid().replicas()).containsExactly(1, 2, 3, 4, 5, 7);
     assertThat(config.experiments().slow().linkCut()).isEqualTo(Duration.ofSeconds(60));
     assertThat(read("preset=standard").experiments().kinds())
-        .containsExactlyInAnyOrder(ExperimentKind.values());
+        .containsExactlyInAnyOrder(
+            ExperimentKind.LATENCY, ExperimentKind.TOLERANCE, ExperimentKind.OUTAGE);
     assertThat(read("preset=quick").experiments().kinds()).doesNotContain(ExperimentKind.RATE);
   }
 
   @Test
-  void shouldLoadEveryCellWhereThePresetsCountsAreNotRun() {
+  void shouldLoadEveryReplicaCountTenTimesInPresetStandard() {
     ExperimentChoice.Latency asPlanned = read("preset=standard").experiments().latency();
-    assertThat(asPlanned.replicas()).containsExactly(3);
+    assertThat(asPlanned.replicas()).containsExactly(1, 2, 3, 4, 5);
     assertThat(asPlanned.repetitions()).isEqualTo(10);
 
     assertThat(read("preset=standard", "replicas=2").experiments().latency().has(2)).isTrue();
@@ -77,8 +78,9 @@ final class RunConfigReaderTest {
     assertThat(config.preset()).isEqualTo(Preset.QUICK);
     assertThat(config.grid().replicas()).containsExactly(1, 2, 3, 5);
     assertThat(config.grid().points()).hasSize(8).allMatch(point -> point.flush() == Flush.NONE);
-    assertThat(read("preset=standard").grid().points())
-        .hasSize(12)
+    assertThat(read("preset=standard").grid().points()).hasSize(20);
+    assertThat(read("preset=full").grid().points())
+        .hasSize(14)
         .contains(new Point("isr", 3, Flush.GROUP), new Point("raft", 5, Flush.NONE))
         .doesNotContain(new Point("isr", 5, Flush.GROUP));
   }

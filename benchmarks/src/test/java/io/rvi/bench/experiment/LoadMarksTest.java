@@ -81,6 +81,20 @@ final class LoadMarksTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"0.05, false", "0.051, true"})
+  void shouldMarkLatencyWhenTheHypervisorTookTheCpus(double share, boolean isStarved) {
+    LoadConditions.Steal steal = new LoadConditions.Steal(share, 3);
+    LoadFinding load =
+        SampleLoads.load(
+            0,
+            0,
+            false,
+            new LoadConditions(1_000, true, null, null, 0L, List.of(), null, 2, null, steal));
+
+    assertThat(load.marks(load.p50())).isEqualTo(only(Mark.CPU_STARVED, isStarved));
+  }
+
+  @ParameterizedTest
   @CsvSource({"1000, false", "1990, true"})
   void shouldJudgeEachHostByItsOwnCpus(long leaderNs, boolean isStarved) {
     List<ProcessorUse> use =
@@ -94,7 +108,7 @@ final class LoadMarksTest {
             0,
             0,
             false,
-            new LoadConditions(1_000, true, null, null, 0L, List.of(), use, 1, machines));
+            new LoadConditions(1_000, true, null, null, 0L, List.of(), use, 1, machines, null));
 
     assertThat(load.marks(load.p50())).isEqualTo(only(Mark.CPU_STARVED, isStarved));
   }

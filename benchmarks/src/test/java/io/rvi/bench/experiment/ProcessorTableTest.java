@@ -20,10 +20,15 @@ final class ProcessorTableTest {
   private static final ProcessorUse CLIENT = new ProcessorUse(JvmPauses.HARNESS, 60_000, 9_000);
 
   private static CellFinding finding(int fork, @Nullable List<ProcessorUse> processors) {
+    return finding(fork, processors, 1_000_000_000);
+  }
+
+  private static CellFinding finding(
+      int fork, @Nullable List<ProcessorUse> processors, long watchedNs) {
     Percentile p50 = new Percentile(0.5, 1_000_000, false, true, 5_000);
     OutcomeCounts counts = new OutcomeCounts(Map.of(Outcome.COMMITTED, 10L, Outcome.UNKNOWN, 7L));
     LoadConditions conditions =
-        new LoadConditions(1_000, true, 0.0, 0.0, 0L, List.of(), processors);
+        new LoadConditions(watchedNs, true, 0.0, 0.0, 0L, List.of(), processors);
     LoadFinding load =
         new LoadFinding(
             250, 250, p50, p50, p50, 0, 0, counts, false, false, false, 0, counts, conditions);
@@ -55,6 +60,13 @@ final class ProcessorTableTest {
                 Figure.of(40, "us", 1),
                 Figure.of(6, "us", 1),
                 Figure.of(0.2, "x", 1)));
+  }
+
+  @Test
+  void shouldNotChargeTheWatchedPartOfTheLeadInToCountedOperations() {
+    CellFinding longer = finding(0, List.of(CLIENT, node("n1", 500_000, 0)), 1_250_000_000);
+
+    assertThat(table(longer).rows().get(0).nodes().value()).isEqualTo(40);
   }
 
   @Test

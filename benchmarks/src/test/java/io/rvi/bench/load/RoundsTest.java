@@ -51,12 +51,32 @@ final class RoundsTest {
     assertThat(new Rounds(List.of(distant, distant, distant)).saturated()).isFalse();
   }
 
+  @Test
+  void shouldTellOneStallFromAnOverloadInShortRounds() throws InterruptedException {
+    Duration half = Duration.ofMillis(500);
+    OpenLoopPlan plan =
+        new OpenLoopPlan(new Arrivals.Constant(100), Duration.ZERO, half, 500, half);
+    LoadResult fine = round(plan, i -> 1);
+    LoadResult stalled = round(plan, i -> i < 10 ? 1 : 510 - 10 * i);
+    LoadResult behind = round(plan, i -> 1 + i);
+
+    assertThat(new Rounds(List.of(fine, stalled, fine, fine)).saturated()).isFalse();
+    assertThat(new Rounds(List.of(fine, stalled, stalled, fine)).saturated()).isTrue();
+    assertThat(new Rounds(List.of(fine, stalled, fine)).saturated()).isTrue();
+    assertThat(new Rounds(List.of(behind, behind, behind, behind)).saturated()).isTrue();
+  }
+
   private static OpenLoopPlan plan(int seconds) {
     Duration length = Duration.ofSeconds(seconds);
     return new OpenLoopPlan(new Arrivals.Constant(100), length, length, 500, length);
   }
 
   private static LoadResult round(LongUnaryOperator responseMs) throws InterruptedException {
+    return round(plan(1), responseMs);
+  }
+
+  private static LoadResult round(OpenLoopPlan plan, LongUnaryOperator responseMs)
+      throws InterruptedException {
     VirtualClock clock = new VirtualClock();
     Operation operation =
         index -> {
@@ -65,6 +85,6 @@ final class RoundsTest {
               clock.nowNs() + MS * responseMs.applyAsLong(index), () -> done.complete(index));
           return done;
         };
-    return new OpenLoop(plan(1), operation, clock).run();
+    return new OpenLoop(plan, operation, clock).run();
   }
 }

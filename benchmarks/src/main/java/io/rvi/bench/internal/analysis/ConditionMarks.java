@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Explains the marks of a group of loads: one warning per mark, with a count and an example. */
 public final class ConditionMarks {
+  /** Above this share of CPU time, steal time shows in a median. */
+  public static final double STOLEN_MAX = 0.05;
+
   private static final double PERCENT = 100;
 
   /** Above this CPU utilization, queueing for a CPU dominates latency. */
@@ -116,7 +119,7 @@ public final class ConditionMarks {
   /** The conditions that exceeded their limits. */
   public static List<Warning> warnings(LoadConditions seen) {
     List<Warning> warnings = new ArrayList<>();
-    starvation(seen).ifPresent(warnings::add);
+    starvation(seen).or(() -> steal(seen.steal())).ifPresent(warnings::add);
     if (seen.senderCores() != null && seen.senderCores() > SenderCost.CORES_MAX) {
       String detail =
           String.format(
@@ -151,6 +154,16 @@ public final class ConditionMarks {
         .map(Warning::mark)
         .filter(mark -> mark != Mark.JVM_PAUSES || pausesShow)
         .toList();
+  }
+
+  private static Optional<Warning> steal(LoadConditions.@Nullable Steal steal) {
+    if (steal == null || steal.share() <= STOLEN_MAX) {
+      return Optional.empty();
+    }
+    String detail =
+        String.format(
+            Locale.ROOT, "the hypervisor took %.0f %% of the CPU time", PERCENT * steal.share());
+    return Optional.of(new Warning(Mark.CPU_STARVED, detail));
   }
 
   private static Optional<Warning> starvation(LoadConditions seen) {

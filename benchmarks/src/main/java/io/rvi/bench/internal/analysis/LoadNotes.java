@@ -3,9 +3,11 @@ package io.rvi.bench.internal.analysis;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellFinding;
 import io.rvi.bench.experiment.Findings;
+import io.rvi.bench.experiment.LoadConditions;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.Workload;
 import io.rvi.bench.load.warmup.WarmUpCurve;
 import java.math.BigDecimal;
@@ -15,6 +17,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.LongSummaryStatistics;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Describes how a run measured latency and throughput. */
 public final class LoadNotes {
@@ -66,16 +70,52 @@ public final class LoadNotes {
               + ".");
     }
     notes.add(warmUp(plan, findings));
+    notes.addAll(sharing(plan, layout));
+    repeats(findings).ifPresent(notes::add);
+    return notes;
+  }
+
+  private static Optional<String> repeats(Findings findings) {
+    int repeated =
+        findings.cells().stream()
+            .flatMap(cell -> Stream.ofNullable(cell.load()))
+            .flatMap(load -> Stream.ofNullable(load.conditions()))
+            .flatMap(conditions -> Stream.ofNullable(conditions.steal()))
+            .mapToInt(LoadConditions.Steal::repeatedRounds)
+            .sum();
+    return repeated == 0
+        ? Optional.empty()
+        : Optional.of(
+            String.format(
+                Locale.ROOT,
+                "Latency rounds repeated because the hypervisor took over %.0f %% of the CPU time: %d.",
+                100 * ConditionMarks.STOLEN_MAX,
+                repeated));
+  }
+
+  /** Which measurements share a cluster. */
+  private static List<String> sharing(Plan plan, Workload.Layout layout) {
+    List<String> notes = new ArrayList<>();
     notes.add(
         layout.partitions() > 1
             ? "Each replica count, repetition and crash trial has its own cluster."
             : "Each repetition measures all replica counts of a backend on one cluster, in interleaved"
                 + " rounds. Crash trials use separate clusters.");
+    if (plan.steps().stream().anyMatch(LoadNotes::hasSeveralFlushClasses)) {
+      notes.add(
+          "Flush classes follow each other in alternating order, each on new nodes in the same"
+              + " JVMs and with its own warm-up.");
+    }
     if (plan.cells().stream().anyMatch(cell -> cell.has(Cell.Trait.NO_PLACEMENT))) {
       notes.add(
           "A backend that keeps every topic on every node gets a cluster for each replica count instead.");
     }
     return notes;
+  }
+
+  private static boolean hasSeveralFlushClasses(Step step) {
+    return step instanceof Step.LoadStep load
+        && load.cells().stream().map(Cell::flush).distinct().count() > 1;
   }
 
   /** The length and outcome of the warm-ups for latency, in one line. */

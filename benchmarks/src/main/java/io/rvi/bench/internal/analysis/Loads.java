@@ -19,6 +19,9 @@ public final class Loads {
   /** Operations that start at once in {@link Workload.Rhythm#BURSTS}. */
   private static final int BURST = 10;
 
+  /** A full pipeline needs time to fill, so its rounds are never shorter than a third. */
+  private static final int THROUGHPUT_ROUNDS_MAX = 3;
+
   private Loads() {}
 
   /** How long the implementation's own time is taken before links are delayed. */
@@ -49,6 +52,11 @@ public final class Loads {
   /** The number of interleaved rounds. */
   public static int rounds(Shape shape) {
     return shape.rounds() == null ? 1 : shape.rounds();
+  }
+
+  /** The number of interleaved rounds at full speed. */
+  public static int throughputRounds(Shape shape) {
+    return Math.min(THROUGHPUT_ROUNDS_MAX, rounds(shape));
   }
 
   /** Records of each topic of a loss trial; 0 when permanent loss is not tried. */

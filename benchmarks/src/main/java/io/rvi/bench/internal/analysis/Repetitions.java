@@ -6,6 +6,7 @@ import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
 import java.time.Duration;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +45,16 @@ public record Repetitions(int usual, Shape shape, @Nullable LoadScope scope) {
   /** Whether this repetition puts the cell under load. */
   public boolean loads(Cell cell, int fork) {
     return loads(cell) && fork < underLoad();
+  }
+
+  /**
+   * Whether baselines surround this repetition's loads. Where loads are repeated more often than
+   * usual, the usual number of repetitions have them, spread evenly over the run.
+   */
+  public boolean hasBaselines(int fork) {
+    int loads = underLoad();
+    return usual >= loads
+        || IntStream.range(0, usual).anyMatch(i -> fork == (2 * i + 1) * loads / (2 * usual));
   }
 
   /** Whether this repetition kills the cell's replicas. */

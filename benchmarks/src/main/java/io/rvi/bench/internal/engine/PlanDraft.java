@@ -31,9 +31,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A plan under construction. Each selected experiment adds to it in turn. */
 public final class PlanDraft {
-  /** One for each third of a measurement, whose medians are compared to detect drift. */
-  private static final int ROUNDS = 3;
-
   private final RunConfig config;
   private final Map<Grid.Point, List<Cell>> grid = new HashMap<>();
   private final Map<Plan.Extra, Task> extras = new LinkedHashMap<>();
@@ -43,6 +40,9 @@ public final class PlanDraft {
   private Plan.Trials trials = new Plan.Trials(null, null, null, null);
   private @Nullable Function<List<Cell>, Optional<LoadScope>> scope;
   private String experiment = "";
+
+  /** At least one for each third of a measurement, whose medians are compared to detect drift. */
+  private int rounds = 3;
 
   private PlanDraft(RunConfig config) {
     this.config = config;
@@ -188,7 +188,8 @@ public final class PlanDraft {
   }
 
   /** Puts the grid under load; {@code which} picks from its final cells, or is empty for all. */
-  public void load(Function<List<Cell>, Optional<LoadScope>> which) {
+  public void load(int inRounds, Function<List<Cell>, Optional<LoadScope>> which) {
+    rounds = inRounds;
     scope = which;
   }
 
@@ -241,6 +242,6 @@ public final class PlanDraft {
         load.linkDelay().orElse(null),
         load.warmupMax().isZero() ? null : load.warmupMax(),
         workload.equals(Workload.APPENDS) ? null : workload,
-        ROUNDS);
+        rounds);
   }
 }

@@ -8,6 +8,7 @@ import io.rvi.bench.experiment.Step;
 import io.rvi.bench.internal.analysis.Floors;
 import io.rvi.bench.internal.analysis.Layouts;
 import io.rvi.bench.internal.analysis.Repetitions;
+import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.floor.FloorSpec;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -25,10 +26,15 @@ import java.util.function.BiFunction;
  * cells that share them, so that a drift of the machine meets both.
  */
 public final class StepOrder {
+  /** From these rules on, flush classes share JVMs and baselines follow {@code repetitions}. */
+  private static final int SHARED_JVMS_RULES = 5;
+
+  private final int rules;
   private final Random random;
   private final Repetitions repetitions;
 
   private StepOrder(Plan plan) {
+    this.rules = plan.rules();
     this.random = new Random(plan.seed());
     this.repetitions = Repetitions.of(plan);
   }
@@ -78,6 +84,9 @@ public final class StepOrder {
           crashes.add(new Step.CellStep(cell, fork));
         }
       }
+      if (rules >= SHARED_JVMS_RULES && !repetitions.hasBaselines(fork)) {
+        floors.clear();
+      }
       addFloors(floors, fork, steps);
       for (List<Cell> together : clusters.values()) {
         steps.add(loadStep(together, fork));
@@ -100,11 +109,18 @@ public final class StepOrder {
     return new Cell(
         cell.backend(),
         1,
-        cell.flush(),
+        renewsNodes(cell) ? Flush.NONE : cell.flush(),
         cell.recordBytes(),
         cell.topology(),
         cell.settings(),
         false);
+  }
+
+  /** Whether flush classes follow each other in the same JVMs. */
+  private boolean renewsNodes(Cell cell) {
+    return rules >= SHARED_JVMS_RULES
+        && cell.topology() != Topology.EMBEDDED
+        && !cell.has(Cell.Trait.EXTERNAL);
   }
 
   /** The order of plans without rounds. Stored plans are replanned, so it must not change. */
@@ -160,8 +176,13 @@ public final class StepOrder {
 
   /** The step for cells that share a cluster. */
   public static Step.LoadStep loadStep(List<Cell> cells, int fork) {
-    List<Cell> sorted =
-        cells.stream().sorted(Comparator.comparingInt(Cell::replicas).reversed()).toList();
+    // ABBA: balanced, and not aligned with the comparison of odd and even repetitions.
+    Comparator<Cell> flush = Comparator.comparing(Cell::flush);
+    Comparator<Cell> order =
+        Comparator.comparingInt(Cell::replicas)
+            .reversed()
+            .thenComparing((fork + 1) / 2 % 2 == 0 ? flush : flush.reversed());
+    List<Cell> sorted = cells.stream().sorted(order).toList();
     return new Step.LoadStep(sorted.get(0), fork, sorted);
   }
 }

@@ -149,6 +149,23 @@ public final class LoadTrial implements AutoCloseable {
 
   /** Runs one round of the open loop and returns its operations. */
   public OperationLog latencyRound() throws IOException, InterruptedException {
+    return attemptRound(new StealBudget(Duration.ZERO));
+  }
+
+  /**
+   * Runs one round, and repeats it while steal time disturbs it and the budget lasts.
+   *
+   * @return the appends sent, in all attempts
+   */
+  public long latencyRound(StealBudget budget) throws IOException, InterruptedException {
+    long appends = 0;
+    for (int before = rounds.size(); rounds.size() == before; ) {
+      appends += attemptRound(budget).size();
+    }
+    return appends;
+  }
+
+  private OperationLog attemptRound(StealBudget budget) throws IOException, InterruptedException {
     clients.awaitConsumers(deadline);
     if (rounds.isEmpty()) {
       watch.beforeFirstRound();
@@ -162,11 +179,17 @@ public final class LoadTrial implements AutoCloseable {
       clock.parkUntil(clock.nowNs() + leadInLeftNs - WATCH_AHEAD_NS);
       watch.start();
       LoadResult round = running.await();
-      watch.stop();
+      // A failed append always counts, whatever caused it.
+      boolean counts =
+          round.counts().of(Outcome.COMMITTED) < round.intended()
+              || !watch.repeats(budget, plan.warmUp().plus(plan.measured()));
+      if (counts) {
+        watch.stop();
+        rounds.add(round);
+      }
       ClusterWarmUp.requireAllNodes(cluster);
-      rounds.add(round);
       Receipts received = clients.stopTiming(deadline);
-      if (clients.layout().consumers() > 0) {
+      if (counts && clients.layout().consumers() > 0) {
         receipts.add(new LoadResult(plan, running.loop().timedTo(received::of), round.sender()));
       }
       return round.operations();
@@ -178,7 +201,7 @@ public final class LoadTrial implements AutoCloseable {
     Duration length =
         Collections.max(
             List.of(
-                perRound(shape.saturation()),
+                shape.saturation().dividedBy(Loads.throughputRounds(shape)),
                 roundTrip.multipliedBy(SATURATION_ROUND_TRIPS),
                 pipelineWait.multipliedBy(SATURATION_WAITS)));
     Duration leadIn = length.dividedBy(SATURATION_LEAD_IN_PART);

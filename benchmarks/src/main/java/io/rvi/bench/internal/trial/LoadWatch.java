@@ -6,6 +6,7 @@ import io.rvi.api.TopicDescription;
 import io.rvi.bench.experiment.JvmPauses;
 import io.rvi.bench.experiment.LoadConditions;
 import io.rvi.bench.experiment.ProcessorUse;
+import io.rvi.bench.internal.host.CpuTicks;
 import io.rvi.bench.internal.host.Host;
 import io.rvi.bench.internal.host.LocalHost;
 import io.rvi.bench.lab.Cluster;
@@ -21,6 +22,7 @@ import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -60,6 +62,9 @@ final class LoadWatch {
   private long measuredNs;
   private long cpuNs;
   private long collectorNs;
+  private CpuTicks startTicks = CpuTicks.ZERO;
+  private CpuTicks ticks = CpuTicks.ZERO;
+  private int repeatedRounds;
 
   LoadWatch(Cluster cluster, String topic) {
     this.cluster = cluster;
@@ -96,13 +101,22 @@ final class LoadWatch {
     processes.forEach((name, times) -> times.get().ifPresent(now -> threads.put(name, now)));
     startCollectorMs = collectorMs();
     startCpuNs = processorNs();
+    startTicks = CpuTicks.now();
     startNs = System.nanoTime();
+  }
+
+  /** Called when a round has ended. If it is to be repeated, {@link #stop} must not follow. */
+  boolean repeats(StealBudget budget, Duration round) throws IOException {
+    boolean repeats = budget.repeats(CpuTicks.now().since(startTicks).stolenShare(), round);
+    repeatedRounds += repeats ? 1 : 0;
+    return repeats;
   }
 
   /** Called when a round has ended. */
   void stop() throws IOException {
     measuredNs += System.nanoTime() - startNs;
     long roundCpuNs = processorNs() - startCpuNs;
+    ticks = ticks.plus(CpuTicks.now().since(startTicks));
     cpuNs += roundCpuNs;
     collectorNs += (collectorMs() - startCollectorMs) * NS_PER_MS;
     // The sender's thread has ended by now, so only the process's total includes its time.
@@ -136,7 +150,8 @@ final class LoadWatch {
         jvms,
         isCpuTimeComplete ? List.copyOf(uses.values()) : null,
         Runtime.getRuntime().availableProcessors(),
-        cluster.spec().topology() == Topology.HOSTS ? machines() : null);
+        cluster.spec().topology() == Topology.HOSTS ? machines() : null,
+        ticks.total() == 0 ? null : new LoadConditions.Steal(ticks.stolenShare(), repeatedRounds));
   }
 
   /** Hosts that share a kernel compete for its CPUs. */

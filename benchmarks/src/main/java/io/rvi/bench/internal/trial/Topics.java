@@ -65,20 +65,30 @@ public final class Topics {
   public static void createBeside(
       Cluster cluster, LogClient client, String topic, int replicas, String other)
       throws TrialException, InterruptedException {
-    create(client, topic, replicas);
+    List<NodeId> nodes = placement(client, other);
+    createOn(cluster, client, topic, nodes.subList(0, replicas));
+    spreadLeaders(cluster, client, other);
+  }
+
+  /** Creates a topic on these nodes, led by the first, if the backend has reassignment. */
+  public static void createOn(Cluster cluster, LogClient client, String topic, List<NodeId> nodes)
+      throws TrialException, InterruptedException {
+    create(client, topic, nodes.size());
     if (cluster.backend().capabilities().contains(Capability.REASSIGNMENT)) {
-      List<NodeId> nodes =
-          retry(() -> client.describe(other), "describing topic " + other)
-              .partitions()
-              .get(0)
-              .replicas();
-      retry(() -> client.reassign(topic, 0, nodes.subList(0, replicas)), "placing topic " + topic);
-      for (String name : List.of(other, topic)) {
-        retry(
-            () -> client.transferLeadership(name, 0, nodes.get(0)),
-            "moving the leader of topic " + name);
-      }
+      retry(() -> client.reassign(topic, 0, nodes), "placing topic " + topic);
+      retry(
+          () -> client.transferLeadership(topic, 0, nodes.get(0)),
+          "moving the leader of topic " + topic);
     }
+  }
+
+  /** The replicas of a topic's first partition, the preferred leader first. */
+  public static List<NodeId> placement(LogClient client, String topic)
+      throws TrialException, InterruptedException {
+    return retry(() -> client.describe(topic), "describing topic " + topic)
+        .partitions()
+        .get(0)
+        .replicas();
   }
 
   /** The nodes that hold a replica of any partition. */

@@ -1,6 +1,8 @@
 package io.rvi.bench.load.warmup;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The record of one warm-up. Plain data, stored with the measurement that followed it.
@@ -19,6 +21,13 @@ public record WarmUpCurve(List<Window> windows, boolean steady) {
     return windows.stream().mapToLong(Window::lengthMs).sum() / 1e3;
   }
 
+  /** One window for each stage, with the stage's totals and its last median. */
+  public WarmUpCurve byStage() {
+    Map<String, Window> stages = new LinkedHashMap<>();
+    windows.forEach(window -> stages.merge(window.load(), window, Window::followedBy));
+    return new WarmUpCurve(List.copyOf(stages.values()), steady);
+  }
+
   /**
    * One stretch of warm-up load.
    *
@@ -28,5 +37,14 @@ public record WarmUpCurve(List<Window> windows, boolean steady) {
    * @param compilationMs JIT compilation time of the JVM that compiled most in this window
    */
   public record Window(
-      String load, long lengthMs, long operations, long p50Ns, long compilationMs) {}
+      String load, long lengthMs, long operations, long p50Ns, long compilationMs) {
+    private Window followedBy(Window next) {
+      return new Window(
+          load,
+          lengthMs + next.lengthMs,
+          operations + next.operations,
+          next.p50Ns,
+          compilationMs + next.compilationMs);
+    }
+  }
 }

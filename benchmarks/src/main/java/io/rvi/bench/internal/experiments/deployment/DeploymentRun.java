@@ -18,6 +18,7 @@ import io.rvi.bench.internal.trial.ClusterWarmUp;
 import io.rvi.bench.internal.trial.Clusters;
 import io.rvi.bench.internal.trial.LoadTrial;
 import io.rvi.bench.internal.trial.LoadedCluster;
+import io.rvi.bench.internal.trial.StealBudget;
 import io.rvi.bench.internal.trial.StepWork;
 import io.rvi.bench.internal.trial.TopicClients;
 import io.rvi.bench.internal.trial.Topics;
@@ -111,8 +112,9 @@ final class DeploymentRun {
       long servers = zones.serverBytes();
       long ofClients = zones.clientBytes();
       long appends = 0;
+      StealBudget budget = StealBudget.of(shape);
       for (int round = 0; round < Loads.rounds(shape); round++) {
-        appends += trial.latencyRound().size();
+        appends += trial.latencyRound(budget);
       }
       bytes =
           new CrossZoneBytes(

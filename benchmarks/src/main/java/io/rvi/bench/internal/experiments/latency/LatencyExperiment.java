@@ -70,6 +70,15 @@ public final class LatencyExperiment implements Experiment {
           "Repetitions of the latency experiment; 0 uses repetitions. Confidence"
               + " intervals need 10.");
 
+  public static final Setting<Integer> ROUNDS =
+      KeyChecks.range(
+          "latencyRounds",
+          3,
+          3,
+          30,
+          "Interleaved rounds into which duration is split. More rounds average out a noisy"
+              + " machine; each adds about 0.1 s per replica count.");
+
   /** Of {@code io.rvi.bench.experiment.Workload.Rhythm}. */
   private static final Set<String> RHYTHMS = Set.of("constant", "poisson", "bursts");
 
@@ -124,7 +133,7 @@ public final class LatencyExperiment implements Experiment {
 
   @Override
   public List<Setting<?>> keys() {
-    return List.of(SATURATION, LINK_DELAY, REPLICAS, REPETITIONS, ARRIVALS);
+    return List.of(SATURATION, LINK_DELAY, REPLICAS, REPETITIONS, ROUNDS, ARRIVALS);
   }
 
   private static String complainOfReplicas(List<String> values) {
@@ -209,6 +218,7 @@ public final class LatencyExperiment implements Experiment {
     List<String> plain = draft.grid().stream().map(Cell::name).toList();
     int forks = chosen.repetitions() == 0 ? config.repetitions() : chosen.repetitions();
     draft.load(
+        config.value(ROUNDS),
         cells -> {
           // A selection omits variants of min.insync.replicas: they wait for the same replicas.
           List<String> names =
@@ -248,7 +258,11 @@ public final class LatencyExperiment implements Experiment {
       if (load == null) {
         return "FAILED: " + found.get(i).failure();
       }
-      String count = shape.rounds() == null ? "" : "n=" + step.cells().get(i).replicas() + " ";
+      Cell cell = step.cells().get(i);
+      String flush = cell.flush().name().toLowerCase(Locale.ROOT);
+      String count =
+          (shape.rounds() == null ? "" : "n=" + cell.replicas() + " ")
+              + (LatencyRun.byFlush(step).size() == 1 ? "" : flush + " ");
       parts.add(count + "p50 " + load.p50().text() + Mark.suffix(load.marks(load.p50())));
     }
     return String.join("; ", parts);
@@ -269,7 +283,9 @@ public final class LatencyExperiment implements Experiment {
 
   private static double seconds(Shape shape, Step.LoadStep step) {
     double seconds = Estimates.start(step.cell(), 1) + Estimates.warmUp(shape, step.cell());
-    seconds += shape.saturation().isZero() ? 0 : Estimates.furtherWarmUp(shape);
+    int flushes = LatencyRun.byFlush(step).size();
+    seconds += (flushes - 1) * Estimates.furtherWarmUp(shape);
+    seconds += shape.saturation().isZero() ? 0 : flushes * Estimates.furtherWarmUp(shape);
     for (Cell cell : step.cells()) {
       seconds +=
           Estimates.READ_BACK_S

@@ -1,6 +1,7 @@
 package io.rvi.bench.internal.experiments.latency;
 
 import io.rvi.api.LogClient;
+import io.rvi.api.NodeId;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellFinding;
 import io.rvi.bench.experiment.LoadBytes;
@@ -15,6 +16,7 @@ import io.rvi.bench.internal.trial.ClusterWarmUp;
 import io.rvi.bench.internal.trial.Clusters;
 import io.rvi.bench.internal.trial.LoadTrial;
 import io.rvi.bench.internal.trial.LoadedCluster;
+import io.rvi.bench.internal.trial.StealBudget;
 import io.rvi.bench.internal.trial.StepWork;
 import io.rvi.bench.internal.trial.TopicClients;
 import io.rvi.bench.internal.trial.Topics;
@@ -23,6 +25,7 @@ import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.DirtyPages;
 import io.rvi.bench.lab.Heaps;
+import io.rvi.bench.lab.NodeRenewal;
 import io.rvi.bench.lab.Wiring;
 import io.rvi.bench.lab.fault.Harm;
 import io.rvi.bench.lab.fault.Injected;
@@ -30,17 +33,23 @@ import io.rvi.bench.lab.link.Delay;
 import io.rvi.bench.load.warmup.WarmUp;
 import io.rvi.bench.load.warmup.WarmUpCurve;
 import io.rvi.bench.load.warmup.WarmUpLoad;
+import io.rvi.bench.report.RunJson;
 import io.rvi.spi.Capability;
 import io.rvi.spi.StartException;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Latency and throughput of several replica counts on one fresh cluster, which is warmed once.
@@ -49,6 +58,8 @@ import java.util.function.Function;
  * rounds, so that a drift of the machine affects every count. Throughput comes last, because the
  * write-back of its data would disturb the latencies. A topic of several partitions has the cluster
  * to itself.
+ *
+ * <p>Flush classes follow each other, each on new, empty nodes in the same JVMs.
  */
 final class LatencyRun {
   private final TrialContext context;
@@ -57,6 +68,9 @@ final class LatencyRun {
   private final Random order;
   private final List<Topic> topics = new ArrayList<>();
   private final Map<Cell, LoadFinding> loads = new HashMap<>();
+
+  /** The widest topic's replicas, leader first. Every topic takes a prefix, so JVMs keep roles. */
+  private List<NodeId> placement = List.of();
 
   LatencyRun(TrialContext context, Shape shape, Step.LoadStep step) {
     this.context = context;
@@ -80,39 +94,70 @@ final class LatencyRun {
   private void startAndMeasure()
       throws StartException, TrialException, IOException, InterruptedException {
     ClusterSpec spec = context.spec(step.cell());
-    Optional<Delay> delay = Loads.delay(shape, step.cell());
-    try (Cluster cluster =
-            context.lab().start(delay.isPresent() ? spec.withWiring(Wiring.PROXIED) : spec);
-        LogClient client = cluster.connect("load", Map.of())) {
+    boolean delayed = Loads.delay(shape, step.cell()).isPresent();
+    try (Cluster cluster = context.lab().start(delayed ? spec.withWiring(Wiring.PROXIED) : spec)) {
+      WarmUp warmUp = null;
+      for (List<Cell> cells : byFlush(step)) {
+        if (warmUp != null) {
+          NodeRenewal.run(cluster, context.spec(cells.get(0)).settings());
+        }
+        warmUp = warmAndMeasure(cluster, cells, warmUp);
+      }
+    }
+  }
+
+  /** A step's cells by flush class, in the order in which they are measured. */
+  static Collection<List<Cell>> byFlush(Step.LoadStep step) {
+    return step.cells().stream()
+        .collect(Collectors.groupingBy(Cell::flush, LinkedHashMap::new, Collectors.toList()))
+        .values();
+  }
+
+  private WarmUp warmAndMeasure(Cluster cluster, List<Cell> cells, @Nullable WarmUp earlier)
+      throws StartException, TrialException, IOException, InterruptedException {
+    try (LogClient client = cluster.connect("load", Map.of())) {
       try {
-        createTopics(cluster, client);
+        createTopics(cluster, client, cells);
         WarmUp warmUp =
             ClusterWarmUp.of(
                 cluster,
                 shape.warmUpLimits(),
                 topics.stream().map(topic -> topic.clients.partitions().get(0)).toList());
+        // Without reassignment, a JVM that only ever followed might lead now.
+        if (earlier != null && canPlace(cluster)) {
+          warmUp.continueFrom(earlier);
+        }
         warmUp.prime(onAllTopics(LoadTrial::openLoop), closedLoop(cluster));
         Heaps.collect(cluster);
+        Optional<Delay> delay = Loads.delay(shape, cells.get(0));
         if (delay.isPresent()) {
           measureOverDelayedLinks(cluster, warmUp, delay.get());
         } else {
           measure(cluster, warmUp);
         }
+        return warmUp;
       } finally {
         topics.forEach(Topic::close);
+        topics.clear();
       }
     }
   }
 
-  private void createTopics(Cluster cluster, LogClient client)
+  private static boolean canPlace(Cluster cluster) {
+    return cluster.backend().capabilities().contains(Capability.REASSIGNMENT);
+  }
+
+  private void createTopics(Cluster cluster, LogClient client, List<Cell> cells)
       throws StartException, TrialException, InterruptedException {
     Workload.Layout layout = Layouts.of(shape);
-    for (Cell cell : step.cells()) {
+    for (Cell cell : cells) {
       String name = topics.isEmpty() ? LoadTrial.TOPIC : LoadTrial.TOPIC + "-" + topics.size();
-      if (topics.isEmpty()) {
+      if (placement.isEmpty()) {
         Topics.create(client, name, layout.partitions(), cell.replicas());
+        placement = Topics.placement(client, name);
+        Topics.spreadLeaders(cluster, client, name);
       } else {
-        Topics.createBeside(cluster, client, name, cell.replicas(), LoadTrial.TOPIC);
+        Topics.createOn(cluster, client, name, placement.subList(0, cell.replicas()));
       }
       TopicClients clients =
           new TopicClients(cluster, client, name, layout, cell.recordBytes(), context.seed());
@@ -123,7 +168,7 @@ final class LatencyRun {
 
   /** With a common leader, the widest topic alone exercises every node in its role. */
   private WarmUpLoad closedLoop(Cluster cluster) {
-    return cluster.backend().capabilities().contains(Capability.REASSIGNMENT)
+    return canPlace(cluster)
         ? topics.get(0).trial.closedLoop()
         : onAllTopics(LoadTrial::closedLoop);
   }
@@ -142,16 +187,22 @@ final class LatencyRun {
     Injected delayed = Harm.delayLinks(cluster, delay);
     measure(cluster, warmUp);
     Clusters.evidence(delayed);
+    delayed.heal();
   }
 
   private void measure(Cluster cluster, WarmUp warmUp)
       throws StartException, TrialException, IOException, InterruptedException {
-    WarmUpCurve latencyCurve = warmUp.apply(onAllTopics(LoadTrial::openLoop));
-    inRounds(cluster, trial -> trial::latencyRound);
+    WarmUpCurve latencyCurve =
+        shared(warmUp.apply(onAllTopics(LoadTrial::openLoop)), "warm-up.json");
+    StealBudget budget = StealBudget.of(shape);
+    inRounds(cluster, Loads.rounds(shape), trial -> () -> trial.latencyRound(budget));
     WarmUpCurve throughputCurve = null;
     if (!shape.saturation().isZero()) {
-      throughputCurve = warmUp.forFurtherShape().apply(onAllTopics(LoadTrial::saturation));
-      inRounds(cluster, trial -> trial::throughputRound);
+      throughputCurve =
+          shared(
+              warmUp.forFurtherShape().apply(onAllTopics(LoadTrial::saturation)),
+              "throughput-warm-up.json");
+      inRounds(cluster, Loads.throughputRounds(shape), trial -> trial::throughputRound);
     }
     for (Topic topic : topics) {
       Step place = new Step.CellStep(topic.cell, step.fork());
@@ -169,14 +220,24 @@ final class LatencyRun {
     }
   }
 
-  private void inRounds(Cluster cluster, Function<LoadTrial, StepWork> round)
+  /** A curve that several cells share is stored once, with the widest; findings get its stages. */
+  private WarmUpCurve shared(WarmUpCurve curve, String name) throws IOException {
+    if (topics.size() == 1) {
+      return curve;
+    }
+    Step place = new Step.CellStep(topics.get(0).cell, step.fork());
+    Files.writeString(context.raw().file(place, name), RunJson.write(curve));
+    return curve.byStage();
+  }
+
+  private void inRounds(Cluster cluster, int rounds, Function<LoadTrial, StepWork> round)
       throws StartException, TrialException, IOException, InterruptedException {
     List<Topic> shuffled = new ArrayList<>(topics);
     for (Topic topic : topics) {
       LoadedCluster.awaitLevel(cluster, topic.clients.topic(), "after the warm-up");
       topic.clients.spreadLeaders();
     }
-    for (int i = 0; i < Loads.rounds(shape); i++) {
+    for (int i = 0; i < rounds; i++) {
       Collections.shuffle(shuffled, order);
       for (Topic topic : shuffled) {
         DirtyPages.writeBack(cluster);

@@ -59,14 +59,14 @@ public final class ResourceTables {
     LoadFigures figures = new LoadFigures(plan);
     return new ProcessorTable(
         plan.cells().stream()
-            .filter(cell -> !counted(findings, cell).isEmpty())
-            .map(cell -> row(cell.name(), counted(findings, cell), figures))
+            .filter(cell -> !counted(plan, findings, cell).isEmpty())
+            .map(cell -> row(cell.name(), counted(plan, findings, cell), figures))
             .toList());
   }
 
-  private static List<Load> counted(Findings findings, Cell cell) {
+  private static List<Load> counted(Plan plan, Findings findings, Cell cell) {
     return CellFilter.found(findings, cell, CellFinding::load).stream()
-        .map(Load::of)
+        .map(load -> Load.of(plan, load))
         .filter(load -> load.operations > 0 && load.nodesRanNs > 0)
         .toList();
   }
@@ -82,8 +82,8 @@ public final class ResourceTables {
 
   /** One repetition; without operations where the kernel counted nothing. */
   private record Load(
-      double perSecond, long operations, long nodesRanNs, long nodesWaitedNs, long clientRanNs) {
-    static Load of(LoadFinding load) {
+      double perSecond, double operations, long nodesRanNs, long nodesWaitedNs, long clientRanNs) {
+    static Load of(Plan plan, LoadFinding load) {
       LoadConditions conditions = load.conditions();
       List<ProcessorUse> uses = conditions == null ? null : conditions.processors();
       long ran = 0;
@@ -97,7 +97,11 @@ public final class ResourceTables {
           waited += use.waitedNs();
         }
       }
-      long committed = load.counts().of(Outcome.COMMITTED);
+      double committed = load.counts().of(Outcome.COMMITTED);
+      if (plan.rules() >= 5 && conditions != null) {
+        // CPU time is sampled from within each round's lead-in, whose operations are not counted.
+        committed *= (double) conditions.measuredNs() / plan.shape().measured().toNanos();
+      }
       return new Load(load.targetPerSecond(), committed, ran, waited, client);
     }
   }

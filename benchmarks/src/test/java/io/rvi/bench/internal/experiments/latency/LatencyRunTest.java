@@ -10,6 +10,7 @@ import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellCluster;
 import io.rvi.bench.experiment.CellFinding;
 import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.experiment.LoadScope;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Progress;
 import io.rvi.bench.experiment.Runner;
@@ -18,24 +19,31 @@ import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.Workload.Layout;
 import io.rvi.bench.internal.analysis.Repetitions;
 import io.rvi.bench.internal.engine.StepOrder;
+import io.rvi.bench.internal.engine.StepRunner;
+import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.internal.trial.ClusterWarmUp;
 import io.rvi.bench.internal.trial.LoadTrial;
 import io.rvi.bench.internal.trial.TopicClients;
 import io.rvi.bench.internal.trial.Topics;
 import io.rvi.bench.lab.Cluster;
+import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.Heaps;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.PauseLog;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.warmup.WarmUpCurve;
+import io.rvi.bench.report.RunJson;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -73,6 +81,64 @@ final class LatencyRunTest {
   }
 
   @Test
+  void shouldShareJvmsBetweenFlushClassesOnlyUnderRulesThatDo() {
+    Plan plan = Plan.of("test", 1, 1, SHAPE, bothFlushClasses("isr"), null);
+
+    assertThat(plan.steps()).filteredOn(Step.LoadStep.class::isInstance).hasSize(1);
+    assertThat(plan.withRules(4).steps()).filteredOn(Step.LoadStep.class::isInstance).hasSize(2);
+  }
+
+  @Test
+  void shouldPutEachFlushClassFirstEquallyOften() {
+    assertThat(
+            IntStream.range(0, 4)
+                .mapToObj(fork -> StepOrder.loadStep(bothFlushClasses("isr"), fork).cell().flush()))
+        .containsExactly(Flush.NONE, Flush.GROUP, Flush.GROUP, Flush.NONE);
+  }
+
+  @Test
+  void shouldSpreadTheBaselinesOverTheRepetitionsOfTheLoad() {
+    Cell cell = cell("isr", 1, Map.of());
+    LoadScope ten = new LoadScope(List.of(cell.name()), 10);
+    Plan plan =
+        Plan.ofAll(
+            "test", 1, 2, SHAPE, List.of(cell), new Plan.Trials(null, null, null, null, ten));
+
+    assertThat(plan.steps().stream().filter(Step.FloorStep.class::isInstance).map(Step::fork))
+        .containsExactly(2, 2, 7, 7);
+  }
+
+  @Test
+  void shouldMeasureEachFlushClassAfterItsOwnWarmUp() throws Exception {
+    Step step = StepOrder.loadStep(bothFlushClasses("isr"), 0);
+    Plan plan = Plan.of("test", 1, 1, SHAPE, bothFlushClasses("isr"), null);
+    try (Lab lab = Lab.open(directory.resolve("lab"))) {
+      List<Cluster> started = new ArrayList<>();
+      lab.onStart(started::add);
+      StepRunner runner = new StepRunner(lab, directory, ClusterSpec::startingOften, this::raw);
+
+      runner.run(plan, 1, Task.of(plan, step));
+
+      List<CellFinding> found = runner.findings().cells();
+      assertThat(found).hasSize(2).extracting(CellFinding::failure).containsOnlyNulls();
+      assertThat(found)
+          .extracting(one -> Objects.requireNonNull(one.load()).warmUp())
+          .doesNotHaveDuplicates();
+      assertThat(started)
+          .singleElement()
+          .satisfies(
+              cluster -> assertThat(cluster.spec().settings()).containsEntry("flush", "group"));
+    }
+  }
+
+  private static List<Cell> bothFlushClasses(String backend) {
+    Map<String, String> patient = Map.of("failureDetection", "3s");
+    return Stream.of(Flush.NONE, Flush.GROUP)
+        .map(flush -> new Cell(backend, 2, flush, 64, Topology.PROCESSES, patient, false))
+        .toList();
+  }
+
+  @Test
   void shouldWarmOnceAndGiveEachCellOneFindingWithLoadAndCrashes() throws Exception {
     Map<String, String> settings =
         Map.of("memory.replication", "in-sync", "failureDetection", "100ms");
@@ -81,6 +147,9 @@ final class LatencyRunTest {
 
     assertThat(found).hasSize(2);
     WarmUpCurve curve = Objects.requireNonNull(found.get(0).load()).warmUp();
+    Path stored = directory.resolve(found.get(0).cell()).resolve("warm-up.json");
+    assertThat(RunJson.read(Files.readString(stored), WarmUpCurve.class).byStage())
+        .isEqualTo(curve);
     for (CellFinding finding : found) {
       assertThat(finding.failure()).isNull();
       assertThat(finding.crash()).isNotNull();

@@ -51,7 +51,8 @@ final class WarmUpSection {
     c.show("steady repetitions", row -> steady(row.getValue()) + " of " + row.getValue().size());
     boolean isSteady = curves.values().stream().allMatch(all -> steady(all) == all.size());
     String finding = (isSteady ? "Every" : "Not every") + " warm-up reached a steady state";
-    String note = "Cells on one cluster share a warm-up. The curves are in raw/findings.json.";
+    String note =
+        "Cells on one cluster share a warm-up. The curves are in raw/findings.json, or in the raw warm-up files of the widest cell.";
     return c.section("Warm-up", finding, List.copyOf(curves.entrySet()), List.of(note));
   }
 
