@@ -340,6 +340,7 @@
       <properties>
         <tests.groups>clusters</tests.groups>
         <tests.forks>1</tests.forks>
+        <tests.seconds>7200</tests.seconds>
         <tests.excludedGroups>nightly</tests.excludedGroups>
       </properties>
     </profile>

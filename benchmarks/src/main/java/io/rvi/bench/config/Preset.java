@@ -110,7 +110,7 @@ public enum Preset {
           Map.entry("flushReplicas", "1, 2, 3, 4, 5, 6, 7, 8, 9"),
           Map.entry("minInSync", "1, majority"),
           Map.entry("colocatedReplicas", "3, 5"),
-          // One trial kills replicas in turn, the other all at once.
+          // One crash trial kills the leader first, the other the followers.
           Map.entry("repetitions", "2"),
           // Intervals of percentiles need ten fresh clusters; crashes are counted.
           Map.entry("latencyReplicas", "1, 2, 3, 4, 5, 6, 7, 8, 9"),

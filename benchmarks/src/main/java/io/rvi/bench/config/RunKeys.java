@@ -113,8 +113,8 @@ public final class RunKeys {
           "warmupMax",
           SettingType.DURATION,
           "0ms",
-          "Limit of the automatic warm-up in the latency, rate and slow experiments."
-              + " Presets set it; 0ms uses warmup alone.",
+          "Limit of the automatic warm-up in the latency, rate, slow and deployment experiments."
+              + " Every preset but smoke sets it; 0ms uses warmup alone.",
           value -> value.toHours() >= 1 ? "must be below 1h" : "");
 
   static final Setting<Duration> DURATION =
