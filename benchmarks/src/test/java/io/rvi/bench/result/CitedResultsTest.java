@@ -4,6 +4,7 @@ import static io.rvi.bench.docs.Page.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.docs.Page;
+import io.rvi.bench.stats.Mark;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -111,16 +112,39 @@ final class CitedResultsTest {
     }
   }
 
+  @Test
+  void shouldTabulateTheValuesAndMarksOfTheCellsThatColumnsName() throws Exception {
+    int checked = 0;
+    for (Map<String, String> row : rows(Files.readString(ROOT.resolve("docs/results.md")))) {
+      for (Map.Entry<String, String> column : row.entrySet()) {
+        if (column.getKey().startsWith("`") && !column.getValue().equals("-")) {
+          String id =
+              row.getOrDefault("Id", "").replaceFirst("/[^/]+/", "/" + column.getKey() + "/");
+          ResultId parsed = ResultId.parse(id.replace("`", ""));
+          assertShows(column.getValue(), parsed);
+          for (Mark mark : figure(parsed).marks()) {
+            assertThat(column.getValue()).as(id).contains(mark.label());
+          }
+          checked++;
+        }
+      }
+    }
+    assertThat(checked).isGreaterThan(50);
+  }
+
+  private CitedFigure figure(ResultId id) throws Exception {
+    return shelf.find("rvi:" + id.bundle()).figures().stream()
+        .filter(candidate -> candidate.id().equals(id.figure()))
+        .findFirst()
+        .orElseThrow();
+  }
+
   /** A cell is a dash, or a rounded value with an optional interval. */
   private void assertShows(String cell, ResultId id) throws Exception {
     if (cell.equals("-")) {
       return;
     }
-    CitedFigure figure =
-        shelf.find("rvi:" + id.bundle()).figures().stream()
-            .filter(candidate -> candidate.id().equals(id.figure()))
-            .findFirst()
-            .orElseThrow();
+    CitedFigure figure = figure(id);
     List<BigDecimal> shown =
         Pattern.compile("\\d+(\\.\\d+)?")
             .matcher(cell)
