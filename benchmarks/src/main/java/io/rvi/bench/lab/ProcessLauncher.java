@@ -230,11 +230,17 @@ final class ProcessLauncher implements Launcher, HostLauncher {
       Process process =
           builder.redirectError(ProcessBuilder.Redirect.appendTo(log(name).toFile())).start();
       // Our own servers stop in order when their input ends.
-      if (guardsAll || !builder.command().contains(ServerProcess.class.getName())) {
-        Watchdog.guard(process);
-      }
+      boolean needsGuard = guardsAll || !builder.command().contains(ServerProcess.class.getName());
+      Runnable endGuard = needsGuard ? Watchdog.guard(process) : () -> {};
       return new ProcessServer(
-          name, process, log(name), directory.resolve(name + PID_SUFFIX), this::forget);
+          name,
+          process,
+          log(name),
+          directory.resolve(name + PID_SUFFIX),
+          ended -> {
+            endGuard.run();
+            forget(ended);
+          });
     } catch (IOException e) {
       throw new StartException(
           StartException.Kind.MACHINE,

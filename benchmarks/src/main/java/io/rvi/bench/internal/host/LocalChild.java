@@ -22,13 +22,14 @@ final class LocalChild implements Child {
   private static final long KILL_MAX_S = 10;
 
   private final Process process;
+  private final Runnable endGuard;
 
   LocalChild(List<String> flags, String mainClass, List<String> arguments) throws IOException {
     List<String> command = new ArrayList<>(flags);
     command.addAll(List.of("-cp", location(mainClass).toString(), mainClass));
     command.addAll(arguments);
     process = ChildJvm.builder(command).redirectErrorStream(true).start();
-    Watchdog.guard(process);
+    endGuard = Watchdog.guard(process);
   }
 
   private static Path location(String name) throws IOException {
@@ -98,6 +99,7 @@ final class LocalChild implements Child {
         throw new IllegalStateException(
             "process " + process.pid() + " survives a kill; end it by hand");
       }
+      endGuard.run();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

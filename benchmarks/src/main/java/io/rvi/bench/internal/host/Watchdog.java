@@ -3,20 +3,24 @@ package io.rvi.bench.internal.host;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Kills a process when this JVM ends, however it ends and even if the process is paused. A shell
  * waits on a pipe that only this JVM holds open, which works on Linux and macOS alike.
  */
 public final class Watchdog {
+  private static final long END_MAX_S = 10;
+
   private Watchdog() {}
 
   /**
    * Guards a process until it exits.
    *
+   * @return ends the shell and waits for it; to be run only once the process has exited
    * @throws IOException if no shell starts; the process is killed then
    */
-  public static void guard(Process process) throws IOException {
+  public static Runnable guard(Process process) throws IOException {
     Process shell;
     try {
       shell = start("kill -KILL \"$1\"", List.of(Long.toString(process.pid())));
@@ -25,12 +29,13 @@ public final class Watchdog {
       throw e;
     }
     var unused = process.onExit().thenRun(() -> release(shell));
+    return () -> end(shell);
   }
 
   /** Runs a command when this JVM ends, unless the returned action has called that off. */
   static Runnable atExit(List<String> command) throws IOException {
     Process shell = start("exec \"$@\"", command);
-    return () -> release(shell);
+    return () -> end(shell);
   }
 
   private static Process start(String action, List<String> arguments) throws IOException {
@@ -42,6 +47,17 @@ public final class Watchdog {
         .redirectOutput(ProcessBuilder.Redirect.DISCARD)
         .redirectError(ProcessBuilder.Redirect.DISCARD)
         .start();
+  }
+
+  private static void end(Process shell) {
+    release(shell);
+    try {
+      if (!shell.waitFor(END_MAX_S, TimeUnit.SECONDS)) {
+        shell.destroyForcibly();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   /** The pid may be reused from now on, so the shell must not signal it. */
