@@ -10,7 +10,7 @@ import java.util.List;
  * @param results in order; at least one
  */
 public record Rounds(List<LoadResult> results) {
-  /** The stall that a 12 s load may have at its end without missing its rate. */
+  /** Ignoring a round this short forgives no more than the 5% that a 12 s load may miss. */
   private static final Duration SHORT_ROUND = Duration.ofMillis(600);
 
   /** Copies the list. */
