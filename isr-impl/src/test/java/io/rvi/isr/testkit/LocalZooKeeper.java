@@ -115,7 +115,12 @@ public final class LocalZooKeeper implements AutoCloseable {
   /** The names of a znode's children. */
   public Set<String> childrenOf(String path) {
     DataNode found = data().getNode(path);
-    return found == null ? Set.of() : Set.copyOf(found.getChildren());
+    if (found == null) {
+      return Set.of();
+    }
+    synchronized (found) { // getChildren returns a view, which the server changes under this lock.
+      return Set.copyOf(found.getChildren());
+    }
   }
 
   /** A znode's content and stat, as a value of the caller's; null when there is no such znode. */
