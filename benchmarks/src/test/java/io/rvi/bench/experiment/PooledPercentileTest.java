@@ -98,6 +98,17 @@ final class PooledPercentileTest {
         .containsExactly(Mark.NOT_STEADY);
   }
 
+  @Test
+  void shouldMarkAPoolWithOneStarvedRepetition() {
+    List<ProcessorUse> use = List.of(new ProcessorUse("n1", 1_990, 0));
+    LoadConditions starved = new LoadConditions(1_000, true, null, null, 0L, List.of(), use, 2);
+    List<LoadFinding> loads = new ArrayList<>(loads(forks(6, 600, 1), 0));
+    loads.set(0, SampleLoads.with(loads.get(0), Map.of("conditions", starved)));
+
+    assertThat(PooledPercentile.p99(loads, SEED).orElseThrow().marks())
+        .containsExactly(Mark.CPU_STARVED);
+  }
+
   /** Ascending times of 1 to 2 ms; those of the first fork are longer by a factor. */
   private static List<long[]> forks(int count, int operations, int factor) {
     Random random = new Random(SEED);

@@ -63,7 +63,7 @@ public final class PooledPercentile {
     String remark = "pooled over " + operations + " operations";
     // Lateness is judged on the pooled times, so this percentile has no service time.
     Percentile punctual = new Percentile(quantile, valueNs, false, true, operations);
-    List<Mark> marks = Mark.ofMedian(loads.stream().map(load -> load.marks(punctual)).toList());
+    List<Mark> marks = marks(loads.stream().map(load -> load.marks(punctual)).toList());
     if (valueNs == FAILED) {
       return Optional.of(amongFailed(quantile, loads, remark, marks));
     }
@@ -83,6 +83,13 @@ public final class PooledPercentile {
         responses.isExact && services.isExact
             ? figure.withMarks(marks).withMarks(isLate ? List.of(Mark.SENDER_LATE) : List.of())
             : Figure.missing("ms", "one repetition is too slow to pool; raise duration"));
+  }
+
+  /** One starved repetition can supply the whole tail, so its mark is not outvoted. */
+  private static List<Mark> marks(List<List<Mark>> repetitions) {
+    Stream<Mark> starved =
+        repetitions.stream().flatMap(List::stream).filter(mark -> mark == Mark.CPU_STARVED);
+    return Stream.concat(Mark.ofMedian(repetitions).stream(), starved).distinct().sorted().toList();
   }
 
   /** More than 1% of all operations failed only if more than 1% of some load's did. */

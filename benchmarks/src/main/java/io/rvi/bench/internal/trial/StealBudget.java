@@ -2,6 +2,7 @@ package io.rvi.bench.internal.trial;
 
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.internal.analysis.ConditionMarks;
+import io.rvi.bench.stats.SampleSize;
 import java.time.Duration;
 
 /**
@@ -18,10 +19,16 @@ public final class StealBudget {
     this.left = length;
   }
 
-  /** The budget of one warm cluster. A run with a fixed warm-up keeps its fixed length. */
+  /**
+   * The budget of one warm cluster. A run with a fixed warm-up keeps its fixed length. A load that
+   * is too short for its own p99 may wait for longer, because one starved repetition would decide
+   * the pooled p99.
+   */
   public static StealBudget of(Shape shape) {
     Duration max = shape.warmUpMax() == null ? Duration.ZERO : shape.warmUpMax();
-    return new StealBudget(max.compareTo(REPEATS_MAX) < 0 ? max : REPEATS_MAX);
+    long operations = Math.round(shape.ratePerSecond() * Estimates.seconds(shape.measured()));
+    boolean isPooled = !SampleSize.carries(0.99, operations);
+    return new StealBudget(isPooled || max.compareTo(REPEATS_MAX) < 0 ? max : REPEATS_MAX);
   }
 
   /** Whether to repeat a round of this length; if so, its time is spent. */

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 /** Which rounds are repeated. */
 final class StealBudgetTest {
   private static final Duration ROUND = Duration.ofSeconds(1);
-  private static final Shape FIXED = new Shape(100, ROUND, ROUND, ROUND, ROUND, 0);
+  private static final Shape FIXED = new Shape(3_000, ROUND, ROUND, ROUND, ROUND, 0);
 
   @Test
   void shouldRepeatOnlyDisturbedRoundsAndOnlyWhileItLasts() {
@@ -27,5 +27,15 @@ final class StealBudgetTest {
     assertThat(StealBudget.of(FIXED).repeats(1, ROUND)).isFalse();
     assertThat(automatic.repeats(1, Duration.ofMinutes(1))).isTrue();
     assertThat(automatic.repeats(1, ROUND)).isFalse();
+  }
+
+  @Test
+  void shouldRepeatForAsLongAsAWarmUpMayLastIfTheP99IsPooled() {
+    Shape tooShort = new Shape(450, ROUND, ROUND, ROUND, ROUND, 0);
+    StealBudget pooled = StealBudget.of(tooShort.warmingUpTo(Duration.ofMinutes(12)));
+
+    assertThat(StealBudget.of(tooShort).repeats(1, ROUND)).isFalse();
+    assertThat(pooled.repeats(1, Duration.ofMinutes(12))).isTrue();
+    assertThat(pooled.repeats(1, ROUND)).isFalse();
   }
 }
