@@ -29,7 +29,8 @@ record ComparisonText(Bundle a, Bundle b, BundleComparison comparison) {
   private static final Pattern MAIN_CONDITION =
       Pattern.compile(
           "(ratePerSecond|outageRatePerSecond|failureDetection|linkDelay|topology|warmupMax"
-              + "|optimizingCompiler|machine/processor.*|(backendPath|disk|plan)/.*): .*");
+              + "|optimizingCompiler|compileThresholdPercent"
+              + "|machine/processor.*|(backendPath|disk|plan)/.*): .*");
 
   /** Metrics that say how much was measured rather than how a backend behaved. */
   private static final Pattern SAMPLE_SIZE =

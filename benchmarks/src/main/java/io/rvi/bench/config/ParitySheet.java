@@ -89,9 +89,13 @@ public record ParitySheet(List<Row> rows) {
         rows.add(new Row(item.key(), values(statements, one -> one.text(item)), isInherent));
       }
     }
+    String thresholds =
+        config.thresholdScaling() == 1
+            ? ""
+            : " at " + config.thresholdScaling() + " times the default thresholds";
     String compiler =
         config.optimizingCompiler()
-            ? "C1 and C2; C1 only in outages, durability and crashes without load"
+            ? "C1 and C2" + thresholds + "; C1 only in outages, durability and crashes without load"
             : "C1 only";
     rows.add(jvm(config, statements, "heap", config.heapBytes() + "B a node"));
     rows.add(jvm(config, statements, "collector", String.join(" ", JvmSpec.DEFAULT.flags())));

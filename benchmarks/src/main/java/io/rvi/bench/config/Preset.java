@@ -117,6 +117,8 @@ public enum Preset {
           Map.entry("latencyRounds", "9"),
           Map.entry("latencyRepetitions", "10"),
           Map.entry("warmupMax", "12min"),
+          // With the default thresholds, warming ten Raft clusters takes over an hour.
+          Map.entry("compileThresholdPercent", "25"),
           // At 140/s, five Raft nodes already queue for two cores.
           Map.entry("ratePerSecond", "100"),
           Map.entry("warmup", "630ms"),

@@ -91,6 +91,11 @@ public record RunConfig(
         : Math.max(nodeHeapBytes, value(RunKeys.NODE_HEAP));
   }
 
+  /** The factor on the JIT compilation thresholds of nodes under load. */
+  public double thresholdScaling() {
+    return value(RunKeys.COMPILE_THRESHOLD_PERCENT) / 100.0;
+  }
+
   /** Whether the run starts ZooKeeper itself, where a backend needs it. */
   public boolean ownsZooKeeper() {
     return zookeeper.equals(RunKeys.OWN_ZOOKEEPER);

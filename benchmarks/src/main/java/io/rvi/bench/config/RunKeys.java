@@ -176,6 +176,16 @@ public final class RunKeys {
           "true",
           "Whether node processes under load use the C2 compiler. It is on in every preset.");
 
+  static final Setting<Integer> COMPILE_THRESHOLD_PERCENT =
+      KeyChecks.range(
+          "compileThresholdPercent",
+          100,
+          25,
+          100,
+          "JIT compilation thresholds of node processes under load, in percent of the JVM's"
+              + " defaults. Lower values shorten the warm-up of all latency repetitions but the"
+              + " first.");
+
   static final Setting<Long> SEED =
       Setting.of("seed", SettingType.LONG, "1", "Seed for all random choices.");
 
@@ -199,7 +209,7 @@ public final class RunKeys {
     all.addAll(List.of(WARMUP, WARMUP_MAX, DURATION, RESUME_MAX, JMH, REPETITIONS));
     all.add(TOPOLOGY);
     all.addAll(HostKeys.ALL);
-    all.addAll(List.of(ZOOKEEPER, NODE_HEAP, OPTIMIZING_COMPILER));
+    all.addAll(List.of(ZOOKEEPER, NODE_HEAP, OPTIMIZING_COMPILER, COMPILE_THRESHOLD_PERCENT));
     all.addAll(List.of(SEED, OUTPUT, WORK, Experiments.KEY));
     Experiments.all().forEach(experiment -> all.addAll(experiment.keys()));
     return List.copyOf(all);

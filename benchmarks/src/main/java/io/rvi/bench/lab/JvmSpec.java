@@ -18,6 +18,7 @@ public record JvmSpec(int heapMiB, List<String> flags) {
   public static final JvmSpec DEFAULT = new JvmSpec(512, List.of("-XX:+UseSerialGC"));
 
   private static final String FIRST_COMPILER_ONLY = "-XX:TieredStopAtLevel=1";
+  private static final String THRESHOLD_SCALING = "-XX:CompileThresholdScaling=";
 
   /** Copies the list and checks the heap. */
   public JvmSpec {
@@ -36,8 +37,26 @@ public record JvmSpec(int heapMiB, List<String> flags) {
     if (flags.contains(FIRST_COMPILER_ONLY)) {
       return this;
     }
-    List<String> more = new ArrayList<>(flags);
+    List<String> more = new ArrayList<>(withThresholdScaling(1).flags);
     more.add(FIRST_COMPILER_ONLY);
     return new JvmSpec(heapMiB, more);
+  }
+
+  /** This with the JIT's compilation thresholds multiplied by a factor. */
+  public JvmSpec withThresholdScaling(double factor) {
+    List<String> changed = new ArrayList<>(flags);
+    changed.removeIf(flag -> flag.startsWith(THRESHOLD_SCALING));
+    if (factor != 1) {
+      changed.add(THRESHOLD_SCALING + factor);
+    }
+    return new JvmSpec(heapMiB, changed);
+  }
+
+  /** The factor on the JIT's compilation thresholds; 1 if they are the JVM's defaults. */
+  public double thresholdScaling() {
+    return flags.stream()
+        .filter(flag -> flag.startsWith(THRESHOLD_SCALING))
+        .mapToDouble(flag -> Double.parseDouble(flag.substring(THRESHOLD_SCALING.length())))
+        .reduce(1, (earlier, later) -> later);
   }
 }

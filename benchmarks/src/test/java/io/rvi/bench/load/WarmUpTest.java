@@ -129,6 +129,19 @@ final class WarmUpTest {
   }
 
   @Test
+  void shouldNeedFewerOperationsInProportionToLowerThresholds() throws InterruptedException {
+    operationsPerWindow = 250;
+    WarmUp earlier = warmUp(AUTOMATIC, i -> 0);
+    WarmUp later = warmUp(AUTOMATIC, i -> 0);
+
+    earlier.scaleThresholds(0.25);
+    assertThat(earlier.apply(load(1, i -> 3)).seconds()).isEqualTo(60);
+    later.scaleThresholds(0.25);
+    later.continueFrom(earlier);
+    assertThat(later.apply(load(1, i -> 3)).seconds()).isEqualTo(15);
+  }
+
+  @Test
   void shouldWatchTheMeasuredLoadForLongerAfterASlowWarmUp() throws InterruptedException {
     operationsPerWindow = 300;
     WarmUp warmUp = warmUp(AUTOMATIC, i -> 0);

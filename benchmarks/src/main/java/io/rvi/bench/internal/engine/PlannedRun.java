@@ -97,7 +97,9 @@ public record PlannedRun(
   /** How node JVMs are started. */
   static JvmSpec jvm(RunConfig config) {
     JvmSpec jvm = new JvmSpec((int) (config.heapBytes() >> 20), JvmSpec.DEFAULT.flags());
-    return config.optimizingCompiler() ? jvm : jvm.withoutOptimizingCompiler();
+    return config.optimizingCompiler()
+        ? jvm.withThresholdScaling(config.thresholdScaling())
+        : jvm.withoutOptimizingCompiler();
   }
 
   /** A cluster as this configuration has it, its settings left as they are. */

@@ -32,6 +32,7 @@ public final class WarmUp {
   private final LoadClock clock;
   private final List<Window> windows = new ArrayList<>();
   private long operationsNeeded = FIRST_LOAD_OPERATIONS;
+  private double thresholdScaling = 1;
   private long elapsedMs;
   private int emptyWindows;
 
@@ -82,11 +83,21 @@ public final class WarmUp {
   }
 
   /**
+   * Needs fewer operations, because every cold JVM has its compilation thresholds multiplied by
+   * this factor. Call it before {@link #continueFrom} and before any load.
+   */
+  public void scaleThresholds(double factor) {
+    thresholdScaling = factor;
+    operationsNeeded = Math.round(factor * FIRST_LOAD_OPERATIONS);
+  }
+
+  /**
    * Counts the operations of an earlier warm-up, which ran in the same JVMs and roles but on other
    * nodes. All stages and conditions still apply. Call it before any load.
    */
   public void continueFrom(WarmUp earlier) {
-    operationsNeeded = Math.max(earlier.operationsNeeded, RENEWED_NODES_OPERATIONS);
+    operationsNeeded =
+        Math.max(earlier.operationsNeeded, Math.round(thresholdScaling * RENEWED_NODES_OPERATIONS));
   }
 
   private boolean run(WarmUpLoad load, long untilMs) throws InterruptedException {

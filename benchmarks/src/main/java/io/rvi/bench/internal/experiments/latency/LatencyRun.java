@@ -123,6 +123,10 @@ final class LatencyRun {
                 cluster,
                 shape.warmUpLimits(),
                 topics.stream().map(topic -> topic.clients.partitions().get(0)).toList());
+        // The client keeps the default thresholds, and is cold in the first repetition.
+        if (step.fork() > 0) {
+          warmUp.scaleThresholds(cluster.spec().jvm().thresholdScaling());
+        }
         // Without reassignment, a JVM that only ever followed might lead now.
         if (earlier != null && canPlace(cluster)) {
           warmUp.continueFrom(earlier);
