@@ -244,13 +244,15 @@ public final class LatencyExperiment implements Experiment {
       return task(plan, StepOrder.loadStep(List.of(own.cell()), own.fork()));
     }
     return step instanceof Step.LoadStep own
-        ? Optional.of(new Task("", seconds(shape, own), trial -> run(trial, shape, own)))
+        ? Optional.of(new Task("", seconds(shape, own), trial -> run(trial, plan, own)))
         : Optional.empty();
   }
 
-  private static String run(TrialContext trial, Shape shape, Step.LoadStep step)
+  private static String run(TrialContext trial, Plan plan, Step.LoadStep step)
       throws InterruptedException {
-    List<CellFinding> found = new LatencyRun(trial, shape, step).run();
+    Shape shape = plan.shape();
+    List<CellFinding> found =
+        new LatencyRun(trial, shape, Repetitions.of(plan).underLoad(), step).run();
     found.forEach(trial.found()::add);
     List<String> parts = new ArrayList<>();
     for (int i = 0; i < found.size(); i++) {

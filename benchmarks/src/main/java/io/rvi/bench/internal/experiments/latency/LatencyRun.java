@@ -64,6 +64,7 @@ import org.jspecify.annotations.Nullable;
 final class LatencyRun {
   private final TrialContext context;
   private final Shape shape;
+  private final int repetitions;
   private final Step.LoadStep step;
   private final Random order;
   private final List<Topic> topics = new ArrayList<>();
@@ -72,9 +73,10 @@ final class LatencyRun {
   /** The widest topic's replicas, leader first. Every topic takes a prefix, so JVMs keep roles. */
   private List<NodeId> placement = List.of();
 
-  LatencyRun(TrialContext context, Shape shape, Step.LoadStep step) {
+  LatencyRun(TrialContext context, Shape shape, int repetitions, Step.LoadStep step) {
     this.context = context;
     this.shape = shape;
+    this.repetitions = repetitions;
     this.step = step;
     this.order = new Random(context.seed());
   }
@@ -198,7 +200,7 @@ final class LatencyRun {
       throws StartException, TrialException, IOException, InterruptedException {
     WarmUpCurve latencyCurve =
         shared(warmUp.apply(onAllTopics(LoadTrial::openLoop)), "warm-up.json");
-    StealBudget budget = StealBudget.of(shape);
+    StealBudget budget = StealBudget.of(shape, repetitions, context.found().cells);
     inRounds(cluster, Loads.rounds(shape), trial -> () -> trial.latencyRound(budget));
     WarmUpCurve throughputCurve = null;
     if (!shape.saturation().isZero()) {
