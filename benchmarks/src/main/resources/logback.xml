@@ -10,5 +10,7 @@
   <!-- ZooKeeper clients log every lost connection as an error, also during shutdown. -->
   <logger name="org.apache.curator" level="OFF"/>
   <logger name="org.apache.zookeeper.ClientCnxn" level="OFF"/>
+  <!-- Waiting for a quiet host can take half an hour, which would look like a hang. -->
+  <logger name="io.rvi.bench.internal.trial.StealBudget" level="WARN"/>
   <root level="ERROR"><appender-ref ref="stderr"/></root>
 </configuration>
