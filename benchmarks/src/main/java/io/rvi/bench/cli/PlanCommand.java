@@ -48,7 +48,7 @@ final class PlanCommand implements Callable<Integer> {
       String name = extra.getKey().cell().name() + " under " + extra.getKey().experiment();
       lines.add(line(name, extra.getKey().fork(), List.of(extra.getValue())));
     }
-    Map<String, Duration> times = PlannedRun.times(plan, run.extras());
+    Map<String, Duration> times = run.times();
     terminal.print(
         lines.size()
             + " steps, seed "

@@ -115,10 +115,19 @@ public record PlannedRun(
 
   /** The likely time of each kind of step, in order of appearance. */
   public static Map<String, Duration> times(Plan plan, Map<Plan.Extra, Task> extras) {
+    return times(plan, extras, 1);
+  }
+
+  /** The same with this run's JIT thresholds. */
+  public Map<String, Duration> times() {
+    return times(plan, extras, config.thresholdScaling());
+  }
+
+  private static Map<String, Duration> times(
+      Plan plan, Map<Plan.Extra, Task> extras, double thresholdScaling) {
     Map<String, Duration> times = new LinkedHashMap<>();
     BiConsumer<String, Task> add =
-        (kind, task) ->
-            times.merge(kind, Duration.ofMillis(Math.round(1e3 * task.seconds())), Duration::plus);
+        (kind, task) -> times.merge(kind, task.likely(thresholdScaling), Duration::plus);
     plan.steps()
         .forEach(step -> Task.of(plan, step).forEach(task -> add.accept(step.kind(), task)));
     extras.forEach((trial, task) -> add.accept(trial.experiment(), task));

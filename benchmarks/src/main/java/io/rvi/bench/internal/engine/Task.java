@@ -3,6 +3,7 @@ package io.rvi.bench.internal.engine;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.internal.trial.TrialContext;
+import java.time.Duration;
 import java.util.List;
 
 /**
@@ -10,8 +11,20 @@ import java.util.List;
  *
  * @param size for {@code rvi plan}, such as {@code 12 events}; may be empty
  * @param seconds the likely duration on an idle two-core machine
+ * @param scalableSeconds the part of it that lower JIT thresholds shorten
  */
-public record Task(String size, double seconds, Work work) {
+public record Task(String size, double seconds, double scalableSeconds, Work work) {
+  /** A task whose duration does not depend on JIT thresholds. */
+  public Task(String size, double seconds, Work work) {
+    this(size, seconds, 0, work);
+  }
+
+  /** Compiling takes as long as before, so a quarter of the thresholds only halves a warm-up. */
+  Duration likely(double thresholdScaling) {
+    double saved = scalableSeconds * (1 - Math.sqrt(thresholdScaling));
+    return Duration.ofMillis(Math.round(1e3 * (seconds - saved)));
+  }
+
   /** The work itself. */
   @FunctionalInterface
   public interface Work {

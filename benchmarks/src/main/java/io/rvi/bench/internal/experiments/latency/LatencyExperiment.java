@@ -244,7 +244,12 @@ public final class LatencyExperiment implements Experiment {
       return task(plan, StepOrder.loadStep(List.of(own.cell()), own.fork()));
     }
     return step instanceof Step.LoadStep own
-        ? Optional.of(new Task("", seconds(shape, own), trial -> run(trial, plan, own)))
+        ? Optional.of(
+            new Task(
+                "",
+                seconds(shape, own),
+                scalableSeconds(shape, own),
+                trial -> run(trial, plan, own)))
         : Optional.empty();
   }
 
@@ -281,6 +286,12 @@ public final class LatencyExperiment implements Experiment {
             "p50 %.3f ms back to back, %.3f ms at the rate",
             finding.closedP50Ns() / 1e6,
             finding.pacedP50Ns() / 1e6);
+  }
+
+  private static double scalableSeconds(Shape shape, Step.LoadStep step) {
+    return step.fork() == 0 || step.cell().has(Cell.Trait.EXTERNAL)
+        ? 0
+        : Estimates.warmUp(shape, step.cell()) - Estimates.seconds(shape.warmUpLimits().min());
   }
 
   private static double seconds(Shape shape, Step.LoadStep step) {

@@ -1,0 +1,21 @@
+package io.rvi.bench.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+/** The compiler flags of node JVMs. */
+final class JvmSpecTest {
+  @Test
+  void shouldScaleThresholdsOnlyIfAskedAndOnlyWithC2() {
+    JvmSpec scaled = JvmSpec.DEFAULT.withThresholdScaling(0.5).withThresholdScaling(0.25);
+
+    assertThat(scaled.flags())
+        .containsExactly("-XX:+UseSerialGC", "-XX:CompileThresholdScaling=0.25");
+    assertThat(scaled.thresholdScaling()).isEqualTo(0.25);
+    assertThat(scaled.withThresholdScaling(1)).isEqualTo(JvmSpec.DEFAULT);
+    assertThat(JvmSpec.DEFAULT.thresholdScaling()).isEqualTo(1);
+    assertThat(scaled.withoutOptimizingCompiler())
+        .isEqualTo(JvmSpec.DEFAULT.withoutOptimizingCompiler());
+  }
+}
