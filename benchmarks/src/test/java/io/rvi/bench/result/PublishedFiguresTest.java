@@ -44,7 +44,7 @@ final class PublishedFiguresTest {
   void shouldTieEveryNumberOfTheReadmesFindingsToItsId() throws Exception {
     String findings = readme.replaceFirst("(?s).*FINDINGS: begin.*?-->(.*)<!-- FINDINGS.*", "$1");
 
-    assertThat(check(findings)).isGreaterThan(25);
+    assertThat(check(findings)).isGreaterThan(40);
     String rest =
         TITLED_LINK.matcher(findings).replaceAll("").replaceAll("(?m)^\\|.*|`.*?`|]\\(.*?\\)", "");
     assertThat(rest).as("text without ids").doesNotContainPattern("(?<![a-z\\d])\\d");
@@ -54,7 +54,12 @@ final class PublishedFiguresTest {
   void shouldTieEveryTableOfTheResultsPageToItsIds() throws Exception {
     String page = Files.readString(ROOT.resolve("docs/results.md"));
 
-    assertThat(check(page.substring(page.indexOf("\n## ")))).isGreaterThan(100);
+    assertThat(check(page.substring(page.indexOf("\n## ")))).isGreaterThan(200);
+  }
+
+  @Test
+  void shouldStateTheValidityOfTheFirstBundle() {
+    assertThat(readme).contains("The `standard` run is [" + headline.validity() + "]");
   }
 
   @ParameterizedTest
