@@ -91,7 +91,17 @@ final class Recovery {
         : segments.get(segments.size() - 1).endOffset();
   }
 
+  /** Leaves the segments open for the caller, unless it fails. */
   RecoveryReport run() throws IOException {
+    try {
+      return recover();
+    } catch (IOException e) {
+      segments.forEach(segment -> segment.discardAfter(e));
+      throw e;
+    }
+  }
+
+  private RecoveryReport recover() throws IOException {
     boolean existed = disk.exists(directory);
     disk.createDirectories(directory);
     List<Long> bases = baseOffsets();

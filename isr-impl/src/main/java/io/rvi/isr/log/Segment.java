@@ -166,6 +166,16 @@ final class Segment {
     file.close();
   }
 
+  /** Closes the file of a segment that no log will own, and returns the failure to be rethrown. */
+  IOException discardAfter(IOException failure) {
+    try {
+      discard();
+    } catch (IOException e) {
+      failure.addSuppressed(e);
+    }
+    return failure;
+  }
+
   private LogFailure damaged(int position, long offset, String what) {
     return new LogFailure(
         LogFailure.Kind.DAMAGED, new Damage(path, position, offset, what).toString(), null);

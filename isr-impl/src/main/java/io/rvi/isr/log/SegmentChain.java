@@ -29,17 +29,27 @@ final class SegmentChain {
     this.settings = settings;
     this.segments = new ArrayList<>(recovered);
     if (segments.isEmpty()) {
-      segments.add(create(startOffset));
-      disk.forceDirectory(directory);
+      Segment first = create(startOffset);
+      segments.add(first);
+      try {
+        disk.forceDirectory(directory);
+      } catch (IOException e) {
+        throw first.discardAfter(e);
+      }
     }
   }
 
   private Segment create(long baseOffset) throws IOException {
     Path path = directory.resolve(Segment.fileName(baseOffset, Segment.SUFFIX));
     DiskFile file = disk.open(path);
-    file.truncate(0); // A file of this name can only be one that was begun and holds no record.
-    SegmentHeader.write(file, baseOffset);
-    return new Segment(path, baseOffset, file, settings.indexIntervalBytes());
+    Segment segment = new Segment(path, baseOffset, file, settings.indexIntervalBytes());
+    try {
+      file.truncate(0); // A file of this name can only be one that was begun and holds no record.
+      SegmentHeader.write(file, baseOffset);
+      return segment;
+    } catch (IOException e) {
+      throw segment.discardAfter(e);
+    }
   }
 
   Segment active() {

@@ -146,22 +146,31 @@ public final class WatchedDisk implements Disk {
   }
 
   private <T> T get(String what, Path where, Operation<T> operation) throws IOException {
-    refuseIfFailed();
-    Worker worker = mine.get();
-    worker.begin(what, where);
-    T found;
-    try {
-      found = operation.run();
-    } finally {
-      worker.step();
-    }
+    T found = watch(what, where, operation);
     refuseIfFailed();
     return found;
   }
 
+  private <T> T watch(String what, Path where, Operation<T> operation) throws IOException {
+    refuseIfFailed();
+    Worker worker = mine.get();
+    worker.begin(what, where);
+    try {
+      return operation.run();
+    } finally {
+      worker.step();
+    }
+  }
+
   @Override
   public DiskFile open(Path file) throws IOException {
-    return get("open", file, () -> new WatchedFile(file, disk.open(file)));
+    DiskFile opened = watch("open", file, () -> disk.open(file));
+    if (isFailed()) {
+      try (opened) {
+        refuseIfFailed();
+      }
+    }
+    return new WatchedFile(file, opened);
   }
 
   @Override

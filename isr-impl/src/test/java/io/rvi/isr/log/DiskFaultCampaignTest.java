@@ -152,6 +152,7 @@ class DiskFaultCampaignTest {
       } else {
         log.log().abandon();
       }
+      assertThat(disk.openFiles()).isEmpty();
       disk.repair();
     }
 

@@ -7,10 +7,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 
@@ -44,6 +46,8 @@ final class SimulatedDisk implements Disk {
   private long bytesFree = Long.MAX_VALUE;
   private CountDownLatch stall = new CountDownLatch(0);
   private int forces;
+  private Runnable onOpen = () -> {};
+  private final Set<OpenFile> open = new HashSet<>();
   private List<Path> fsyncs = new ArrayList<>();
 
   /** Fails the write after so many more, and those after it unless only once. */
@@ -91,6 +95,15 @@ final class SimulatedDisk implements Disk {
     List<Path> taken = fsyncs;
     fsyncs = new ArrayList<>();
     return taken;
+  }
+
+  /** Runs an action before each open returns. */
+  synchronized void onOpen(Runnable action) {
+    onOpen = action;
+  }
+
+  synchronized List<Path> openFiles() {
+    return open.stream().map(file -> file.path).toList();
   }
 
   /** The content of a file. */
@@ -147,7 +160,10 @@ final class SimulatedDisk implements Disk {
 
   @Override
   public synchronized DiskFile open(Path file) {
-    return new OpenFile(file, entries.computeIfAbsent(file, path -> new Content()));
+    OpenFile opened = new OpenFile(file, entries.computeIfAbsent(file, path -> new Content()));
+    open.add(opened);
+    onOpen.run();
+    return opened;
   }
 
   @Override
@@ -286,6 +302,10 @@ final class SimulatedDisk implements Disk {
     }
 
     @Override
-    public void close() {}
+    public void close() {
+      synchronized (SimulatedDisk.this) {
+        open.remove(this);
+      }
+    }
   }
 }
