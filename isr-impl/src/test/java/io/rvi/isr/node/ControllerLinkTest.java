@@ -9,6 +9,7 @@ import io.rvi.api.LogClient;
 import io.rvi.api.NodeId;
 import io.rvi.api.ReplicatedLog;
 import io.rvi.isr.ResolvedSettings;
+import io.rvi.isr.protocol.ControllerConfig;
 import io.rvi.isr.testkit.Eventually;
 import java.util.List;
 import java.util.Map;
@@ -35,14 +36,14 @@ class ControllerLinkTest {
                 "660ms",
                 "leader.imbalance.check.interval",
                 preferred ? "2s" : "0s"));
-    try (TestCluster cluster = new TestCluster(3, settings);
+    try (TestCluster cluster = new TestCluster(3, preferred ? patient(settings) : settings);
         LogClient client = cluster.connect("client", "15s")) {
       UUID topic = cluster.client.createTopic("t", 1, 3);
       NodeId controller = cluster.controller();
       List<NodeId> others =
           cluster.running.keySet().stream().filter(node -> !node.equals(controller)).toList();
       NodeId target = others.get(0);
-      client.reassign("t", 0, List.of(target, others.get(1), controller)).join();
+      client.reassign("t", 0, List.of(others.get(1), target, controller)).join();
       client.transferLeadership("t", 0, others.get(1)).join();
       ReplicatedLog log = client.open("t", 0);
       append(log, "before");
@@ -51,6 +52,9 @@ class ControllerLinkTest {
       cluster.linkBetween(controller, target).cut();
       cluster.linkBetween(target, controller).cut();
       if (preferred) {
+        // Only now, so that no check can move leadership before the cut. Not awaited: it may need
+        // the controller's replica to be in sync.
+        var unused = client.reassign("t", 0, List.of(target, others.get(1), controller));
         Eventually.until(
             () -> target + " leads", () -> cluster.awaitLeader(topic, 0).equals(target));
       } else {
@@ -63,6 +67,32 @@ class ControllerLinkTest {
       cluster.heal(target);
       cluster.awaitInSync(topic, 0, 3);
     }
+  }
+
+  /**
+   * A controller skips a preferred leader that has been silent for two retry intervals. A long
+   * interval keeps it from noticing the cut before its next preferred-leader check.
+   */
+  private static NodeSettings patient(NodeSettings settings) {
+    ControllerConfig controller = settings.controller();
+    return new NodeSettings(
+        settings.replica(),
+        new ControllerConfig(
+            controller.minInsyncReplicas(),
+            controller.uncleanElection(),
+            10_000,
+            controller.preferredLeaderMs(),
+            controller.absenceMs(),
+            controller.tickMs(),
+            controller.rules(),
+            controller.recoveryWaitMs()),
+        settings.log(),
+        settings.sessionTimeout(),
+        settings.startTimeout(),
+        settings.requestDeadline(),
+        settings.stallMax(),
+        settings.recordBytesMax(),
+        settings.bootToken());
   }
 
   @Test

@@ -216,6 +216,23 @@ final class ControllerTest {
     assertThat(only(ControllerEffect.WriteState.class).state().leader()).isEqualTo(N1);
   }
 
+  @Test
+  void shouldSkipAnUnreachablePreferredLeaderUntilItResponds() {
+    inOffice(new VersionedState(state(N2, 3, M2, M1), 7), M1, M2);
+    handle(new ControllerEvent.MetadataAcknowledged(N2, M2.incarnation(), PARTITION, 7));
+    nowMs += 2 * CONFIG.metadataRetryMs();
+    handle(new ControllerEvent.Tick());
+
+    nowMs += CONFIG.preferredLeaderMs();
+    handle(new ControllerEvent.Tick());
+    assertThat(all(ControllerEffect.WriteState.class)).isEmpty();
+
+    handle(new ControllerEvent.MetadataAcknowledged(N1, M1.incarnation(), PARTITION, 7));
+    nowMs += CONFIG.preferredLeaderMs();
+    handle(new ControllerEvent.Tick());
+    assertThat(only(ControllerEffect.WriteState.class).state().leader()).isEqualTo(N1);
+  }
+
   private void inOffice(VersionedState state, Member... registered) {
     handle(new ControllerEvent.Won(4));
     handle(
