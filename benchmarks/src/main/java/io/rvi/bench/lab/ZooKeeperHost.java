@@ -3,6 +3,7 @@ package io.rvi.bench.lab;
 import io.rvi.spi.Endpoint;
 import io.rvi.spi.StartException;
 import java.io.IOException;
+import java.lang.reflect.Field;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -128,5 +129,21 @@ final class ZooKeeperHost implements AutoCloseable {
   public void close() {
     running = false;
     server.close();
+    awaitMainThread();
+  }
+
+  /** That thread closes the transaction log, and ZooKeeper has no public way to wait for it. */
+  private void awaitMainThread() {
+    try {
+      Field field = server.getClass().getDeclaredField("thread");
+      field.setAccessible(true);
+      if (field.get(server) instanceof Thread main) {
+        main.join(Timings.STOP_WAIT.toMillis());
+      }
+    } catch (ReflectiveOperationException e) {
+      throw new LinkageError("this ZooKeeper version has no main thread to wait for", e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
   }
 }

@@ -77,6 +77,21 @@ final class WorkDirectoryTest {
 
   @Test
   @Tag("slow")
+  void shouldLeaveNoFileOpenOnceTheLabIsClosed() throws IOException, StartException {
+    try (SmallDisk disk = SmallDisk.in(temp)) {
+      // Repeated, because ZooKeeper closes its log on another thread.
+      for (int i = 0; i < 5; i++) {
+        try (Lab lab = Lab.open(disk.volume().mountPoint().resolve("w"))) {
+          lab.start(ClusterSpec.of("isr", 1, Topology.EMBEDDED));
+        }
+
+        assertThat(disk.openFiles()).isEmpty();
+      }
+    }
+  }
+
+  @Test
+  @Tag("slow")
   void shouldFailTheCellThatFillsTheDisk() throws IOException {
     try (SmallDisk disk = SmallDisk.in(temp)) {
       // Leaves just enough to start, so that a slow machine fills it too.
