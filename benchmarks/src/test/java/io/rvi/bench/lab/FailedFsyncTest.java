@@ -14,12 +14,11 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -82,7 +81,9 @@ class FailedFsyncTest {
       // and what was acknowledged before is on the disk. Not what was while it was full: the system
       // reports the first bytes that it loses with the fsync after theirs (seen on Linux 6).
       cluster.kill(node);
-      dropFromMemory(cluster.dataDir(node));
+      // Until a remount, Linux serves the lost blocks from memory or refuses to read them.
+      cluster.zooKeeper().ifPresent(FailedFsyncTest::killAll);
+      volumes.disk().remount();
       try (OfflineLog left = cluster.backend().readOffline(cluster.dataDir(node), "t", 0)) {
         assertThat(left.next().orElseThrow().payload()).isEqualTo(record(0));
       }
@@ -112,11 +113,7 @@ class FailedFsyncTest {
     }
   }
 
-  private static void dropFromMemory(Path files) throws IOException {
-    List<Path> all;
-    try (Stream<Path> found = Files.walk(files)) {
-      all = found.filter(Files::isRegularFile).toList();
-    }
-    all.forEach(file -> Commands.run("dd", "if=" + file, "iflag=nocache", "count=0"));
+  private static void killAll(ZooKeeperEnsemble ensemble) {
+    IntStream.rangeClosed(1, ensemble.servers()).forEach(ensemble::kill);
   }
 }
