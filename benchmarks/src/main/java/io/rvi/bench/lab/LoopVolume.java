@@ -152,7 +152,7 @@ public final class LoopVolume {
    * Makes a failed one good again, with what had reached the device: nobody may use it meanwhile.
    */
   public void remount() {
-    Commands.run("umount", mountPoint.toString());
+    Mounts.unmount(mountPoint);
     mount();
     isFailed = false;
   }

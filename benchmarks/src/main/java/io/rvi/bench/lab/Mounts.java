@@ -10,11 +10,13 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 
 /** What is mounted on this host, as the kernel tells. */
 final class Mounts {
   private static final String TABLE = "/proc/self/mountinfo";
   private static final int MOUNT_POINT_FIELD = 4;
+  private static final long RETRY_NS = 100_000_000;
 
   private Mounts() {}
 
@@ -63,17 +65,33 @@ final class Mounts {
   static void unmountAllUnder(Path directory) {
     Closing closing = new Closing();
     for (Path point : under(directory)) {
+      thaw(point);
       closing.attempt(() -> unmount(point));
     }
     closing.finish("mounts under " + directory);
   }
 
-  private static void unmount(Path point) {
+  private static void thaw(Path point) {
     try {
       Commands.run("fsfreeze", "-u", point.toString());
     } catch (LabException notFrozen) {
       // The usual case.
     }
-    Commands.run("umount", point.toString());
+  }
+
+  /** Retries, because any process on the host can keep a mount busy for a moment. */
+  static void unmount(Path point) {
+    long deadlineNs = System.nanoTime() + Timings.UNMOUNT_WAIT.toNanos();
+    while (true) {
+      try {
+        Commands.run("umount", point.toString());
+        return;
+      } catch (LabException e) {
+        if (System.nanoTime() - deadlineNs > 0) {
+          throw e;
+        }
+        LockSupport.parkNanos(RETRY_NS);
+      }
+    }
   }
 }

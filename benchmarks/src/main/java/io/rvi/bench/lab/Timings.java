@@ -15,6 +15,9 @@ final class Timings {
   /** For a killed process to be reaped. */
   static final Duration KILL_WAIT = Duration.ofSeconds(10);
 
+  /** For a busy mount to be released. */
+  static final Duration UNMOUNT_WAIT = Duration.ofSeconds(10);
+
   /** For a server to answer a question about its state. */
   static final Duration STATUS_WAIT = Duration.ofSeconds(2);
 

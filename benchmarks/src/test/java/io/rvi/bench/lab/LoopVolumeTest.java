@@ -53,6 +53,17 @@ class LoopVolumeTest {
   }
 
   @Test
+  void shouldWaitForAnotherProcessToLeaveTheMount() throws IOException {
+    Process visitor =
+        new ProcessBuilder("sleep", "1").directory(volume().mountPoint().toFile()).start();
+
+    volume().remove();
+
+    assertThat(visitor.onExit().join().exitValue()).isZero();
+    assertThat(Mounts.under(directory)).isEmpty();
+  }
+
+  @Test
   void shouldLoseExactlyTheUnflushedBytesInAPowerLoss() throws Exception {
     // given a file of which the first half is on the device, and one that never was
     Path file = volume().mountPoint().resolve("synced");

@@ -26,7 +26,7 @@ record StackedVolume(LoopVolume below, LoopVolume disk) implements AutoCloseable
     StackedVolume volumes = create(directory);
     // A journal that can't be written makes the file system refuse everything from then on.
     String mountPoint = volumes.disk.mountPoint().toString();
-    Commands.run("umount", mountPoint);
+    Mounts.unmount(volumes.disk.mountPoint());
     Commands.run("tune2fs", "-O", "^has_journal", mountPoint + ".img");
     Commands.run("mount", "-o", "loop", mountPoint + ".img", mountPoint);
     return volumes;
