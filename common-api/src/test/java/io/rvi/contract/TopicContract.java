@@ -111,6 +111,18 @@ abstract class TopicContract extends ContractPart {
   }
 
   @Test
+  void shouldHaveALeaderForEveryPartitionOnceCreated() throws Exception {
+    LogClient client = client();
+    String topic = freshName();
+
+    Outcomes.result(client.createTopic(topic, 6, 3));
+
+    assertThat(Outcomes.result(client.describe(topic)).partitions())
+        .hasSize(6)
+        .allSatisfy(partition -> assertThat(partition.leader()).isPresent());
+  }
+
+  @Test
   void shouldDescribeATopic() throws Exception {
     // given
     LogClient client = client();

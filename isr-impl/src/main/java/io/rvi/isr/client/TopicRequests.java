@@ -25,7 +25,10 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Creates, describes and moves topics. */
@@ -47,13 +50,23 @@ final class TopicRequests {
   CompletableFuture<Void> create(String name, int partitions, int replicas) {
     CreateTopicRequest request = new CreateTopicRequest(name, partitions, replicas);
     String complaint = complaint(request);
+    AtomicBoolean created = new AtomicBoolean();
     return client.operate(
         "creation of topic " + name,
         operation -> {
           if (!complaint.isEmpty()) {
             operation.fail(ErrorCode.INVALID_ARGUMENT, complaint);
+          } else if (created.get()) {
+            awaitLeaders(operation, client.topic(name));
           } else {
-            create(operation, request, nodes.next());
+            creations.ask(
+                operation,
+                request,
+                nodes.next(),
+                () -> {
+                  created.set(true);
+                  awaitLeaders(operation, client.topic(name));
+                });
           }
         });
   }
@@ -74,25 +87,46 @@ final class TopicRequests {
     return "";
   }
 
-  private void create(Operation<Void> operation, CreateTopicRequest request, Link link) {
-    creations.ask(
-        operation, request, link, () -> awaitLeaders(operation, client.topic(request.topic())));
-  }
-
   /** Looks until every partition has a leader. */
   private void awaitLeaders(Operation<Void> operation, TopicView view) {
     view.refresh(
         () -> {
-          boolean led =
-              !view.partitions().isEmpty()
-                  && view.partitions().stream().allMatch(one -> one.leader() != 0);
-          if (led) {
-            operation.succeed(null);
+          UUID topicId = view.topicId();
+          Set<Integer> leaders =
+              view.partitions().stream().map(PartitionMetadata::leader).collect(Collectors.toSet());
+          if (topicId == null || leaders.contains(0)) {
+            noLeader(operation, view);
           } else {
-            operation.again(
-                ErrorCode.NO_LEADER, "a partition of topic " + view.topic() + " has no leader");
+            awaitServing(operation, view, topicId, leaders);
           }
         });
+  }
+
+  /**
+   * A leader is elected before it has created its log. Creating hundreds of logs can outlast the
+   * deadline, so this waits for half of it at most; later requests wait for their own leader.
+   */
+  private void awaitServing(
+      Operation<Void> operation, TopicView view, UUID topicId, Set<Integer> leaders) {
+    long spareNanos = operation.leftNanos() - client.settings().deadlineNanos() / 2;
+    List<Link> links = nodes.all().stream().filter(link -> leaders.contains(link.node())).toList();
+    if (spareNanos <= 0 || links.isEmpty()) {
+      operation.succeed(null);
+      return;
+    }
+    Consumer<TopicDescription> check =
+        topic -> {
+          if (topic.partitions().stream().allMatch(one -> one.leader().isPresent())) {
+            operation.succeed(null);
+          } else {
+            noLeader(operation, view);
+          }
+        };
+    new Survey(view, check).ask(links, topicId, spareNanos);
+  }
+
+  private static void noLeader(Operation<Void> operation, TopicView view) {
+    operation.again(ErrorCode.NO_LEADER, "a partition of topic " + view.topic() + " has no leader");
   }
 
   CompletableFuture<Void> reassign(String topic, int partition, List<NodeId> replicas) {
@@ -207,27 +241,28 @@ final class TopicRequests {
     } else if (topicId == null || !view.fresh()) {
       operation.again(ErrorCode.NO_LEADER, view.lastFailure());
     } else {
-      Survey survey = new Survey(operation, view);
-      for (Link link : nodes.all()) {
-        link.request(
-            new DescribeRequest(topicId),
-            null,
-            Math.min(operation.leftNanos(), client.settings().detectionNanos()),
-            survey.answerOf(link.node()));
-      }
+      new Survey(view, operation::succeed).ask(nodes.all(), topicId, operation.leftNanos());
     }
   }
 
-  /** Gathers what every node says of its replicas. */
+  /** Gathers what nodes say of their replicas. */
   private final class Survey {
-    private final Operation<TopicDescription> operation;
     private final TopicView view;
+    private final Consumer<TopicDescription> done;
     private final TreeMap<Integer, DescribeReply> answers = new TreeMap<>();
-    private int due = nodes.size();
+    private int due;
 
-    Survey(Operation<TopicDescription> operation, TopicView view) {
-      this.operation = operation;
+    Survey(TopicView view, Consumer<TopicDescription> done) {
       this.view = view;
+      this.done = done;
+    }
+
+    void ask(List<Link> links, UUID topicId, long leftNanos) {
+      due = links.size();
+      long timeoutNanos = Math.min(leftNanos, client.settings().detectionNanos());
+      for (Link link : links) {
+        link.request(new DescribeRequest(topicId), null, timeoutNanos, answerOf(link.node()));
+      }
     }
 
     ReplyHandler answerOf(int node) {
@@ -250,7 +285,7 @@ final class TopicRequests {
     private void answered() {
       due--;
       if (due == 0) {
-        operation.succeed(
+        done.accept(
             new TopicDescription(
                 view.topic(), view.partitions().stream().map(this::partition).toList()));
       }
