@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * What this process has open, by what the system calls it. A socket has a number of its own; of
  * other kinds there may be several under one name, so they are counted.
  */
-final class OpenFiles {
+public final class OpenFiles {
   private static final Path DESCRIPTORS = Path.of("/proc/self/fd");
   private static final List<Path> CONNECTIONS =
       List.of(Path.of("/proc/self/net/tcp"), Path.of("/proc/self/net/tcp6"));
@@ -58,6 +58,11 @@ final class OpenFiles {
               .filter(file -> FOREIGN.stream().noneMatch(file::endsWith))
               .collect(Collectors.groupingBy(file -> file, TreeMap::new, Collectors.counting())));
     }
+  }
+
+  /** The files under a directory that are open at this moment, including deleted ones. */
+  public static List<String> under(Path directory) throws IOException {
+    return now().counts.keySet().stream().filter(file -> file.startsWith(directory + "/")).toList();
   }
 
   /** What is open here and was not then, or was less often; sockets with their two ends. */

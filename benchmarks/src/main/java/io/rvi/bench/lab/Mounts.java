@@ -65,7 +65,7 @@ final class Mounts {
   static void unmountAllUnder(Path directory) {
     Closing closing = new Closing();
     for (Path point : under(directory)) {
-      thaw(point);
+      closing.attempt(() -> thaw(point));
       closing.attempt(() -> unmount(point));
     }
     closing.finish("mounts under " + directory);
@@ -87,7 +87,7 @@ final class Mounts {
         Commands.run("umount", point.toString());
         return;
       } catch (LabException e) {
-        if (System.nanoTime() - deadlineNs > 0) {
+        if (Thread.currentThread().isInterrupted() || System.nanoTime() - deadlineNs > 0) {
           throw e;
         }
         LockSupport.parkNanos(RETRY_NS);

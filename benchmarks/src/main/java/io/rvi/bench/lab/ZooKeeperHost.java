@@ -139,6 +139,13 @@ final class ZooKeeperHost implements AutoCloseable {
       field.setAccessible(true);
       if (field.get(server) instanceof Thread main) {
         main.join(Timings.STOP_WAIT.toMillis());
+        if (main.isAlive()) {
+          System.getLogger(ZooKeeperHost.class.getName())
+              .log(
+                  System.Logger.Level.WARNING,
+                  "ZooKeeper at {0} is still closing its files",
+                  client);
+        }
       }
     } catch (ReflectiveOperationException e) {
       throw new LinkageError("this ZooKeeper version has no main thread to wait for", e);

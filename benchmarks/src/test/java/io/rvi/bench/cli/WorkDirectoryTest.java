@@ -7,6 +7,7 @@ import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.SmallDisk;
 import io.rvi.bench.lab.Topology;
+import io.rvi.contract.OpenFiles;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -85,7 +86,7 @@ final class WorkDirectoryTest {
           lab.start(ClusterSpec.of("isr", 1, Topology.EMBEDDED));
         }
 
-        assertThat(disk.openFiles()).isEmpty();
+        assertThat(OpenFiles.under(disk.volume().mountPoint())).isEmpty();
       }
     }
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.rvi.contract.OpenFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -61,6 +62,15 @@ class LoopVolumeTest {
 
     assertThat(visitor.onExit().join().exitValue()).isZero();
     assertThat(Mounts.under(directory)).isEmpty();
+  }
+
+  @Test
+  void shouldSeeAFileThatThisProcessLeavesOpen() throws IOException {
+    Path file = Files.createFile(volume().mountPoint().resolve("held"));
+    try (FileChannel held = FileChannel.open(file)) {
+      assertThat(held.isOpen()).isTrue();
+      assertThat(OpenFiles.under(volume().mountPoint())).containsExactly(file.toString());
+    }
   }
 
   @Test

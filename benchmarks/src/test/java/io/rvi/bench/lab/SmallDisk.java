@@ -3,12 +3,9 @@ package io.rvi.bench.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.rvi.contract.OpenFiles;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,25 +18,10 @@ public record SmallDisk(LoopVolume volume) implements AutoCloseable {
     return new SmallDisk(LoopVolume.create(directory.toRealPath().resolve("disk"), 100));
   }
 
-  /** The files on it that this JVM has open. */
-  public List<Path> openFiles() throws IOException {
-    List<Path> open = new ArrayList<>();
-    try (DirectoryStream<Path> descriptors = Files.newDirectoryStream(Path.of("/proc/self/fd"))) {
-      for (Path descriptor : descriptors) {
-        try {
-          open.add(Files.readSymbolicLink(descriptor));
-        } catch (NoSuchFileException closed) {
-          // Closed since it was listed.
-        }
-      }
-    }
-    return open.stream().filter(file -> file.startsWith(volume.mountPoint())).toList();
-  }
-
   /** Fails on leaked files, which a garbage collection could close while the unmount is retried. */
   @Override
   public void close() throws IOException {
-    List<Path> open = openFiles();
+    List<String> open = OpenFiles.under(volume.mountPoint());
     try {
       volume.remove();
     } catch (LabException e) {

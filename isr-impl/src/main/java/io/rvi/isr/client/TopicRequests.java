@@ -94,7 +94,7 @@ final class TopicRequests {
           UUID topicId = view.topicId();
           Set<Integer> leaders =
               view.partitions().stream().map(PartitionMetadata::leader).collect(Collectors.toSet());
-          if (topicId == null || leaders.contains(0)) {
+          if (topicId == null || leaders.isEmpty() || leaders.contains(0)) {
             noLeader(operation, view);
           } else {
             awaitServing(operation, view, topicId, leaders);

@@ -16,7 +16,7 @@ final class SilentFirstLeaderTest {
   @Test
   void shouldStillCreateTheTopic() throws Exception {
     try (TestCluster cluster = new TestCluster(3, ReportedFaultsTest.steady(1))) {
-      cluster.client.createTopic("first", 1, 3);
+      cluster.client.createTopic("first", 1, 3); // Waits for a controller.
       NodeId silent = another(cluster, cluster.controller());
       // Only the client uses this link: a node never dials itself.
       Relay relay = cluster.linkBetween(silent, silent);
