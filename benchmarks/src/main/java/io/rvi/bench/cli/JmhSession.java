@@ -44,6 +44,7 @@ final class JmhSession {
       String place = String.format(Locale.ROOT, "%s/f%02d/", cell.name(), 0);
       Path log = writer.raw(place + "jmh.log");
       Path json = writer.raw(place + "jmh.json");
+      progress.doing("[jmh] " + cell.name());
       try {
         String score = jmh.run(cell, layout, json, log);
         requireHosts(watch, json);

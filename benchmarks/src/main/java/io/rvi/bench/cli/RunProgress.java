@@ -4,6 +4,9 @@ import io.rvi.bench.experiment.Progress;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.stats.Mark;
 import java.util.Locale;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import me.tongfei.progressbar.ConsoleProgressBarConsumer;
 import me.tongfei.progressbar.ProgressBar;
 import me.tongfei.progressbar.ProgressBarBuilder;
@@ -11,8 +14,8 @@ import me.tongfei.progressbar.ProgressBarStyle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports progress on standard error: a bar on a terminal, and one line per step. Baselines are
- * many and short, so they get a line only if they fail.
+ * Reports progress on standard error: one line per step, and a bar on a terminal or else a
+ * heartbeat. Baselines are many and short, so they get a line only if they fail.
  */
 final class RunProgress implements Progress, AutoCloseable {
   /** Clears what the bar left on the present line. */
@@ -22,6 +25,14 @@ final class RunProgress implements Progress, AutoCloseable {
   private static final int WIDTH_MAX = 120;
 
   private final Terminal terminal;
+  private final Heartbeat heartbeat = new Heartbeat(System.nanoTime());
+  private final ScheduledExecutorService timer =
+      Executors.newSingleThreadScheduledExecutor(
+          work -> {
+            Thread thread = new Thread(work, "run-progress");
+            thread.setDaemon(true);
+            return thread;
+          });
 
   /** Null until the number of steps is known, and where no person watches. */
   private @Nullable ProgressBar bar;
@@ -32,6 +43,16 @@ final class RunProgress implements Progress, AutoCloseable {
 
   RunProgress(Terminal terminal) {
     this.terminal = terminal;
+    if (!terminal.isInteractive()) {
+      var unused =
+          timer.scheduleWithFixedDelay(
+              () -> heartbeat.due(System.nanoTime()).ifPresent(this::say), 1, 1, TimeUnit.SECONDS);
+    }
+  }
+
+  /** Names what the run does from now on, for the heartbeat. */
+  void doing(String activity) {
+    heartbeat.began(activity, System.nanoTime());
   }
 
   /** The width of everything that a run prints. */
@@ -43,6 +64,7 @@ final class RunProgress implements Progress, AutoCloseable {
   public void began(Step step, int number, int of) {
     this.number = number;
     this.of = of;
+    doing(position(step));
     if (silent || !terminal.isInteractive()) {
       return;
     }
@@ -66,7 +88,7 @@ final class RunProgress implements Progress, AutoCloseable {
     if (silent) {
       return;
     }
-    String prefix = String.format(Locale.ROOT, "[%2d/%d] %s: ", number, of, step.name());
+    String prefix = position(step) + ": ";
     if (summary.contains(Mark.FAILED.label())) {
       say(prefix + summary);
     } else if (!(step instanceof Step.FloorStep)) {
@@ -75,6 +97,10 @@ final class RunProgress implements Progress, AutoCloseable {
     if (bar != null) {
       bar.stepTo(number);
     }
+  }
+
+  private String position(Step step) {
+    return String.format(Locale.ROOT, "[%2d/%d] %s", number, of, step.name());
   }
 
   /** Drops whole clauses from the end, so that no figure is separated from its marks. */
@@ -89,6 +115,7 @@ final class RunProgress implements Progress, AutoCloseable {
   /** Says a line of something that is no step. */
   void say(String line) {
     if (!silent) {
+      heartbeat.printed(System.nanoTime());
       String clear = terminal.isInteractive() ? CLEAR_LINE : "";
       terminal.say(clear + line.replaceAll("\\p{Cntrl}", " "));
     }
@@ -101,6 +128,7 @@ final class RunProgress implements Progress, AutoCloseable {
 
   @Override
   public void close() {
+    timer.shutdownNow();
     if (bar != null) {
       bar.close();
     }

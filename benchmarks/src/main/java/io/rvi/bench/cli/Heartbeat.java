@@ -1,0 +1,41 @@
+package io.rvi.bench.cli;
+
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Decides when a run without a progress bar says that it is still working. Times are arguments. */
+final class Heartbeat {
+  /** Leaves room for the polling interval within the 30 s that a run promises. */
+  static final Duration SILENCE_MAX = Duration.ofSeconds(25);
+
+  private String activity = "preparing";
+  private long activitySinceNs;
+  private long lastLineNs;
+
+  Heartbeat(long nowNs) {
+    activitySinceNs = nowNs;
+    lastLineNs = nowNs;
+  }
+
+  synchronized void began(String what, long nowNs) {
+    activity = what;
+    activitySinceNs = nowNs;
+  }
+
+  synchronized void printed(long nowNs) {
+    lastLineNs = nowNs;
+  }
+
+  /** The line to print now, if the run has been silent for too long. */
+  synchronized Optional<String> due(long nowNs) {
+    if (nowNs - lastLineNs < SILENCE_MAX.toNanos()) {
+      return Optional.empty();
+    }
+    lastLineNs = nowNs;
+    long seconds = Duration.ofNanos(nowNs - activitySinceNs).toSeconds();
+    return Optional.of(
+        String.format(
+            Locale.ROOT, "%s: running for %d:%02d", activity, seconds / 60, seconds % 60));
+  }
+}
