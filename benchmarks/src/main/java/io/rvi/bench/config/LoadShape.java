@@ -17,7 +17,7 @@ import java.util.Optional;
  * @param linkDelay of every link between nodes, each way, as {@link Delay#parse} reads it; empty
  *     for links as they are
  * @param crashes whether replicas are killed and restarted afterwards
- * @param resumeMax how long after a kill writes may take to resume before they count as stopped
+ * @param resumeMax how long prompt survivors must fail to commit before writes count as stopped
  */
 public record LoadShape(
     int recordBytes,

@@ -130,7 +130,8 @@ public final class RunKeys {
           "resumeMax",
           SettingType.DURATION,
           "10s",
-          "How long to wait for writes to resume before a crash counts as not tolerated.",
+          "How long survivors must respond promptly without committing before writes count as"
+              + " stopped; ten times as long, up to a minute, if theory says that they resume.",
           value -> value.toMillis() < 1_000 || value.toSeconds() > 60 ? "must be 1s to 60s" : "");
 
   static final Setting<Boolean> JMH =

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param warmUp the least length of the warm-up, and the uncounted lead-in of the open loop
  * @param measured open loop that is counted
  * @param saturation pipelined load at full speed; its first third is warm-up; zero for none
- * @param resumeMax how long after a kill writes may take to resume before they count as stopped
+ * @param resumeMax how long prompt survivors must fail to commit before writes count as stopped
  * @param lossRecords records of each topic of a loss trial; 0 or null when permanent loss is not
  *     tried
  * @param linkDelay of every link between nodes, each way, as {@link Delay#parse} reads it; null for

@@ -102,7 +102,7 @@ public class Failover {
     @Param("500")
     public int ratePerSecond;
 
-    /** How long after a kill writes may take to resume. */
+    /** How long prompt survivors must fail to commit before writes count as stopped. */
     @Param("15000")
     public int resumeMaxMs;
 

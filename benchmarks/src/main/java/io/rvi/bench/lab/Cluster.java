@@ -15,6 +15,7 @@ import io.rvi.spi.Settings;
 import io.rvi.spi.StartException;
 import io.rvi.spi.server.ServerBackend;
 import io.rvi.spi.server.ServerId;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -300,6 +301,11 @@ public final class Cluster implements AutoCloseable {
    */
   public Path logFile(NodeId node) {
     return place(node).directory().resolve(node + ".log");
+  }
+
+  /** The last 256 KiB of {@link #logFile}, on whichever host; empty if there is no such file. */
+  public Optional<String> logTail(NodeId node) throws IOException {
+    return place(node).tail(logFile(node), 256 << 10);
   }
 
   /**

@@ -78,7 +78,17 @@ public final class Verdict {
   /** Records a trial's failure and its audit's violations, where it has them. */
   public void addTrial(String where, @Nullable String failure, @Nullable AckAudit audit) {
     addIf(failure != null, Severity.INVALID, where + "FAILED: " + failure);
-    addIf(audit != null && !audit.clean(), Severity.UNSAFE, where + "PROMISE BROKEN");
+    if (audit != null) {
+      addIf(!audit.violations().isEmpty(), Severity.UNSAFE, where + "PROMISE BROKEN");
+      // A read that timed out shows neither that records are lost nor that they are safe.
+      addIf(
+          audit.unavailable() > 0,
+          Severity.INVALID,
+          where
+              + "FAILED: "
+              + audit.unavailable()
+              + " acknowledged records could not be read back");
+    }
   }
 
   /** Records whether the consumers of a load, if it has any, kept up. */

@@ -19,6 +19,7 @@ import io.rvi.bench.load.LoadResult;
 import io.rvi.bench.load.OpenLoop;
 import io.rvi.bench.load.OpenLoopPlan;
 import io.rvi.bench.load.RunningLoad;
+import io.rvi.spi.CommonSettings;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -38,7 +39,7 @@ public final class LoadedCluster implements AutoCloseable {
   public static final int PARTITION = 0;
 
   /** From the begin of the load to its first ack, and from restart to the first ack after it. */
-  public static final Duration SERVING_MAX = Duration.ofSeconds(30);
+  public static final Duration SERVING_MAX = Duration.ofSeconds(60);
 
   private static final int IN_FLIGHT_MAX = 100_000;
 
@@ -54,6 +55,8 @@ public final class LoadedCluster implements AutoCloseable {
   private final RecordedProducer producer;
   private final RunningLoad load;
   private final long startEpochMs;
+  private final Duration lengthMax;
+  private final Pace pace;
   private long lastFaultNs = Audits.NO_FAULT_NS;
 
   /**
@@ -71,6 +74,8 @@ public final class LoadedCluster implements AutoCloseable {
     this.cluster = cluster;
     this.topic = topic;
     this.historyFile = historyFile;
+    this.lengthMax = planned.max();
+    this.pace = Pace.of(cell);
 
     Topics.create(client, topic, cell.replicas());
     List<String> replicas = cluster.nodes().stream().map(NodeId::toString).toList();
@@ -98,6 +103,22 @@ public final class LoadedCluster implements AutoCloseable {
   /** The running load, whose clock times all events. */
   public OpenLoop loop() {
     return load.loop();
+  }
+
+  /** Whether the latest appends were acknowledged without a backlog; required before a fault. */
+  public boolean keepsUp() {
+    return pace.isKept(loop().operations(), loop().elapsedNs());
+  }
+
+  /** Fails if the load has run out, because its silence would pass for a stall. */
+  public void requireRunning() throws TrialException {
+    if (loop().elapsedNs() >= lengthMax.toNanos()) {
+      throw new TrialException(
+          "the load ended after "
+              + lengthMax.toSeconds()
+              + " s, before the trial did; lower its rate",
+          null);
+    }
   }
 
   /** To be called before each fault: only records acknowledged until then count as at risk. */
@@ -145,7 +166,10 @@ public final class LoadedCluster implements AutoCloseable {
     producer.close();
 
     try (history;
-        LogClient reader = cluster.connect("reader", Map.of())) {
+        LogClient reader =
+            cluster.connect(
+                "reader",
+                Map.of(CommonSettings.REQUEST_DEADLINE.key(), READ_BACK_MAX.toMillis() + "ms"))) {
       // A scan that does not reach the end is in the history; what it lacks is then unavailable.
       String unused =
           new LogScan(history, HistoryClock::nowNs)

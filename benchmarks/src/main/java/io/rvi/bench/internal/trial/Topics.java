@@ -18,7 +18,7 @@ import java.util.function.Supplier;
  */
 public final class Topics {
   /** Beyond it a cluster has not merely started slowly. */
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration PATIENCE = Duration.ofMinutes(2);
 
   private Topics() {}
 

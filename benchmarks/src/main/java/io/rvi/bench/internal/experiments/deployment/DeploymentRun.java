@@ -11,6 +11,7 @@ import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.TrialException;
 import io.rvi.bench.internal.analysis.Layouts;
 import io.rvi.bench.internal.analysis.Loads;
+import io.rvi.bench.internal.analysis.Predictions;
 import io.rvi.bench.internal.experiments.deployment.DeploymentFinding.CrossZoneBytes;
 import io.rvi.bench.internal.experiments.deployment.DeploymentPlan.Event;
 import io.rvi.bench.internal.trial.CellSettings;
@@ -23,6 +24,7 @@ import io.rvi.bench.internal.trial.StepWork;
 import io.rvi.bench.internal.trial.TopicClients;
 import io.rvi.bench.internal.trial.Topics;
 import io.rvi.bench.internal.trial.TrialContext;
+import io.rvi.bench.internal.trial.recovery.RecoveryWatch;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.DirtyPages;
@@ -148,9 +150,11 @@ final class DeploymentRun {
         if (plan.pauseMs() > 0) {
           pauses = faults.pauses(nodes.get(0), Duration.ofMillis(plan.pauseMs()), shape.measured());
         }
+        RecoveryWatch watch = new RecoveryWatch(cluster, clients.topic(), shape.resumeMax());
+        boolean stops = Predictions.tolerance(cell).writesResume() == 0;
         for (Event event : plan.events()) {
           for (int i = 0; i < plan.trials(); i++) {
-            trials.add(faults.failure(event, nodes.get(i % nodes.size()), shape.resumeMax()));
+            trials.add(faults.failure(event, nodes.get(i % nodes.size()), watch, stops));
           }
         }
         LoadedCluster.awaitLevel(cluster, clients.topic(), "after the last failure");

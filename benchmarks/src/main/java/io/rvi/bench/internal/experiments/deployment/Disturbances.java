@@ -11,6 +11,8 @@ import io.rvi.bench.internal.trial.Clusters;
 import io.rvi.bench.internal.trial.LoadedCluster;
 import io.rvi.bench.internal.trial.TopicClients;
 import io.rvi.bench.internal.trial.Waiting;
+import io.rvi.bench.internal.trial.recovery.Recovery;
+import io.rvi.bench.internal.trial.recovery.RecoveryWatch;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.fault.Harm;
 import io.rvi.bench.lab.fault.Injected;
@@ -21,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
@@ -59,9 +62,10 @@ record Disturbances(
   }
 
   /**
-   * Injects a failure, and heals it when all partitions serve again or {@code resumeMax} is over.
+   * Injects a failure, and heals it when all partitions serve again or there is evidence that they
+   * will not.
    */
-  Trial failure(Event event, NodeId node, Duration resumeMax)
+  Trial failure(Event event, NodeId node, RecoveryWatch watch, boolean isStopPredicted)
       throws StartException, TrialException, InterruptedException {
     Victim victim = victim(settle("before " + event.label()), node);
     long fromNs = loop.elapsedNs();
@@ -72,11 +76,14 @@ record Disturbances(
         event == Event.ZONE_LOSS ? zones.lose(node) : Harm.kill(cluster, List.of(node));
     long watchedNs = injectedNs + DETECTIONS_WATCHED * detection.toNanos();
     waitUntil(watchedNs);
-    var unused = Waiting.until(() -> allServedSince(watchedNs), resumeMax);
+    Recovery recovery = watch.await(() -> allServedSince(watchedNs), isStopPredicted, Set.of(node));
     long healedNs = loop.elapsedNs();
     String evidence = Clusters.evidence(fault);
     fault.heal();
     load.requireRunning();
+    if (recovery == Recovery.UNDECIDED) {
+      throw new TrialException("after " + event.label() + ", " + RecoveryWatch.TOO_SLOW, null);
+    }
     return new Trial(event, victim, fromNs, injectedNs, healedNs, evidence);
   }
 

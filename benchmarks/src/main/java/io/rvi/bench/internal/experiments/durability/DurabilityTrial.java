@@ -5,6 +5,7 @@ import io.rvi.api.Consistency;
 import io.rvi.api.Flush;
 import io.rvi.api.LogClient;
 import io.rvi.api.NodeId;
+import io.rvi.api.ReplicatedLog;
 import io.rvi.api.RequestFailedException;
 import io.rvi.bench.check.HistoryClock;
 import io.rvi.bench.check.HistoryEvent;
@@ -24,6 +25,9 @@ import io.rvi.bench.internal.trial.CellSettings;
 import io.rvi.bench.internal.trial.Clusters;
 import io.rvi.bench.internal.trial.Topics;
 import io.rvi.bench.internal.trial.Waiting;
+import io.rvi.bench.internal.trial.recovery.Recovery;
+import io.rvi.bench.internal.trial.recovery.RecoveryWatch;
+import io.rvi.bench.internal.trial.recovery.Retried;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.fault.Harm;
 import io.rvi.bench.lab.fault.Health;
@@ -40,6 +44,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -71,6 +76,7 @@ final class DurabilityTrial {
   private final @Nullable WriteBack writeBack;
   private final long seed;
   private final Duration resumeMax;
+  private final RecoveryWatch watch;
   private final Path directory;
   private final Random random;
   private final AckLedger count = new AckLedger();
@@ -83,7 +89,7 @@ final class DurabilityTrial {
    *
    * @param cluster on which; all its nodes are up
    * @param plan how much is written before the fault
-   * @param resumeMax how long writes may take to resume, and the log to be read
+   * @param resumeMax see {@link RecoveryWatch}
    * @param directory where its files are written, existing
    */
   DurabilityTrial(
@@ -100,6 +106,7 @@ final class DurabilityTrial {
     this.writeBack = WriteBacks.matter(cell, event) ? plan.writeBack() : null;
     this.seed = seed;
     this.resumeMax = resumeMax.plus(CellSettings.recoveryWait(cell));
+    this.watch = new RecoveryWatch(cluster, TOPIC, this.resumeMax);
     this.directory = directory;
     this.random = new Random(seed);
   }
@@ -187,11 +194,11 @@ final class DurabilityTrial {
       Map<String, Long> held = held(victims);
       List<NodeId> last = comesLast(acknowledging, victims);
       start(cluster.nodes().stream().filter(node -> isDown(node) && !last.contains(node)).toList());
-      Long ackNs = awaitAck(producer);
+      Long ackNs = awaitAck(producer, !last.isEmpty() || mayStop());
       Boolean servedWithoutRest = last.isEmpty() ? null : ackNs != null;
       if (!last.isEmpty()) {
         start(last);
-        Long laterNs = ackNs == null ? awaitAck(producer) : null;
+        Long laterNs = ackNs == null ? awaitAck(producer, mayStop()) : null;
         ackNs = ackNs == null ? laterNs : ackNs;
       }
       if (ackNs != null) {
@@ -311,38 +318,51 @@ final class DurabilityTrial {
     }
   }
 
-  /** When the first of some appends was acknowledged; null when none was in time. */
-  private @Nullable Long awaitAck(RecordedProducer producer) throws InterruptedException {
-    long untilNs = System.nanoTime() + resumeMax.toNanos();
-    while (System.nanoTime() < untilNs) {
-      CompletableFuture<Appended> append = appendOne(producer);
-      try {
-        Object unused = Waiting.result(append, resumeMax, "an append after " + event.label());
-        long ackNs = System.nanoTime();
-        for (int i = 1; i < APPENDS_AFTER; i++) {
-          Object unusedToo = Waiting.result(appendOne(producer), resumeMax, "an append");
-        }
-        return ackNs;
-      } catch (TrialException notYet) {
-        Thread.sleep(50);
-      }
-    }
-    return null;
+  /** Whether the settings allow the log to stay offline after all replicas have returned. */
+  private boolean mayStop() {
+    return event.promise(cell) == DurabilityEvent.Promise.MAY_BE_LOST;
   }
 
-  private void readBack(LogScan scan) throws StartException, InterruptedException {
+  /** When the first of some appends was acknowledged; null if writes have stopped. */
+  private @Nullable Long awaitAck(RecordedProducer producer, boolean mayStop)
+      throws TrialException, InterruptedException {
+    Retried first = new Retried(() -> appendOne(producer));
+    if (await(first, mayStop) == Recovery.STOPPED) {
+      return null;
+    }
+    for (int i = 1; i < APPENDS_AFTER; i++) {
+      if (await(new Retried(() -> appendOne(producer)), mayStop) == Recovery.STOPPED) {
+        return null;
+      }
+    }
+    return first.succeededNs();
+  }
+
+  private Recovery await(Retried request, boolean mayStop)
+      throws TrialException, InterruptedException {
+    Recovery recovery = watch.await(request::hasSucceeded, mayStop, Set.of());
+    if (recovery == Recovery.UNDECIDED) {
+      throw new TrialException("after " + event.label() + ", " + RecoveryWatch.TOO_SLOW, null);
+    }
+    return recovery;
+  }
+
+  private void readBack(LogScan scan) throws StartException, TrialException, InterruptedException {
     boolean linearizable =
         cluster.backend().capabilities().contains(Capability.LINEARIZABLE_READS)
             && event != DurabilityEvent.UNCLEAN_ELECTION; // Refused where such elections may be.
     Consistency level = linearizable ? Consistency.LINEARIZABLE : Consistency.COMMITTED;
-    String deadline = resumeMax.toMillis() + "ms";
+    String deadline = Recovery.RESUMED.patienceForReading().toMillis() + "ms";
     try (LogClient reader =
         cluster.connect("reader", Map.of(CommonSettings.REQUEST_DEADLINE.key(), deadline))) {
-      String complaint = scan.live(reader.open(TOPIC, 0), "reader", level, resumeMax);
+      ReplicatedLog log = reader.open(TOPIC, 0);
+      Duration patience =
+          await(new Retried(() -> log.highWatermark(level)), mayStop()).patienceForReading();
+      String complaint = scan.live(log, "reader", level, patience);
       isServed = complaint.isEmpty();
       remark(complaint);
       if (isServed) {
-        count.readServed(reader.open(TOPIC, 0), level, resumeMax);
+        count.readServed(log, level, patience);
       }
     }
   }

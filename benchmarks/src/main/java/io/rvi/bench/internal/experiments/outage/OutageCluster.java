@@ -10,7 +10,8 @@ import io.rvi.bench.experiment.TrialException;
 import io.rvi.bench.internal.fleet.Fleet;
 import io.rvi.bench.internal.trial.CellSettings;
 import io.rvi.bench.internal.trial.LoadedCluster;
-import io.rvi.bench.internal.trial.Waiting;
+import io.rvi.bench.internal.trial.recovery.Recovery;
+import io.rvi.bench.internal.trial.recovery.RecoveryWatch;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.Lab;
@@ -63,7 +64,7 @@ public final class OutageCluster implements AutoCloseable {
   private final LoadedCluster loaded;
   private final Cluster cluster;
   private final Cell cell;
-  private final Duration resumeMax;
+  private final RecoveryWatch recoveries;
   private final Scene scene;
   private final Duration detection;
   private final Timers timers;
@@ -75,7 +76,7 @@ public final class OutageCluster implements AutoCloseable {
     this.loaded = loaded;
     this.cluster = loaded.cluster();
     this.cell = cell;
-    this.resumeMax = resumeMax;
+    this.recoveries = new RecoveryWatch(cluster, TOPIC, resumeMax);
     this.detection = CellSettings.failureDetection(cell);
     this.scene = loaded.scene(seed);
     this.timers = Timers.of(cell);
@@ -90,7 +91,7 @@ public final class OutageCluster implements AutoCloseable {
    * @param lab where; the cluster is closed if this does not come to an end
    * @param tuning what is to be changed of the cluster besides its settings
    * @param ratePerSecond of the load; an outage is resolved to its spacing
-   * @param resumeMax how long writes may take to resume before an event is undone
+   * @param resumeMax see {@link RecoveryWatch}
    * @throws StartException when the cluster does not start
    * @throws TrialException when the topic can't be created
    * @throws IOException when the history can't be written
@@ -181,17 +182,7 @@ public final class OutageCluster implements AutoCloseable {
         return failed(event, injectedNs, setup, "could not be done: " + why);
       }
       long effectiveNs = loop.elapsedNs();
-      boolean resumed = Waiting.until(() -> loop.committedSince(effectiveNs), resumeMax);
-      if (!event.takesTheLeader()) {
-        // A stall may come later than the event, when it is noticed.
-        long watchedNs = DETECTIONS_WATCHED * detection.toNanos();
-        Thread.sleep(watchedNs / 1_000_000);
-        resumed =
-            resumed && Waiting.until(() -> loop.committedSince(effectiveNs + watchedNs), resumeMax);
-      }
-      if (resumed) {
-        Thread.sleep(AFTER_MS);
-      }
+      Recovery recovery = awaitRecovery(event, before.leader(), effectiveNs);
       Proof proof = injected.landed();
       long healedNs = loop.elapsedNs();
       injected.heal();
@@ -201,9 +192,29 @@ public final class OutageCluster implements AutoCloseable {
       loaded.awaitLevel("after " + event.label());
       OutageFinding.Times times =
           watched.times(injectedNs, effectiveNs, healedNs, loop.elapsedNs());
+      if (recovery == Recovery.UNDECIDED) {
+        return failed(event, injectedNs, setup, "undecided: " + RecoveryWatch.TOO_SLOW);
+      }
       boolean victimControlled = event.takesTheLeader() && before.leaderControls();
       return finding(event, injected.what(), proof, victimControlled, times, setup);
     }
+  }
+
+  private Recovery awaitRecovery(OutageEvent event, NodeId leader, long effectiveNs)
+      throws TrialException, InterruptedException {
+    // A stall may come later than the event, when it is noticed.
+    long noticedNs =
+        effectiveNs + (event.takesTheLeader() ? 0 : DETECTIONS_WATCHED * detection.toNanos());
+    Recovery recovery =
+        recoveries.await(
+            () -> loaded.loop().committedSince(noticedNs),
+            ExpectedStops.after(event, cell),
+            event.takesTheLeader() ? Set.of(leader) : Set.of());
+    loaded.requireRunning();
+    if (recovery == Recovery.RESUMED) {
+      Thread.sleep(AFTER_MS);
+    }
+    return recovery;
   }
 
   private OutageFinding.Trial failed(

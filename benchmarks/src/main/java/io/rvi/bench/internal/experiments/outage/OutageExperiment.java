@@ -8,6 +8,7 @@ import io.rvi.bench.experiment.Claims.Claim;
 import io.rvi.bench.experiment.OutageEvent;
 import io.rvi.bench.experiment.OutageFinding;
 import io.rvi.bench.experiment.OutagePlan;
+import io.rvi.bench.experiment.OutageTable;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Prediction;
 import io.rvi.bench.experiment.Replication;
@@ -22,6 +23,7 @@ import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.StepOrder;
 import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.internal.engine.Verdict;
+import io.rvi.bench.internal.engine.Verdict.Severity;
 import io.rvi.bench.internal.experiments.outage.report.OutageReporter;
 import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.trial.CellSettings;
@@ -277,9 +279,7 @@ public final class OutageExperiment implements Experiment {
     if (event == OutageEvent.ROLLING_RESTART) {
       return EVENT_S + (Estimates.restart(cell) + orderlyStop(cell)) * cell.replicas();
     }
-    boolean resumes =
-        event != OutageEvent.QUORUM_AND_FOLLOWER_LOST
-            && (Predictions.tolerance(cell).writesResume() > 0 || !event.takesTheLeader());
+    boolean resumes = !ExpectedStops.after(event, cell);
     return EVENT_S
         + (event.takesTheLeader() ? 0 : Estimates.UNNOTICED_S)
         + (event == OutageEvent.LEADER_STOP ? orderlyStop(cell) : 0)
@@ -312,6 +312,14 @@ public final class OutageExperiment implements Experiment {
     for (OutageFinding found : run.findings().outages()) {
       String where = "outages of " + found.cell() + ", cluster " + (found.fork() + 1) + ": ";
       verdict.addTrial(where, found.failure(), found.audit());
+    }
+    for (OutageTable.Row row : OutageTables.of(run.plan(), run.findings()).rows()) {
+      String where = "outages of " + row.cell() + ": " + row.event().label() + ": ";
+      verdict.addIf(row.trials() == 0, Severity.INVALID, where + "FAILED: every trial is void");
+      verdict.addIf(
+          row.trials() > 0 && row.voids() > 0,
+          Severity.DEGRADED,
+          where + row.voids() + " of " + (row.trials() + row.voids()) + " trials are void");
     }
   }
 

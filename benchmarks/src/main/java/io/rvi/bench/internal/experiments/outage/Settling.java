@@ -53,6 +53,8 @@ record Settling(LoadedCluster loaded, LogClient client, Duration quiet) {
       long sinceNs = loaded.loop().elapsedNs();
       LoadedCluster.awaitAck(loaded.loop(), sinceNs, "no append was acknowledged " + when);
       try {
+        // The backlog of the last outage takes a moment to leave the window that is judged.
+        var unused = Waiting.until(loaded::keepsUp, quiet);
         State before = state();
         TimeUnit.NANOSECONDS.sleep(quiet.toNanos());
         State after = state();
@@ -66,7 +68,12 @@ record Settling(LoadedCluster loaded, LogClient client, Duration quiet) {
       }
     }
     throw new TrialException(
-        "the cluster did not settle " + when + ": " + complaint + "; raise failureDetection", null);
+        "the cluster did not settle "
+            + when
+            + ": "
+            + complaint
+            + "; raise failureDetection or lower the rate of appends",
+        null);
   }
 
   /** Throws a {@link TrialException} that names what is missing. */
@@ -75,6 +82,7 @@ record Settling(LoadedCluster loaded, LogClient client, Duration quiet) {
         Waiting.result(client.describe(OutageCluster.TOPIC), LoadedCluster.SERVING_MAX, "a poll")
             .partitions()
             .get(LoadedCluster.PARTITION);
+    require(loaded.keepsUp(), "the cluster does not keep up with its load");
     require(partition.leader().isPresent(), "there is no leader");
     require(partition.inSync().containsAll(partition.replicas()), "a replica is out of sync");
     require(

@@ -1,0 +1,68 @@
+package io.rvi.bench.internal.trial.recovery;
+
+import io.rvi.api.NodeId;
+import io.rvi.bench.internal.trial.Waiting;
+import io.rvi.bench.lab.Cluster;
+import io.rvi.spi.CommonSettings;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+
+/** Waits for one cluster to recover from each of its faults. For one thread. */
+public final class RecoveryWatch {
+  /** Why a wait ended as {@link Recovery#UNDECIDED}. */
+  public static final String TOO_SLOW =
+      "the survivors did not recover, but responded too slowly to show that they cannot";
+
+  /** Detection, an election, a split vote, and the client's search for the new leader. */
+  private static final int DETECTIONS_PER_WINDOW = 5;
+
+  private static final Duration BETWEEN_PROBES = Duration.ofMillis(100);
+
+  private final Cluster cluster;
+  private final String topic;
+
+  /** How long a healthy cluster may take to recover. Never decreases. */
+  private Duration window;
+
+  /** The window starts at {@code resumeMax}, unless failure detection alone needs more. */
+  public RecoveryWatch(Cluster cluster, String topic, Duration resumeMax) {
+    this.cluster = cluster;
+    this.topic = topic;
+    var setting = CommonSettings.FAILURE_DETECTION;
+    Duration detection =
+        setting.parse(cluster.spec().settings().getOrDefault(setting.key(), setting.defaultText()));
+    window = Collections.max(List.of(resumeMax, detection.multipliedBy(DETECTIONS_PER_WINDOW)));
+  }
+
+  /**
+   * Waits until the cluster serves, or there is evidence that it will not.
+   *
+   * @param serves must not block
+   * @param isStopPredicted whether the declared protocol says that it will not; if not, a stop
+   *     needs far more evidence
+   * @param victims running nodes that the fault keeps from responding
+   */
+  public Recovery await(BooleanSupplier serves, boolean isStopPredicted, Set<NodeId> victims)
+      throws InterruptedException {
+    long faultNs = System.nanoTime();
+    StopEvidence evidence = new StopEvidence(window, isStopPredicted);
+    Survivors survivors = new Survivors(cluster, topic, victims);
+    // Probes take CPU time, so a recovery that is expected, and timed, runs without them at first.
+    Duration pause = isStopPredicted ? Duration.ZERO : window;
+    while (!Waiting.until(serves, pause)) {
+      boolean isPrompt = survivors.arePrompt();
+      Optional<Recovery> verdict = evidence.probed(System.nanoTime() - faultNs, isPrompt);
+      if (verdict.isPresent() && !serves.getAsBoolean()) {
+        return verdict.get();
+      }
+      pause = BETWEEN_PROBES;
+    }
+    // A cluster that needed this long once may need it again, also where theory predicts a stop.
+    window = Collections.max(List.of(window, Duration.ofNanos(2 * (System.nanoTime() - faultNs))));
+    return Recovery.RESUMED;
+  }
+}
