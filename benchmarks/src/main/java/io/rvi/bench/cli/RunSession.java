@@ -154,11 +154,14 @@ final class RunSession {
       interruption.arm();
       try {
         shareClasses(lab, progress);
-        var unused = runner.run(plan, watch);
+        runExtras(plan, true, runner, progress, watch);
+        Runnable printEarly =
+            () -> printEarly(new RunData(plan, runner.findings(), writer.directory()), progress);
+        var unused = runner.run(plan, new EarlyResults(watch, plan, printEarly));
         watch.check();
         new JmhSession(writer, config.work(), JMH_FORKS, plan.shape().warmUpLimits().max())
             .run(planned.jmhCells(), Layouts.of(plan.shape()), progress, watch);
-        runExtras(plan, runner, progress, watch);
+        runExtras(plan, false, runner, progress, watch);
       } catch (HostWatch.Lost e) {
         progress.say("a host was lost, so the whole step is discarded and the run ends");
       } catch (UncheckedIOException e) {
@@ -171,15 +174,26 @@ final class RunSession {
     return finished ? conclude(plan, watch, writer, json) : ExitCode.INTERRUPTED;
   }
 
-  private void runExtras(Plan plan, StepRunner runner, RunProgress progress, HostWatch watch)
+  private void printEarly(RunData soFar, RunProgress progress) {
+    new RunReport(soFar).early(RunProgress.width(context.terminal())).forEach(progress::say);
+    progress.say("");
+  }
+
+  private void runExtras(
+      Plan plan, boolean early, StepRunner runner, RunProgress progress, HostWatch watch)
       throws InterruptedException {
     int number = 0;
     for (Map.Entry<Plan.Extra, Task> extra : planned.extras().entrySet()) {
       number++;
+      if (extra.getValue().isEarly() != early) {
+        continue;
+      }
+      String position = extra.getKey().experiment() + " " + number + "/" + plan.extras().size();
+      String prefix = "[" + position + "] " + extra.getKey().cell().name();
+      progress.doing(prefix);
       String line = runner.run(plan, plan.steps().size() + number, List.of(extra.getValue()));
       watch.requireConnected();
-      String position = extra.getKey().experiment() + " " + number + "/" + plan.extras().size();
-      progress.say("[" + position + "] " + extra.getKey().cell().name() + ": " + line);
+      progress.say(prefix + ": " + line);
     }
   }
 

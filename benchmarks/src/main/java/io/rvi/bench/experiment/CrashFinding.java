@@ -3,6 +3,7 @@ package io.rvi.bench.experiment;
 import io.rvi.api.NodeId;
 import io.rvi.bench.load.OutcomeCounts;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,11 @@ import org.jspecify.annotations.Nullable;
  * @param seed of the choice of victims; null in such bundles
  * @param crowds replicas killed at once, each time brought back; null in such bundles
  * @param refusal what a client was told where writes had stopped; null where that was not asked
+ * @param follower a follower that was killed and restored before the other kills; null if none was
+ * @param ratePerSecond of the load; null before rules 6
+ * @param undecided why the trial gives no count; null if it gives one
+ * @param earlier trials that were undecided or contradicted theory, each on a cluster of its own,
+ *     which this one repeats; null if there were none
  */
 public record CrashFinding(
     List<Kill> kills,
@@ -26,16 +32,53 @@ public record CrashFinding(
     @Nullable CrashVariant variant,
     @Nullable Long seed,
     @Nullable List<Crowd> crowds,
-    @Nullable Refusal refusal) {
+    @Nullable Refusal refusal,
+    @Nullable Kill follower,
+    @Nullable Double ratePerSecond,
+    @Nullable String undecided,
+    @Nullable List<CrashFinding> earlier) {
   /** Copies the lists. */
   public CrashFinding {
     kills = List.copyOf(kills);
     crowds = crowds == null ? null : List.copyOf(crowds);
+    earlier = earlier == null ? null : List.copyOf(earlier);
+  }
+
+  /** A single trial that gave a count. */
+  public CrashFinding(
+      List<Kill> kills,
+      AckAudit audit,
+      OutcomeCounts counts,
+      long restartedAfterMs,
+      @Nullable CrashVariant variant,
+      @Nullable Long seed,
+      @Nullable List<Crowd> crowds,
+      @Nullable Refusal refusal) {
+    this(
+        kills,
+        audit,
+        counts,
+        restartedAfterMs,
+        variant,
+        seed,
+        crowds,
+        refusal,
+        null,
+        null,
+        null,
+        null);
+  }
+
+  /** The earlier trials in order, then this one. A lost record counts in any of them. */
+  public List<CrashFinding> allTrials() {
+    return Stream.concat(Stream.ofNullable(earlier).flatMap(List::stream), Stream.of(this))
+        .toList();
   }
 
   /**
    * W as measured: the most kills after each of which writes had resumed, or the most replicas
-   * killed at once after which they had, provided that they had after all smaller numbers tried.
+   * killed at once after which they had, provided that they had after all smaller numbers tried. It
+   * is no result if {@link #undecided} is set.
    */
   public int writesResume() {
     if (crowds != null && !crowds.isEmpty()) {
@@ -103,8 +146,8 @@ public record CrashFinding(
    * @param leader whether it led the partition
    * @param downAfter replicas down from then on
    * @param atMs when, after the begin of the load
-   * @param resumed whether an append sent after it was committed in time; null when that was not
-   *     asked, as writes had stopped before
+   * @param resumed whether an append sent after it was committed; null if writes had stopped
+   *     before, or if the trial could not decide
    * @param outageNs from the last ack before to the first one after it; null where not {@code
    *     resumed}
    * @param proof how it is known that it was down; null in bundles older than that

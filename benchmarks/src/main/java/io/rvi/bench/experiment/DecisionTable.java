@@ -139,6 +139,11 @@ public record DecisionTable(String stamp, List<String> notes, List<Row> rows) {
       return new Tolerance(theory, null, 0, remark);
     }
 
+    /** Whether trials were run that could not decide it; the remark says why. */
+    public boolean undecided() {
+      return measured == null && trials > 0;
+    }
+
     /** Whether the measurement contradicts theory. */
     public boolean contradicted() {
       return hasTheory() && measured != null && measured != theory;

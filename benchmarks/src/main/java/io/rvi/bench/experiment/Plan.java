@@ -54,10 +54,11 @@ public record Plan(
   /**
    * The rules of new runs. Version 1 marks whole cells; version 2 marks individual figures; version
    * 3 judges claims per backend; version 4 judges direction and size separately; version 5 counts
-   * machines, records at risk and detection overhead, and lets flush classes share JVMs. A bundle
-   * is always derived under the rules it was recorded with.
+   * machines, records at risk and detection overhead, and lets flush classes share JVMs; version 6
+   * measures failures first, bases counts on evidence and checks every load. A bundle is always
+   * derived under the rules it was recorded with.
    */
-  public static final int RULES = 5;
+  public static final int RULES = 6;
 
   /** One trial of an experiment that has no {@link Step} type of its own. */
   public record Extra(String experiment, Cell cell, int fork) {}

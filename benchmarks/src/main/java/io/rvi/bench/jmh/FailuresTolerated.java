@@ -8,6 +8,8 @@ import io.rvi.bench.experiment.Shape;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Fork;
@@ -21,22 +23,25 @@ import org.openjdk.jmh.annotations.Threads;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * The question: after how many crashes do writes resume by themselves, and is anything lost that
- * was acknowledged?
+ * Counts the crashes after which writes resume and the disk losses that records survive, with the
+ * code of the {@code tolerance} experiment. A log can stop without losing anything, or continue and
+ * lose records, so neither count implies the other.
  *
- * <p>The trap: to take one of these for the other. A log may stop and lose nothing, or go on and
- * lose. And a third number is neither: what survives when replicas are lost for good.
+ * <p>Replicas are killed one by one under load, the leader first. A crash is not tolerated if the
+ * survivors respond promptly and still commit nothing. A trial that contradicts the declared
+ * protocol, or cannot decide, is repeated on a fresh cluster. All replicas then restart and the log
+ * is read back. Finally, their directories are wiped one by one, and the remaining disks are read
+ * after each.
  *
- * <p>The method: under a load, replicas are killed one after the other (SIGKILL in topology {@code
- * processes}), the leader first; after each, an append that was sent since must be committed within
- * {@code resumeMaxMs}. Then all are restarted and the whole log is read back. At last, records
- * acked by the smallest legal set, and others that all replicas have, are looked for on the disks
- * left after one directory after the other was emptied.
+ * <p>The primary score is only the trial's duration. The secondary results are:
  *
- * <p>The score is the length of the trial and means nothing. The secondary results: {@code
- * writesResumeAfter} kills, {@code permanentLoss} (L) and {@code permanentLossFull} (L_full), acked
- * records looked for, {@code atRisk} (acknowledged before the last kill) and lost, records stored
- * twice, and the outage after the kill of the leader.
+ * <ul>
+ *   <li>{@code writesResumeAfter}: the crashes tolerated; absent if {@code undecided} is 1
+ *   <li>{@code permanentLoss} (L) and {@code permanentLossFull} (L_full)
+ *   <li>{@code acked}, {@code atRisk} (acknowledged before the last kill), {@code lost} and {@code
+ *       duplicated}: records, summed over repeated trials
+ *   <li>{@code outage} and {@code followerOutage}: the stall after a leader and a follower crash
+ * </ul>
  *
  * <p>How to run: {@code java -jar benchmarks/target/benchmarks.jar FailuresTolerated -p
  * replicas=1,2,3,5}
@@ -50,13 +55,7 @@ import org.openjdk.jmh.annotations.Warmup;
 public class FailuresTolerated {
   private static final double NS_PER_MS = 1e6;
 
-  /**
-   * One trial on a fresh cluster.
-   *
-   * @param params which cluster
-   * @param faults the trial
-   * @throws Exception when the trial showed nothing
-   */
+  /** Runs one trial on a fresh cluster, and throws if any part of it failed. */
   @Benchmark
   public CrashFinding trial(ClusterParams params, Faults faults) throws Exception {
     CellFinding finding =
@@ -67,36 +66,51 @@ public class FailuresTolerated {
       TrialFigures.report("permanentLoss", loss.permanentLoss(), "losses");
       TrialFigures.report("permanentLossFull", loss.permanentLossFull(), "losses");
     }
-    AckAudit audit = crash.audit();
-    TrialFigures.count("writesResumeAfter", crash.writesResume(), "kills");
-    TrialFigures.count("kills", crash.kills().size(), "kills");
-    TrialFigures.count("acked", audit.acked(), "records");
-    TrialFigures.count("atRisk", audit.atRisk(), "records");
-    TrialFigures.count("lost", audit.lost(), "records");
-    TrialFigures.count("duplicated", audit.duplicated(), "records");
-    Long outageNs = crash.kills().get(0).outageNs();
-    if (outageNs != null) {
-      TrialFigures.report("outage", outageNs / NS_PER_MS, "ms");
+    TrialFigures.count("undecided", crash.undecided() == null ? 0 : 1, "trials");
+    if (crash.undecided() == null) {
+      TrialFigures.count("writesResumeAfter", crash.writesResume(), "kills");
     }
+    TrialFigures.count("kills", crash.kills().size(), "kills");
+    reportRecords("acked", crash, AckAudit::acked);
+    reportRecords("atRisk", crash, AckAudit::atRisk);
+    reportRecords("lost", crash, AckAudit::lost);
+    reportRecords("duplicated", crash, AckAudit::duplicated);
+    reportOutage("outage", crash.kills().isEmpty() ? null : crash.kills().get(0));
+    reportOutage("followerOutage", crash.follower());
     return crash;
   }
 
-  /** The trial. */
+  private static void reportRecords(
+      String name, CrashFinding crash, ToLongFunction<AckAudit> count) {
+    TrialFigures.count(
+        name,
+        crash.allTrials().stream().map(CrashFinding::audit).mapToLong(count).sum(),
+        "records");
+  }
+
+  private static void reportOutage(String name, CrashFinding.@Nullable Kill kill) {
+    Long outageNs = kill == null ? null : kill.outageNs();
+    if (outageNs != null) {
+      TrialFigures.report(name, outageNs / NS_PER_MS, "ms");
+    }
+  }
+
+  /** The parameters of a trial. */
   @State(Scope.Benchmark)
   public static class Faults {
-    /** Appends a second while replicas are killed. */
+    /** Appends per second while replicas are killed. */
     @Param("200")
     public int ratePerSecond;
 
-    /** How long after a kill writes may take to resume. */
+    /** How long prompt survivors must fail to commit before writes count as stopped. */
     @Param("5000")
     public int resumeMaxMs;
 
-    /** Records acked by the smallest set, and by all, before replicas are lost for good. */
+    /** Records written to each topic of the disk-loss trial; 0 skips it. */
     @Param("50")
     public int lossRecords;
 
-    /** Where interval logs stay, one directory a fork. */
+    /** Where raw files are kept, in one directory per fork. */
     @Param("rvi-raw")
     public String rawDir = "";
 

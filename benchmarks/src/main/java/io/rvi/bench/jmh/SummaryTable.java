@@ -1,6 +1,7 @@
 package io.rvi.bench.jmh;
 
 import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.internal.analysis.CrashCounts;
 import io.rvi.bench.internal.engine.WorkloadKeys;
 import io.rvi.bench.internal.report.EndToEnd;
 import io.rvi.bench.report.TextTable;
@@ -109,14 +110,28 @@ final class SummaryTable {
     addMean("throughput", "rate");
     addMean("baseline", "floor.rate");
     // A tolerance holds only if it held in every trial.
-    addCount("crashes tolerated", "writesResumeAfter", Statistics::getMin);
+    if (has("writesResumeAfter") || has("undecided")) {
+      columns.add(new Column("crashes tolerated", SummaryTable::crashes));
+    }
     addCount("disk losses tolerated", "permanentLoss", Statistics::getMin);
     addCount("records lost", "lost", Statistics::getSum);
     addCount("duplicated", "duplicated", Statistics::getSum);
     addMean("outage", "outage");
+    addMean("follower outage", "followerOutage");
     if (has("writesResumeAfter")) {
       notes.add("Tolerances are the minimum over all trials; record counts are totals.");
     }
+  }
+
+  /** An undecided trial could have been the minimum, so it leaves no number. */
+  private static String crashes(RunResult run) {
+    Result<?> undecided = run.getSecondaryResults().get("undecided");
+    return undecided != null && undecided.getScore() > 0
+        ? CrashCounts.UNDECIDED
+        : secondary(
+            run,
+            "writesResumeAfter",
+            result -> Long.toString(Math.round(result.getStatistics().getMin())));
   }
 
   private void addPrimary() {

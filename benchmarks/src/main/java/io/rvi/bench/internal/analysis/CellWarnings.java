@@ -51,7 +51,8 @@ public final class CellWarnings {
     if (!plan.marksFigures() && loads.stream().anyMatch(LoadFinding::unsteady)) {
       warnings.add(new Warning(Mark.NOT_STEADY));
     }
-    if (own.stream().anyMatch(one -> one.crash() != null && !one.crash().audit().clean())) {
+    if (CrashCounts.allTrials(CellFilter.found(findings, cell, CellFinding::crash)).stream()
+        .anyMatch(trial -> !trial.audit().clean())) {
       warnings.add(new Warning(Mark.PROMISE_BROKEN));
     }
     if (own.stream().anyMatch(one -> one.loss() != null && one.loss().promiseBroken())) {

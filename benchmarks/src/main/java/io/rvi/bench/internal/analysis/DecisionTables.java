@@ -116,11 +116,13 @@ public final class DecisionTables {
       pooling(rows).ifPresent(notes::add);
     }
     notes.add(
-        String.format(
-            Locale.ROOT,
-            "W: writes resumed by themselves within %d s after so many kills (SIGKILL), in"
-                + " turn or at once by repetition.",
-            shape.resumeMax().toSeconds()));
+        "W: writes resumed by themselves after so many kills (SIGKILL), in turn or at once by"
+            + " repetition. "
+            + (plan.rules() >= 6
+                ? "They count as stopped only if the survivors responded promptly for at least "
+                : "They count as stopped if they did not resume within ")
+            + shape.resumeMax().toSeconds()
+            + " s.");
     notes.add(
         "Lost: acked records missing after all replicas were restarted; a crash, not a power"
             + " loss. The total counts records acknowledged "
@@ -210,11 +212,15 @@ public final class DecisionTables {
   }
 
   private DecisionTable.Faults faults(
-      Cell cell, List<CrashFinding> crashes, List<LossFinding> losses) {
+      Cell cell, List<CrashFinding> repeated, List<LossFinding> losses) {
+    List<CrashFinding> crashes = CrashCounts.allTrials(repeated);
     io.rvi.bench.model.Tolerance theory = Predictions.tolerance(cell);
     long lost = crashes.stream().mapToLong(crash -> crash.audit().lost()).sum();
     return new DecisionTable.Faults(
-        writesResume(cell, crashes, theory.writesResume()),
+        CrashCounts.of(
+            repeated,
+            theory.writesResume(),
+            cell.crashes() ? "no crash trial succeeded" : NOT_MEASURED),
         cell.declaresProtocol() && cell.has(Cell.Trait.NO_OFFLINE_READING)
             ? DecisionTable.Tolerance.notMeasured(
                 theory.permanentLoss(), "a stopped node's log cannot be read")
@@ -250,17 +256,6 @@ public final class DecisionTables {
     return trials > 0
         ? new DecisionTable.Tolerance(theory, decided.getMin(), trials, "")
         : DecisionTable.Tolerance.notMeasured(theory, "no trial went to the end");
-  }
-
-  /** The least over the repetitions: a tolerance holds each time or it does not hold. */
-  private static DecisionTable.Tolerance writesResume(
-      Cell cell, List<CrashFinding> crashes, int theory) {
-    if (crashes.isEmpty()) {
-      String remark = cell.crashes() ? "no crash trial succeeded" : NOT_MEASURED;
-      return DecisionTable.Tolerance.notMeasured(theory, remark);
-    }
-    int measured = crashes.stream().mapToInt(CrashFinding::writesResume).min().orElseThrow();
-    return new DecisionTable.Tolerance(theory, measured, crashes.size(), "");
   }
 
   private Figure outage(List<CrashFinding> crashes) {

@@ -3,6 +3,7 @@ package io.rvi.bench.internal.engine;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.analysis.RunData;
+import io.rvi.bench.internal.document.Block;
 import io.rvi.bench.internal.document.Section;
 import io.rvi.bench.internal.document.TextRenderer;
 import io.rvi.bench.internal.raw.RawCheck;
@@ -120,6 +121,13 @@ public final class RunReport {
     for (Map.Entry<String, String> file : render(derived, standing).entrySet()) {
       writer.add(io.rvi.bench.result.Section.REPORT, file.getKey(), file.getValue());
     }
+  }
+
+  /** The lines that a run prints once its failure trials are over; it needs no bundle yet. */
+  public List<String> early(int width) {
+    List<Block> blocks = new ArrayList<>();
+    reports.forEach(report -> blocks.addAll(report.earlyTables(run)));
+    return TextRenderer.render(blocks, width);
   }
 
   /** The lines that a run prints after {@link #write}. */

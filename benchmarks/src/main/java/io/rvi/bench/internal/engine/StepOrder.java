@@ -29,6 +29,9 @@ public final class StepOrder {
   /** From these rules on, flush classes share JVMs and baselines follow {@code repetitions}. */
   private static final int SHARED_JVMS_RULES = 5;
 
+  /** From these rules on, failures are measured before the loads, whose warm-ups take minutes. */
+  private static final int FAILURES_FIRST_RULES = 6;
+
   private final int rules;
   private final Random random;
   private final Repetitions repetitions;
@@ -53,7 +56,16 @@ public final class StepOrder {
       steps.removeIf(Step.FloorStep.class::isInstance);
     }
     steps.addAll(Experiments.collect(experiment -> experiment.steps(plan, order)));
+    if (order.rules >= FAILURES_FIRST_RULES) {
+      steps.sort(Comparator.comparing(step -> !isEarly(plan, step)));
+    }
     return steps;
+  }
+
+  /** Whether a step only counts failures or times their stalls. */
+  public static boolean isEarly(Plan plan, Step step) {
+    return step instanceof Step.OutageStep
+        || (step instanceof Step.CellStep && Repetitions.of(plan).sharesClusters());
   }
 
   /** The steps of each item in each repetition; every repetition shuffles the items again. */

@@ -12,11 +12,23 @@ import java.util.List;
  * @param size for {@code rvi plan}, such as {@code 12 events}; may be empty
  * @param seconds the likely duration on an idle two-core machine
  * @param scalableSeconds the part of it that lower JIT thresholds shorten
+ * @param isEarly whether, as one of the plan's extras, it runs before the steps and not after them
  */
-public record Task(String size, double seconds, double scalableSeconds, Work work) {
+public record Task(
+    String size, double seconds, double scalableSeconds, boolean isEarly, Work work) {
+  /** A task in its usual place. */
+  public Task(String size, double seconds, double scalableSeconds, Work work) {
+    this(size, seconds, scalableSeconds, false, work);
+  }
+
   /** A task whose duration does not depend on JIT thresholds. */
   public Task(String size, double seconds, Work work) {
     this(size, seconds, 0, work);
+  }
+
+  /** This task, run with the other failure trials at the start. */
+  public Task early() {
+    return new Task(size, seconds, scalableSeconds, true, work);
   }
 
   /** Compiling takes as long as before, so a quarter of the thresholds only halves a warm-up. */

@@ -23,10 +23,20 @@ public final class Deployments {
     return declared.traits().contains(Cell.Trait.CONTROLLERS) ? "controllers" : "";
   }
 
-  /** The crashes tolerated with ZooKeeper co-located: as measured, or else in theory. */
+  /**
+   * The crashes tolerated with ZooKeeper co-located: as measured, or else in theory; empty if
+   * undecided.
+   */
   public static Optional<CitedFigure> colocated(FigureBook book, Row row) {
     return book.first("tolerance", row, COLOCATED + ".measured", COLOCATED + ".theory").stream()
+        .filter(unused -> !isUndecided(book, row))
         .findFirst();
+  }
+
+  /** Whether trials were run and gave no count. Without trials, the figure does not exist. */
+  public static boolean isUndecided(FigureBook book, Row row) {
+    return book.find("tolerance", row, COLOCATED + ".measured").stream()
+        .anyMatch(figure -> figure.value() == null);
   }
 
   /** Whether such a figure was measured. */
@@ -38,6 +48,9 @@ public final class Deployments {
   public static Optional<CitedFigure> contradicted(FigureBook book, Row row) {
     return book.measured("tolerance", row.cell(), COLOCATED + ".theory")
         .filter(
-            theory -> Figures.value(theory) != Figures.value(colocated(book, row).orElseThrow()));
+            theory ->
+                colocated(book, row)
+                    .filter(seen -> Figures.value(seen) != Figures.value(theory))
+                    .isPresent());
   }
 }

@@ -50,6 +50,11 @@ public interface ExperimentReport {
     return List.of();
   }
 
+  /** Sections that a run prints as soon as its failure trials are over, before any load. */
+  default List<Section> earlyTables(RunData run) {
+    return List.of();
+  }
+
   /** Sections for the report and {@code show} only. */
   default List<Section> supportingTables(RunData run) {
     return List.of();

@@ -3,6 +3,7 @@ package io.rvi.bench.internal.report;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.experiment.DecisionTable.Tolerance;
+import io.rvi.bench.internal.analysis.CrashCounts;
 import io.rvi.bench.internal.document.Block.Chooser;
 import io.rvi.bench.internal.document.Table;
 import io.rvi.bench.result.CitedFigure;
@@ -120,6 +121,9 @@ record Options(ReportData data) {
   }
 
   private Table.Cell colocated(Row row, String machines) {
+    if (Deployments.isUndecided(data.book(), row)) {
+      return Table.Cell.of(CrashCounts.UNDECIDED);
+    }
     String theory =
         Deployments.contradicted(data.book(), row)
             .map(one -> "theory: " + one.bareText())
@@ -174,6 +178,9 @@ record Options(ReportData data) {
   }
 
   private Table.Cell tolerated(Row row, String metric, Tolerance of) {
+    if (of.undecided()) {
+      return Table.Cell.of(CrashCounts.UNDECIDED);
+    }
     String detail =
         of.measured() == null ? "theory only" : of.contradicted() ? "theory: " + of.theory() : "";
     return data.book()
@@ -292,7 +299,7 @@ record Options(ReportData data) {
   }
 
   private static void addTolerance(Map<String, String> facts, String key, Tolerance of) {
-    if (of.measured() != null || of.hasTheory()) {
+    if (of.measured() != null || (of.hasTheory() && !of.undecided())) {
       facts.put(key, Objects.requireNonNullElse(of.measured(), of.theory()).toString());
       facts.put(key + "-measured", Boolean.toString(of.measured() != null));
     }

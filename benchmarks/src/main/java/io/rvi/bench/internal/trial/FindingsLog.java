@@ -26,7 +26,7 @@ public final class FindingsLog {
     return new Findings(cells, floors, outages, durability, slow, rate, complete);
   }
 
-  /** A repetition has one finding, although its load and then its crashes may be separate steps. */
+  /** A repetition has one finding, although its load and its crashes may be separate steps. */
   public void add(CellFinding later) {
     for (int i = 0; i < cells.size(); i++) {
       CellFinding earlier = cells.get(i);
@@ -41,7 +41,12 @@ public final class FindingsLog {
         cells.set(
             i,
             new CellFinding(
-                later.cell(), later.fork(), earlier.load(), later.crash(), later.loss(), failure));
+                later.cell(),
+                later.fork(),
+                later.load() == null ? earlier.load() : later.load(),
+                later.crash() == null ? earlier.crash() : later.crash(),
+                later.loss() == null ? earlier.loss() : later.loss(),
+                failure));
         return;
       }
     }

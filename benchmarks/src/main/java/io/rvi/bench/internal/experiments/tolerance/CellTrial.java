@@ -2,7 +2,6 @@ package io.rvi.bench.internal.experiments.tolerance;
 
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellFinding;
-import io.rvi.bench.experiment.CrashFinding;
 import io.rvi.bench.experiment.LossFinding;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
@@ -16,7 +15,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One repetition of a cell: crashes and then disk losses, on a fresh cluster. */
@@ -25,7 +23,6 @@ final class CellTrial {
   private final Shape shape;
   private final Step.CellStep step;
 
-  private @Nullable CrashFinding crash;
   private @Nullable LossFinding loss;
 
   CellTrial(TrialContext context, Shape shape, Step.CellStep step) {
@@ -45,47 +42,32 @@ final class CellTrial {
   CellFinding run() throws InterruptedException {
     List<CellFinding> earlier = context.found().cells;
     boolean loadFailed = Loads.hasLoad(shape) && earlier.get(earlier.size() - 1).failure() != null;
+    CrashSeries crashes = new CrashSeries(context, shape, step, false);
     String failure =
-        step.cell().crashes() && !loadFailed ? StepWork.failure(this::injectFailures) : null;
-    CellFinding found = new CellFinding(step.name(), step.fork(), null, crash, loss, failure);
+        step.cell().crashes() && !loadFailed
+            ? StepWork.failure(
+                () -> crashes.run(context.spec(step.cell()).startingOften(), this::loseDisks))
+            : null;
+    CellFinding found =
+        new CellFinding(step.name(), step.fork(), null, crashes.finding(), loss, failure);
     context.found().add(found);
     return found;
   }
 
-  private void injectFailures()
+  private void loseDisks(Cluster cluster)
       throws StartException, TrialException, IOException, InterruptedException {
-    Cell cell = step.cell();
-    try (Cluster cluster = context.lab().start(context.spec(cell).startingOften())) {
-      CrashTrial.Result crashed =
-          new CrashTrial(
-                  new Machines(cluster, false),
-                  cell,
+    if (triesLosses(shape, step.cell())) {
+      Path directory =
+          Objects.requireNonNull(context.raw().file(step, "loss-appends.history").getParent());
+      loss =
+          new LossTrial(
+                  cluster,
+                  step.cell(),
                   shape,
-                  Variants.crash(step.fork(), cell.replicas()),
-                  context.raw().file(step, "crash.history"),
+                  Variants.loss(step.fork()),
+                  directory,
                   context.seed())
               .run();
-      crash = crashed.finding();
-      crashed.load().files().write(context.raw(), step, "crash", killsNs(crashed.finding()));
-      if (triesLosses(shape, cell)) {
-        Path directory =
-            Objects.requireNonNull(context.raw().file(step, "loss-appends.history").getParent());
-        loss =
-            new LossTrial(
-                    cluster, cell, shape, Variants.loss(step.fork()), directory, context.seed())
-                .run();
-      }
     }
-  }
-
-  /** When replicas were killed, nanoseconds after the begin of the load. */
-  private static List<Long> killsNs(CrashFinding found) {
-    Stream<Long> together =
-        found.crowds() == null
-            ? Stream.of()
-            : found.crowds().stream().map(CrashFinding.Crowd::atMs);
-    return Stream.concat(found.kills().stream().map(CrashFinding.Kill::atMs), together)
-        .map(atMs -> atMs * 1_000_000)
-        .toList();
   }
 }

@@ -4,19 +4,16 @@ import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CrashFinding;
 import io.rvi.bench.experiment.DecisionTable.Tolerance;
 import io.rvi.bench.experiment.Replication;
+import io.rvi.bench.internal.analysis.CrashCounts;
 import io.rvi.bench.internal.analysis.Predictions;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.trial.Clusters;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The deployment in which the replicas' machines also run ZooKeeper, and fail with it. */
 public final class Colocation {
-  /** The name of a trial's history among its raw files. */
-  public static final String HISTORY = "colocated.history";
-
   private Colocation() {}
 
   /**
@@ -68,9 +65,6 @@ public final class Colocation {
 
   /** The fewest machine failures that a trial of the cell tolerated, beside theory. */
   public static Tolerance tolerance(RunData run, Cell cell) {
-    List<Integer> seen = crashes(run, cell).stream().map(CrashFinding::writesResume).toList();
-    return seen.isEmpty()
-        ? Tolerance.notMeasured(theory(cell), "not measured; see colocatedReplicas")
-        : new Tolerance(theory(cell), Collections.min(seen), seen.size(), "");
+    return CrashCounts.of(crashes(run, cell), theory(cell), "not measured; see colocatedReplicas");
   }
 }

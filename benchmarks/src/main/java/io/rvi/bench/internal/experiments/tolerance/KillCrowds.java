@@ -3,14 +3,12 @@ package io.rvi.bench.internal.experiments.tolerance;
 import io.rvi.api.NodeId;
 import io.rvi.bench.experiment.CrashFinding;
 import io.rvi.bench.experiment.TrialException;
-import io.rvi.bench.internal.trial.Clusters;
-import io.rvi.bench.internal.trial.LoadedCluster;
-import io.rvi.bench.load.OpenLoop;
 import io.rvi.bench.load.OperationLog;
 import io.rvi.spi.StartException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Kills several replicas at once, sees whether writes resume, and brings them back; begins with as
@@ -27,41 +25,39 @@ final class KillCrowds {
     this.withLeader = withLeader;
   }
 
-  void run(OpenLoop loop) throws TrialException, InterruptedException, StartException {
-    int most = scene.cell().replicas() - 1;
-    int theory = scene.machines().theory(scene.cell());
+  void run() throws TrialException, InterruptedException, StartException {
+    int most = scene.cell.replicas() - 1;
+    int theory = scene.machines.theory(scene.cell);
     int size = Math.min(Math.max(theory, 1), most);
-    boolean resumed = kill(loop, size);
+    boolean resumed = kill(size);
     int step = resumed ? 1 : -1;
     for (int next = size + step; next >= 1 && next <= most; next += step) {
-      if (kill(loop, next) != resumed) {
+      if (scene.undecided() != null || kill(next) != resumed) {
         break;
       }
     }
-    // All that is read back is to have been through a restart.
-    String unused = scene.kill(scene.cluster().nodes());
+    if (scene.undecided() == null) {
+      // Every record that is read back must have survived a restart.
+      var unused = scene.kill(scene.alive());
+    }
   }
 
-  private boolean kill(OpenLoop loop, int size)
-      throws TrialException, InterruptedException, StartException {
-    NodeId leader = scene.leader();
-    List<NodeId> followers = new ArrayList<>(scene.cluster().nodes());
-    followers.remove(leader);
-    Collections.shuffle(followers, scene.random());
-    List<NodeId> victims = new ArrayList<>(withLeader ? List.of(leader) : List.of());
+  /** Returns whether writes resumed. */
+  private boolean kill(int size) throws TrialException, InterruptedException, StartException {
+    Optional<NodeId> leader = scene.awaitReady();
+    if (leader.isEmpty()) {
+      return false;
+    }
+    List<NodeId> followers = new ArrayList<>(scene.followers(leader.get()));
+    Collections.shuffle(followers, scene.random);
+    List<NodeId> victims = new ArrayList<>(withLeader ? List.of(leader.get()) : List.of());
     victims.addAll(followers.subList(0, size - victims.size()));
-    long atNs = loop.elapsedNs();
-    String proof = scene.kill(victims);
-    long downNs = loop.elapsedNs();
-    boolean resumed = scene.resumes(loop, downNs);
-    long untilNs = loop.elapsedNs();
-    crowds.add(new PendingCrowd(victims, atNs, untilNs, resumed, proof));
-    scene.machines().restart(victims);
-    LoadedCluster.awaitAck(loop, loop.elapsedNs(), "writes did not resume after a restart");
-    Clusters.awaitCaughtUp(
-        scene.cluster(), scene.topic(), LoadedCluster.SERVING_MAX, "after a restart");
-    scene.settle();
-    return resumed;
+    CrashScene.Crash crash = scene.killAndWatch(victims);
+    if (scene.undecided() == null) {
+      crowds.add(new PendingCrowd(crash, scene.nowNs()));
+      scene.heal();
+    }
+    return crash.resumed();
   }
 
   List<CrashFinding.Crowd> findings(OperationLog operations) {
@@ -69,15 +65,14 @@ final class KillCrowds {
         .map(
             crowd ->
                 new CrashFinding.Crowd(
-                    crowd.nodes(),
+                    crowd.crash().nodes(),
                     withLeader,
-                    crowd.atNs() / 1_000_000,
-                    crowd.resumed(),
-                    CrashScene.outageNs(operations, crowd.resumed(), crowd.atNs(), crowd.untilNs()),
-                    crowd.proof()))
+                    crowd.crash().atNs() / 1_000_000,
+                    crowd.crash().resumed(),
+                    crowd.crash().outageNs(operations, crowd.untilNs()),
+                    crowd.crash().proof()))
         .toList();
   }
 
-  private record PendingCrowd(
-      List<NodeId> nodes, long atNs, long untilNs, boolean resumed, String proof) {}
+  private record PendingCrowd(CrashScene.Crash crash, long untilNs) {}
 }

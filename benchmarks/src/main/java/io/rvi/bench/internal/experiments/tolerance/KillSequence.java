@@ -9,7 +9,7 @@ import io.rvi.bench.check.HistoryClock;
 import io.rvi.bench.check.RecordedProducer;
 import io.rvi.bench.experiment.CrashFinding;
 import io.rvi.bench.experiment.TrialException;
-import io.rvi.bench.load.OpenLoop;
+import io.rvi.bench.internal.trial.recovery.Recovery;
 import io.rvi.bench.load.OperationLog;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.StartException;
@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -44,37 +45,35 @@ final class KillSequence {
     this.leaderFirst = leaderFirst;
   }
 
-  void run(OpenLoop loop) throws TrialException, InterruptedException, StartException {
-    List<NodeId> alive = new ArrayList<>(scene.cluster().nodes());
-    boolean writing = true;
-    for (int down = 1; !alive.isEmpty(); down++) {
-      NodeId victim = victim(alive, down, writing);
-      boolean leads = (down == 1 && leaderFirst) || (writing && scene.leads(victim));
-      alive.remove(victim);
-      long atNs = loop.elapsedNs();
-      String proof = scene.kill(List.of(victim));
-      // An append that was sent before this may have been acknowledged by the one that died.
-      long downNs = loop.elapsedNs();
-      boolean asked = writing && !alive.isEmpty();
-      boolean resumed = asked && scene.resumes(loop, downNs);
-      kills.add(new PendingKill(victim, leads, down, atNs, asked, resumed, proof));
-      if (asked && !resumed && !leaderFirst) {
-        refusal = askWhatIsRefused(down);
+  void run() throws TrialException, InterruptedException, StartException {
+    boolean isWriting = true;
+    while (isWriting && scene.alive().size() > 1) {
+      Optional<NodeId> leader = scene.awaitReady();
+      if (leader.isEmpty()) {
+        return;
       }
-      writing = resumed;
-      if (resumed) {
-        scene.settle();
+      NodeId victim = victim(leader.get());
+      CrashScene.Crash crash = scene.killAndWatch(List.of(victim));
+      kills.add(new PendingKill(crash, victim.equals(leader.get())));
+      if (crash.recovery() == Recovery.STOPPED && !leaderFirst) {
+        refusal = askWhatIsRefused(crash.down());
       }
+      isWriting = crash.resumed();
+    }
+    // A single replica needs acknowledged records at risk too.
+    if (kills.isEmpty() && scene.awaitReady().isEmpty()) {
+      return;
+    }
+    while (scene.undecided() == null && !scene.alive().isEmpty()) {
+      kills.add(new PendingKill(scene.kill(List.of(scene.pick(scene.alive()))), isWriting));
     }
   }
 
-  private NodeId victim(List<NodeId> alive, int down, boolean writing)
-      throws TrialException, InterruptedException {
-    if (leaderFirst || !writing || alive.size() == 1) {
-      return down == 1 ? scene.leader() : scene.pick(alive);
+  private NodeId victim(NodeId leader) {
+    if (!leaderFirst) {
+      return scene.pick(scene.followers(leader));
     }
-    NodeId leader = scene.leader();
-    return scene.pick(alive.stream().filter(node -> !node.equals(leader)).toList());
+    return kills.isEmpty() ? leader : scene.pick(scene.alive());
   }
 
   /** What an append and a read come to while too few replicas are up, the leader among them. */
@@ -86,10 +85,10 @@ final class KillSequence {
             .connect(
                 "refused",
                 Map.of(CommonSettings.REQUEST_DEADLINE.key(), REFUSAL_MAX.toMillis() + "ms"))) {
-      ReplicatedLog log = client.open(scene.topic(), 0);
+      ReplicatedLog log = client.open(scene.topic, 0);
       String append;
       // An append that times out may still commit later, so the history has to know it.
-      try (RecordedProducer probe = scene.loaded().probe(log, scene.cell().recordBytes())) {
+      try (RecordedProducer probe = scene.loaded.probe(log, scene.cell.recordBytes())) {
         append = code(probe.append(HistoryClock.nowNs()));
       }
       String read = code(log.read(0, READ_BYTES, Consistency.COMMITTED));
@@ -119,26 +118,11 @@ final class KillSequence {
     List<CrashFinding.Kill> findings = new ArrayList<>();
     for (int i = 0; i < kills.size(); i++) {
       PendingKill kill = kills.get(i);
-      long untilNs = i + 1 < kills.size() ? kills.get(i + 1).atNs() : restartNs;
-      findings.add(
-          new CrashFinding.Kill(
-              kill.node(),
-              kill.leader(),
-              kill.down(),
-              kill.atNs() / 1_000_000,
-              kill.asked() ? kill.resumed() : null,
-              CrashScene.outageNs(operations, kill.resumed(), kill.atNs(), untilNs),
-              kill.proof()));
+      long untilNs = i + 1 < kills.size() ? kills.get(i + 1).crash().atNs() : restartNs;
+      findings.add(kill.crash().asKill(kill.leader(), operations, untilNs));
     }
     return findings;
   }
 
-  private record PendingKill(
-      NodeId node,
-      boolean leader,
-      int down,
-      long atNs,
-      boolean asked,
-      boolean resumed,
-      String proof) {}
+  private record PendingKill(CrashScene.Crash crash, boolean leader) {}
 }

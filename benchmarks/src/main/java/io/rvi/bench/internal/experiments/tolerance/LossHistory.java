@@ -31,7 +31,7 @@ import java.util.concurrent.CompletableFuture;
  */
 record LossHistory(Cluster cluster, String topic, Path directory) {
   /** For one record to be acknowledged, a change of the in-sync set among it. */
-  private static final Duration ACK_MAX = Duration.ofSeconds(30);
+  static final Duration ACK_MAX = Duration.ofSeconds(60);
 
   private Path appendsFile() {
     return directory.resolve(topic + "-appends.history");

@@ -2,6 +2,7 @@ package io.rvi.bench.internal.experiments.tolerance;
 
 import io.rvi.api.LogClient;
 import io.rvi.api.NodeId;
+import io.rvi.api.ReplicatedLog;
 import io.rvi.bench.check.Verdict;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.LossFinding;
@@ -14,6 +15,9 @@ import io.rvi.bench.internal.trial.CellSettings;
 import io.rvi.bench.internal.trial.Clusters;
 import io.rvi.bench.internal.trial.LoadedCluster;
 import io.rvi.bench.internal.trial.Topics;
+import io.rvi.bench.internal.trial.recovery.Recovery;
+import io.rvi.bench.internal.trial.recovery.RecoveryWatch;
+import io.rvi.bench.internal.trial.recovery.Retried;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.fault.Harm;
 import io.rvi.bench.lab.fault.Injected;
@@ -28,6 +32,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 
 /**
  * Counts permanent losses that an acknowledged record survives. Records are acknowledged while all
@@ -92,7 +97,7 @@ public final class LossTrial {
     }
     List<NodeId> ackSet;
     List<NodeId> cutOff;
-    try (LogClient client = cluster.connect("loss", Map.of())) {
+    try (LogClient client = patientClient("loss")) {
       Topics.create(client, FULL, cell.replicas());
       Topics.create(client, LEAST, cell.replicas());
       LoadedCluster.awaitLevel(cluster, LEAST, "before the disk losses");
@@ -181,17 +186,29 @@ public final class LossTrial {
       throws TrialException, InterruptedException, StartException, IOException {
     Clusters.start(cluster, replicas);
 
-    Duration patience = shape.resumeMax().plus(CellSettings.recoveryWait(cell));
-    String deadline = patience.toMillis() + "ms";
+    Duration window = shape.resumeMax().plus(CellSettings.recoveryWait(cell));
     Verdict verdict;
-    try (LogClient reader =
-        cluster.connect(name, Map.of(CommonSettings.REQUEST_DEADLINE.key(), deadline))) {
-      verdict = least.served(name, replicas, reader, patience);
+    try (LogClient reader = patientClient(name)) {
+      ReplicatedLog log = reader.open(LEAST, 0);
+      Retried end = new Retried(() -> log.highWatermark(Clusters.strongestRead(cluster)));
+      boolean isWhole = replicas.size() == cell.replicas();
+      Recovery recovery =
+          new RecoveryWatch(cluster, LEAST, window).await(end::hasSucceeded, !isWhole, Set.of());
+      if (recovery == Recovery.UNDECIDED) {
+        throw new TrialException("after the disk losses, " + RecoveryWatch.TOO_SLOW, null);
+      }
+      verdict = least.served(name, replicas, reader, recovery.patienceForReading());
     }
     prove(Harm.kill(cluster, replicas));
     boolean served = verdict.unavailable() == 0;
     return new LossFinding.Revival(
         replicas, losses, served, verdict.lost(), served ? "" : firstRemark(verdict));
+  }
+
+  /** Nothing here is timed, so a busy machine must not fail a request by its deadline. */
+  private LogClient patientClient(String name) throws StartException {
+    return cluster.connect(
+        name, Map.of(CommonSettings.REQUEST_DEADLINE.key(), LossHistory.ACK_MAX.toMillis() + "ms"));
   }
 
   private static String firstRemark(Verdict verdict) {

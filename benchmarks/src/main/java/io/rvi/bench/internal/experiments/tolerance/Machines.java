@@ -28,6 +28,10 @@ public record Machines(Cluster cluster, boolean hostZooKeeper) {
 
   /** The failures that theory says a cell tolerates on them. */
   int theory(Cell cell) {
+    return theory(cell, hostZooKeeper);
+  }
+
+  static int theory(Cell cell, boolean hostZooKeeper) {
     return hostZooKeeper ? Colocation.theory(cell) : Predictions.tolerance(cell).writesResume();
   }
 

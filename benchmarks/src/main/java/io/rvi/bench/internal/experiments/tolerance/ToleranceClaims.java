@@ -174,7 +174,7 @@ record ToleranceClaims(Plan plan, Findings findings) {
 
   private static Optional<Shown> crashes(Cell cell, CellFinding found) {
     CrashFinding crash = found.crash();
-    return crash == null
+    return crash == null || crash.undecided() != null
         ? Optional.empty()
         : Optional.of(
             new Shown(
@@ -186,7 +186,10 @@ record ToleranceClaims(Plan plan, Findings findings) {
     static Optional<Survived> of(CellFinding found) {
       CrashFinding crash = found.crash();
       LossFinding loss = found.loss();
-      return crash == null || loss == null || !loss.decides(loss.permanentLoss())
+      return crash == null
+              || crash.undecided() != null
+              || loss == null
+              || !loss.decides(loss.permanentLoss())
           ? Optional.empty()
           : Optional.of(new Survived(crash.writesResume(), loss.permanentLoss()));
     }

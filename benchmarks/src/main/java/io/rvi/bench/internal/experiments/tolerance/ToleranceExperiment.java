@@ -4,11 +4,8 @@ import io.rvi.bench.config.ExperimentChoice;
 import io.rvi.bench.config.Grid;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.experiment.CellFinding;
 import io.rvi.bench.experiment.Claims.Claim;
-import io.rvi.bench.experiment.CrashFinding;
 import io.rvi.bench.experiment.DecisionTable;
-import io.rvi.bench.experiment.LossFinding;
 import io.rvi.bench.experiment.LossVariant;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Prediction;
@@ -35,16 +32,12 @@ import io.rvi.spi.SettingType;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Counts the crashes and disk losses that each cell of the grid tolerates. */
 public final class ToleranceExperiment implements Experiment {
-  /** After a machine failure, failover may first have to wait for a new ZooKeeper leader. */
-  private static final Duration ZOOKEEPER_ELECTION = Duration.ofSeconds(3);
-
   /** The value of {@code minInSync} that leaves it to the backend's own key. */
   public static final String AS_SET = "as-set";
 
@@ -179,7 +172,7 @@ public final class ToleranceExperiment implements Experiment {
             Duration.ZERO,
             Duration.ZERO,
             Duration.ZERO,
-            config.load().resumeMax().plus(ZOOKEEPER_ELECTION),
+            config.load().resumeMax(),
             0);
     int servers = Colocation.servers(cell.replicas());
     double seconds =
@@ -193,9 +186,10 @@ public final class ToleranceExperiment implements Experiment {
           fork,
           extra ->
               new Task(
-                  Colocation.machines(cell),
-                  seconds,
-                  trial -> progress(new ColocatedTrial(trial, shape, extra).run())));
+                      Colocation.machines(cell),
+                      seconds,
+                      trial -> TrialLines.of(new ColocatedTrial(trial, shape, extra).run()))
+                  .early());
     }
   }
 
@@ -239,12 +233,15 @@ public final class ToleranceExperiment implements Experiment {
         Estimates.start(cell, 1)
             + 2 * Estimates.READ_BACK_S
             + crash(shape, cell, Predictions.tolerance(cell).writesResume())
+            + (FollowerCrash.precedes(Variants.crash(own.fork(), cell.replicas()), cell)
+                ? 2 * KILL_S + Estimates.restart(cell)
+                : 0)
             + (CellTrial.triesLosses(shape, cell) ? loss(shape, cell, own.fork()) : 0);
     return Optional.of(
         new Task(
             "",
             cell.crashes() ? seconds : 0,
-            trial -> progress(new CellTrial(trial, shape, own).run())));
+            trial -> TrialLines.of(new CellTrial(trial, shape, own).run())));
   }
 
   private static double crash(Shape shape, Cell cell, int writesResume) {
@@ -269,47 +266,6 @@ public final class ToleranceExperiment implements Experiment {
             : 0);
   }
 
-  private static String progress(CrashFinding crash) {
-    return String.format(
-        Locale.ROOT,
-        "writes resumed after %d %s, %d of %d acked records lost",
-        crash.writesResume(),
-        crash.kills().isEmpty()
-            ? "replicas killed at once"
-            : "of " + crash.kills().size() + " kills",
-        crash.audit().lost(),
-        crash.audit().atRisk());
-  }
-
-  private static String progress(Colocation.Finding found) {
-    return "co-located, "
-        + (found.crash() == null ? "FAILED: " + found.failure() : progress(found.crash()));
-  }
-
-  private static String progress(CellFinding finding) {
-    StringBuilder line =
-        new StringBuilder(finding.crash() == null ? "" : progress(finding.crash()));
-    LossFinding loss = finding.loss();
-    if (loss != null) {
-      line.append(
-          String.format(
-              Locale.ROOT,
-              "; acked records survived %s losses, %s once all had them (%s)",
-              survived(loss, loss.permanentLoss()),
-              survived(loss, loss.permanentLossFull()),
-              loss.variant()));
-    }
-    if (finding.failure() != null) {
-      line.append(line.isEmpty() ? "" : "; ").append("FAILED: ").append(finding.failure());
-    }
-    return line.toString();
-  }
-
-  /** A trial that brought replicas back ended before it could show more. */
-  private static String survived(LossFinding loss, int losses) {
-    return loss.decides(losses) ? Integer.toString(losses) : losses + " or more";
-  }
-
   @Override
   public List<Claim> claims(RunData run) {
     return new ToleranceClaims(run.plan(), run.findings()).judge();
@@ -324,18 +280,28 @@ public final class ToleranceExperiment implements Experiment {
               .anyMatch(DecisionTable.Tolerance::contradicted),
           Severity.CONTRADICTED,
           row.cell() + ": the failures tolerated contradict the declared protocol");
+      verdict.addIf(
+          row.writesResume().undecided(),
+          Severity.DEGRADED,
+          row.cell() + ": crashes tolerated: " + row.writesResume().remark());
     }
     for (Colocation.Finding found : Colocation.findings(run)) {
-      verdict.addTrial(
-          found.cell() + ": co-located: ",
-          found.failure(),
-          found.crash() == null ? null : found.crash().audit());
+      String where = found.cell() + ": co-located: ";
+      verdict.addTrial(where, found.failure(), null);
+      if (found.crash() != null) {
+        found.crash().allTrials().forEach(trial -> verdict.addTrial(where, null, trial.audit()));
+      }
     }
     for (Cell cell : run.plan().cells()) {
+      DecisionTable.Tolerance seen = Colocation.tolerance(run, cell);
       verdict.addIf(
-          Colocation.tolerance(run, cell).contradicted(),
+          seen.contradicted(),
           Severity.CONTRADICTED,
           cell.name() + ": the machine failures tolerated contradict theory");
+      verdict.addIf(
+          seen.undecided(),
+          Severity.DEGRADED,
+          cell.name() + ": machine failures tolerated: " + seen.remark());
     }
   }
 

@@ -10,6 +10,7 @@ import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.ToleranceTable;
 import io.rvi.bench.experiment.ToleranceTable.Row;
 import io.rvi.bench.internal.analysis.CellFilter;
+import io.rvi.bench.internal.analysis.CrashCounts;
 import io.rvi.bench.internal.analysis.DecisionTables;
 import io.rvi.bench.internal.analysis.Predictions;
 import io.rvi.bench.model.Tolerance;
@@ -34,7 +35,8 @@ public final class ToleranceTables {
 
   private static Row row(Cell cell, Findings findings, DecisionTable decision) {
 
-    List<CrashFinding> crashes = CellFilter.found(findings, cell, CellFinding::crash);
+    List<CrashFinding> crashes =
+        CrashCounts.allTrials(CellFilter.found(findings, cell, CellFinding::crash));
     List<LossFinding> losses = CellFilter.found(findings, cell, CellFinding::loss);
     DecisionTable.Faults faults =
         decision.rows().stream()

@@ -132,16 +132,33 @@ public final class OutageReporter implements ExperimentReport {
   }
 
   @Override
+  public List<Section> earlyTables(RunData run) {
+    return tables(run);
+  }
+
+  @Override
   public void decisionColumns(
       DecisionView view, Columns<Row> c, FigureBook book, List<String> withControllers) {
-    // Without outage trials, the first kill of the crash trials takes their place.
+    // Without outage trials, the first kills of the crash trials take their place.
     Function<Row, List<CitedFigure>> leader =
         row -> book.first("outage", row, "leader-kill.p50", "leader-kill");
     Function<Row, List<CitedFigure>> follower =
-        row -> book.find("outage", row, "follower-kill.p50");
+        row -> book.first("outage", row, "follower-kill.p50", "follower-kill");
     switch (view) {
       case SHOW -> c.show("outage", row -> row.faults().outage()).number().dropOrder(1);
-      case SUMMARY -> c.show("failover", row -> leader.apply(row).get(0).shortText()).number();
+      case SUMMARY -> {
+        c.show("leader stall", row -> leader.apply(row).get(0).shortText()).number();
+        if (book.matching("outage", "follower-kill").findAny().isPresent()) {
+          c.show(
+                  "follower stall",
+                  row ->
+                      follower.apply(row).stream()
+                          .findFirst()
+                          .map(CitedFigure::shortText)
+                          .orElse(null))
+              .number();
+        }
+      }
       case REPORT -> {
         c.show("leader killed", row -> kills(leader.apply(row)))
             .links(leader)

@@ -5,6 +5,7 @@ import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CrashFinding;
 import io.rvi.bench.experiment.DecisionTable.Tolerance;
 import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.internal.analysis.CrashCounts;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.document.Section;
 import io.rvi.bench.internal.experiments.tolerance.Colocation;
@@ -40,7 +41,12 @@ final class ColocatedColumns {
   static List<Row> rows(RunData run) {
     return run.plan().cells().stream()
         .filter(cell -> run.plan().rules() >= 5 && cell.declaration().zooKeeper())
-        .map(cell -> new Row(cell, Colocation.tolerance(run, cell), Colocation.crashes(run, cell)))
+        .map(
+            cell ->
+                new Row(
+                    cell,
+                    Colocation.tolerance(run, cell),
+                    CrashCounts.allTrials(Colocation.crashes(run, cell))))
         .toList();
   }
 
@@ -58,10 +64,13 @@ final class ColocatedColumns {
         .citeAs(
             "writes-resume.theory",
             row -> row.figure(ToleranceColumns.theory(row.tolerance()), "crashes", 1));
-    c.show("W seen", row -> row.tolerance().measured())
+    c.show("W seen", row -> DecisionColumns.measured(row.tolerance()))
         .citeAs(
             "writes-resume.measured",
-            row -> row.figure(row.tolerance().measured(), "crashes", row.crashes().size()));
+            row ->
+                row.tolerance().undecided()
+                    ? Optional.of(Figure.missing("crashes", row.tolerance().remark()))
+                    : row.figure(row.tolerance().measured(), "crashes", row.tolerance().trials()));
     c.show("trials", row -> row.crashes().size()).number();
     records(c, "lost", "lost.measured", AckAudit::lost);
     records(c, "at risk", "at-risk.measured", AckAudit::atRisk);

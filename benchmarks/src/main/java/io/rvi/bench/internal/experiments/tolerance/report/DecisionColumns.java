@@ -2,6 +2,7 @@ package io.rvi.bench.internal.experiments.tolerance.report;
 
 import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.experiment.DecisionTable.Tolerance;
+import io.rvi.bench.internal.analysis.CrashCounts;
 import io.rvi.bench.internal.report.Column;
 import io.rvi.bench.internal.report.Columns;
 import io.rvi.bench.internal.report.DecisionView;
@@ -61,10 +62,15 @@ record DecisionColumns(
   }
 
   private boolean hasService(Row row) {
-    return withControllers.contains(row.backend()) || Deployments.colocated(book, row).isPresent();
+    return withControllers.contains(row.backend())
+        || Deployments.colocated(book, row).isPresent()
+        || Deployments.isUndecided(book, row);
   }
 
   private String colocated(Row row) {
+    if (Deployments.isUndecided(book, row)) {
+      return CrashCounts.UNDECIDED;
+    }
     return Deployments.colocated(book, row)
         .map(one -> Deployments.isMeasured(one) ? one.bareText() : "(" + one.bareText() + ")")
         .map(count -> count + " of " + row.replicas())
@@ -81,7 +87,11 @@ record DecisionColumns(
       return c.show(title + " seen", row -> measured(of.apply(row))).number().dropOrder(dropOrder);
     }
     return c.show(title, row -> measuredOrTheory(of.apply(row)))
-        .links(row -> book.first("tolerance", row, metric + ".measured", metric + ".theory"));
+        .links(
+            row ->
+                of.apply(row).undecided()
+                    ? book.find("tolerance", row, metric + ".measured")
+                    : book.first("tolerance", row, metric + ".measured", metric + ".theory"));
   }
 
   private Column<Row> count(String title, String experiment, String metric) {
@@ -94,11 +104,16 @@ record DecisionColumns(
         .links(row -> book.find(experiment, row, metric));
   }
 
-  private static String measuredOrTheory(Tolerance of) {
-    return of.measured() == null && of.hasTheory() ? "(" + of.theory() + ")" : measured(of);
+  static String measuredOrTheory(Tolerance of) {
+    return of.measured() == null && !of.undecided() && of.hasTheory()
+        ? "(" + of.theory() + ")"
+        : measured(of);
   }
 
-  private static String measured(Tolerance of) {
+  static String measured(Tolerance of) {
+    if (of.undecided()) {
+      return CrashCounts.UNDECIDED;
+    }
     return of.measured() == null ? "-" : of.measured() + (of.contradicted() ? " (!)" : "");
   }
 

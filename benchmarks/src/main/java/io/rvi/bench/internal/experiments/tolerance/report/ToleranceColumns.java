@@ -6,9 +6,11 @@ import io.rvi.bench.experiment.DecisionTable.Tolerance;
 import io.rvi.bench.experiment.LossFinding;
 import io.rvi.bench.experiment.ToleranceTable.Row;
 import io.rvi.bench.internal.csv.Csv;
+import io.rvi.bench.internal.experiments.tolerance.CrashSeries;
 import io.rvi.bench.internal.raw.RawCheck;
 import io.rvi.bench.internal.report.TrialRow;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -50,17 +52,21 @@ final class ToleranceColumns {
 
   /** One row per crash trial or loss trial. */
   static String trialsCsv(List<CellFinding> findings) {
-    Csv.Field<TrialRow<CellFinding, Object>> history =
-        either(crash -> "crash.history", loss -> "loss-*.history");
     return new Csv<TrialRow<CellFinding, Object>>()
         .column("cell", row -> row.cluster().cell())
         .column("fork", row -> row.cluster().fork())
         .column("kind", either(crash -> "crash", loss -> "loss"))
         .column("variant", either(CrashFinding::variant, LossFinding::variant))
         .column("seed", either(CrashFinding::seed, LossFinding::seed))
-        .column("survived", either(CrashFinding::writesResume, LossFinding::permanentLoss))
+        .column(
+            "survived",
+            either(
+                crash -> crash.undecided() == null ? (Integer) crash.writesResume() : null,
+                LossFinding::permanentLoss))
         .column("survived_full", either(crash -> null, LossFinding::permanentLossFull))
-        .column("decides", either(crash -> true, loss -> loss.decides(loss.permanentLoss())))
+        .column(
+            "decides",
+            either(crash -> crash.undecided() == null, loss -> loss.decides(loss.permanentLoss())))
         .column(
             "acked",
             either(crash -> crash.audit().acked(), loss -> loss.ackedLeast() + loss.ackedFull()))
@@ -76,7 +82,7 @@ final class ToleranceColumns {
                 loss -> loss.promiseBroken() ? "BROKEN" : "SAFE"))
         .column(
             "raw",
-            row -> RawCheck.directory(row.cluster().cell(), row.cluster().fork()) + history.of(row))
+            row -> RawCheck.directory(row.cluster().cell(), row.cluster().fork()) + history(row))
         .column(
             "at_risk",
             either(
@@ -85,9 +91,18 @@ final class ToleranceColumns {
         .text(TrialRow.of(findings, ToleranceColumns::trials));
   }
 
+  private static String history(TrialRow<CellFinding, Object> row) {
+    if (!(row.trial() instanceof CrashFinding trial)) {
+      return "loss-*.history";
+    }
+    CrashFinding found = Objects.requireNonNull(row.cluster().crash());
+    return CrashSeries.baseName(false, found, found.allTrials().indexOf(trial)) + ".history";
+  }
+
   private static List<Object> trials(CellFinding finding) {
     return Stream.<Object>concat(
-            Stream.ofNullable(finding.crash()), Stream.ofNullable(finding.loss()))
+            Stream.ofNullable(finding.crash()).flatMap(crash -> crash.allTrials().stream()),
+            Stream.ofNullable(finding.loss()))
         .toList();
   }
 

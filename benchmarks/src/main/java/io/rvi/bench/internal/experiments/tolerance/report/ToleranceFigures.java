@@ -1,16 +1,23 @@
 package io.rvi.bench.internal.experiments.tolerance.report;
 
+import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellFinding;
 import io.rvi.bench.experiment.CrashFinding;
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.experiment.DecisionTable.Tolerance;
 import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.internal.analysis.CellFilter;
+import io.rvi.bench.internal.analysis.CrashCounts;
+import io.rvi.bench.internal.analysis.LoadFigures;
+import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.report.Figures;
 import io.rvi.bench.result.CitedFigure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The figures of crash and loss trials. */
 public final class ToleranceFigures {
@@ -63,14 +70,33 @@ public final class ToleranceFigures {
                   Locale.ROOT, "outage/%s/f%02d.kill%d-", finding.cell(), finding.fork(), number++)
               + (kill.leader() ? "leader" : "follower");
       Double ms = Figures.ms(kill.outageNs());
-      Figure outage = ms == null ? Figure.missing("ms", noOutage(kill)) : Figure.of(ms, "ms", 1);
+      Figure outage =
+          ms == null ? Figure.missing("ms", noOutage(crash, kill)) : Figure.of(ms, "ms", 1);
       figures.add(Figures.cite(id + ".at", Figure.of((double) kill.atMs(), "ms", 1)));
       figures.add(Figures.cite(id, outage));
     }
     return figures;
   }
 
-  private static String noOutage(CrashFinding.Kill kill) {
-    return kill.resumed() == null ? NOT_ASKED : "writes did not resume by themselves";
+  private static String noOutage(CrashFinding crash, CrashFinding.Kill kill) {
+    if (kill.resumed() == null) {
+      return crash.undecided() == null ? NOT_ASKED : CrashCounts.UNDECIDED;
+    }
+    return "writes did not resume by themselves";
+  }
+
+  /** The median stall after the follower kills of a cell's crash trials; empty without any. */
+  static Optional<CitedFigure> followerStall(RunData run, Cell cell) {
+    List<Long> stalls =
+        CrashCounts.allTrials(CellFilter.found(run.findings(), cell, CellFinding::crash)).stream()
+            .flatMap(trial -> Stream.ofNullable(trial.follower()))
+            .flatMap(kill -> Stream.ofNullable(kill.outageNs()))
+            .toList();
+    return stalls.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            Figures.cite(
+                "outage/" + cell.name() + "/follower-kill",
+                new LoadFigures(run.plan()).median(stalls, ns -> ns / 1e6, "ms")));
   }
 }

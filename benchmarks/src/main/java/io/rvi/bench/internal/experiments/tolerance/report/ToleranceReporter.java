@@ -3,6 +3,7 @@ package io.rvi.bench.internal.experiments.tolerance.report;
 import io.rvi.bench.check.Checker;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellFinding;
+import io.rvi.bench.experiment.CrashFinding;
 import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.experiment.DecisionTable.Tolerance;
 import io.rvi.bench.experiment.LossFinding;
@@ -11,6 +12,7 @@ import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.document.Section;
 import io.rvi.bench.internal.document.Sentence;
 import io.rvi.bench.internal.experiments.tolerance.Colocation;
+import io.rvi.bench.internal.experiments.tolerance.CrashSeries;
 import io.rvi.bench.internal.experiments.tolerance.ToleranceTables;
 import io.rvi.bench.internal.raw.RawCheck;
 import io.rvi.bench.internal.report.Columns;
@@ -37,7 +39,15 @@ public final class ToleranceReporter implements ExperimentReport {
     List<CitedFigure> figures = new ArrayList<>();
     run.table().rows().forEach(row -> figures.addAll(ToleranceFigures.of(row)));
     figures.addAll(ColocatedColumns.figures(run));
+    run.plan()
+        .cells()
+        .forEach(cell -> ToleranceFigures.followerStall(run, cell).ifPresent(figures::add));
     return figures;
+  }
+
+  @Override
+  public List<Section> earlyTables(RunData run) {
+    return EarlyTable.of(run);
   }
 
   @Override
@@ -85,7 +95,7 @@ public final class ToleranceReporter implements ExperimentReport {
     List<String> notes = new ArrayList<>();
     notes.add(
         "Crashes and disk losses: the number tolerated (in parentheses: theory only)."
-            + " Failover: a leader kill on cold JVMs.");
+            + " Stalls: the longest gap in writes after a crash, on cold JVMs.");
     List<ColocatedColumns.Row> colocated = ColocatedColumns.rows(run);
     if (!colocated.isEmpty()) {
       notes.add(
@@ -122,6 +132,8 @@ public final class ToleranceReporter implements ExperimentReport {
     if (seen != null && seen.contradicted()) {
       String tolerated = cell + " tolerated " + seen.measured() + " " + what;
       notes.add("(!) " + tolerated + "; theory says " + seen.theory() + ".");
+    } else if (seen != null && seen.undecided()) {
+      notes.add(cell + ", " + what + " tolerated, " + seen.remark() + ".");
     }
   }
 
@@ -167,15 +179,13 @@ public final class ToleranceReporter implements ExperimentReport {
   public void check(RunData run, RawCheck check) {
     for (Colocation.Finding found : Colocation.findings(run)) {
       if (found.crash() != null) {
-        check.audit(
-            RawCheck.directory(found.cell(), found.fork()) + Colocation.HISTORY,
-            found.crash().audit());
+        checkTrials(check, RawCheck.directory(found.cell(), found.fork()), true, found.crash());
       }
     }
     for (CellFinding finding : run.findings().cells()) {
       String raw = RawCheck.directory(finding.cell(), finding.fork());
       if (finding.crash() != null) {
-        check.audit(raw + "crash.history", finding.crash().audit());
+        checkTrials(check, raw, false, finding.crash());
       }
       LossFinding loss = finding.loss();
       if (loss != null) {
@@ -187,6 +197,15 @@ public final class ToleranceReporter implements ExperimentReport {
         checkRevival(check, raw + "loss-least-left-behind.history", loss.leftBehind());
         checkRevival(check, raw + "loss-least-revived.history", loss.revived());
       }
+    }
+  }
+
+  private static void checkTrials(
+      RawCheck check, String raw, boolean isColocated, CrashFinding found) {
+    List<CrashFinding> trials = found.allTrials();
+    for (int i = 0; i < trials.size(); i++) {
+      check.audit(
+          raw + CrashSeries.baseName(isColocated, found, i) + ".history", trials.get(i).audit());
     }
   }
 

@@ -1,0 +1,52 @@
+package io.rvi.bench.internal.experiments.tolerance;
+
+import io.rvi.bench.experiment.CellFinding;
+import io.rvi.bench.experiment.CrashFinding;
+import io.rvi.bench.experiment.LossFinding;
+import io.rvi.bench.internal.analysis.CrashCounts;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The progress line of a repetition. A narrow terminal drops its last clauses. */
+final class TrialLines {
+  private TrialLines() {}
+
+  static String of(Colocation.Finding found) {
+    return "co-located, " + join(found.crash(), null, found.failure());
+  }
+
+  static String of(CellFinding found) {
+    return join(found.crash(), found.loss(), found.failure());
+  }
+
+  private static String join(
+      @Nullable CrashFinding crash, @Nullable LossFinding loss, @Nullable String failure) {
+    List<String> clauses = new ArrayList<>();
+    if (crash != null) {
+      clauses.add(
+          "crashes tolerated: "
+              + (crash.undecided() == null ? crash.writesResume() : CrashCounts.UNDECIDED));
+      List<CrashFinding> trials = crash.allTrials();
+      clauses.add(
+          trials.stream().mapToLong(one -> one.audit().lost()).sum()
+              + " of "
+              + trials.stream().mapToLong(one -> one.audit().atRisk()).sum()
+              + " acked records lost"
+              + (trials.size() > 1 ? " in " + trials.size() + " trials" : ""));
+    }
+    if (loss != null) {
+      clauses.add("disk losses tolerated: " + survived(loss, loss.permanentLoss()));
+      clauses.add(survived(loss, loss.permanentLossFull()) + " once fully replicated");
+    }
+    if (failure != null) {
+      clauses.add("FAILED: " + failure);
+    }
+    return String.join("; ", clauses);
+  }
+
+  /** A trial that restarted replicas ended before it could show more. */
+  private static String survived(LossFinding loss, int losses) {
+    return loss.decides(losses) ? Integer.toString(losses) : losses + " or more";
+  }
+}

@@ -1,0 +1,143 @@
+package io.rvi.bench.extension;
+
+import io.rvi.api.LogClient;
+import io.rvi.api.ReplicatedLog;
+import io.rvi.memory.MemoryBackend;
+import io.rvi.spi.Capability;
+import io.rvi.spi.ClientSpec;
+import io.rvi.spi.CommonSettings;
+import io.rvi.spi.LogBackend;
+import io.rvi.spi.LogNode;
+import io.rvi.spi.NodeSpec;
+import io.rvi.spi.OfflineLog;
+import io.rvi.spi.ParityItem;
+import io.rvi.spi.ReplicationProtocol;
+import io.rvi.spi.Service;
+import io.rvi.spi.Setting;
+import io.rvi.spi.Settings;
+import io.rvi.spi.StartException;
+import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
+
+/** In-memory backends that declare an in-sync set, and each depart from it in one way. */
+public final class RecoveringBackends {
+  static final Duration RECOVERY = Duration.ofSeconds(10);
+
+  private RecoveringBackends() {}
+
+  /** Notices a crash after ten seconds, whatever {@code failureDetection} says. */
+  public static final class Sluggish extends InMemory {
+    @Override
+    public String name() {
+      return "sluggish";
+    }
+
+    @Override
+    public LogNode startNode(NodeSpec spec) throws StartException {
+      return super.startNode(
+          new NodeSpec(
+              spec.cluster(),
+              spec.id(),
+              spec.listen(),
+              spec.peers(),
+              spec.dataDir(),
+              spec.services(),
+              spec.settings().with(CommonSettings.FAILURE_DETECTION, RECOVERY)));
+    }
+  }
+
+  /** Keeps the in-memory backend's default, a majority, and so tolerates less than it declares. */
+  public static final class Boastful extends InMemory {
+    @Override
+    public String name() {
+      return "boastful";
+    }
+  }
+
+  /** Acknowledges every append late, as an overloaded cluster does. */
+  public static final class Lagging extends InMemory {
+    @Override
+    public String name() {
+      return "lagging";
+    }
+
+    @Override
+    public LogClient connect(ClientSpec spec) throws StartException {
+      return intercept(
+          LogClient.class,
+          super.connect(spec),
+          "open",
+          log -> intercept(ReplicatedLog.class, (ReplicatedLog) log, "append", Lagging::delay));
+    }
+
+    private static Object delay(Object future) {
+      return ((CompletableFuture<?>) future)
+          .thenApplyAsync(
+              same -> same, CompletableFuture.delayedExecutor(400, TimeUnit.MILLISECONDS));
+    }
+
+    private static <T> T intercept(
+        Class<T> type, T real, String name, UnaryOperator<Object> change) {
+      return type.cast(
+          Proxy.newProxyInstance(
+              type.getClassLoader(),
+              new Class<?>[] {type},
+              (proxy, method, arguments) -> {
+                Object result = method.invoke(real, arguments);
+                return method.getName().equals(name) ? change.apply(result) : result;
+              }));
+    }
+  }
+
+  private abstract static class InMemory implements LogBackend {
+    private static final LogBackend MEMORY = new MemoryBackend();
+
+    @Override
+    public ReplicationProtocol protocol(Settings settings) {
+      return ReplicationProtocol.IN_SYNC_SET;
+    }
+
+    @Override
+    public Set<Capability> capabilities() {
+      return MEMORY.capabilities();
+    }
+
+    @Override
+    public List<Setting<?>> settings() {
+      return MEMORY.settings();
+    }
+
+    @Override
+    public Map<ParityItem, String> effective(Settings settings) {
+      return MEMORY.effective(settings);
+    }
+
+    @Override
+    public Set<Service> services() {
+      return MEMORY.services();
+    }
+
+    @Override
+    public LogNode startNode(NodeSpec spec) throws StartException {
+      return MEMORY.startNode(spec);
+    }
+
+    @Override
+    public LogClient connect(ClientSpec spec) throws StartException {
+      return MEMORY.connect(spec);
+    }
+
+    @Override
+    public OfflineLog readOffline(Path dataDir, String topic, int partition) throws IOException {
+      return MEMORY.readOffline(dataDir, topic, partition);
+    }
+  }
+}
