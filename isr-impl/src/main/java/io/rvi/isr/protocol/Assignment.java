@@ -9,13 +9,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Spreads the replicas of new partitions evenly: over all topics, the counts of replicas per node,
- * and those of preferred leaders per node, differ by at most one, if they did before.
+ * Assigns the replicas of new partitions evenly. Across all topics, the replica counts of any two
+ * nodes differ by at most one, and so do their preferred-leader counts, provided that this held
+ * before.
  *
- * <p>Greedy: each partition takes the nodes with the fewest replicas so far. That alone keeps the
- * replicas even. Among these nodes the one with the fewest leaders leads; where a node with few
- * leaders has no replica of the partition, leadership is passed along a chain of partitions until
- * it gets one more, as in a bipartite matching.
+ * <p>Each partition greedily takes the nodes with the fewest replicas, which is enough to balance
+ * replicas. Of those nodes, the one that leads the fewest partitions becomes the preferred leader.
+ * That can leave a node short of leaderships, so a second pass shifts them along chains of
+ * partitions, like the augmenting paths of a bipartite matching.
  */
 final class Assignment {
   private final List<NodeId> nodes;
@@ -33,12 +34,9 @@ final class Assignment {
   /**
    * Assigns the partitions of a new topic.
    *
-   * @param nodes the nodes to use; at least {@code replicas}
-   * @param existing the assignments of other topics; nodes that are not in use any more do not
-   *     count
-   * @param partitions 1 or more
-   * @param replicas 1 or more
-   * @return for each partition its nodes, the preferred leader first
+   * @param nodes the nodes to use; at least {@code replicas} of them
+   * @param existing the assignments of other topics; replicas outside {@code nodes} are ignored
+   * @return the nodes of each partition, preferred leader first
    */
   static List<List<NodeId>> spread(
       Collection<NodeId> nodes,
@@ -82,7 +80,7 @@ final class Assignment {
     return chosen;
   }
 
-  /** Passes leadership from nodes with many to nodes with few while that makes them more even. */
+  /** Moves leaderships from busier nodes to less busy ones until no move improves the balance. */
   private void evenLeaders(List<List<NodeId>> partitions) {
     List<NodeId> byLeaders = new ArrayList<>(nodes);
     boolean moved = true;
@@ -95,9 +93,12 @@ final class Assignment {
     }
   }
 
-  /** Gives a node one more partition to lead, along the shortest chain from one with two more. */
+  /**
+   * Gives {@code low} one more leadership, taken through the shortest chain of partitions from a
+   * node that leads at least two more. Returns false if there is no such chain.
+   */
   private boolean raise(NodeId low, List<List<NodeId>> partitions) {
-    // How each node came into the search: by giving up which partition, to whom.
+    // Breadth-first search. For each node reached: which partition it would give up, and to whom.
     Map<NodeId, List<NodeId>> givesUp = new LinkedHashMap<>();
     Map<NodeId, NodeId> givesTo = new LinkedHashMap<>();
     List<NodeId> frontier = new ArrayList<>(List.of(low));

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The nodes as a controller sees them: who is registered as what, and who is about to stop. */
+/** The controller's view of the nodes: their registrations, and which are shutting down. */
 final class ClusterView {
   private final Map<NodeId, Member> registered = new HashMap<>();
   private final Set<Member> stopping = new HashSet<>();
@@ -20,9 +20,9 @@ final class ClusterView {
   }
 
   /**
-   * Takes all registrations.
+   * Replaces all registrations.
    *
-   * @return the nodes that are new, or have begun a new life
+   * @return the nodes that are newly registered or have a new incarnation
    */
   Set<NodeId> update(List<Member> registrations) {
     Set<NodeId> begun = new HashSet<>();
@@ -43,7 +43,7 @@ final class ClusterView {
     return registered.get(node);
   }
 
-  /** Notes that a node is about to stop; false if it is not registered in that life. */
+  /** Marks a node as shutting down. Returns false if that incarnation is not registered. */
   boolean stop(NodeId node, long incarnation) {
     Member member = registered.get(node);
     if (member == null || member.incarnation() != incarnation) {
@@ -53,29 +53,32 @@ final class ClusterView {
     return true;
   }
 
-  /** Whether a node is registered and stays. */
+  /** Whether a node is registered and not shutting down. */
   boolean stays(NodeId node) {
     Member member = registered.get(node);
     return member != null && !stopping.contains(member);
   }
 
-  /** Whether a member's storage is registered: what it acknowledged is there (R10). */
+  /**
+   * Whether the member's node is registered with the same storage id, and so still has the records
+   * that it acknowledged (R10).
+   */
   boolean isVerified(Member member) {
     Member now = registered.get(member.node());
     return now != null && (now.sameStorage(member) || !rules.storageMatters());
   }
 
-  /** Whether a member is registered in the very life that it names. */
+  /** Whether the member's node is registered with the same storage id and incarnation. */
   boolean isThisLife(Member member) {
     return member.equals(registered.get(member.node()));
   }
 
-  /** The registrations that stay, of some nodes, in their order. */
+  /** The registrations of the given nodes, in order, skipping those absent or shutting down. */
   List<Member> live(Collection<NodeId> nodes) {
     return nodes.stream().filter(this::stays).map(registered::get).toList();
   }
 
-  /** The nodes that are registered and stay. */
+  /** The nodes that are registered and not shutting down, sorted. */
   List<NodeId> nodes() {
     return registered.keySet().stream().filter(this::stays).sorted().toList();
   }

@@ -1,15 +1,16 @@
 package io.rvi.isr.protocol;
 
 /**
- * How a controller behaves; the same on all nodes of a cluster.
+ * Controller settings, which must be the same on all nodes of a cluster.
  *
  * @param minInsyncReplicas {@code min.insync.replicas}, 1 or more
- * @param uncleanElection whether a replica outside the in-sync set may be elected
- * @param metadataRetryMs how long a node may leave metadata unacknowledged before it is sent again
- * @param preferredLeaderMs how often leadership is moved back to preferred leaders; 0: never
- * @param absenceMs how long a node may be missing before topics are made without waiting for it
- * @param tickMs the cadence of ticks
- * @param rules as {@link ReplicaConfig#rules()}
+ * @param uncleanElection whether a replica that is not electable may lead as a last resort
+ * @param metadataRetryMs how long to wait before resending unacknowledged metadata, or retrying a
+ *     ZooKeeper read or write
+ * @param preferredLeaderMs how often leadership is moved back to preferred leaders; 0 for never
+ * @param absenceMs how long topic creation waits for a node that has gone missing
+ * @param tickMs the interval between ticks
+ * @param rules see {@link ReplicaConfig#rules()}
  * @param recoveryWaitMs how long an unclean election waits for replicas that are not registered
  */
 public record ControllerConfig(
@@ -21,7 +22,7 @@ public record ControllerConfig(
     long tickMs,
     ReplicationRules rules,
     long recoveryWaitMs) {
-  /** Holds unclean elections without waiting. */
+  /** Creates a configuration whose unclean elections do not wait for absent replicas. */
   public ControllerConfig(
       int minInsyncReplicas,
       boolean uncleanElection,
@@ -65,7 +66,7 @@ public record ControllerConfig(
     }
   }
 
-  /** The configuration with the other values at their defaults. */
+  /** Returns a configuration with defaults for all other settings. */
   public static ControllerConfig withDefaults(int minInsyncReplicas) {
     return new ControllerConfig(
         minInsyncReplicas, false, 200, 10_000, 1_000, 50, ReplicationRules.CURRENT);

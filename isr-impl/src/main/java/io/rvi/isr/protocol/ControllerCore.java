@@ -11,13 +11,13 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The controller of a cluster: makes topics, elects leaders, tells replicas. Every node has one; it
- * acts between {@link ControllerEvent.Won} and {@link ControllerEvent.Lost} only. Pure: what it
- * does is a function of its state, an event and the time.
+ * The cluster controller: creates topics, elects leaders and sends metadata to replicas. Every node
+ * has one, but it is active only between {@link ControllerEvent.Won} and {@link
+ * ControllerEvent.Lost}. Its effects depend only on its state, the event and the time.
  *
- * <p>It works level by level: whatever it learns, it compares what is stored with what should be,
- * and writes the difference by compare-and-set, one write of a partition at a time. So nothing
- * rests on seeing every change, nor on the order in which answers come.
+ * <p>The controller is level-triggered. It compares the stored state with the desired state and
+ * writes the difference by compare-and-set, with at most one write in flight per partition. It
+ * therefore does not depend on seeing every change, or on the order in which responses arrive.
  */
 public final class ControllerCore {
   private static final long OUT_OF_OFFICE = -1;
@@ -28,7 +28,7 @@ public final class ControllerCore {
   private final Reassignment reassignment;
   private final NextState nextState;
 
-  // In office: the epoch, 0 or more. Nothing below outlives the term.
+  // The controller epoch, 0 or more while active. No cluster state below outlives the term.
   private long epoch = OUT_OF_OFFICE;
   private boolean loaded;
   private final Map<String, TopicAssignment> topics = new TreeMap<>();
@@ -40,10 +40,9 @@ public final class ControllerCore {
   private final WriteCounter writer = new WriteCounter();
 
   /**
-   * A controller out of office.
+   * Creates an inactive controller.
    *
-   * @param config its configuration
-   * @param nodes the cluster's nodes, which new topics are spread over
+   * @param nodes all nodes of the cluster, over which new topics are spread
    */
   public ControllerCore(ControllerConfig config, Collection<NodeId> nodes) {
     this.config = config;
@@ -55,11 +54,10 @@ public final class ControllerCore {
   }
 
   /**
-   * Takes an event.
+   * Handles an event.
    *
-   * @param event the event
    * @param nowMs the time on a monotonic clock
-   * @param out takes what must be done, in order
+   * @param out receives the effects, in execution order
    */
   public void handle(ControllerEvent event, long nowMs, List<ControllerEffect> out) {
     if (event instanceof ControllerEvent.Won won) {
@@ -107,12 +105,12 @@ public final class ControllerCore {
     }
   }
 
-  /** The epoch of the present term, or -1 out of office. */
+  /** The controller epoch of the current term, or -1 if this controller is inactive. */
   public long epoch() {
     return epoch;
   }
 
-  /** The partitions without a leader that is registered, and why nobody can be elected. */
+  /** The partitions whose leader is not registered, each with the reason why it is offline. */
   public Map<TopicPartition, String> offline() {
     Map<TopicPartition, String> offline = new LinkedHashMap<>();
     for (PartitionControl control : partitions.values()) {
@@ -179,7 +177,7 @@ public final class ControllerCore {
     }
   }
 
-  /** Brings one partition nearer to what it should be, and its replicas up to date. */
+  /** Moves a partition one step towards its desired state, and updates its replicas' metadata. */
   private void work(PartitionControl control, long nowMs, List<ControllerEffect> out) {
     if (control.shouldRead(nowMs, config.metadataRetryMs())) {
       out.add(new ControllerEffect.ReadState(control.partition()));
@@ -200,7 +198,7 @@ public final class ControllerCore {
     send(control, nowMs, out);
   }
 
-  /** Sends the present state to each replica that does not have it; to the leader first. */
+  /** Sends the current state to each replica that lacks it, starting with the leader. */
   private void send(PartitionControl control, long nowMs, List<ControllerEffect> out) {
     VersionedState current = control.current();
     if (current == null) {
@@ -269,14 +267,14 @@ public final class ControllerCore {
       boolean moves = preferredDue && !current.state().leader().equals(control.replicas().get(0));
       if (moves && !control.isUnreachable(control.replicas().get(0), config.metadataRetryMs())) {
         control.wantLeader(control.replicas().get(0));
-        // Members join without the controller: look before judging.
+        // Replicas join the ISR without the controller's involvement, so refresh the cached state.
         out.add(new ControllerEffect.ReadState(control.partition()));
       }
     }
     workAll(nowMs, out);
   }
 
-  /** The topics as their partitions lie now. */
+  /** The topics' assignments, with each reassigned partition at its target. */
   private List<TopicAssignment> placed() {
     List<TopicAssignment> placed = new ArrayList<>();
     for (TopicAssignment topic : topics.values()) {
@@ -320,7 +318,7 @@ public final class ControllerCore {
     workAll(nowMs, out);
   }
 
-  /** Answers the nodes that wait to stop and lead nothing any more that another could lead. */
+  /** Completes each shutdown request whose node has no leadership left that could be moved. */
   private void finishShutdowns(List<ControllerEffect> out) {
     shutdowns.removeIf(
         requested -> {

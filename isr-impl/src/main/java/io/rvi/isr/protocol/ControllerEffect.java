@@ -5,43 +5,34 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * What a controller asks its shell to do. Every write is one multi with a check that {@code
- * controller_epoch} still is this controller's, so that an earlier controller writes nothing (G16).
- * Done in order; the order of answers is free.
+ * An action that the controller asks its shell to perform. Effects are executed in order, but their
+ * results may arrive in any order.
+ *
+ * <p>Every write is a ZooKeeper transaction that also checks {@code controller_epoch}, so a deposed
+ * controller cannot write (G16).
  */
 public sealed interface ControllerEffect {
   /**
-   * Set the watches, then read registrations, topics and states; answered by {@link
-   * ControllerEvent.ClusterRead}.
+   * Sets the watches, then reads all registrations, topics and partition states. Completes with
+   * {@link ControllerEvent.ClusterRead}.
    */
   record ReadAll() implements ControllerEffect {}
 
-  /**
-   * Read a partition's state, after a sync; answered by {@link ControllerEvent.StateRead}.
-   *
-   * @param partition the partition
-   */
+  /** Syncs, then reads a partition's state. Completes with {@link ControllerEvent.StateRead}. */
   record ReadState(TopicPartition partition) implements ControllerEffect {}
 
   /**
-   * Compare and set a partition's state; answered by {@link ControllerEvent.WriteAnswered}, always.
-   *
-   * @param writeId identifies the answer
-   * @param partition the partition
-   * @param expectedVersion the version that must be stored
-   * @param state the new content
+   * Replaces a partition's state if its version is {@code expectedVersion}. Always completes with a
+   * {@link ControllerEvent.WriteAnswered} that carries the same {@code writeId}.
    */
   record WriteState(
       long writeId, TopicPartition partition, int expectedVersion, PartitionState state)
       implements ControllerEffect {}
 
   /**
-   * Create a topic: its assignment and the first state (version 0) of each partition, in one multi;
-   * answered by {@link ControllerEvent.WriteAnswered}. {@code Rejected} if the topic exists.
-   *
-   * @param writeId identifies the answer
-   * @param assignment the topic
-   * @param states one for each partition
+   * Creates a topic's assignment and the initial state (version 0) of each partition in one
+   * transaction. Completes with a {@link ControllerEvent.WriteAnswered} that carries the same
+   * {@code writeId}. The outcome is {@code Rejected} if the topic exists.
    */
   record WriteTopic(long writeId, TopicAssignment assignment, List<PartitionState> states)
       implements ControllerEffect {
@@ -51,21 +42,14 @@ public sealed interface ControllerEffect {
     }
   }
 
-  /**
-   * Send metadata to a node; it may be lost.
-   *
-   * @param node the node
-   * @param metadata the message
-   */
+  /** Sends metadata to a node. The message may be lost. */
   record SendMetadata(NodeId node, Metadata metadata) implements ControllerEffect {}
 
   /**
-   * Answer an administrative request.
+   * Responds to an administrative request.
    *
-   * @param requestId of the event
-   * @param result how it ended
-   * @param detail one line for {@link AdminResult#INVALID} and {@link AdminResult#NOT_NOW}; may be
-   *     empty else
+   * @param detail a one-line explanation for {@link AdminResult#INVALID} and {@link
+   *     AdminResult#NOT_NOW}; may be empty otherwise
    */
   record AnswerAdmin(long requestId, AdminResult result, String detail)
       implements ControllerEffect {
@@ -76,27 +60,28 @@ public sealed interface ControllerEffect {
     }
   }
 
-  /** This controller has found that a newer one exists: give the office up and stand again. */
+  /** Gives up the controller role because a newer controller exists, and rejoins the election. */
   record Resign() implements ControllerEffect {}
 
-  /** Report that the leader being stored was not electable: acknowledged records may be lost. */
+  /** Reports that the leader being stored was not electable: acknowledged records may be lost. */
   record UncleanElection(TopicPartition partition, PartitionState before)
       implements ControllerEffect {}
 
-  /** How an administrative request ended. */
+  /** The result of an administrative request. */
   enum AdminResult {
-    /** Done. */
+    /** The request succeeded. */
     DONE,
-    /** Done before, with the same shape: nothing was changed. */
+    /** The topic already exists with the same partition and replica counts. */
     EXISTS,
-    /** A topic of that name exists with another shape. */
+    /** The topic already exists with a different partition or replica count. */
     EXISTS_OTHERWISE,
     /** The request can never succeed. */
     INVALID,
-    /** It cannot be done now, for instance for want of live nodes; nothing was changed. */
+    /** The request is still in progress, or cannot start yet (too few live nodes, for example). */
     NOT_NOW,
     /**
-     * This node is not the controller, or not any more; what was begun may be finished by the next.
+     * This node is not, or is no longer, the controller. The next controller may complete work that
+     * was already started.
      */
     NOT_CONTROLLER
   }

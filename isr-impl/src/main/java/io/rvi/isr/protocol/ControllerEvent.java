@@ -6,23 +6,20 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 
-/** What can happen to a controller. */
+/** An input to the controller's state machine. */
 public sealed interface ControllerEvent {
   /**
-   * This node was elected controller: the multi that made its ephemeral node also raised the epoch.
-   *
-   * @param controllerEpoch its epoch
+   * This node was elected controller. The transaction that created its ephemeral znode also raised
+   * the controller epoch.
    */
   record Won(long controllerEpoch) implements ControllerEvent {}
 
-  /** This node is not the controller any more, or cannot tell. */
+  /** This node is no longer the controller, or cannot be sure that it is. */
   record Lost() implements ControllerEvent {}
 
   /**
-   * The answer to {@link ControllerEffect.ReadAll}. Watches were set before the reads.
+   * The result of {@link ControllerEffect.ReadAll}. Watches were set before the reads.
    *
-   * @param registrations the nodes that are registered
-   * @param assignments all topics
    * @param states the state of each partition that has one
    */
   record ClusterRead(
@@ -39,9 +36,10 @@ public sealed interface ControllerEvent {
   }
 
   /**
-   * The registered nodes were read again, after their watch fired.
+   * The registrations were read again after their watch fired.
    *
-   * @param registrations all of them: who is missing is dead, who has a larger incarnation bounced
+   * @param registrations the complete list: a missing node is dead, and a node with a higher
+   *     incarnation has registered again
    */
   record RegistrationsRead(List<Member> registrations) implements ControllerEvent {
     /** Copies the list. */
@@ -51,41 +49,30 @@ public sealed interface ControllerEvent {
   }
 
   /**
-   * A partition's state was read: as {@link ControllerEffect.ReadState} asked, or because a watch
-   * fired.
+   * A partition's state was read, for {@link ControllerEffect.ReadState} or because a watch fired.
    *
-   * @param partition the partition
-   * @param current what was read; may be stale
+   * @param current the state that was read, which may be stale
    */
   record StateRead(TopicPartition partition, VersionedState current) implements ControllerEvent {}
 
-  /**
-   * The answer to a write.
-   *
-   * @param writeId of the effect
-   * @param outcome what became of it
-   */
+  /** The write with the given {@code writeId} has completed. */
   record WriteAnswered(long writeId, WriteOutcome outcome) implements ControllerEvent {}
 
   /**
-   * A node has taken notice of metadata (also when it refused it as older than it knows).
+   * A node acknowledged metadata. It does so even if it rejected the metadata as stale.
    *
-   * @param node the node
-   * @param incarnation its life
-   * @param partition the partition
-   * @param version of the state that it was sent
+   * @param version the version of the partition state in that metadata
    */
   record MetadataAcknowledged(NodeId node, long incarnation, TopicPartition partition, int version)
       implements ControllerEvent {}
 
   /**
-   * A client wants a topic.
+   * A client asks to create a topic. The response is a {@link ControllerEffect.AnswerAdmin}.
    *
-   * @param requestId answered by {@link ControllerEffect.AnswerAdmin}
-   * @param topic its name, checked already
-   * @param topicId a fresh random identity
-   * @param partitions 1 or more
-   * @param replicas replicas of each partition, 1 or more
+   * @param topic the name, already validated
+   * @param topicId a new random id
+   * @param partitions the number of partitions, 1 or more
+   * @param replicas the number of replicas per partition, 1 or more
    */
   record CreateTopic(long requestId, String topic, UUID topicId, int partitions, int replicas)
       implements ControllerEvent {
@@ -97,25 +84,21 @@ public sealed interface ControllerEvent {
   }
 
   /**
-   * A node wants to stop in an orderly way: its leadership is moved, and it leaves the in-sync sets
-   * where others remain.
-   *
-   * @param requestId answered by {@link ControllerEffect.AnswerAdmin}
-   * @param node the node
-   * @param incarnation its life
+   * A node asks for a controlled shutdown. The controller moves its leaderships to other replicas
+   * where possible, then responds with {@link ControllerEffect.AnswerAdmin}. The node leaves the
+   * ISRs by asking the partitions' leaders; see {@link FetchRequest#leaving()}.
    */
   record ShutdownRequested(long requestId, NodeId node, long incarnation)
       implements ControllerEvent {}
 
   /**
-   * A client wants a partition to lie on other nodes. Asked again until it is done; the same wish
-   * changes nothing.
+   * A client asks to move a partition to other nodes. The controller responds at once with {@link
+   * ControllerEffect.AnswerAdmin}, using {@code NOT_NOW} to report progress. The client repeats the
+   * request until it is done; repeats are idempotent.
    *
-   * @param requestId answered by {@link ControllerEffect.AnswerAdmin}, at once: {@code NOT_NOW}
-   *     says how far it is
-   * @param partition the partition
-   * @param wish names the wish, the same each time it is asked; no other has it
-   * @param target its nodes, the preferred leader first; known nodes, none twice
+   * @param requestId identifies this attempt
+   * @param wish the unique id of the reassignment request, which is the same in every attempt
+   * @param target distinct nodes of the cluster, preferred leader first
    */
   record Reassign(long requestId, TopicPartition partition, long wish, List<NodeId> target)
       implements ControllerEvent {
@@ -126,16 +109,13 @@ public sealed interface ControllerEvent {
   }
 
   /**
-   * A client wants a partition to be led by another of its replicas. Asked again until it is done.
-   *
-   * @param requestId answered by {@link ControllerEffect.AnswerAdmin}, at once: {@code NOT_NOW}
-   *     says what it waits for
-   * @param partition the partition
-   * @param leader the node
+   * A client asks to move a partition's leadership to another of its replicas. The controller
+   * responds at once with {@link ControllerEffect.AnswerAdmin}, using {@code NOT_NOW} to report
+   * what the transfer is waiting for. The client repeats the request until it is done.
    */
   record TransferLeadership(long requestId, TopicPartition partition, NodeId leader)
       implements ControllerEvent {}
 
-  /** Time has passed; comes at least every {@link ControllerConfig#tickMs()}. */
+  /** A timer event, delivered at least every {@link ControllerConfig#tickMs()}. */
   record Tick() implements ControllerEvent {}
 }

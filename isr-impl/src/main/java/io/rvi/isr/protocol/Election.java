@@ -7,12 +7,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who shall lead (R10, R18). Chooses among the members of the in-sync set whose storage is
- * registered now, else among the eligible ones, in the order of the assignment.
+ * Chooses a partition's leader (R10, R18). It prefers ISR members, then eligible leader replicas,
+ * each in assignment order. A candidate must be registered with the storage id it qualified with.
  *
- * <p>An election never takes anyone out of the in-sync set: the controller's view may be old, and
- * the one it elects may be gone or wiped. Only a leader that lives removes others, after it took
- * office; until then they can still be elected.
+ * <p>A clean election never removes anyone from the ISR, because the controller's view may be stale
+ * and the elected replica may be dead or wiped. Only a running leader removes other members, so
+ * they remain electable until the new leader has taken over.
  */
 final class Election {
   private final ClusterView cluster;
@@ -26,13 +26,12 @@ final class Election {
   /**
    * The outcome of an election.
    *
-   * @param leader the node
-   * @param isr the in-sync set with it; lives brought up to date
-   * @param elr who else is eligible
+   * @param isr the new ISR, which includes the leader, with incarnations brought up to date
+   * @param elr the remaining eligible leader replicas
    */
   record Elected(NodeId leader, List<Member> isr, List<Member> elr) {}
 
-  /** Whether the stored leader cannot go on: it is dead, bounced, or about to stop. */
+  /** Whether the stored leader is dead, has registered again, or is shutting down. */
   boolean isDue(PartitionState state) {
     return !cluster.isThisLife(state.leaderMember()) || !cluster.stays(state.leader());
   }
@@ -40,9 +39,9 @@ final class Election {
   /**
    * Elects a leader.
    *
-   * @param state as stored
-   * @param replicas the candidates, the preferred first
-   * @return null if nobody can be elected, or the only one who can leads already
+   * @param replicas the candidates, in order of preference
+   * @return null if no replica can be elected, or if the current leader is shutting down and no ISR
+   *     member can replace it
    */
   @Nullable Elected elect(PartitionState state, Collection<NodeId> replicas) {
     Member fromIsr = first(state.isr(), replicas);
@@ -50,7 +49,7 @@ final class Election {
       return new Elected(fromIsr.node(), refreshed(state.isr()), state.elr());
     }
     if (cluster.isThisLife(state.leaderMember())) {
-      // About to stop, but nobody can replace it.
+      // The leader is shutting down, but no ISR member can replace it.
       return null;
     }
     Member fromElr = first(state.elr(), replicas);
@@ -68,7 +67,10 @@ final class Election {
     return uncleanAllowed ? unclean(replicas) : null;
   }
 
-  /** Moves leadership to a node, if it is in sync, verified and stays. */
+  /**
+   * Moves leadership to {@code node}. Returns null unless it is an in-sync follower that has kept
+   * its storage id and is not shutting down.
+   */
   @Nullable Elected moveTo(PartitionState state, NodeId node) {
     Member member = first(state.isr(), List.of(node));
     return member == null || state.leader().equals(node)
@@ -76,7 +78,7 @@ final class Election {
         : new Elected(node, refreshed(state.isr()), state.elr());
   }
 
-  /** Why nobody can be elected, in one line that names the replicas. */
+  /** A one-line explanation of why no leader can be elected, naming the electable replicas. */
   String whyOffline(PartitionState state) {
     return "no replica that holds all committed records is registered: in sync "
         + state.isr()
@@ -94,7 +96,10 @@ final class Election {
     return null;
   }
 
-  /** A verified member that is about to stop, or not assigned any more: better than none. */
+  /**
+   * Any ISR member that has kept its storage id, even one that is shutting down or no longer
+   * assigned. Such a leader is better than none.
+   */
   private @Nullable Member lastResort(PartitionState state) {
     for (Member member : state.isr()) {
       if (cluster.isVerified(member)) {
@@ -112,7 +117,7 @@ final class Election {
         : new Elected(live.get(0).node(), List.of(live.get(0)), live.subList(1, live.size()));
   }
 
-  /** The same members on the same storages, in their present lives. */
+  /** Updates the incarnation of each member that is registered with the same storage id. */
   private List<Member> refreshed(List<Member> members) {
     List<Member> refreshed = new ArrayList<>(members.size());
     for (Member member : members) {

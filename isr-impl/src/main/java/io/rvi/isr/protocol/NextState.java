@@ -22,7 +22,7 @@ final class NextState {
     this.reassignment = reassignment;
   }
 
-  /** What should be stored instead of the present state, or null if nothing should. */
+  /** The state that should replace the current one, or null if no change is due. */
   @Nullable PartitionState of(
       PartitionControl control, PartitionState state, WriteCounter writer, long nowMs) {
     boolean due = election.isDue(state);

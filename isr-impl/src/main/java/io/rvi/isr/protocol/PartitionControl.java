@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** What a controller in office knows of one partition, and what it has under way for it. */
+/** The active controller's view of one partition, including pending changes and writes. */
 final class PartitionControl {
   private static final int WISHES_KEPT = 1_000;
   private static final int WISHES_STORED = 8;
@@ -17,34 +17,33 @@ final class PartitionControl {
   private final TopicPartition partition;
   private final UUID topicId;
   private final List<NodeId> created;
-  // The newest state known to have been stored; null until it was read.
+  // The newest state known to have been stored; null until the first read.
   private @Nullable VersionedState current;
-  // The write that is under way, if any.
+  // The write in flight, if any.
   private @Nullable Write write;
-  // What each node was last sent.
+  // The metadata last sent to each node.
   private final Map<NodeId, Sent> sent = new HashMap<>();
-  // The node that shall lead if it can, and the nodes that shall hold the partition; not stored
-  // yet.
+  // The requested leader and placement, which are not stored yet.
   private @Nullable NodeId wantedLeader;
   private @Nullable Placement wantedPlacement;
-  // The wishes heard, in the order in which they were new; the last of them is to be carried out.
+  // Recent reassignment request ids, in order of first arrival. Only the latest is carried out.
   private final Set<Long> wishes = new LinkedHashSet<>();
   private long lastWish;
-  // Not before this time is a write repeated, or the state read again.
+  // The earliest times for retrying a write and for reading the state again.
   private long retryAtMs;
   private long readAtMs;
-  // Something newer than `current` is stored, but not known yet.
+  // Whether a state newer than `current` is known to be stored but has not been read yet.
   private boolean mustRead;
-  // What is known may be old.
+  // Whether `current` may be stale and should be read again.
   private boolean doubted;
-  // The last write may have been stored or not.
+  // Whether the outcome of the last write is unknown.
   private boolean unsure;
-  // Since when each node has acknowledged none of the metadata sent to it.
+  // For each node with unacknowledged metadata, the time since which it has been silent.
   private final Map<NodeId, Long> silentSinceMs = new HashMap<>();
-  // Since when an unclean election waits for absent replicas.
+  // When the unclean election began waiting for absent replicas.
   private @Nullable Long awaitingSinceMs;
 
-  /** A write under way. */
+  /** A compare-and-set in flight. */
   record Write(long writeId, int expectedVersion, PartitionState state) {}
 
   private record Sent(long incarnation, int version, long sentMs, boolean acknowledged) {}
@@ -59,12 +58,12 @@ final class PartitionControl {
     return partition;
   }
 
-  /** Every node that holds it, or is about to; the preferred leader first. */
+  /** All assigned nodes, including incoming and outgoing ones, preferred leader first. */
   List<NodeId> replicas() {
     return current == null ? created : current.state().replicas(created);
   }
 
-  /** The nodes that hold it when no reassignment is under way. */
+  /** The nodes that hold the partition once any reassignment has completed. */
   List<NodeId> target() {
     Placement placement = current == null ? null : current.state().placement();
     return placement == null ? created : placement.target();
@@ -94,7 +93,7 @@ final class PartitionControl {
     return wantedPlacement;
   }
 
-  /** Takes the last wish heard as that to be stored next. */
+  /** Schedules the latest reassignment request's target to be stored, with recent request ids. */
   void wantTarget(List<NodeId> target) {
     int earlier = Math.max(0, wishes.size() - WISHES_STORED);
     wantedPlacement = new Placement(target, List.of(), wishes.stream().skip(earlier).toList());
@@ -104,11 +103,14 @@ final class PartitionControl {
     wantedPlacement = null;
   }
 
-  /** Hears a wish, perhaps again; whether no other was heard since it was new. */
+  /**
+   * Records a reassignment request, which may be a retry. Returns false if a newer request has
+   * superseded it.
+   */
   boolean isLastWish(long wish) {
     Placement stored = current == null ? null : current.state().placement();
     if (wishes.isEmpty() && stored != null) {
-      stored.wishes().forEach(this::hear); // Those that earlier controllers heard.
+      stored.wishes().forEach(this::hear); // Requests seen by earlier controllers.
     }
     hear(wish);
     return wish == lastWish;
@@ -123,7 +125,7 @@ final class PartitionControl {
     }
   }
 
-  /** Whether another state than the one known may be stored next, or is already. */
+  /** Whether a write is in flight or has an unknown outcome, so the stored state may differ. */
   boolean isUnsure() {
     return unsure || write != null;
   }
@@ -134,9 +136,9 @@ final class PartitionControl {
   }
 
   /**
-   * Takes a state that was read or written, if it is newer than what is known.
+   * Adopts a state that was read or written, if it is newer than the known one.
    *
-   * @return whether it was
+   * @return whether the state was adopted
    */
   boolean observe(VersionedState state) {
     boolean newer =
@@ -151,7 +153,7 @@ final class PartitionControl {
     return newer;
   }
 
-  /** Ends the write under way. */
+  /** Applies the outcome of the write in flight. */
   void answered(WriteOutcome outcome, long nowMs, long retryMs) {
     Write ended = write;
     write = null;
@@ -162,22 +164,22 @@ final class PartitionControl {
       if (rejected.current() != null) {
         observe(rejected.current());
       }
-      // Something newer than was expected is stored; it may be known from elsewhere already.
+      // A newer version is stored. Read it, unless it is already known.
       mustRead = current == null || current.version() <= ended.expectedVersion();
     } else {
-      // Unknown: the next write expects the same version, so one of the two is refused for ever;
-      // unless a newer state is known already.
+      // The outcome is unknown, unless a newer state has already been seen. The next write expects
+      // the same version, so at most one of the two can succeed.
       unsure = ended != null && current != null && current.version() <= ended.expectedVersion();
       retryAtMs = nowMs + retryMs;
     }
   }
 
-  /** What is known leads nowhere: perhaps its leader has changed it since. */
+  /** Schedules a read after a failed election, since the leader may have changed the ISR. */
   void doubt() {
     doubted = true;
   }
 
-  /** Whether the state should be read (again) now; the next time is {@code retryMs} later. */
+  /** Whether to read the state now. A true result defers the next read by {@code retryMs}. */
   boolean shouldRead(long nowMs, long retryMs) {
     boolean due = (mustRead || doubted || current == null) && nowMs >= readAtMs;
     if (due) {
@@ -187,7 +189,7 @@ final class PartitionControl {
     return due;
   }
 
-  /** Whether a node, in its present life, is to be sent the present state (again) now. */
+  /** Whether to send, or resend, the current state to this incarnation of a node now. */
   boolean shouldSend(Member node, long nowMs, long retryMs) {
     if (current == null) {
       return false;

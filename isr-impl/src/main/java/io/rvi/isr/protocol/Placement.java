@@ -5,20 +5,19 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Where a partition lies once it was reassigned; until then it lies where its topic was created. A
- * reassignment is under way while nodes are leaving. Kept in the partition's state, so that one
- * compare-and-set guards it together with leader and in-sync set, and the next controller carries
- * on with what it finds.
+ * The assignment of a partition that has been reassigned. A reassignment is in progress while
+ * {@code leaving} is not empty. The placement is part of the partition's state, so one
+ * compare-and-set covers it together with the leader and ISR, and a new controller can resume from
+ * it.
  *
- * @param target the nodes that hold it when nothing is under way, the preferred leader first; at
- *     least one, none twice
- * @param leaving nodes that still hold it and shall not; they count as replicas until every node of
- *     the target is in sync
- * @param wishes ids of the wishes that were heard last until the target was stored, its own at the
- *     end: the next controller knows by them what a later wish has replaced
+ * @param target the replicas once the reassignment completes, preferred leader first; not empty and
+ *     without duplicates
+ * @param leaving the outgoing replicas, which still count until the whole target is in sync
+ * @param wishes the ids of the latest reassignment requests, ending with the one that set this
+ *     target. A new controller uses them to recognise retries of superseded requests
  */
 public record Placement(List<NodeId> target, List<NodeId> leaving, List<Long> wishes) {
-  /** Checks that no node stands there twice, and copies the lists. */
+  /** Checks that the target is not empty and no node appears twice, and copies the lists. */
   public Placement {
     target = List.copyOf(target);
     leaving = List.copyOf(leaving);
@@ -30,27 +29,25 @@ public record Placement(List<NodeId> target, List<NodeId> leaving, List<Long> wi
   }
 
   /**
-   * The first step to here: all nodes of the target hold the partition, and all that held it so far
-   * still do.
-   *
-   * @param replicas those that held it so far
+   * The first step of a reassignment to this target: the target's nodes are added, and the other
+   * current {@code replicas} are marked as leaving.
    */
   Placement from(List<NodeId> replicas) {
     List<NodeId> others = replicas.stream().filter(node -> !target.contains(node)).toList();
     return new Placement(target, others, wishes);
   }
 
-  /** Whether the wish that led to another placement is known here. */
+  /** Whether this placement lists the reassignment request that produced {@code other}. */
   boolean knowsWishOf(Placement other) {
     return wishes.contains(other.wishes.get(other.wishes.size() - 1));
   }
 
-  /** Nobody leaves any more. */
+  /** The final step of a reassignment: the same target without outgoing replicas. */
   Placement reached() {
     return new Placement(target, List.of(), wishes);
   }
 
-  /** Every node that holds it now, or is about to. */
+  /** All assigned nodes: the target, followed by the outgoing replicas. */
   public List<NodeId> replicas() {
     return joined(target, leaving);
   }
@@ -60,7 +57,7 @@ public record Placement(List<NodeId> target, List<NodeId> leaving, List<Long> wi
     return target.stream().allMatch(node -> PartitionState.find(members, node) != null);
   }
 
-  /** Whether a node that is leaving is among the members. */
+  /** Whether any outgoing replica is among the members. */
   boolean isLeavingIn(List<Member> members) {
     return leaving.stream().anyMatch(node -> PartitionState.find(members, node) != null);
   }

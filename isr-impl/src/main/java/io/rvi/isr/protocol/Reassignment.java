@@ -6,19 +6,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings partitions to the nodes where they shall lie, and leadership to the node that was asked
- * for, one write at a time.
+ * Carries out partition reassignments and leadership transfers, one write at a time.
  *
  * <pre>
- *   1. store the target; the nodes that are not in it are leaving, and still count
- *      (new replicas fetch from the first record on, and join the in-sync set as any replica does)
- *   2. every node of the target is in sync, the leader is leaving: move leadership into the target
- *   3. the leader, of the target, takes those that are leaving out of the in-sync set
- *   4. nobody who is leaving is in sync or eligible: forget them; they delete their replicas
+ *   1. Store the target. Replicas outside it are marked as leaving, but still count.
+ *      New replicas fetch the log from its start and join the ISR in the usual way.
+ *   2. Once the whole target is in sync, move leadership into it if the leader is leaving.
+ *   3. The leader, now in the target, removes the leaving replicas from the ISR.
+ *   4. Once no leaving replica is electable, unassign them all. They then delete their logs.
  * </pre>
  *
- * <p>1, 2 and 4 are the controller's and raise the epoch; 3 is the leader's. All of it is decided
- * by what is stored, so whoever is controller carries on.
+ * <p>The controller performs steps 1, 2 and 4, each of which raises the leader epoch. The next step
+ * follows from the stored state alone, so a new controller can resume the reassignment.
  */
 final class Reassignment {
   private final ClusterView cluster;
@@ -29,15 +28,10 @@ final class Reassignment {
     this.election = election;
   }
 
-  /**
-   * What shall be stored next.
-   *
-   * @param elected leader, in-sync set and eligible replicas
-   * @param placement where the partition lies
-   */
+  /** The leader, ISR, eligible replicas and placement to store next. */
   record Step(Election.Elected elected, @Nullable Placement placement) {}
 
-  /** The next step, or null when there is nothing to do, or nothing that can be done now. */
+  /** The next step, or null if there is none or it cannot be taken yet. */
   @Nullable Step next(PartitionControl control, PartitionState state) {
     Placement placement = state.placement();
     Placement wanted = control.wantedPlacement();
@@ -85,7 +79,7 @@ final class Reassignment {
     return new Election.Elected(state.leader(), state.isr(), state.elr());
   }
 
-  /** Takes a wish, or says how far it is. */
+  /** Starts a reassignment, or reports its progress if the request is a retry. */
   void wish(
       ControllerEvent.Reassign wish,
       @Nullable PartitionControl control,
@@ -108,7 +102,7 @@ final class Reassignment {
     }
   }
 
-  /** Whether no other target may be stored next. */
+  /** Whether the stored target is settled: no new one is waiting and no write is unresolved. */
   private static boolean isAtRest(PartitionControl control) {
     return control.wantedPlacement() == null && !control.isUnsure();
   }
@@ -128,7 +122,7 @@ final class Reassignment {
     }
   }
 
-  /** What the target, which is stored, still waits for; empty when it is reached. */
+  /** Describes what the reassignment to the stored target is waiting for; empty if it is done. */
   private String whatIsOpen(PartitionControl control, PartitionState state) {
     List<NodeId> behind =
         control.target().stream()
@@ -144,7 +138,7 @@ final class Reassignment {
     return cluster.isThisLife(state.leaderMember()) ? "" : "it has no running leader";
   }
 
-  /** Takes a wish, or says how far it is. */
+  /** Starts a leadership transfer, or reports its progress if the request is a retry. */
   void wish(
       ControllerEvent.TransferLeadership wish,
       @Nullable PartitionControl control,

@@ -6,15 +6,13 @@ import java.util.Objects;
 import java.util.UUID;
 
 /**
- * Which nodes hold the replicas of a topic, as ZooKeeper stores it.
+ * The replica assignment of a topic, as stored in ZooKeeper.
  *
- * @param topic the name
- * @param topicId the identity
- * @param replicas for each partition its nodes, the preferred leader first; none is empty or names
- *     a node twice
+ * @param replicas the nodes of each partition, preferred leader first; each list is non-empty and
+ *     has no duplicates
  */
 public record TopicAssignment(String topic, UUID topicId, List<List<NodeId>> replicas) {
-  /** Checks the shape and copies the lists. */
+  /** Checks that each partition has distinct replicas, at least one, and copies the lists. */
   public TopicAssignment {
     Objects.requireNonNull(topic, "topic");
     Objects.requireNonNull(topicId, "topicId");

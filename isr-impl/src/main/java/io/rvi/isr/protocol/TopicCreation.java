@@ -11,12 +11,12 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The topics that a controller is making.
+ * Creates topics on behalf of the controller.
  *
- * <p>Nothing evens replicas out later, so a topic is spread over all nodes of the cluster, not over
- * those that happen to be registered: one that has just lost its session would get nothing. What is
- * missing is awaited for a while ({@link ControllerConfig#absenceMs()}), so that the topic begins
- * with all replicas in sync; then the rest has to do.
+ * <p>Replicas are never rebalanced automatically, so a topic is spread over all nodes of the
+ * cluster rather than only the registered ones. Otherwise a node that had just lost its session
+ * would get no replicas. Creation waits up to {@link ControllerConfig#absenceMs()} for a missing
+ * node, so that the topic starts with all replicas in sync, and then proceeds regardless.
  */
 final class TopicCreation {
   private final ControllerConfig config;
@@ -24,12 +24,7 @@ final class TopicCreation {
   private final Map<NodeId, Long> missingSinceMs = new TreeMap<>();
   private final Map<Long, Pending> pending = new LinkedHashMap<>();
 
-  /**
-   * Nothing is being made.
-   *
-   * @param config the controller's
-   * @param nodes the cluster's, registered or not
-   */
+  /** Takes all nodes of the cluster, whether registered or not. */
   TopicCreation(ControllerConfig config, Collection<NodeId> nodes) {
     this.config = config;
     this.nodes = List.copyOf(nodes);
@@ -37,10 +32,10 @@ final class TopicCreation {
 
   private record Pending(long requestId, TopicAssignment assignment, List<PartitionState> states) {}
 
-  /** A topic that now exists. */
+  /** A topic whose creation has been confirmed. */
   record Created(long requestId, TopicAssignment assignment, List<PartitionState> states) {}
 
-  /** Notes who is missing; called whenever that may have changed. */
+  /** Updates the set of missing nodes. Must be called whenever it may have changed. */
   void look(ClusterView cluster, long nowMs) {
     for (NodeId node : nodes) {
       if (cluster.stays(node)) {
@@ -52,13 +47,10 @@ final class TopicCreation {
   }
 
   /**
-   * Begins to make a topic, or answers why not.
+   * Starts creating a topic, or responds with the reason why it cannot.
    *
-   * @param create what is wanted
-   * @param cluster the nodes
-   * @param topics the topics that exist, by name
-   * @param placed the same as their partitions lie now
-   * @param writer signs the write
+   * @param topics the existing topics by name, as originally assigned
+   * @param placed the same topics, with each reassigned partition at its target
    */
   void begin(
       ControllerEvent.CreateTopic create,
@@ -100,8 +92,9 @@ final class TopicCreation {
   }
 
   /**
-   * The nodes of each partition: any of the cluster's, if every partition can then take appends
-   * without those that are missing; else registered ones only; none if those are too few.
+   * Chooses each partition's nodes. Uses the whole cluster if every partition could then accept
+   * appends without the missing nodes, and otherwise only the registered nodes. Returns an empty
+   * list if too few are registered.
    */
   private List<List<NodeId>> place(
       ControllerEvent.CreateTopic create, ClusterView cluster, List<TopicAssignment> placed) {
@@ -137,7 +130,7 @@ final class TopicCreation {
     Nonce nonce = writer.next();
     List<PartitionState> states = new ArrayList<>();
     for (List<NodeId> partition : replicas) {
-      // The log is empty: whoever is there is in sync, and the first of them leads.
+      // The log is empty, so every live replica is in sync. The first one leads.
       List<Member> isr = cluster.live(partition);
       states.add(
           new PartitionState(
@@ -151,7 +144,7 @@ final class TopicCreation {
     return pending.containsKey(writeId);
   }
 
-  /** Takes the answer to a write; null if the topic was not certainly made by it. */
+  /** Applies the outcome of a write. Returns null unless that write certainly created the topic. */
   @Nullable Created answered(ControllerEvent.WriteAnswered answered, List<ControllerEffect> out) {
     Pending made = pending.remove(answered.writeId());
     if (made == null) {
@@ -160,21 +153,20 @@ final class TopicCreation {
     if (answered.outcome() instanceof WriteOutcome.Committed) {
       return new Created(made.requestId, made.assignment, made.states);
     }
-    // Somebody made it, or this attempt did, unheard: read, and let the client ask again.
+    // The topic may exist, through another write or this one. Read it, and let the client retry.
     String detail = "whether topic " + made.assignment.topic() + " was created is not known yet";
     answer(made.requestId, AdminResult.NOT_NOW, detail, out);
     out.add(new ControllerEffect.ReadAll());
     return null;
   }
 
-  /** Ends the term of office. */
+  /** Fails all pending creations when the controller's term ends. */
   void end(List<ControllerEffect> out) {
     pending.values().forEach(p -> answer(p.requestId, AdminResult.NOT_CONTROLLER, "", out));
     pending.clear();
     missingSinceMs.clear();
   }
 
-  /** Answers an administrative request. */
   static void answer(
       long requestId, AdminResult result, String detail, List<ControllerEffect> out) {
     out.add(new ControllerEffect.AnswerAdmin(requestId, result, detail));

@@ -2,12 +2,7 @@ package io.rvi.isr.protocol;
 
 import java.util.Objects;
 
-/**
- * A partition by name.
- *
- * @param topic the topic's name
- * @param partition its number, 0 or more
- */
+/** A topic name and a partition number, which is 0 or more. */
 public record TopicPartition(String topic, int partition) {
   /** Checks the components. */
   public TopicPartition {

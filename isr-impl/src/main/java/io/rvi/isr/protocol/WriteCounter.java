@@ -1,11 +1,10 @@
 package io.rvi.isr.protocol;
 
-/** Signs the writes of a controller: each has a number of its own over all terms of one process. */
+/** Issues nonces for a controller's writes. Their numbers are unique across a process's terms. */
 final class WriteCounter {
   private long epoch;
   private long last;
 
-  /** Begins a term of office. */
   void begin(long controllerEpoch) {
     epoch = controllerEpoch;
   }
@@ -14,7 +13,7 @@ final class WriteCounter {
     return epoch;
   }
 
-  /** The signature of the next write; its number identifies the answer. */
+  /** The nonce for the next write. Its number also serves as the write id. */
   Nonce next() {
     return new Nonce("c" + epoch, ++last);
   }
