@@ -1,37 +1,37 @@
 package io.rvi.isr.protocol;
 
 /**
- * How soon a follower outside the in-sync set gets its next records. No append waits for it; but
- * left alone it takes all that the processors can give, also from those that appends do wait for.
- * So it rests for a moment before each answer while producers append, unless it would gain too
- * little on them to be level one day.
+ * Throttles a follower that is catching up outside the ISR. No append waits for such a follower,
+ * but unthrottled it would take CPU time from the replicas that appends do wait for. While
+ * producers are appending, each fetch response is therefore delayed briefly, unless the follower is
+ * gaining so slowly that it might never catch up.
  *
- * <p>Its times are those of the leader's clock, its amounts are records.
+ * <p>Times are on the leader's clock, and amounts are in records.
  */
 final class CatchUpPace {
-  /** As short as the clock can tell: on a long link, or a slow disk, it is next to nothing. */
+  /** The delay: the clock's resolution, which is negligible on a slow link or disk. */
   private static final long REST_MS = 1;
 
-  /** Appends are too few to care for when the follower stores so many times as much. */
+  /** Appends are negligible if the follower stores at least this many times as many records. */
   private static final int FEW_PART = 16;
 
-  /** After so long amounts count half. */
+  /** The record counts are halved at this interval, so that they reflect recent traffic. */
   private static final long HALF_LIFE_MS = 100;
 
   private static final long NEVER = -1;
 
-  // Of late, up to the last fetch: what the follower stored, and what was appended.
+  // Decaying counts of records stored by the follower and appended here, as of the last fetch.
   private long stored;
   private long appended;
   private long halvedMs;
-  // Where follower and leader were at the last fetch; NEVER before it.
+  // Both log ends at the last fetch; followerEnd is NEVER before the first fetch.
   private long followerEnd = NEVER;
   private long leaderEnd;
 
   /**
-   * The follower fetches.
+   * Records a fetch.
    *
-   * @param fromOffset it has stored everything below
+   * @param fromOffset the follower's log end
    * @param endOffset the leader's log end
    */
   void fetched(long fromOffset, long endOffset, long nowMs) {
@@ -48,11 +48,11 @@ final class CatchUpPace {
     }
   }
 
-  /** Whether a fetch that waits since then should be answered now. */
+  /** Whether a fetch that has been waiting since {@code sinceMs} needs no further delay. */
   boolean isRested(long sinceMs, long endOffset, long nowMs) {
     long all = appended + endOffset - leaderEnd;
     boolean few = all * FEW_PART <= stored;
-    // It stores five records, or more, while four are appended.
+    // The follower stores more than five records for every four that are appended.
     boolean gains = 4 * stored > 5 * all;
     return nowMs - sinceMs >= REST_MS || few || !gains;
   }

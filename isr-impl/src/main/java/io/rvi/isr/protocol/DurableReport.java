@@ -4,16 +4,13 @@ import java.util.Objects;
 import java.util.UUID;
 
 /**
- * A follower tells its leader, while its fetch waits there, that more of its log is durable now.
- * One way: it has no answer, and losing it loses nothing, as the next fetch says the same.
+ * Tells the leader that more of a follower's log has become durable while its fetch is parked
+ * there. The report has no response, and losing it is harmless because the next fetch carries the
+ * same information.
  *
- * @param topicId the topic
- * @param partition the partition, 0 or more
- * @param follower as in the fetch
- * @param leaderEpoch as in the fetch
- * @param correlationId the fetch that waits; the report counts only while that is the last fetch
- *     that the leader has accepted from this follower, and only up to its offset
- * @param durableOffset everything below it survives a power loss at the follower
+ * @param correlationId identifies the parked fetch. The report applies only if that is the last
+ *     fetch that the leader accepted from this follower, and only up to that fetch's offset
+ * @param durableOffset records below this offset survive a power loss at the follower
  */
 public record DurableReport(
     UUID topicId,

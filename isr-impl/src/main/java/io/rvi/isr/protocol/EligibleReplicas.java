@@ -3,18 +3,17 @@ package io.rvi.isr.protocol;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The arithmetic of eligible leader replicas (R18, KIP-966). */
+/** Computes a partition's eligible leader replicas (R18, KIP-966). */
 final class EligibleReplicas {
   private EligibleReplicas() {}
 
   /**
-   * The eligible replicas beside a new in-sync set: none while the set is large enough, else
-   * everyone who was in sync or eligible and is not in the set. They hold all that is committed,
-   * since below the required size nothing is committed.
+   * Returns the eligible replicas to store with a new ISR. There are none if the ISR has the
+   * required size. Otherwise they are the previously in-sync or eligible replicas that are not in
+   * the new ISR. These keep every committed record, because nothing commits while the ISR is too
+   * small.
    *
-   * @param before the stored state
-   * @param isr the new in-sync set
-   * @param required the size at which commitment goes on
+   * @param required the minimum ISR size for commits
    */
   static List<Member> beside(PartitionState before, List<Member> isr, int required) {
     if (isr.size() >= required) {

@@ -2,27 +2,31 @@ package io.rvi.isr.protocol;
 
 /** Why a leader did not serve a fetch. */
 public enum FetchError {
-  /** It did. */
+  /** The fetch was served. */
   NONE,
-  /** The follower's epoch is over: it waits for metadata. */
+  /** The follower's epoch has ended. The follower needs newer metadata. */
   FENCED_EPOCH,
-  /** The follower's epoch is not known here yet: it tries again later. */
+  /** The receiver does not know the follower's epoch yet. The follower retries later. */
   UNKNOWN_EPOCH,
-  /** This replica does not lead, or does not lead yet: the follower tries again later. */
+  /** The receiver is not the leader, or not yet. The follower retries later. */
   NOT_LEADER,
-  /** The fetch comes from an earlier life of the follower: nobody waits for the answer. */
+  /**
+   * The leader has already seen a later fetch or incarnation of this follower, so nobody is waiting
+   * for the response.
+   */
   STALE_INCARNATION,
-  /** The topic was deleted and made anew, or is not here. */
+  /** The receiver does not host the topic, or the topic was deleted and recreated. */
   UNKNOWN_TOPIC,
-  /** A newer fetch of the same follower came before this was answered. */
+  /** A newer fetch from the same follower replaced this one while it was waiting. */
   SUPERSEDED,
   /**
-   * The leader has deleted what the follower lacks, or where their logs depart: the follower goes
-   * on where the leader's log begins.
+   * The records that the follower needs, or the point where the logs diverge, are below the
+   * leader's log start. The follower discards its log and resumes at that start.
    */
   BEHIND_LOG_START,
   /**
-   * It continues a fetch that did not come before it: the follower asks again from its log end on.
+   * The fetch continues an earlier one, but the leader cannot accept it as the next in sequence.
+   * The follower fetches again from its log end.
    */
   OUT_OF_ORDER
 }

@@ -4,27 +4,25 @@ import java.util.Objects;
 import java.util.UUID;
 
 /**
- * A follower asks its leader for records, and thereby acknowledges all records below {@code
- * fetchOffset} (R1).
+ * A follower's request for records, which also acknowledges all records below {@code fetchOffset}
+ * (R1).
  *
- * @param topicId the topic
- * @param partition the partition, 0 or more
- * @param follower the follower with its storage and its life, as they were when it sent this
- * @param leaderEpoch the epoch in which the follower follows; served by its leader only
- * @param correlationId grows with each fetch of this follower in this life
+ * @param follower the sender, with its storage id and incarnation at the time of sending
+ * @param leaderEpoch the follower's current epoch; only that epoch's leader serves the fetch
+ * @param correlationId increases with each fetch from this incarnation of the follower
  * @param fetchOffset the follower's log end
- * @param durableOffset everything below it survives a power loss at the follower; at most {@code
- *     fetchOffset}
+ * @param durableOffset records below this offset survive a power loss at the follower; at most
+ *     {@code fetchOffset}
  * @param lastFetchedEpoch the epoch of the record before {@code fetchOffset}, or {@link
  *     EpochHistory#NO_EPOCH} for an empty log
- * @param echoedRound the {@link FetchResponse#round()} of the last response that the follower got
- *     from this leader in this epoch, 0 if none: proves that this fetch was sent after it
- * @param leaving whether this is the follower's last fetch, since its node is about to stop: it
- *     asks to leave the in-sync set at once
- * @param continuing whether the answer is to begin where that of the fetch before ends, which may
- *     not have come yet, and not at {@code fetchOffset}: then records are on their way while the
- *     follower still acknowledges earlier ones
- * @param maxBytes a bound on the bytes of the answer; the first batch comes even if it is larger
+ * @param echoedRound the latest {@link FetchResponse#round()} received from this leader in this
+ *     epoch, or 0. It proves that this fetch was sent after that round began
+ * @param leaving whether the follower is shutting down. If so, this is its last fetch, and it asks
+ *     to be removed from the ISR immediately
+ * @param continuing whether this fetch is pipelined. If so, its response starts where the previous
+ *     response ends rather than at {@code fetchOffset}, so that new records can be in flight while
+ *     the follower is still acknowledging earlier ones
+ * @param maxBytes the size limit of the response; the first batch is returned even if it is larger
  */
 public record FetchRequest(
     UUID topicId,
@@ -40,8 +38,9 @@ public record FetchRequest(
     boolean continuing,
     int maxBytes) {
   /**
-   * More fetches of one follower than this never wait at a leader: all partitions of two nodes
-   * share a connection, which is not read any more while thousands of requests wait for answers.
+   * The most fetches that one follower may have parked at a leader. The limit exists because all
+   * partitions share one connection between two nodes, and a node stops reading from it while
+   * thousands of requests are outstanding.
    */
   public static final int IN_FLIGHT_MAX = 8;
 

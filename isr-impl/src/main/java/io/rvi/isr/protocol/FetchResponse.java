@@ -6,25 +6,21 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A leader's answer to a {@link FetchRequest}. Exactly one of three shapes: an error; a divergence,
- * which carries no records and no high watermark (R2); or records, possibly none, with the high
+ * A leader's response to a {@link FetchRequest}. It is one of three things: an error; a divergence,
+ * which carries neither records nor a high watermark (R2); or zero or more batches with the high
  * watermark.
  *
- * @param topicId of the request
- * @param partition of the request
- * @param leaderEpoch the answering leader's epoch
- * @param correlationId of the request
- * @param fetchOffset where the records begin: the offset of the request, or the end of the answer
- *     before if the request continues that
- * @param error why it was not served
- * @param diverging beside {@link FetchError#BEHIND_LOG_START} the start of the leader's log, and
- *     the epoch of the record before it; else the leader's largest epoch not above the follower's
- *     last one, and the offset at which that epoch ends in the leader's log; the follower's log
- *     beyond is not the leader's
- * @param highWatermark the leader's, as of before the records were read
- * @param round the leader's count of confirmation rounds when it answered; see {@link
- *     FetchRequest#echoedRound()}
- * @param batches whole batches from {@code fetchOffset} on, without a gap
+ * @param leaderEpoch the responder's epoch
+ * @param correlationId copied from the request
+ * @param fetchOffset where the records start: the request's offset or, for a pipelined fetch, the
+ *     end of the previous response
+ * @param diverging for a divergence, the leader's largest epoch that does not exceed the follower's
+ *     last epoch, with its end offset in the leader's log. The follower's records past that point
+ *     are not in the leader's log. For {@link FetchError#BEHIND_LOG_START}, the leader's log start
+ *     and the epoch of the record before it. Null otherwise
+ * @param highWatermark the leader's high watermark from before the records were read
+ * @param round the leader's latest confirmation round; see {@link FetchRequest#echoedRound()}
+ * @param batches whole, contiguous batches starting at {@code fetchOffset}
  */
 public record FetchResponse(
     UUID topicId,
@@ -37,7 +33,10 @@ public record FetchResponse(
     long highWatermark,
     long round,
     List<? extends RecordBatch> batches) {
-  /** Checks the shape. The list is not copied: the sender must not change it. */
+  /**
+   * Checks that records come without an error or divergence. The list is not copied, so the sender
+   * must not modify it.
+   */
   public FetchResponse {
     Objects.requireNonNull(topicId, "topicId");
     Objects.requireNonNull(error, "error");
@@ -46,7 +45,7 @@ public record FetchResponse(
     }
   }
 
-  /** The same answer with records: what the shell sends after it has read them. */
+  /** Returns a copy with the batches that the shell has read from the log. */
   public FetchResponse withBatches(List<? extends RecordBatch> read) {
     return new FetchResponse(
         topicId,

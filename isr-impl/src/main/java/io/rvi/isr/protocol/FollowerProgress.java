@@ -4,8 +4,8 @@ import io.rvi.api.Flush;
 import java.util.ArrayDeque;
 
 /**
- * What a leader knows of one follower in this epoch. Made anew in each epoch: what a follower
- * acknowledged to an earlier leader, or to this one in an earlier epoch, says nothing (R5).
+ * The leader's view of one follower. It is recreated in each epoch, because acknowledgements from
+ * an earlier epoch no longer count, even if the leader is the same (R5).
  */
 final class FollowerProgress {
   private static final long NOTHING = -1;
@@ -14,25 +14,26 @@ final class FollowerProgress {
   private final LagDetector lag;
   private final CatchUpPace pace = new CatchUpPace();
 
-  // Who fetched, as in the last fetch that was accepted; before that, as in the in-sync set.
+  // The follower's identity in its latest fetch; initially its entry in the ISR.
   private Member member;
-  // Grows with each accepted fetch of one life.
+  // Increases with each accepted fetch from the same incarnation.
   private long correlationId = NOTHING;
-  // The follower has everything below; NOTHING before its first accepted fetch.
+  // The follower has all records below this offset. NOTHING until a fetch is accepted, and again
+  // after a fetch diverges.
   private long fetchOffset = NOTHING;
   // durableOffset <= fetchOffset.
   private long durableOffset = NOTHING;
   private long echoedRound;
   private boolean leaving;
-  // Oldest first; each but the first continues the one before.
+  // Parked fetches, oldest first. Each one after the first continues its predecessor.
   private final ArrayDeque<Waiting> waiting = new ArrayDeque<>(2);
-  // Where the next answer begins. NOTHING: the next fetch has to say it.
+  // Where the next response starts. NOTHING until a non-pipelined fetch sets it.
   private long position = NOTHING;
-  // The last answer, and the round that it told of.
+  // The request id of the last response, and the confirmation round that it carried.
   private long toldRequest = NOTHING;
   private long toldRound;
 
-  /** A fetch that waits for an answer, since when and until when at the latest. */
+  /** A parked fetch, with its arrival time and the deadline for its response. */
   record Waiting(long requestId, FetchRequest request, long sinceMs, long deadlineMs) {}
 
   FollowerProgress(Member member, LagDetector lag, Flush flush) {
@@ -45,12 +46,11 @@ final class FollowerProgress {
     return member;
   }
 
-  /** How many fetches wait. */
   int waitingCount() {
     return waiting.size();
   }
 
-  /** Where the next answer begins. */
+  /** The offset at which the next response starts. */
   long position() {
     return position;
   }
@@ -59,7 +59,7 @@ final class FollowerProgress {
     return echoedRound;
   }
 
-  /** Whether a fetch is older than one that was accepted already. */
+  /** Whether this fetch, or a later one, has already been seen. */
   boolean isStale(FetchRequest request) {
     long life = request.follower().incarnation();
     return life == member.incarnation()
@@ -67,7 +67,7 @@ final class FollowerProgress {
         : life < member.incarnation();
   }
 
-  /** Whether a fetch continues the last one, so that it is known where its answer begins. */
+  /** Whether a pipelined fetch directly follows the last one and fits within the limit. */
   boolean isContinuedBy(FetchRequest request) {
     return position != NOTHING
         && request.follower().equals(member)
@@ -75,12 +75,14 @@ final class FollowerProgress {
         && waiting.size() < FetchRequest.IN_FLIGHT_MAX;
   }
 
-  /** How far the follower's copy counts in its flush class; -1 before its first fetch. */
+  /**
+   * The follower's counted offset: its log end or, with fsync, its durable offset; -1 if unknown.
+   */
   long counted() {
     return flush == Flush.NONE ? fetchOffset : durableOffset;
   }
 
-  /** Accepts a fetch that does not diverge: everything below its offset is acknowledged. */
+  /** Accepts a fetch that does not diverge, which acknowledges all records below its offset. */
   void accept(FetchRequest request, long leaderEnd, long nowMs) {
     member = request.follower();
     correlationId = request.correlationId();
@@ -97,8 +99,8 @@ final class FollowerProgress {
   }
 
   /**
-   * Notes a fetch that diverges: it acknowledges nothing (R2), and nothing that the follower said
-   * before counts until its log is a prefix of this one.
+   * Records a diverging fetch. It acknowledges nothing (R2), and the follower's progress is unknown
+   * until its log is a prefix of the leader's again.
    */
   void reject(FetchRequest request) {
     member = request.follower();
@@ -112,14 +114,14 @@ final class FollowerProgress {
     waiting.addLast(fetch);
   }
 
-  /** Takes the oldest fetch that waits; there is one. */
+  /** Removes and returns the oldest parked fetch, which must exist. */
   Waiting unpark() {
     return waiting.removeFirst();
   }
 
   /**
-   * Whether the oldest fetch that waits is to be answered: with records, with a confirmation round,
-   * or since it has waited long enough.
+   * Whether the oldest parked fetch needs a response now: there are new records or a new
+   * confirmation round, the follower is leaving, or the deadline has passed.
    */
   boolean isDue(long leaderEnd, long round, long nowMs) {
     Waiting oldest = waiting.peekFirst();
@@ -131,8 +133,9 @@ final class FollowerProgress {
   }
 
   /**
-   * Whether there is nothing but records for the oldest fetch that waits, and they may wait for a
-   * moment if no append waits for this follower.
+   * Whether {@link CatchUpPace} would delay the response to the oldest parked fetch. Only records
+   * are delayed, never a confirmation round or the response to a leaving follower. The caller must
+   * check that no append is waiting for this follower.
    */
   boolean mayRest(long leaderEnd, long round, long nowMs) {
     Waiting oldest = waiting.peekFirst();
@@ -143,7 +146,7 @@ final class FollowerProgress {
         && !pace.isRested(oldest.sinceMs, leaderEnd, nowMs);
   }
 
-  /** An answer with the records up to an offset, and the present round, is on its way. */
+  /** Records that a response is being sent with this round and the records below {@code upTo}. */
   void told(long requestId, long upTo, long round) {
     position = upTo;
     toldRequest = requestId;
@@ -151,7 +154,8 @@ final class FollowerProgress {
   }
 
   /**
-   * An answer ended before. If another has gone out since, the follower sees a gap between them.
+   * Rewinds the position after a response ended earlier than planned. If another response has been
+   * sent since, it is too late: the follower sees the gap and fetches again.
    */
   void cutShort(long requestId, long endOffset) {
     if (requestId == toldRequest && position != NOTHING) {
@@ -159,7 +163,7 @@ final class FollowerProgress {
     }
   }
 
-  /** Accepts a report if it belongs to the last accepted fetch. */
+  /** Applies a report that belongs to the last accepted fetch. Returns false if it is ignored. */
   boolean report(DurableReport report, long leaderEnd, long nowMs) {
     boolean current =
         report.follower().equals(member)
@@ -174,8 +178,8 @@ final class FollowerProgress {
   }
 
   /**
-   * Whether the follower lags, or wants to leave. One that had all there is and fetches still has
-   * it while nothing is appended.
+   * Whether the follower is lagging or has asked to leave. A caught-up follower with a parked fetch
+   * stays caught up for as long as nothing is appended.
    */
   boolean lags(long leaderEnd, long nowMs, long lagTimeMaxMs) {
     if (!waiting.isEmpty()) {

@@ -5,13 +5,14 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A replica as a follower in one epoch. Each fetch says how far it is; while records come, several
- * may be under way, each continuing the one before.
+ * A replica's state as a follower in one epoch. Each fetch reports the follower's progress. While
+ * records keep arriving, several fetches may be in flight, each continuing the previous one.
  *
  * <pre>
- *   fetching --records-----> append, fetch on; after a lone batch once it counts
- *            --divergence--> cut, fetch anew
- *            --error, or nothing for too long--> back off, fetch anew
+ *   fetching --records-----------> append, fetch more (after a lone batch, once it is flushed)
+ *            --divergence--------> truncate, restart fetching
+ *            --error-------------> back off, restart fetching
+ *            --timeout or gap----> restart fetching
  * </pre>
  */
 final class FollowerState {
@@ -21,25 +22,27 @@ final class FollowerState {
   private final ReplicaConfig config;
   private final NodeId leader;
   private final long epoch;
-  // Whether a later life of this replica knows that it has followed in this epoch.
+  // Whether this epoch is durably recorded as accepted, so that it survives a restart.
   private boolean accepted;
 
-  // The fetches under way have the numbers from the awaited one to the last; NONE: there are none.
+  // The fetches in flight have the correlation ids [awaited, last]; awaited is NONE if there are no
+  // fetches in flight.
   private long awaited = NONE;
   private long last = NONE;
-  // Since when the awaited one is; how much the last one said is durable.
+  // When the wait for `awaited` began, and the durable offset last reported to the leader.
   private long awaitedSinceMs;
   private long saidDurable;
   private boolean durableGrew;
-  // Whether the last answer brought one batch and no other news, and all before it counted: then
-  // the next fetch waits until that counts too, so that one message says both.
+  // Whether the last response brought a single batch and nothing else new, and all earlier records
+  // already counted. The next fetch then waits for that batch's fsync, so that one message reports
+  // both the append and the fsync.
   private boolean alone;
-  // Whether an answer of this turn said something new, so that the leader is to hear of it.
+  // Whether a response in this turn brought records or a new round, which must be acknowledged.
   private boolean learned;
   private long retryAtMs;
   private boolean leaving;
   private boolean saidLeaving;
-  // The last round heard of from this leader.
+  // The latest confirmation round received from this leader.
   private long round;
 
   FollowerState(ReplicaLog log, ReplicaConfig config, NodeId leader, long epoch) {
@@ -50,7 +53,7 @@ final class FollowerState {
     accepted = log.acceptedEpoch() >= epoch;
   }
 
-  /** Begins to follow: that it does is made durable before a fetch can acknowledge it (R19). */
+  /** Starts following. The epoch is made durable before any fetch is sent in it (R19). */
   void begin(Effects out) {
     if (!accepted) {
       out.add(new ReplicaEffect.PersistAcceptedEpoch(epoch));
@@ -70,22 +73,22 @@ final class FollowerState {
   }
 
   /**
-   * Takes an answer, if it is the one awaited (R3).
+   * Applies a response if it is the next one expected and starts at the log end (R3).
    *
-   * @return why the replica must halt, or null
+   * @return the reason why the replica must halt, or null
    */
   @Nullable String answered(FetchResponse response, long nowMs, Effects out) {
     boolean next = response.correlationId() == awaited && response.fetchOffset() == log.logEnd();
     if (!next) {
       if (isUnderWay(response.correlationId())) {
-        awaited = NONE; // Records before these are lost on the way: fetch anew.
+        awaited = NONE; // An earlier response was lost or cut short: restart fetching.
       }
       return null;
     }
     boolean ofEpoch = config.rules().servesEpoch(epoch, response.leaderEpoch());
     OffsetAndEpoch start = response.diverging();
     boolean served = ofEpoch && response.error() == FetchError.NONE && start == null;
-    // What continues a fetch that was not served is void too.
+    // If this fetch was not served, the fetches that continue it are void too.
     awaited = served && awaited < last ? awaited + 1 : NONE;
     awaitedSinceMs = nowMs;
     if (ofEpoch && response.error() == FetchError.BEHIND_LOG_START && start != null) {
@@ -104,7 +107,7 @@ final class FollowerState {
     return null;
   }
 
-  /** Takes an event; returns why the replica must halt, or null. */
+  /** Handles an event. Returns the reason why the replica must halt, or null. */
   @Nullable String handle(ReplicaEvent event, UUID topicId, long nowMs, Effects out) {
     if (event instanceof ReplicaEvent.FetchAnswered answered) {
       FetchResponse response = answered.response();
@@ -123,7 +126,7 @@ final class FollowerState {
     }
   }
 
-  /** Says so in one more fetch, at once, and then fetches no more. */
+  /** Schedules an immediate, final fetch that asks to leave the ISR. */
   void leave(long nowMs) {
     leaving = true;
     awaited = NONE;
@@ -135,7 +138,7 @@ final class FollowerState {
   }
 
   void tick(long nowMs) {
-    alone = false; // A slow disk holds a fetch back no longer.
+    alone = false; // A slow fsync delays the next fetch by at most one tick.
     if (awaited != NONE && nowMs - awaitedSinceMs >= config.times().fetchTimeoutMs()) {
       awaited = NONE;
     }
@@ -146,8 +149,9 @@ final class FollowerState {
   }
 
   /**
-   * Ends a turn: fetches if no fetch is under way or an answer said something new, unless a lone
-   * batch is yet to count; else reports what has become durable.
+   * Ends a turn. Sends a fetch if none is in flight, unless a lone batch is still being flushed,
+   * and pipelines more if a response brought something new. If no fetch is sent, reports any
+   * progress of the durable offset instead.
    */
   void settle(Replica replica, FetchCounter fetches, long nowMs, Effects out) {
     if (saidLeaving || !accepted) {
@@ -162,7 +166,7 @@ final class FollowerState {
       fetch(replica, awaited, false, out);
       fetched++;
     }
-    // One to acknowledge, and one more until as many are under way as may be.
+    // At most two per turn: one to acknowledge, and one to grow the window up to its limit.
     while (learned && fetched < 2 && mayFetchAhead()) {
       fetch(replica, fetches.next(), true, out);
       fetched++;
@@ -211,7 +215,10 @@ final class FollowerState {
         saidDurable);
   }
 
-  /** Cuts the log where the leader's departs from it, and nothing else (R2, R4). */
+  /**
+   * Truncates the log at the point of divergence (R2). Returns a reason to halt instead if that is
+   * below the high watermark and unclean elections are disabled (R4).
+   */
   private @Nullable String cut(OffsetAndEpoch diverging, long nowMs, Effects out) {
     long point =
         config.truncation().cutsToHighWatermark()
@@ -245,7 +252,10 @@ final class FollowerState {
     return null;
   }
 
-  /** Goes on where the leader's log begins, unless that loses committed records (R20). */
+  /**
+   * Discards the log and resumes at {@code start} (R20). Returns a reason to halt instead if that
+   * would lose committed records and unclean elections are disabled.
+   */
   private @Nullable String restart(OffsetAndEpoch start, Effects out) {
     if (start.offset() < log.highWatermark() && !config.uncleanElection()) {
       return "the log of leader "
@@ -266,7 +276,7 @@ final class FollowerState {
     return null;
   }
 
-  /** Appends what comes next, and only then learns what is committed (R4). */
+  /** Appends the response's batches, and only then adopts its high watermark (R4). */
   private void append(FetchResponse response, long nowMs, Effects out) {
     alone =
         config.fetchesInFlight() == 1
@@ -296,7 +306,7 @@ final class FollowerState {
     }
   }
 
-  /** Counts the fetches of one life of a replica, over all epochs. */
+  /** Issues a replica's correlation ids, which keep increasing across epochs. */
   static final class FetchCounter {
     private long last;
 

@@ -9,15 +9,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a leader knows of the other replicas in its epoch, by node. A member of an in-sync set is
- * found here only while the node's last fetch came from the storage that the member names: what
- * another storage acknowledged says nothing of it (R7).
+ * The leader's view of the other replicas in its epoch, keyed by node. Looking up a member succeeds
+ * only if its storage id matches that of the node's latest fetch, because records acknowledged by
+ * one disk need not be on another (R7).
  */
 final class Followers {
   /**
-   * Who joins lags by a third of what a member may: else a follower that lags by about that much
-   * would leave and join again and again, each time with a write to ZooKeeper. A third and not a
-   * half, as a lag is known as up to twice of what it is, see {@link LagDetector}.
+   * To join the ISR, a follower may lag by at most the lag limit divided by this. Without the
+   * margin, a follower near the limit would keep leaving and rejoining, at one ZooKeeper write each
+   * time. Half the limit would not be enough, because {@link LagDetector} can measure up to twice
+   * the true lag.
    */
   private static final int JOINING_PART = 3;
 
@@ -26,10 +27,9 @@ final class Followers {
   private final Map<NodeId, FollowerProgress> byNode = new LinkedHashMap<>();
 
   /**
-   * No fetch was seen yet; those members of the in-sync set that live have a time of grace.
+   * Starts tracking the ISR members. Those that are live get a grace period for their first fetch.
    *
-   * @param self the leader
-   * @param metadata with which its epoch began
+   * @param metadata the metadata that began the leader's epoch
    */
   Followers(NodeId self, Metadata metadata, ReplicaConfig config, long nowMs) {
     this.self = self;
@@ -47,17 +47,17 @@ final class Followers {
     return byNode.values();
   }
 
-  /** How many fetches wait. */
+  /** The number of parked fetches across all followers. */
   int waitingCount() {
     return byNode.values().stream().mapToInt(FollowerProgress::waitingCount).sum();
   }
 
-  /** The progress of a node on whatever storage, if any is known. */
+  /** A node's progress regardless of its storage id, or null if there is none. */
   @Nullable FollowerProgress of(NodeId node) {
     return byNode.get(node);
   }
 
-  /** The progress of a member, if it is the storage that the node fetches with. */
+  /** A member's progress, or null if the node is unknown or has a different storage id. */
   @Nullable FollowerProgress of(Member member) {
     FollowerProgress progress = byNode.get(member.node());
     boolean same =
@@ -66,20 +66,20 @@ final class Followers {
     return same ? progress : null;
   }
 
-  /** Begins anew with a node that has another storage than before, or was not seen before. */
+  /** Starts tracking a node from scratch, because it is new or its storage id has changed. */
   FollowerProgress begin(Member member) {
     FollowerProgress fresh = new FollowerProgress(member, LagDetector.behind(), config.flush());
     byNode.put(member.node(), fresh);
     return fresh;
   }
 
-  /** How far a member other than the leader counts; -1 if unknown. */
+  /** A follower's counted offset, or -1 if it is unknown. */
   long counted(Member member) {
     FollowerProgress progress = of(member);
     return progress == null ? -1 : progress.counted();
   }
 
-  /** Whether everyone who may be elected, but for the leader, has echoed a round. */
+  /** Whether every electable replica other than the leader has echoed the given round. */
   boolean haveEchoed(IsrState state, long round) {
     return haveEchoed(state.maximal(), round)
         && haveEchoed(state.stored().state().elr(), round)
@@ -98,7 +98,7 @@ final class Followers {
     return true;
   }
 
-  /** The members that keep up, or are the leader (R8). */
+  /** The given members without the followers that must leave the ISR (R8). */
   List<Member> keepingUp(List<Member> members, long leaderEnd, long nowMs) {
     List<Member> keeping = new ArrayList<>(members.size() + 1);
     for (Member member : members) {
@@ -112,7 +112,7 @@ final class Followers {
     return keeping;
   }
 
-  /** Adds to a set the assigned replicas that may join it (R7). */
+  /** Adds to {@code members} the assigned replicas that have caught up enough to join (R7). */
   void addCaughtUp(
       List<Member> members,
       Collection<NodeId> assigned,
@@ -138,7 +138,7 @@ final class Followers {
     return progress.lags(leaderEnd, nowMs, config.times().lagTimeMaxMs());
   }
 
-  /** The leader itself did not run for so long. */
+  /** Excludes a pause of the leader itself from every follower's lag. */
   void forgive(long pausedMs) {
     byNode.values().forEach(progress -> progress.forgive(pausedMs));
   }

@@ -4,19 +4,19 @@ import java.util.List;
 import java.util.function.ToLongFunction;
 
 /**
- * The arithmetic of commitment (R6): what every member that may be elected has, is committed.
+ * Computes the high watermark (R6): a record is committed once every electable replica has it.
  *
- * <p>Unlike a Raft commit index it needs no record of the leader's own epoch: all of the members,
- * not a majority, have the record, so no electable replica lacks it.
+ * <p>Unlike Raft's commit index, it can advance without a record from the leader's own epoch. The
+ * record is on all ISR members, not just a majority, so no electable replica lacks it.
  */
 final class HighWatermark {
   private HighWatermark() {}
 
   /**
-   * The high watermark that the members' progress allows; -1 if some member's is unknown.
+   * The lowest counted offset among the members, or -1 if any is unknown.
    *
-   * @param members every member of every in-sync set that may be stored; not empty
-   * @param counted how far a member's copy counts, -1 if unknown
+   * @param members the maximal ISR; not empty
+   * @param counted returns a member's counted offset, or -1 if it is unknown
    */
   static long over(List<Member> members, ToLongFunction<Member> counted) {
     long min = Long.MAX_VALUE;
@@ -27,18 +27,16 @@ final class HighWatermark {
   }
 
   /**
-   * Whether it may move at all. Below {@code min.insync.replicas} it stands still, so that whoever
-   * left then still holds all that is committed (KIP-966); and for as long as somebody may be
-   * elected who is not waited for.
-   *
-   * @param isr the in-sync set
-   * @param required the in-sync replicas that are required
+   * Whether the high watermark may advance. It is frozen while the ISR is smaller than {@code
+   * required}, so that the replicas that just left still have every committed record (KIP-966). It
+   * is also frozen while any replica outside the maximal ISR is electable, because commits do not
+   * wait for that replica.
    */
   static boolean mayMove(IsrState isr, int required) {
     return isr.committed().size() >= required && isr.electableOutside().isEmpty();
   }
 
-  /** The in-sync replicas that are required of a partition with so many replicas. */
+  /** The minimum ISR size: {@code min.insync.replicas}, capped at the number of replicas. */
   static int required(int minInsyncReplicas, int replicas) {
     return Math.min(minInsyncReplicas, Math.max(1, replicas));
   }

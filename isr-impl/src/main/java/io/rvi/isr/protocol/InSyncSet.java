@@ -4,10 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The in-sync set of a leader, and its changes by compare-and-set (R9). One proposal at a time. A
- * proposal whose answer was lost is not asked after but overtaken: the next one expects the same
- * version, so that one of the two is refused for ever, and the answer says which. What ZooKeeper
- * may hold in the meantime stays in {@link IsrState#maximal()}.
+ * The leader's ISR, which it changes by compare-and-set, one proposal at a time (R9).
+ *
+ * <p>If the response to a proposal is lost, the leader does not read the state to learn the
+ * outcome. It sends another proposal against the same version. At most one of the two can succeed,
+ * and the response reveals which. Until then, {@link IsrState#maximal()} includes every ISR that
+ * ZooKeeper may hold.
  */
 final class InSyncSet {
   private final Member self;
@@ -16,13 +18,13 @@ final class InSyncSet {
   private final String writer;
 
   private IsrState state;
-  // The number of the last proposal; grows.
+  // The nonce number of the last proposal; only increases.
   private long proposalNumber;
-  // Not before this time is a proposal repeated or the state read again.
+  // The earliest time for the next proposal or read retry.
   private long retryAtMs;
-  // A later epoch is stored: this leader is deposed and proposes no more.
+  // Whether a later epoch is stored. If so, this leader is deposed and stops proposing.
   private boolean superseded;
-  // A read was asked for, as a refusal did not say what is stored now.
+  // Whether a rejection did not reveal the stored state, so that it must be read first.
   private boolean mustRead;
 
   InSyncSet(Member self, VersionedState stored, ReplicaConfig config) {
@@ -48,12 +50,12 @@ final class InSyncSet {
     return state instanceof IsrState.Committed && nowMs >= retryAtMs;
   }
 
-  /** Whether an earlier proposal must be overtaken. */
+  /** Whether a proposal's outcome is unknown, so that another proposal must resolve it. */
   boolean isUnresolved() {
     return state instanceof IsrState.Unresolved;
   }
 
-  /** Proposes an in-sync set; {@link #mayPropose} holds. */
+  /** Proposes a new ISR. Requires {@link #mayPropose}. */
   void propose(List<Member> isr, int required, Effects out) {
     VersionedState stored = state.stored();
     PartitionState before = stored.state();
@@ -74,7 +76,7 @@ final class InSyncSet {
     out.add(new ReplicaEffect.ProposeIsr(stored.version(), proposal));
   }
 
-  /** Takes the answer to a proposal; one that is not awaited says nothing. */
+  /** Applies the outcome of the proposal in flight, and ignores that of any other. */
   void answered(Nonce nonce, WriteOutcome outcome, long nowMs, Effects out) {
     boolean awaited = isInFlight() && nonce.equals(last().nonce());
     if (!awaited) {
@@ -91,8 +93,8 @@ final class InSyncSet {
   }
 
   /**
-   * Takes a state that was read or sent. It counts only if it is newer than what was stored: an
-   * older one does not tell whether a proposal has been applied since (Z2).
+   * Applies a state read from ZooKeeper or sent by the controller, but only if its version is
+   * newer. Any other state may be stale, so it cannot show that a proposal has failed (Z2).
    */
   void observe(VersionedState current) {
     if (current.version() <= state.stored().version()) {
@@ -106,7 +108,7 @@ final class InSyncSet {
     }
   }
 
-  /** Repeats a read that did not say enough. */
+  /** Retries the read after a rejection until it returns a newer state. */
   void tick(long nowMs, Effects out) {
     if (mustRead && !superseded && nowMs >= retryAtMs) {
       retryAtMs = nowMs + config.times().proposalRetryMs();
@@ -116,7 +118,7 @@ final class InSyncSet {
 
   private void refused(WriteOutcome.Rejected rejected, long nowMs, Effects out) {
     VersionedState before = state.stored();
-    // Refused for ever; but something newer is stored, and an earlier proposal may be that.
+    // This proposal can never apply, but the newer stored state may be an earlier proposal of ours.
     state = afterLostAnswer();
     if (rejected.current() != null) {
       observe(rejected.current());
@@ -138,7 +140,7 @@ final class InSyncSet {
   private IsrState withProposal(VersionedState stored, PartitionState proposal) {
     if (state instanceof IsrState.Unresolved unresolved) {
       List<PartitionState> all = new ArrayList<>(unresolved.proposals());
-      // What the same members were proposed with before does not matter: only who may be in sync.
+      // Only the membership matters, so drop earlier proposals with the same members.
       all.removeIf(
           earlier -> earlier.isr().equals(proposal.isr()) && earlier.elr().equals(proposal.elr()));
       all.add(proposal);

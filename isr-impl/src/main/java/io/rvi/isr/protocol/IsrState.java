@@ -5,30 +5,30 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The in-sync set as its leader knows it. A change under way is a type, not a flag: {@link
- * #committed()} decides whether appends are admitted, {@link #maximal()} what is committed.
+ * The leader's view of the ISR, including changes in flight. {@link #committed()} decides whether
+ * appends are accepted, and {@link #maximal()} decides when they commit.
  *
  * <pre>
- *   Committed --propose larger--> PendingExpand --applied / refused--> Committed
- *       |-----propose smaller---> PendingShrink --applied / refused--> Committed
- *   Pending*  --answer lost-----> Unresolved --a later write of ours is answered--> Committed
+ *   Committed --propose larger--> PendingExpand --applied / rejected--> Committed
+ *       |-----propose smaller---> PendingShrink --applied / rejected--> Committed
+ *   Pending*  --response lost---> Unresolved --a later proposal completes--> Committed
  * </pre>
  */
 public sealed interface IsrState {
-  /** The state that ZooKeeper is known to have held, with its version. */
+  /** The latest state known to have been stored in ZooKeeper, with its version. */
   VersionedState stored();
 
-  /** The proposals that ZooKeeper may hold instead, the oldest first. */
+  /** The proposals that may have replaced the stored state, oldest first. */
   List<PartitionState> proposals();
 
-  /** The in-sync set that ZooKeeper is known to have held. */
+  /** The latest ISR known to have been stored in ZooKeeper. */
   default List<Member> committed() {
     return stored().state().isr();
   }
 
   /**
-   * Every member of every set that ZooKeeper may hold: any of them may be elected, so a record is
-   * committed only when all of them have it (R6). Each (node, storage) once.
+   * The union of all ISRs that ZooKeeper may hold, without duplicates by node and storage id. Any
+   * of these members may be elected, so a record commits only when all of them have it (R6).
    */
   default List<Member> maximal() {
     if (proposals().isEmpty()) {
@@ -46,17 +46,17 @@ public sealed interface IsrState {
   }
 
   /**
-   * Whether appends wait for a node: it may be in the set, or the set is too small without it.
+   * Whether appends depend on a node: it is in the maximal ISR, or the ISR is too small.
    *
-   * @param required how many members appends need
+   * @param required the minimum ISR size
    */
   default boolean awaits(NodeId node, int required) {
     return committed().size() < required || PartitionState.find(maximal(), node) != null;
   }
 
   /**
-   * Every eligible leader replica that may be stored and is not in {@link #maximal()}: it may be
-   * elected too, though no record waits for it.
+   * The stored or proposed eligible leader replicas that are not in {@link #maximal()}. They can be
+   * elected even though commits do not wait for them.
    */
   default List<Member> electableOutside() {
     if (proposals().isEmpty() && stored().state().elr().isEmpty()) {
@@ -69,11 +69,7 @@ public sealed interface IsrState {
     return outside;
   }
 
-  /**
-   * Nothing is under way.
-   *
-   * @param stored as stored
-   */
+  /** No proposal is pending. */
   record Committed(VersionedState stored) implements IsrState {
     @Override
     public List<PartitionState> proposals() {
@@ -81,12 +77,7 @@ public sealed interface IsrState {
     }
   }
 
-  /**
-   * A set with a new member was proposed.
-   *
-   * @param stored as stored
-   * @param proposal what was proposed
-   */
+  /** A proposal to add members is in flight. */
   record PendingExpand(VersionedState stored, PartitionState proposal) implements IsrState {
     @Override
     public List<PartitionState> proposals() {
@@ -94,12 +85,7 @@ public sealed interface IsrState {
     }
   }
 
-  /**
-   * A set without a member was proposed; the member counts until it is out.
-   *
-   * @param stored as stored
-   * @param proposal what was proposed
-   */
+  /** A proposal to remove members is in flight. Commits wait for them until it is confirmed. */
   record PendingShrink(VersionedState stored, PartitionState proposal) implements IsrState {
     @Override
     public List<PartitionState> proposals() {
@@ -108,11 +94,11 @@ public sealed interface IsrState {
   }
 
   /**
-   * The answer to at least one proposal was lost (R9).
+   * The outcome of at least one proposal is unknown (R9).
    *
-   * @param stored as stored before any of them
-   * @param proposals all that may have been applied; never empty
-   * @param inFlight whether the last one still awaits its answer
+   * @param stored the state before any of the proposals
+   * @param proposals all proposals that may have been applied; never empty
+   * @param inFlight whether the last proposal is still awaiting its response
    */
   record Unresolved(VersionedState stored, List<PartitionState> proposals, boolean inFlight)
       implements IsrState {

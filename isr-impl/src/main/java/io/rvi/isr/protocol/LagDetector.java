@@ -1,43 +1,40 @@
 package io.rvi.isr.protocol;
 
 /**
- * Tells a follower that keeps up from one that does not. It keeps up when, within the last {@code
- * lagTimeMaxMs}, it had everything that the leader had at that time. A follower that always trails
- * a busy leader by a round trip, or by an fsync, keeps up: once it reaches the leader's end of some
- * earlier time, it is known to have caught up then.
+ * Decides whether a follower is lagging. A follower keeps up if its log contains everything that
+ * the leader had at some time within the last {@code lagTimeMaxMs}. A follower that always trails a
+ * busy leader by a round trip or an fsync therefore keeps up: when it reaches an earlier log end of
+ * the leader, it counts as caught up as of that earlier time.
  *
- * <p>Sans IO: told times on the leader's monotonic clock.
+ * <p>All times are supplied by the caller, from the leader's monotonic clock.
  */
 final class LagDetector {
   private static final long NEVER = Long.MIN_VALUE / 2;
   private static final long NOTHING = -1;
 
-  // The last time at which the follower is known to have had all that the leader had.
+  // The follower is known to have everything that the leader had at this time.
   private long caughtUpMs;
-  // The leader's log end that the follower is to reach next, and when it was that. It stays until
-  // it is reached: a follower that trails by several observations would never reach the last one.
+  // The leader log end that the follower must reach next, and when it was sampled. The mark stays
+  // until it is reached, because a follower that trails by several observations would never reach a
+  // moving one.
   private long markedLeaderEnd = NOTHING;
   private long markedMs = NEVER;
 
-  /**
-   * A follower of which nothing was seen yet.
-   *
-   * @param graceFromMs from when on silence counts against a member of the in-sync set
-   */
+  /** For an ISR member that has not fetched yet. Its lag is measured from {@code graceFromMs}. */
   static LagDetector withGrace(long graceFromMs) {
     LagDetector detector = new LagDetector();
     detector.caughtUpMs = graceFromMs;
     return detector;
   }
 
-  /** A follower that has to catch up first. */
+  /** For a follower that counts as lagging until it has caught up. */
   static LagDetector behind() {
     LagDetector detector = new LagDetector();
     detector.caughtUpMs = NEVER;
     return detector;
   }
 
-  /** The follower is known to have everything below {@code offset} at {@code nowMs}. */
+  /** Records that the follower has all records below {@code offset} at {@code nowMs}. */
   void observe(long offset, long leaderEnd, long nowMs) {
     if (offset >= leaderEnd) {
       caughtUpMs = Math.max(caughtUpMs, nowMs);
@@ -49,12 +46,12 @@ final class LagDetector {
     markedMs = nowMs;
   }
 
-  /** The leader itself did not run for so long: that time is not held against the follower. */
+  /** Excludes a pause of the leader itself from the follower's lag. */
   void forgive(long pausedMs) {
     caughtUpMs += pausedMs;
   }
 
-  /** Whether the follower has not caught up for too long. */
+  /** Whether the follower last caught up more than {@code lagTimeMaxMs} ago. */
   boolean lags(long nowMs, long lagTimeMaxMs) {
     return nowMs - caughtUpMs > lagTimeMaxMs;
   }

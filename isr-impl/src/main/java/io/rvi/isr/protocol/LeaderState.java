@@ -8,35 +8,34 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A replica as the leader of one epoch.
+ * A replica's state as the leader of one epoch.
  *
  * <pre>
- *   starting --epoch start durable--> serving --any newer epoch, new life, failure--> over
+ *   starting --epoch start durable--> serving --new epoch, new incarnation, failure--> ended
  * </pre>
  *
- * <p>Nothing of it outlives the epoch: followers, waiting requests and proposals are the epoch's
- * (R5, R13).
+ * <p>Follower progress, pending requests and ISR proposals all end with the epoch (R5, R13).
  */
 final class LeaderState {
   private final Replica replica;
   private final ReplicaLog log;
   private final ReplicaConfig config;
   private final long epoch;
-  // The log end at the start of the epoch: everything that was acknowledged before lies below.
+  // The log end when the epoch began. Every record acknowledged earlier lies below it.
   private final long epochStart;
   private final InSyncSet isr;
   private final Followers followers;
-  // Fetches that came while starting, the last one of each node.
+  // Each node's latest fetch that arrived before the leader started serving.
   private final Map<NodeId, FollowerProgress.Waiting> early = new LinkedHashMap<>();
   private final PendingAppends appends;
   private final WaitingReads reads;
 
   private List<NodeId> assigned;
   private boolean serving;
-  // Confirmation rounds begun; each fetch answer carries the count.
+  // The latest confirmation round for linearizable reads, sent in fetch responses.
   private long round;
   private boolean roundBegunThisTurn;
-  // Whether the in-sync set is to be looked at in this turn: not in each of a busy leader's turns.
+  // Whether to check the ISR for changes in this turn. A busy leader skips most turns.
   private boolean review = true;
   private long lastTickMs;
 
@@ -55,7 +54,7 @@ final class LeaderState {
     followers = new Followers(replica.self().node(), metadata, config, nowMs);
   }
 
-  /** Begins the epoch: its start is made durable before anything is served or appended (R5). */
+  /** Begins the epoch. Its start offset is made durable before anything is served (R5). */
   void begin(Effects out) {
     log.epochs().assign(epoch, epochStart);
     out.add(new ReplicaEffect.PersistEpochStart(epoch, epochStart));
@@ -186,7 +185,7 @@ final class LeaderState {
     }
   }
 
-  /** The progress of a follower: a new one if the node has another storage than before. */
+  /** Returns a follower's progress, starting afresh if it is new or has changed its storage id. */
   private FollowerProgress progressOf(Member follower, Effects out) {
     FollowerProgress same = followers.of(follower);
     if (same != null) {
@@ -199,7 +198,7 @@ final class LeaderState {
     return followers.begin(follower);
   }
 
-  /** Where the follower's log departs from this one, or null if it is a prefix of it. */
+  /** Where the follower's log diverges from the leader's, or null if it is a prefix. */
   private @Nullable OffsetAndEpoch divergence(FetchRequest request) {
     if (request.lastFetchedEpoch() == EpochHistory.NO_EPOCH) {
       return request.fetchOffset() > log.logEnd()
@@ -213,7 +212,7 @@ final class LeaderState {
     return departs ? end : null;
   }
 
-  /** Whether what the follower would have to be sent next is deleted here (R20). */
+  /** Whether the records that the follower needs next have been deleted from this log (R20). */
   private boolean isBehindStart(FetchRequest request, @Nullable OffsetAndEpoch diverging) {
     return request.fetchOffset() < log.start()
         || (diverging != null && diverging.offset() < log.start());
@@ -263,7 +262,7 @@ final class LeaderState {
     isr.observe(current);
   }
 
-  /** Takes newer metadata of this epoch: the in-sync set and the assignment only (R11). */
+  /** Applies newer metadata of the same epoch: only the ISR and the assignment (R11). */
   void update(Metadata metadata) {
     assigned = metadata.replicas();
     isr.observe(metadata.current());
@@ -275,7 +274,7 @@ final class LeaderState {
     lastTickMs = nowMs;
     boolean paused = sinceMs > Math.max(2 * config.tickMs(), config.times().lagTimeMaxMs() / 4);
     if (paused) {
-      // Whoever was not heard because this process did not run is not judged by it (R8).
+      // Followers could not be served while this process was paused, so that is not lag (R8).
       followers.forgive(sinceMs);
     }
     appends.expire(nowMs, out);
@@ -283,8 +282,8 @@ final class LeaderState {
   }
 
   /**
-   * Ends a turn: what the events lead to together. Whoever waits with a fetch learns of new records
-   * and rounds; what is committed is acknowledged; the in-sync set changes where it must.
+   * Ends a turn: advances the high watermark, responds to the fetches, appends and reads that are
+   * ready, and proposes an ISR change if one is needed.
    */
   void settle(long nowMs, boolean mayPropose, Effects out) {
     if (serving) {
@@ -323,7 +322,7 @@ final class LeaderState {
       out.askForTurn(rests);
       while (!rests && follower.isDue(log.logEnd(), round, nowMs)) {
         long from = follower.position();
-        // Since the fetch came, records may have been deleted.
+        // Retention may have deleted records since the fetch arrived.
         boolean behind = from < log.start();
         FetchError error = behind ? FetchError.BEHIND_LOG_START : FetchError.NONE;
         FollowerProgress.Waiting fetch = follower.unpark();
@@ -356,12 +355,12 @@ final class LeaderState {
     out.add(new ReplicaEffect.AnswerFetch(fetch.requestId(), head, upTo, request.maxBytes()));
   }
 
-  /** Whether everyone who could have been elected instead still followed after the round began. */
+  /** Whether every other electable replica still followed this leader after the round began. */
   private boolean isConfirmed(long wanted) {
     return followers.haveEchoed(isr.state(), wanted);
   }
 
-  /** Proposes what the in-sync set should be, if it should change or is not known (R7, R8). */
+  /** Proposes a new ISR if it should change or the last outcome is unknown (R7, R8). */
   private void proposeChange(long nowMs, Effects out) {
     PartitionState stored = isr.state().stored().state();
     List<Member> now = stored.isr();
@@ -382,7 +381,7 @@ final class LeaderState {
     return HighWatermark.required(config.minInsyncReplicas(), assigned.size());
   }
 
-  /** Ends the epoch: everyone who waits is told. */
+  /** Ends the epoch and fails every pending request with the given errors. */
   void end(ProduceError forAppends, FetchError forFetches, ReadError forReads, Effects out) {
     appends.failAll(forAppends, out);
     reads.failAll(forReads, log.highWatermark(), out);

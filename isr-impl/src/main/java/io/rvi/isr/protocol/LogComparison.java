@@ -11,14 +11,16 @@ import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An elected replica that compares its log with the others before it leads (R21).
+ * The phase in which an elected replica compares its log with the others before it leads (R21).
  *
  * <p>A restarted replica cannot tell a log that lost its tail from one that never had it. If it
  * lost committed records, its log is a strict prefix of every intact electable log, so one such log
- * is enough to expose the loss. Fetches supply the log ends: a follower that fetches in this epoch
- * takes no more records from earlier leaders, and it truncates nothing while it is refused.
+ * is enough to expose the loss. Fetches supply the log ends. These are stable, because a follower
+ * that fetches in this epoch takes no more records from earlier leaders, and truncates nothing
+ * while its fetches are refused.
  *
- * <p>Nothing is stored until the outcome, so another restart or election simply compares again.
+ * <p>Nothing is stored until the outcome is known, so another restart or election simply compares
+ * again.
  */
 final class LogComparison {
   private static final Comparator<OffsetAndEpoch> COMPLETENESS =
@@ -30,7 +32,7 @@ final class LogComparison {
   private final PartitionState state;
   private final Map<NodeId, FetchRequest> fetches = new TreeMap<>();
   private final long beganMs;
-  // Since when enough replicas are present to accept writes. Until then, waiting blocks no write.
+  // When enough replicas became present to accept writes. Before that, waiting blocks no write.
   private long writableSinceMs;
 
   // Once set, this replica never leads the epoch: a write without a response may still be applied.
@@ -62,7 +64,7 @@ final class LogComparison {
             && fetch.leaderEpoch() == state.leaderEpoch()
             && metadata.replicas().contains(from.node())
             && (known == null || known.follower().incarnation() <= from.incarnation());
-    // A replica from outside may enter the ISR here, so its log must meet the flush class first.
+    // A non-electable replica may enter the ISR here, so with fsync its log must be durable first.
     boolean flushed = config.flush() == Flush.NONE || fetch.durableOffset() == fetch.fetchOffset();
     if (current && (flushed || state.isElectable(from))) {
       if (!isWritable()) {
@@ -162,8 +164,9 @@ final class LogComparison {
   }
 
   /**
-   * This replica leaves the ISR, so that the controller does not move leadership straight back. It
-   * stays eligible in case the successor has lost its disk in the meantime.
+   * The state that hands leadership to {@code next}. This replica leaves the ISR, so that the
+   * controller does not move leadership straight back. It stays eligible in case the successor has
+   * lost its disk in the meantime.
    */
   private PartitionState ledBy(Member next, Nonce nonce) {
     List<Member> isr = new ArrayList<>(state.isr());

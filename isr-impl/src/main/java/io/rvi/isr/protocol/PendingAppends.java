@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Appends that wait for their commit in one epoch. Whatever ends the epoch fails them all: their
- * offsets may hold other records in the next (R13).
+ * The appends that are waiting to commit in one epoch. They all fail when the epoch ends, because
+ * their offsets may hold other records in the next one (R13).
  */
 final class PendingAppends {
-  // In order of offset: what this leader appended.
+  // Batches that this leader appended, in offset order.
   private final ArrayDeque<Pending> appended = new ArrayDeque<>();
-  // Retries of what is in the log already, in any order; rare.
+  // Retries of batches that are already in the log. These are rare and unordered.
   private final List<Pending> retried = new ArrayList<>();
   private final long epoch;
 
@@ -35,7 +35,7 @@ final class PendingAppends {
     retried.add(pending(produce, baseOffset));
   }
 
-  /** Acknowledges all below the high watermark. */
+  /** Acknowledges the appends that lie entirely below the high watermark. */
   void commit(long highWatermark, Effects out) {
     while (!appended.isEmpty() && appended.getFirst().endOffset <= highWatermark) {
       acknowledge(appended.removeFirst(), out);
@@ -45,13 +45,12 @@ final class PendingAppends {
     }
   }
 
-  /** Fails all whose deadline has passed. */
+  /** Fails the appends whose deadline has passed. */
   void expire(long nowMs, Effects out) {
     expire(appended.iterator(), nowMs, out);
     expire(retried.iterator(), nowMs, out);
   }
 
-  /** Fails all. */
   void failAll(ProduceError error, Effects out) {
     appended.forEach(pending -> fail(pending.requestId, error, out));
     retried.forEach(pending -> fail(pending.requestId, error, out));
@@ -59,7 +58,6 @@ final class PendingAppends {
     retried.clear();
   }
 
-  /** Answers an append that failed. */
   static void fail(long requestId, ProduceError error, Effects out) {
     out.add(new ReplicaEffect.AnswerProduce(requestId, error, -1, -1));
   }

@@ -3,29 +3,23 @@ package io.rvi.isr.protocol;
 import java.util.List;
 
 /**
- * The decisions of the protocol that an earlier design took otherwise and lost records by. Each
- * method is one rule in its present form; what a simulation of history overrides is named there.
+ * The protocol decisions that earlier designs made differently, losing records as a result. Each
+ * default method implements the current rule. Simulations override them to reproduce those designs.
  */
 public interface ReplicationRules {
-  /** The rules as they are. */
+  /** The current rules. */
   ReplicationRules CURRENT = new ReplicationRules() {};
 
-  /**
-   * Whether a fetch of an epoch may be served by a leader of another (R1; KIP-320: never).
-   *
-   * @param requestEpoch the follower's
-   * @param leaderEpoch the leader's
-   */
+  /** Whether a leader may serve a fetch: only if both are in the same epoch (R1, KIP-320). */
   default boolean servesEpoch(long requestEpoch, long leaderEpoch) {
     return requestEpoch == leaderEpoch;
   }
 
   /**
-   * Where a leader tells a follower that the follower's last epoch ends (R2; KIP-279: with the
-   * leader's own floor epoch).
+   * Finds where the follower's last epoch ends in the leader's log (R2). The result includes the
+   * epoch that the leader actually found, which may be lower than the requested one (KIP-279).
    *
-   * @param history the leader's epochs
-   * @param lastFetchedEpoch the follower's
+   * @param history the leader's epoch history
    * @param logEnd the leader's log end
    */
   default OffsetAndEpoch endOfEpoch(EpochHistory history, long lastFetchedEpoch, long logEnd) {
@@ -33,12 +27,14 @@ public interface ReplicationRules {
   }
 
   /**
-   * Where a follower cuts its log, told where its leader's departs (R2). An offset of the leader is
-   * the end of a batch here only in an epoch that both logs have; of one that is not here, nothing
-   * but the end of the follower's own epoch before it is known to be, and the next fetch asks on.
+   * The offset to which a follower truncates after the leader has reported a divergence (R2).
    *
-   * @param history the follower's epochs
-   * @param diverging the leader's answer
+   * <p>The leader's offset is certain to be a batch boundary in the follower's log only if both
+   * logs contain the reported epoch. If the follower lacks that epoch, it truncates to the end of
+   * its own preceding epoch instead, and the next fetch continues the search.
+   *
+   * @param history the follower's epoch history
+   * @param diverging the epoch and end offset reported by the leader
    * @param logEnd the follower's log end
    */
   default long truncationPoint(EpochHistory history, OffsetAndEpoch diverging, long logEnd) {
@@ -49,55 +45,49 @@ public interface ReplicationRules {
   }
 
   /**
-   * Whether a follower takes a batch of an epoch after a record of another (an epoch never goes
-   * back along a log).
-   *
-   * @param lastEpoch the epoch of the log's last record
-   * @param batchEpoch the batch's
+   * Whether a follower may append a batch after its last record. Epochs never decrease in a log.
    */
   default boolean continues(long lastEpoch, long batchEpoch) {
     return batchEpoch >= lastEpoch;
   }
 
-  /** Whether a fetch that diverges still tells the leader how far the follower is (R2: no). */
+  /** Whether a diverging fetch still acknowledges records. It does not (R2). */
   default boolean divergingFetchCounts() {
     return false;
   }
 
   /**
-   * Whether a follower may enter the in-sync set (R7; KAFKA-7128: also past the epoch's start, as a
-   * new leader's high watermark trails).
+   * Whether a follower may join the ISR (R7). It must reach the start of the epoch as well as the
+   * high watermark, because a new leader's high watermark may be stale (KAFKA-7128).
    *
-   * @param counted how far the follower's copy counts
-   * @param highWatermark the leader's
+   * @param counted the follower's counted offset
+   * @param highWatermark the leader's high watermark
    * @param epochStart the leader's log end when it became leader
-   * @param keepsUp whether it has lately had all that the leader had
+   * @param keepsUp whether the follower has recently caught up with the leader
    */
   default boolean mayJoin(long counted, long highWatermark, long epochStart, boolean keepsUp) {
     return keepsUp && counted >= Math.max(highWatermark, epochStart);
   }
 
   /**
-   * The replicas that a record must have reached to be committed (R6; KIP-497: all that ZooKeeper
-   * may already hold in sync).
-   *
-   * @param isr the in-sync set
+   * The replicas that must have a record before it commits: all that ZooKeeper may already list as
+   * in sync (R6, KIP-497).
    */
   default List<Member> commitMembers(IsrState isr) {
     return isr.maximal();
   }
 
-  /** Whether a proposal whose answer was lost stays possible (R9; Z2: yes). */
+  /** Whether a proposal whose response was lost may still take effect. It may (R9, Z2). */
   default boolean unknownStaysPossible() {
     return true;
   }
 
-  /** Whether a member counts only with the storage it qualified with (R7, R10, R12: yes). */
+  /** Whether a member counts only with the storage id it qualified with. It does (R7, R10, R12). */
   default boolean storageMatters() {
     return true;
   }
 
-  /** Whether metadata for another life of this node is refused (R11: yes). */
+  /** Whether metadata for another incarnation of this node is rejected. It is (R11). */
   default boolean incarnationMatters() {
     return true;
   }

@@ -1,25 +1,24 @@
 package io.rvi.isr.protocol;
 
 /**
- * How a follower finds where its log departs from its leader's.
+ * How a follower finds where its log diverges from the leader's.
  *
- * <p>A comparison at each fetch of the epochs of both logs (KIP-101, KIP-279, KIP-320) finds the
- * exact place. Cutting to the high watermark does not: it trails the truth by a fetch, so it cuts
- * records that are committed, and it keeps records below it that another leader has replaced. It is
- * kept to show that.
+ * <p>Comparing the epochs of both logs on each fetch finds the exact point (KIP-101, KIP-279,
+ * KIP-320). Truncating to the high watermark does not. A follower's high watermark is one fetch
+ * behind, so committed records can be removed. Records below it that another leader has replaced
+ * are also kept. That strategy exists only to demonstrate these failures.
  */
 public enum TruncationStrategy {
-  /** At each fetch, by the epochs of both logs. Never cuts below the high watermark. */
+  /** Compares epochs on each fetch. Truncates committed records only after an unclean election. */
   LEADER_EPOCH,
-  /** At start and when a leader appears, to the local high watermark. Loses committed records. */
+  /** Truncates to the local high watermark at startup and for each new leader. Loses records. */
   HIGH_WATERMARK;
 
-  /** Whether a replica cuts its log to its high watermark at start and for each new leader. */
   boolean cutsToHighWatermark() {
     return this == HIGH_WATERMARK;
   }
 
-  /** The epoch that a fetch names, given the true one of the log's last record. */
+  /** The epoch to send in a fetch. {@code NO_EPOCH} disables the leader's epoch comparison. */
   long lastFetchedEpoch(long lastEpoch) {
     return this == HIGH_WATERMARK ? EpochHistory.NO_EPOCH : lastEpoch;
   }

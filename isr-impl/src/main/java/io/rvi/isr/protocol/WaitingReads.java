@@ -7,11 +7,12 @@ import java.util.List;
 import java.util.function.LongPredicate;
 
 /**
- * Reads at a leader, those that can be answered at once among them.
+ * The reads pending at a leader. Every accepted read passes through here, even if it can be served
+ * at once.
  *
- * <p>A linearizable read belongs to a confirmation round: it is answered once every replica that
- * could have been elected instead has fetched again after the round began, and thereby shown that
- * it still followed this leader then. It is the twin of Raft's read index, without a clock.
+ * <p>A linearizable read belongs to a confirmation round. It is served once every other electable
+ * replica has fetched again after the round began, which proves that they still followed this
+ * leader at that time. Like Raft's read index, this needs no clock.
  */
 final class WaitingReads {
   private static final long UNCONFIRMED_IS_FINE = 0;
@@ -35,11 +36,10 @@ final class WaitingReads {
   }
 
   /**
-   * Answers what can be answered.
+   * Responds to the reads that can be served or have expired.
    *
-   * @param highWatermark the leader's
-   * @param ready whether it covers all that earlier leaders acknowledged
-   * @param confirmed whether a round is confirmed
+   * @param ready whether the high watermark covers everything that earlier leaders acknowledged
+   * @param confirmed tests whether a round is confirmed
    */
   void answer(long highWatermark, boolean ready, LongPredicate confirmed, long nowMs, Effects out) {
     for (Iterator<Waiting> all = waiting.iterator(); all.hasNext(); ) {
@@ -58,7 +58,6 @@ final class WaitingReads {
     }
   }
 
-  /** Fails all. */
   void failAll(ReadError error, long highWatermark, Effects out) {
     waiting.forEach(next -> respond(next.read, error, highWatermark, out));
     waiting.clear();
@@ -68,7 +67,6 @@ final class WaitingReads {
     respond(read, error, highWatermark, epoch, out);
   }
 
-  /** Answers a read. */
   static void respond(
       ReplicaEvent.Read read, ReadError error, long highWatermark, long epoch, Effects out) {
     out.add(
@@ -76,7 +74,10 @@ final class WaitingReads {
             read.requestId(), error, read.fromOffset(), highWatermark, read.maxBytes(), epoch));
   }
 
-  /** Whether the offset can be judged, and there is something there or the wait is over. */
+  /**
+   * Whether a read can complete: it has records, its wait is over, or it needs only an up-to-date
+   * high watermark and {@code ready} is true.
+   */
   private static boolean isReadable(
       ReplicaEvent.Read read, long highWatermark, boolean ready, long nowMs) {
     if (read.fromOffset() == ReplicaEvent.Read.HIGH_WATERMARK_ONLY) {
