@@ -1,19 +1,22 @@
 package io.rvi.isr.protocol;
 
 /**
- * Whether a replica is to be deleted, because its partition was reassigned to other nodes.
+ * Decides when to delete a replica whose partition was reassigned to other nodes.
  *
- * <p>What says so may be old: by now the partition may be back, and this replica in sync. So
- * nothing is deleted on a read or a message. The state that names other nodes must be confirmed to
- * be the stored one, by a check that ZooKeeper orders among the writes, and nothing later may have
- * been heard of meanwhile. Then the replica cannot have served under a later state: that begins
- * with metadata, and the set of whoever is in sync with a fetch after it.
+ * <p>A read or a message may be stale: the partition may since have moved back, with this replica
+ * in the ISR. Deletion therefore has two conditions. ZooKeeper must confirm, with a check that is
+ * ordered among its writes, that the state that excludes this node is still the stored one. And the
+ * replica must not have learned of a later state in the meantime.
+ *
+ * <p>The replica then cannot have served under a later state. It would have had to receive that
+ * state as metadata first, and it can join the ISR only by fetching after that.
  */
 final class Departure {
   private static final int NONE = -1;
 
   private final long retryMs;
-  // The newest state seen that names other nodes, and the one that a confirmation is awaited of.
+  // The version of the newest state seen if it excludes this node (else NONE), its leader epoch,
+  // and the version for which a confirmation was last requested.
   private int seen = NONE;
   private long seenEpoch = NONE;
   private int asked = NONE;
@@ -24,14 +27,12 @@ final class Departure {
   }
 
   /**
-   * A state was seen.
+   * Records a partition state that the node read from ZooKeeper.
    *
-   * @param state what was seen
-   * @param self whose replica this is
-   * @param known the version of the newest metadata accepted, -1 for none
-   * @param acceptedEpoch the latest epoch that this replica took part in. A state of an earlier one
-   *     is of no consequence, whatever ZooKeeper confirms: it may have been restored from an old
-   *     copy, and the partition be nowhere else by now
+   * @param known the version of the newest accepted metadata, or -1 if there is none
+   * @param acceptedEpoch the latest epoch that this replica took part in. A state from an earlier
+   *     epoch is ignored even if ZooKeeper would confirm it: ZooKeeper may have been restored from
+   *     an old backup, and this replica may be the only copy left
    */
   void see(VersionedState state, Replica self, int known, long acceptedEpoch) {
     boolean newer =
@@ -44,19 +45,19 @@ final class Departure {
     }
   }
 
-  /** The epoch of the newest state seen. */
+  /** The leader epoch of the newest state seen. */
   long epoch() {
     return seenEpoch;
   }
 
-  /** Metadata of a version was accepted: what was seen before it is of no consequence. */
+  /** Cancels a pending deletion if the accepted metadata is at least as new as the state seen. */
   void accept(int version) {
     if (version >= seen) {
       seen = NONE;
     }
   }
 
-  /** Asks for what must be confirmed. */
+  /** Requests confirmation of the state that excludes this node, retrying periodically. */
   void settle(long nowMs, Effects out) {
     boolean due = seen != NONE && (asked != seen || nowMs - askedMs >= retryMs);
     if (due) {
@@ -66,7 +67,7 @@ final class Departure {
     }
   }
 
-  /** Takes an answer; true when the replica is to go. */
+  /** Whether this result confirms the pending deletion. */
   boolean confirmed(ReplicaEvent.StateConfirmed answer) {
     return answer.confirmed() && seen != NONE && answer.version() == seen;
   }

@@ -5,20 +5,20 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * What one turn of a replica asks for, in the order in which it must be done. Made once and reused:
- * the shell clears it before each turn.
+ * The effects of one replica turn, grouped into three steps that must run in order. The instance is
+ * reused: the shell clears it before each turn.
  *
  * <ol>
- *   <li>{@link #persist()}, each in order and BEFORE anything is sent: what is sent may speak of
- *       it. Writes are done when this step is; fsyncs have only been asked for.
- *   <li>{@link #send()}, each in order, AFTER all of step 1. When anything in step 1 fails, none of
- *       it may be sent.
- *   <li>{@link #acknowledge()}, each in order, AFTER all of step 2. When anything in step 1 failed,
- *       each is answered as a failure of storage instead.
+ *   <li>{@link #persist()}, in order and BEFORE anything is sent, because messages may refer to the
+ *       data. Writes are complete at the end of this step; fsyncs have only been requested.
+ *   <li>{@link #send()}, in order, AFTER all of step 1. If anything in step 1 failed, nothing may
+ *       be sent.
+ *   <li>{@link #acknowledge()}, in order, AFTER all of step 2. If anything in step 1 failed, each
+ *       response is replaced with a storage error.
  * </ol>
  *
- * <p>After a failure in step 1 the shell's next event to that replica is {@link
- * ReplicaEvent.IoFailed}.
+ * <p>After a failure in step 1, the next event that the shell delivers to the replica must be
+ * {@link ReplicaEvent.IoFailed}.
  */
 public final class Effects {
   private final List<ReplicaEffect.Persist> persist = new ArrayList<>();
@@ -41,20 +41,20 @@ public final class Effects {
     return Collections.unmodifiableList(acknowledge);
   }
 
-  /** Whether the turn asks for nothing. */
+  /** Whether the turn produced no effects. */
   public boolean isEmpty() {
     return persist.isEmpty() && send.isEmpty() && acknowledge.isEmpty();
   }
 
   /**
-   * Whether another turn should come a millisecond later, though perhaps no event does. Without it
-   * what waits for it is done in the turn of the next tick.
+   * Whether the shell should run another turn in a millisecond, even if no event arrives. If it
+   * does not, the delayed work happens on the next tick.
    */
   public boolean isTurnWanted() {
     return turnWanted;
   }
 
-  /** Makes room for the next turn. */
+  /** Resets this instance for the next turn. */
   public void clear() {
     turnWanted = false;
     persist.clear();

@@ -5,11 +5,12 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Where each leader epoch of a log starts: sorted, strictly growing in epoch and in offset (G17).
- * From it a leader says where a follower's log departs, and a follower where to cut.
+ * The start offset of each leader epoch in a log, strictly increasing in both epoch and offset
+ * (G17). A leader uses it to find where a follower's log diverges, and a follower to find where to
+ * truncate.
  *
- * <p>An entry is made when a leader starts, before it appends, and when a batch of a new epoch
- * arrives. Mutable, single-threaded.
+ * <p>An entry is added when a leader starts its epoch, before it appends anything, and when the
+ * first batch of a new epoch arrives. Mutable and not thread-safe.
  */
 public final class EpochHistory {
   /** Stands for the epoch of an empty log. */
@@ -30,12 +31,11 @@ public final class EpochHistory {
   }
 
   /**
-   * The history of a recovered log.
+   * Rebuilds the history of a recovered log.
    *
-   * @param fromBatches the first offset of each epoch found in the batches, in order of offset
-   * @param durableStarts what {@link ReplicaEffect.PersistEpochStart} stored, in the order stored;
-   *     starts beyond the log's end, or that the batches contradict, are dropped
-   * @param logEnd the log's end
+   * @param fromBatches the first offset of each epoch found in the batches, in offset order
+   * @param durableStarts the entries stored by {@link ReplicaEffect.PersistEpochStart}, in the
+   *     order stored. Only those that start a newer epoch exactly at {@code logEnd} are used
    */
   public static EpochHistory recover(
       List<OffsetAndEpoch> fromBatches, List<OffsetAndEpoch> durableStarts, long logEnd) {
@@ -53,8 +53,8 @@ public final class EpochHistory {
   }
 
   /**
-   * Notes that an epoch starts at an offset. Later entries that contradict it are removed; an epoch
-   * that is known already keeps its start.
+   * Records that an epoch starts at an offset, removing any later entries that contradict it. An
+   * epoch that is already known keeps its earlier start.
    */
   public void assign(long epoch, long startOffset) {
     if (epoch < 0 || startOffset < 0) {
@@ -102,12 +102,11 @@ public final class EpochHistory {
   }
 
   /**
-   * Where an epoch ends in this log.
+   * Finds where an epoch ends in this log.
    *
-   * @param epoch the epoch asked for; need not be here
-   * @param logEnd this log's end
-   * @return the largest epoch here that is not above it, and the offset at which that epoch ends
-   *     here; ({@code 0}, {@link #NO_EPOCH}) if all epochs here are above it
+   * @param epoch the requested epoch, which need not occur in this log
+   * @return the largest known epoch that does not exceed {@code epoch}, with its end offset; offset
+   *     0 and {@link #NO_EPOCH} if there is none
    */
   public OffsetAndEpoch endOf(long epoch, long logEnd) {
     long end = logEnd;

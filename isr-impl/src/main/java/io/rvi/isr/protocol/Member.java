@@ -5,18 +5,17 @@ import java.util.Objects;
 import java.util.UUID;
 
 /**
- * A replica as a member of an in-sync set: not just a node, but a node with the storage it had and
- * the life it was in when it qualified (rules R1, R7, R10).
+ * The identity of a replica in an ISR: a node, with the storage id and incarnation that it had when
+ * it qualified (R1, R7, R10).
  *
- * <p>A node that comes back with another disk has another {@code storageId} and is another member:
- * what the earlier one acknowledged says nothing about it. A node that restarts on the same storage
- * keeps the {@code storageId} and has a larger {@code incarnation}.
+ * <p>A node that returns with another disk has a new {@code storageId} and is a different member,
+ * so its earlier acknowledgements no longer count. A node that restarts on the same storage keeps
+ * its {@code storageId} and gets a higher {@code incarnation}.
  *
- * @param node the node
- * @param storageId the identity of its storage: drawn at format, replaced when the storage may have
- *     lost what it acknowledged (R12)
- * @param incarnation the life of the node: the creation transaction id of its registration in
- *     ZooKeeper; grows with each registration of the node, and no two registrations share one
+ * @param storageId generated when the storage is formatted, and replaced when it may have lost
+ *     acknowledged records (R12)
+ * @param incarnation the id of the ZooKeeper transaction that created the node's registration;
+ *     unique, and higher for each new registration
  */
 public record Member(NodeId node, UUID storageId, long incarnation) {
   /** Checks the components. */
@@ -25,7 +24,7 @@ public record Member(NodeId node, UUID storageId, long incarnation) {
     Objects.requireNonNull(storageId, "storageId");
   }
 
-  /** Whether both are the same node on the same storage, in whatever life. */
+  /** Whether both have the same node and storage id, regardless of incarnation. */
   public boolean sameStorage(Member other) {
     return node.equals(other.node) && storageId.equals(other.storageId);
   }

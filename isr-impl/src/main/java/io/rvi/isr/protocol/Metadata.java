@@ -6,18 +6,16 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The controller tells a node the state of a partition. May be lost, repeated and reordered: the
- * receiver refuses what is older than it knows (R11), and the sender repeats until it is
- * acknowledged.
+ * A partition's state, as the controller sends it to a node. The message may be lost, duplicated or
+ * reordered: the receiver rejects stale metadata (R11), and the controller resends until it gets an
+ * acknowledgement.
  *
- * @param partition the partition
  * @param controllerEpoch the sender's epoch
- * @param incarnation the life of the node that this is for; any other life refuses it
- * @param replicas the partition's nodes, the preferred leader first; a node that is not among them
- *     stops its replica
- * @param live those of the replicas that the controller sees registered and not about to stop, as
- *     they are registered. A hint: a new leader need not wait for other members of the in-sync set
- * @param current the state with its version
+ * @param incarnation the recipient's incarnation; any other incarnation rejects the message
+ * @param replicas the assigned nodes, preferred leader first; a node that is not listed stops its
+ *     replica
+ * @param live the registrations of the replicas that the controller sees as running and not
+ *     shutting down. This is a hint that a new leader need not wait for the other ISR members
  */
 public record Metadata(
     TopicPartition partition,
@@ -38,7 +36,7 @@ public record Metadata(
   }
 
   /**
-   * What the controller would have sent, derived from a stored state (R22).
+   * Derives from a stored state the metadata that the controller would have sent (R22).
    *
    * @param created the partition's replicas when its topic was created
    * @param registered the nodes known to be registered
@@ -52,7 +50,8 @@ public record Metadata(
       Member self) {
     PartitionState state = stored.state();
     List<NodeId> replicas = state.replicas(created);
-    // The state may name a registration that the node has yet to hear of. An epoch is entered once.
+    // The leader may be an incarnation that this node does not know of yet. A replica enters each
+    // epoch only once, so entering it now would leave the partition without a leader.
     boolean otherIncarnation =
         state.leader().equals(self.node()) && !state.leaderMember().equals(self);
     if (otherIncarnation || !replicas.contains(self.node())) {
@@ -71,7 +70,7 @@ public record Metadata(
     return controllerEpoch != NO_CONTROLLER && controllerEpoch < epoch;
   }
 
-  /** Whether this adds to metadata of the same epoch: a later version, or other replicas. */
+  /** Whether this updates metadata of the same epoch with a later version or other replicas. */
   boolean isNewerThan(Metadata known) {
     int version = known.current.version();
     return current.version() > version

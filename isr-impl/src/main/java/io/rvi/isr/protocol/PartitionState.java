@@ -8,21 +8,22 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of a partition as ZooKeeper stores it: who leads, and which replicas hold every
- * committed record. It is changed by compare-and-set on its version alone, by the partition's
- * leader (in-sync set only, same epoch) and by the controller (which raises the epoch).
+ * A partition's state as stored in ZooKeeper: its leader, and the replicas that have every
+ * committed record. It changes only by compare-and-set on its version. The leader changes the ISR
+ * and the eligible replicas within its epoch. The controller raises the epoch with every change,
+ * and so does a replica that hands over leadership after a log comparison (R21).
  *
- * @param topicId the topic's identity; a topic deleted and made anew has another
- * @param leader the leader; always in {@code isr}
- * @param leaderEpoch 0 or more; grows with every change that the controller makes
- * @param isr the in-sync set, never empty, each node once (G15)
- * @param elr eligible leader replicas (R18): left the in-sync set while it was, or fell, below
- *     {@code min.insync.replicas}, and hold all that is committed since the high watermark stands
- *     still there; disjoint from {@code isr}
- * @param controllerEpoch the epoch of the controller that made the last controller change
- * @param nonce the signature of the write that stored this
- * @param placement where the partition lies if it was ever reassigned, else null: then it lies
- *     where its topic was created
+ * @param topicId distinguishes the topic from a deleted one with the same name
+ * @param leader always a member of {@code isr}
+ * @param leaderEpoch 0 or more; never decreases
+ * @param isr the in-sync replicas; never empty, and each node appears once (G15)
+ * @param elr the eligible leader replicas (R18), disjoint from {@code isr}. Their removal left the
+ *     ISR below {@code min.insync.replicas}, which freezes the high watermark, so they still have
+ *     every committed record
+ * @param controllerEpoch the epoch of the last controller that changed this state
+ * @param nonce identifies the write that stored this state
+ * @param placement the assignment after a reassignment, or null if the partition still has the
+ *     assignment that it was created with
  */
 public record PartitionState(
     UUID topicId,
@@ -33,7 +34,7 @@ public record PartitionState(
     long controllerEpoch,
     Nonce nonce,
     @Nullable Placement placement) {
-  /** Checks what holds of every state ever stored (G15), and copies the lists. */
+  /** Checks the invariants of a stored state (G15) and copies the lists. */
   public PartitionState {
     Objects.requireNonNull(topicId, "topicId");
     Objects.requireNonNull(nonce, "nonce");
@@ -77,19 +78,15 @@ public record PartitionState(
   }
 
   /**
-   * The nodes that hold the partition, or are about to; the preferred leader first.
+   * All assigned nodes, including incoming and outgoing ones, preferred leader first.
    *
-   * @param created where it was created
+   * @param created the partition's replicas when its topic was created
    */
   public List<NodeId> replicas(List<NodeId> created) {
     return placement == null ? created : placement.replicas();
   }
 
-  /**
-   * Whether a node holds no replica any more, as it was reassigned to others.
-   *
-   * @param node the node
-   */
+  /** Whether the partition has been reassigned and {@code node} is not among its replicas. */
   public boolean excludes(NodeId node) {
     return placement != null && !placement.replicas().contains(node);
   }
@@ -100,16 +97,16 @@ public record PartitionState(
   }
 
   /**
-   * The nodes that may join the in-sync set: those that leave too, until the target is complete.
+   * The nodes that may join the ISR. Outgoing replicas may join until the whole target is in sync.
    */
   List<NodeId> mayJoin(List<NodeId> assigned) {
     return placement != null && placement.isTargetIn(isr) ? placement.target() : assigned;
   }
 
   /**
-   * The in-sync set without those that are leaving, once they may go: when every node of the target
-   * is in sync, and the leader is one of them. It is the leader that lets them go, as it lives; a
-   * controller with an old view could leave the set to a storage that is gone (S8a).
+   * The ISR without the outgoing replicas if the whole target is in sync and includes the leader;
+   * otherwise the unchanged ISR. The leader removes them because it is known to be alive. A
+   * controller with a stale view could leave only a wiped replica in the ISR (schedule S8a).
    */
   List<Member> withoutLeaving() {
     Placement goal = placement;

@@ -2,25 +2,25 @@ package io.rvi.isr.protocol;
 
 /** Why an append was not acknowledged, and whether its records may be in the log. */
 public enum ProduceError {
-  /** It was acknowledged. */
+  /** The append was committed. */
   NONE(true),
-  /** This replica does not lead, or does not serve yet. Nothing was appended. */
+  /** This replica is not the leader, or is not serving yet. Nothing was appended. */
   NOT_LEADER(true),
-  /** The in-sync set is smaller than {@code min.insync.replicas}. Nothing was appended. */
+  /** The ISR is smaller than {@code min.insync.replicas}. Nothing was appended. */
   NOT_ENOUGH_REPLICAS(true),
-  /** Too many appends wait already. Nothing was appended. */
+  /** Too many appends are already pending. Nothing was appended. */
   OVERLOADED(true),
   /** The sequence number leaves a gap after the producer's last one. Nothing was appended. */
   OUT_OF_ORDER_SEQUENCE(true),
   /** A newer epoch of the producer was seen. Nothing was appended by this request. */
   FENCED_PRODUCER(true),
-  /** The records are in the log, but so old that their offset is not remembered. */
+  /** The batch is a retry of one that is too old for its offset to be remembered. */
   DUPLICATE_FORGOTTEN(false),
-  /** Leadership moved while the append waited. It may be committed, now or later, or never. */
+  /** The leader's epoch ended while the append was pending. It may or may not commit. */
   EPOCH_CHANGED(false),
-  /** The append's deadline passed while it waited. It may be committed later, or never. */
+  /** The deadline passed while the append was pending. It may or may not commit. */
   TIMED_OUT(false),
-  /** The replica's disk failed while the append waited. */
+  /** The replica's disk failed while the append was pending. It may or may not commit. */
   STORAGE(false);
 
   private final boolean outcomeKnown;
@@ -29,7 +29,7 @@ public enum ProduceError {
     this.outcomeKnown = outcomeKnown;
   }
 
-  /** Whether the request certainly appended nothing ({@code NONE}: certainly committed). */
+  /** Whether the outcome is certain: committed for {@code NONE}, otherwise not appended. */
   public boolean outcomeKnown() {
     return outcomeKnown;
   }

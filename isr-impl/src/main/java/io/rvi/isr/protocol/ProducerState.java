@@ -8,24 +8,25 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a log says of its producers, so that a retried batch is recognised and answered with the
- * offset it already has (R13, G13).
+ * Tracks each producer's recent batches, so that a retry is recognised and gets its original offset
+ * (R13, G13).
  *
- * <p>For each producer the last batches are remembered: all that may still be cut from the log, and
- * as many committed ones below as a producer can have under way. So cutting the log at or above the
- * high watermark never forgets a sequence, and nothing needs to be read again.
+ * <p>For each producer it keeps all batches that could still be truncated, plus as many committed
+ * batches as a producer can have in flight. Truncating at or above the high watermark therefore
+ * never loses the producer's sequence, and the log need not be read again.
  *
- * <p>Rebuilt from the log at start: {@link #append} each batch in order. Mutable, single-threaded.
+ * <p>At startup, the state is rebuilt by calling {@link #append} for each batch in order. Mutable
+ * and not thread-safe.
  */
 public final class ProducerState {
   private final int committedBatchesMax;
   private final int producersMax;
 
-  // In order of last activity, the longest silent first.
+  // Least recently active first.
   private final Map<Long, Producer> producers = new LinkedHashMap<>(16, 0.75f, true);
 
   /**
-   * No producers yet.
+   * Creates an empty state.
    *
    * @param committedBatchesMax how many committed batches of each producer are remembered
    * @param producersMax how many producers are remembered
@@ -35,29 +36,21 @@ public final class ProducerState {
     this.producersMax = producersMax;
   }
 
-  /** What a batch from a client is, judged by its producer's past. */
+  /** The result of checking a client's batch against its producer's history. */
   public sealed interface Verdict {
-    /** The next in order: append it. */
+    /** The batch is next in sequence and should be appended. */
     record Fresh() implements Verdict {}
 
-    /**
-     * It is in the log already.
-     *
-     * @param baseOffset where
-     */
+    /** The batch is already in the log at {@code baseOffset}. */
     record Duplicate(long baseOffset) implements Verdict {}
 
-    /**
-     * It must not be appended.
-     *
-     * @param error why
-     */
+    /** The batch must be rejected with {@code error}. */
     record Refused(ProduceError error) implements Verdict {}
   }
 
   private static final Verdict FRESH = new Verdict.Fresh();
 
-  /** Judges a batch from a client. */
+  /** Checks a client's batch against its producer's epoch and sequence numbers. */
   public Verdict judge(RecordBatch batch) {
     if (batch.producerId() == RecordBatch.NO_PRODUCER) {
       return FRESH;
@@ -83,11 +76,9 @@ public final class ProducerState {
   }
 
   /**
-   * Notes a batch that was appended to the log.
+   * Records a batch that was appended to the log at {@code baseOffset}.
    *
-   * @param batch the batch
-   * @param baseOffset where it was appended
-   * @param highWatermark below which the log will not be cut
+   * @param highWatermark the offset below which the log will not be truncated
    */
   public void append(RecordBatch batch, long baseOffset, long highWatermark) {
     if (batch.producerId() == RecordBatch.NO_PRODUCER) {
@@ -103,12 +94,12 @@ public final class ProducerState {
     forgetSilentProducers(highWatermark);
   }
 
-  /** Forgets what lies at or above a new log end. */
+  /** Forgets the batches at or above a new log end. */
   public void truncateTo(long logEnd) {
     producers.values().removeIf(producer -> producer.truncateTo(logEnd));
   }
 
-  /** Everything remembered, in order of offset: enough to rebuild this by {@link #append}. */
+  /** All remembered batches in offset order, from which {@link #append} can rebuild the state. */
   public List<Entry> entries() {
     List<Entry> entries = new ArrayList<>();
     producers.forEach(
@@ -143,15 +134,7 @@ public final class ProducerState {
     }
   }
 
-  /**
-   * A remembered batch: what a snapshot stores. It is a batch without a payload.
-   *
-   * @param producerId the producer
-   * @param producerEpoch its epoch
-   * @param firstSequence the sequence of the first record
-   * @param count the number of records
-   * @param baseOffset where it is in the log
-   */
+  /** A remembered batch without its payload, as stored in a snapshot. */
   public record Entry(
       long producerId, int producerEpoch, long firstSequence, int count, long baseOffset)
       implements RecordBatch {
@@ -168,9 +151,9 @@ public final class ProducerState {
 
   private record Stored(int epoch, long firstSequence, int count, long baseOffset) {}
 
-  /** One producer's past. */
+  /** One producer's recent batches. */
   private static final class Producer {
-    // In order of offset; a batch of an earlier producer epoch only before those of a later one.
+    // In offset order. Producer epochs never decrease along the queue.
     private final ArrayDeque<Stored> batches = new ArrayDeque<>(4);
     private int epoch;
     // The sequence after the last record of `epoch`.
@@ -198,7 +181,7 @@ public final class ProducerState {
       return last.baseOffset + last.count;
     }
 
-    /** Forgets the oldest batch while {@code max} later ones are committed too. */
+    /** Drops the oldest batches, keeping at least {@code max} committed ones. */
     void forgetCommittedBeyond(int max, long highWatermark) {
       while (batches.size() > max && nthIsCommitted(max, highWatermark)) {
         batches.removeFirst();
@@ -215,7 +198,7 @@ public final class ProducerState {
       return false;
     }
 
-    /** Forgets what is cut; true if nothing is left. */
+    /** Drops the truncated batches. Returns true if none remain. */
     boolean truncateTo(long logEnd) {
       while (!batches.isEmpty() && endOffset() > logEnd) {
         batches.removeLast();

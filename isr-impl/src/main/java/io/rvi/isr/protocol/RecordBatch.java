@@ -1,21 +1,21 @@
 package io.rvi.isr.protocol;
 
 /**
- * What the protocol knows of a batch of records: its place, its size and its producer. The payload
- * is opaque. The shell implements this over its buffers, the simulator over small values.
+ * The protocol's view of a record batch: its position, size and producer. The payload is opaque. A
+ * real node implements this over its buffers, and the simulator over small values.
  *
- * @implSpec The values of one object never change. A batch from a client has no place yet: its
- *     {@link #baseOffset()} and {@link #epoch()} are -1, and {@link ReplicaEffect.Append} says
- *     where it goes. A batch from a leader has its place.
+ * @implSpec The values of an instance never change. A batch from a client has no position yet: its
+ *     {@link #baseOffset()} and {@link #epoch()} are -1, and {@link ReplicaEffect.Append} supplies
+ *     them. A batch fetched from a leader has both.
  */
 public interface RecordBatch {
-  /** The producer id of a batch whose producer does not ask for retries to be recognised. */
+  /** The producer id of a batch whose retries need not be deduplicated. */
   long NO_PRODUCER = -1;
 
   /** The number of records, 1 or more; the batch occupies as many offsets. */
   int count();
 
-  /** The bytes that the batch takes in a log. */
+  /** The size of the batch in the log. */
   int sizeBytes();
 
   /** The offset of the first record, or -1. */
@@ -30,6 +30,6 @@ public interface RecordBatch {
   /** The producer's epoch, 0 or more; a higher one fences the lower ones of the same id. */
   int producerEpoch();
 
-  /** The sequence number of the first record: 0, 1, 2, ... over all records of a producer epoch. */
+  /** The first record's sequence number. Records are numbered from 0 in each producer epoch. */
   long firstSequence();
 }

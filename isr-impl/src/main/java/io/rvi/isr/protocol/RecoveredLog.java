@@ -3,18 +3,18 @@ package io.rvi.isr.protocol;
 import java.util.Objects;
 
 /**
- * What a replica finds in its storage when it starts: the longest valid prefix of the log (R15).
+ * The log that a replica recovers at startup: the longest valid prefix on disk (R15).
  *
- * @param start the offset of the first record; what was before is deleted
+ * @param start the offset of the first record; earlier records have been deleted
  * @param logEnd the offset after the last valid record
- * @param durableOffset everything below it survives a power loss; at most {@code logEnd}
- * @param highWatermark the last checkpoint: a lower bound of the true one, 0 if there is none.
- *     Clamped to the log
- * @param epochs where each leader epoch starts: from the batches, with the durable starts of epochs
- *     that have none
- * @param producers what the batches say of their producers
- * @param acceptedEpoch the last epoch that {@link ReplicaEffect.PersistAcceptedEpoch} or {@link
- *     ReplicaEffect.PersistEpochStart} stored, also when the log was cut since; {@link
+ * @param durableOffset records below this offset survive a power loss; at most {@code logEnd}
+ * @param highWatermark the last checkpoint, or 0 if there is none, clamped to the log's range. It
+ *     is a lower bound on the true high watermark
+ * @param epochs the epoch starts found in the batches, plus the persisted starts of epochs without
+ *     batches
+ * @param producers the producer state rebuilt from the batches
+ * @param acceptedEpoch the last epoch stored by {@link ReplicaEffect.PersistAcceptedEpoch} or
+ *     {@link ReplicaEffect.PersistEpochStart}, even if the log was truncated since; {@link
  *     EpochHistory#NO_EPOCH} if there is none
  */
 public record RecoveredLog(

@@ -4,14 +4,12 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Who a replica is, and the answers that any role gives.
+ * A replica's identity, shared by all of its roles.
  *
- * @param self the node with its storage and its present life
- * @param partition the partition
- * @param topicId the topic's identity
+ * @param self this node, with its storage id and current incarnation
  */
 record Replica(Member self, TopicPartition partition, UUID topicId) {
-  /** Refuses a fetch. */
+  /** Responds to a fetch with an error. */
   void answer(long requestId, FetchRequest request, FetchError error, long epoch, Effects out) {
     FetchResponse head =
         new FetchResponse(

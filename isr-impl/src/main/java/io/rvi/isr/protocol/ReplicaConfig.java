@@ -4,25 +4,23 @@ import io.rvi.api.Flush;
 import java.util.Objects;
 
 /**
- * How a replica behaves; the same on all replicas of a cluster.
+ * Replica settings, which must be the same on all replicas of a cluster.
  *
- * @param minInsyncReplicas {@code min.insync.replicas}, 1 or more; a partition with fewer replicas
- *     uses their number
- * @param flush when a copy counts (R6)
- * @param uncleanElection whether a replica outside the in-sync set may be elected, at the price of
- *     committed records
- * @param truncation how a follower finds where its log departs from its leader's
- * @param times the bounds in time
- * @param fetchBytesMax the bound on the bytes that a follower asks for at once
- * @param fetchesInFlight how many fetches a follower has under way while records come, 1 to {@link
- *     FetchRequest#IN_FLIGHT_MAX}
- * @param dedupBatchesMax how many of a producer's last committed batches are remembered: at least
- *     as many as a producer lets there be from its oldest unacknowledged batch to its newest
- * @param producersMax how many producers are remembered; the one longest silent is forgotten first
- * @param pendingRequestsMax how many appends, and how many reads, may wait at a replica; past it
- *     they are refused as overloaded
- * @param rules the rules by which the protocol decides; {@link ReplicationRules#CURRENT} but in
- *     simulations of earlier designs
+ * @param minInsyncReplicas {@code min.insync.replicas}, 1 or more; capped at a partition's number
+ *     of replicas
+ * @param flush whether a record must be fsynced before it counts towards a commit (R6)
+ * @param uncleanElection whether a replica that is not electable may lead as a last resort, which
+ *     can lose committed records
+ * @param truncation how a follower finds where its log diverges from the leader's
+ * @param fetchBytesMax the most bytes that a follower requests in one fetch
+ * @param fetchesInFlight the most fetches that a follower keeps in flight while records are
+ *     arriving, from 1 to {@link FetchRequest#IN_FLIGHT_MAX}
+ * @param dedupBatchesMax how many committed batches are remembered per producer. It must cover the
+ *     span from a producer's oldest unacknowledged batch to its newest batch
+ * @param producersMax how many producers are remembered; the least recently active is evicted first
+ * @param pendingRequestsMax the limit on pending appends and, separately, on pending reads; further
+ *     requests are refused as overloaded
+ * @param rules {@link ReplicationRules#CURRENT}, except in simulations of earlier designs
  */
 public record ReplicaConfig(
     int minInsyncReplicas,
@@ -54,7 +52,7 @@ public record ReplicaConfig(
     requirePositive("pendingRequestsMax", pendingRequestsMax);
   }
 
-  /** The configuration with this lag bound and the other values at their defaults. */
+  /** Returns a configuration with defaults for all other settings. */
   public static ReplicaConfig withDefaults(int minInsyncReplicas, Flush flush, long lagTimeMaxMs) {
     return new ReplicaConfig(
         minInsyncReplicas,
@@ -82,16 +80,16 @@ public record ReplicaConfig(
   }
 
   /**
-   * The bounds in time, all on a monotonic clock.
+   * Timeouts and intervals, all measured on a monotonic clock.
    *
-   * @param lagTimeMaxMs a follower that has not caught up for so long leaves the in-sync set
-   * @param fetchWaitMaxMs how long a leader holds a fetch that finds nothing; less than half of
-   *     {@code lagTimeMaxMs}, so that an idle follower is never taken for a dead one
-   * @param fetchTimeoutMs when a follower gives up an unanswered fetch and sends another
+   * @param lagTimeMaxMs a follower that has not caught up for this long leaves the ISR
+   * @param fetchWaitMaxMs how long a leader parks a fetch that finds no records; less than half of
+   *     {@code lagTimeMaxMs}, so that an idle follower is never mistaken for a dead one
+   * @param fetchTimeoutMs how long a follower waits for a response before it fetches again
    * @param fetchBackoffMs how long a follower waits after a failed fetch
-   * @param proposalRetryMs how long a leader waits before it repeats a proposal
+   * @param proposalRetryMs how long a leader waits before it retries a proposal
    * @param checkpointMs how often the high watermark is checkpointed
-   * @param tickMs the cadence of ticks
+   * @param tickMs the interval between ticks
    * @param recoveryWaitMs how long a log comparison waits for another electable replica (R21)
    */
   public record Times(
@@ -105,7 +103,7 @@ public record ReplicaConfig(
       long recoveryWaitMs) {
     static final long RECOVERY_WAIT_MS = 5_000;
 
-    /** With the default recovery wait. */
+    /** Uses the default recovery wait. */
     public Times(
         long lagTimeMaxMs,
         long fetchWaitMaxMs,
@@ -144,7 +142,7 @@ public record ReplicaConfig(
       }
     }
 
-    /** Times that suit a lag bound. */
+    /** Derives defaults for the other times from the lag limit. */
     public static Times ofLagTimeMax(long lagTimeMaxMs) {
       return new Times(
           lagTimeMaxMs,

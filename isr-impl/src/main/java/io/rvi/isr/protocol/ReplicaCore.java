@@ -7,16 +7,16 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One replica of a partition. Pure: what it does is a function of its state, an event and the time.
- * The package description says how to drive it.
+ * The state machine of one replica of a partition. Its effects depend only on its state, the event
+ * and the time. The package documentation explains how to drive it.
  *
  * <pre>
- *   Offline --metadata: another leads-----------> Follower
- *   Offline --metadata: this life leads---------> Leader (comparing logs, starting, serving)
- *   Follower, Leader --metadata of a later epoch-> Follower, Leader or Offline
- *   Leader --a new life of the node-------------> Offline
- *   any --storage failed, or committed records would be cut--> Halted
- *   any but Halted --the partition lies on other nodes------> Removed
+ *   Offline --metadata: another node leads-----------> Follower
+ *   Offline --metadata: this incarnation leads-------> Leader (comparing logs, starting, serving)
+ *   Follower, Leader --metadata of a later epoch-----> Follower, Leader or Offline
+ *   Leader --the node registers again----------------> Offline
+ *   any --storage failure, or committed data at risk-> Halted
+ *   any but Halted --reassigned to other nodes-------> Removed
  * </pre>
  */
 public final class ReplicaCore {
@@ -26,28 +26,25 @@ public final class ReplicaCore {
   private final Departure departure;
 
   private Replica replica;
-  // At most one of these three roles; none: offline or halted.
+  // At most one of these three roles is set, and none if offline, halted or removed.
   private @Nullable LogComparison comparison;
   private @Nullable LeaderState leader;
   private @Nullable FollowerState follower;
   private @Nullable String haltReason;
   private boolean removed;
 
-  // The newest metadata accepted: never goes back (R11). Volatile: a new life starts without, and
-  // then refuses what is older than the epoch that its log says was accepted (R19).
+  // The newest accepted metadata, which never regresses (R11). It is not persisted: after a
+  // restart, the log's accepted epoch is used to reject older metadata (R19).
   private @Nullable Metadata metadata;
   private long controllerEpoch = -1;
   private boolean connected = true;
   private boolean leaving;
 
   /**
-   * A replica on its node's storage, waiting for metadata.
+   * Creates an offline replica that waits for metadata.
    *
-   * @param self the node with its storage and its present life
-   * @param partition the partition
-   * @param topicId the topic's identity
-   * @param log what its storage holds; from now on changed by this replica alone
-   * @param config its configuration
+   * @param self this node, with its storage id and current incarnation
+   * @param log the recovered log, which only this replica may modify from now on
    */
   public ReplicaCore(
       Member self, TopicPartition partition, UUID topicId, RecoveredLog log, ReplicaConfig config) {
@@ -59,10 +56,10 @@ public final class ReplicaCore {
   }
 
   /**
-   * Begins the replica's life; called once, before any event.
+   * Starts the replica. Must be called once, before any event.
    *
    * @param nowMs the time on a monotonic clock
-   * @param out takes what must be done
+   * @param out receives the effects
    */
   public void start(long nowMs, Effects out) {
     log.opened(nowMs);
@@ -71,11 +68,10 @@ public final class ReplicaCore {
   }
 
   /**
-   * Takes one event of a turn.
+   * Handles one event of a turn.
    *
-   * @param event the event
-   * @param nowMs the time on a monotonic clock, read once for the turn
-   * @param out takes what must be done
+   * @param nowMs the time on a monotonic clock, read once per turn
+   * @param out receives the effects
    */
   public void handle(ReplicaEvent event, long nowMs, Effects out) {
     if (event instanceof ReplicaEvent.Produce produce) {
@@ -89,7 +85,7 @@ public final class ReplicaCore {
     }
   }
 
-  /** Whether this replica is to be deleted: nothing is news to it any more. */
+  /** Whether this replica is about to be deleted. If so, it only refuses requests. */
   public boolean isRemoved() {
     return removed;
   }
@@ -159,11 +155,11 @@ public final class ReplicaCore {
   }
 
   /**
-   * Ends a turn: what several events lead to together, such as the answer to a waiting fetch, is
-   * added once.
+   * Ends a turn. Emits the effects that depend on all of the turn's events together, such as the
+   * response to a parked fetch.
    *
    * @param nowMs the time of the turn
-   * @param out takes what must be done
+   * @param out receives the effects
    */
   public void settle(long nowMs, Effects out) {
     if (isOver()) {
@@ -182,7 +178,7 @@ public final class ReplicaCore {
     }
   }
 
-  /** What the replica says of itself now. */
+  /** Returns a snapshot of the replica's status. */
   public ReplicaStatus status() {
     PartitionState state = metadata == null ? null : metadata.current().state();
     List<Member> inSync = state == null ? List.of() : state.isr();
@@ -214,17 +210,17 @@ public final class ReplicaCore {
     return follower == null ? ReplicaStatus.Role.OFFLINE : ReplicaStatus.Role.FOLLOWER;
   }
 
-  /** The in-sync set with its proposals, while this replica leads. */
+  /** The ISR with its pending proposals, or null if this replica is not leading. */
   public @Nullable IsrState isrState() {
     return leader == null ? null : leader.isrState();
   }
 
-  /** Where each epoch of this replica's log starts; a copy. */
+  /** A copy of the start offset of each epoch in this replica's log. */
   public List<OffsetAndEpoch> epochs() {
     return log.epochs().entries();
   }
 
-  /** What is remembered of producers; a copy, to be stored with the log it describes. */
+  /** A copy of the producer state, to be stored with the log that it describes. */
   public List<ProducerState.Entry> producers() {
     return log.producers().entries();
   }
@@ -279,8 +275,8 @@ public final class ReplicaCore {
     controllerEpoch = Math.max(controllerEpoch, received.controllerEpoch());
     long epoch = received.current().state().leaderEpoch();
     if (metadata == null && epoch < log.acceptedEpoch()) {
-      // An earlier life was in a later epoch. The leader of this one may not know yet that it is
-      // deposed: its log says nothing about what has been committed since (R11, R19).
+      // This replica accepted a later epoch before it restarted. The older epoch's leader may not
+      // know that it is deposed, and may lack records committed since (R11, R19).
       return;
     }
     if (metadata == null || epoch > epoch()) {
@@ -295,7 +291,7 @@ public final class ReplicaCore {
     }
   }
 
-  /** Takes the role that a new epoch has for this replica. */
+  /** Switches to the role that a new epoch assigns to this replica. */
   private void enter(Metadata entered, long nowMs, Effects out) {
     endRole(out);
     PartitionState state = entered.current().state();
@@ -325,7 +321,7 @@ public final class ReplicaCore {
     leader.begin(out);
   }
 
-  /** Whether a member is this replica with this storage in this life, and not an earlier one. */
+  /** Whether a member matches this replica's node, storage id and current incarnation. */
   private boolean isThisLife(Member member) {
     return !config.rules().incarnationMatters() || member.equals(replica.self());
   }

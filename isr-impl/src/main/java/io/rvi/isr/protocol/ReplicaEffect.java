@@ -5,161 +5,134 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a replica asks its shell to do. The three kinds are the three steps of a turn; {@link
- * Effects} says how they are ordered.
+ * An action that a replica asks its shell to perform. The three subtypes correspond to the three
+ * steps of a turn, whose order is defined by {@link Effects}.
  */
 public sealed interface ReplicaEffect {
-  /** Changes the replica's own storage. Done first, one after the other, in order. */
+  /** Changes the replica's own storage. Executed first, in order. */
   sealed interface Persist extends ReplicaEffect {}
 
-  /** Tells another node, or ZooKeeper. Done only after all {@link Persist} effects of the turn. */
+  /** Sends to another node or ZooKeeper. Executed after all {@link Persist} effects of the turn. */
   sealed interface Send extends ReplicaEffect {}
 
-  /** Tells a client, or the node itself. Done last. */
+  /** Responds to a client or notifies the local node. Executed last. */
   sealed interface Acknowledge extends ReplicaEffect {}
 
   /**
-   * Write a batch to the log (the page cache) at the log's end, before the next effect. Consecutive
-   * ones may be written together.
+   * Appends a batch to the log. It must reach the page cache before the next effect runs, except
+   * that consecutive appends may be written together.
    *
-   * @param batch the batch
-   * @param baseOffset the log's end so far
-   * @param epoch the leader epoch to store with it
+   * @param baseOffset the log end before this batch
+   * @param epoch the leader epoch to store with the batch
    */
   record Append(RecordBatch batch, long baseOffset, long epoch) implements Persist {}
 
   /**
-   * Cut the log's end, and make that durable before the next effect; then, not before, cut what is
-   * stored of epoch starts (R17).
-   *
-   * @param offset the new log end
+   * Truncates the log so that it ends at {@code offset}, durably, before the next effect runs. The
+   * stored epoch starts must be truncated only after the log's truncation is durable (R17).
    */
   record TruncateTo(long offset) implements Persist {}
 
-  /**
-   * Delete the records before an offset, at which a batch starts. Need not be durable.
-   *
-   * @param offset the new start of the log
-   */
+  /** Deletes the records below {@code offset}, a batch boundary. Need not be durable. */
   record DeleteBefore(long offset) implements Persist {}
 
   /**
-   * Delete all records and let the log go on at another offset, and make that durable before the
-   * next effect. Of the record before it the epoch stays known.
+   * Deletes all records and restarts the log at another offset, durably, before the next effect
+   * runs. The log must remember the epoch of the record that precedes its new start.
    *
-   * @param position the offset of the next record, and the epoch of the one before
+   * @param position the offset of the next record, and the epoch of the record before it
    */
   record RestartAt(OffsetAndEpoch position) implements Persist {}
 
   /**
-   * Store durably (fsync) that an epoch starts at an offset, although no batch may say so, and that
-   * it is accepted, as {@link PersistAcceptedEpoch} does. May run beside the event loop; answered
-   * by {@link ReplicaEvent.EpochStartDurable}.
-   *
-   * @param epoch the epoch
-   * @param startOffset where it starts
+   * Persists and fsyncs the start offset of an epoch, which may have no batches yet. Also marks the
+   * epoch as accepted, like {@link PersistAcceptedEpoch}. May run asynchronously, and completes
+   * with {@link ReplicaEvent.EpochStartDurable}.
    */
   record PersistEpochStart(long epoch, long startOffset) implements Persist {}
 
   /**
-   * Store durably (fsync) that this replica follows in an epoch; what is stored never falls, and no
-   * cut of the log takes it away. At most once in an epoch. May run beside the event loop; answered
-   * by {@link ReplicaEvent.AcceptedEpochDurable}.
-   *
-   * @param epoch the epoch
+   * Persists and fsyncs the epoch in which this replica follows. The stored value never decreases
+   * and survives truncation. Emitted at most once per epoch. May run asynchronously, and completes
+   * with {@link ReplicaEvent.AcceptedEpochDurable}.
    */
   record PersistAcceptedEpoch(long epoch) implements Persist {}
 
   /**
-   * Fsync the log. Runs beside the event loop; answered by {@link ReplicaEvent.Flushed} with the
-   * same generation. Several asked for before one begins may be served by one fsync in the flush
-   * class {@code group}, where only the last need be answered; never in the class {@code each}.
+   * Fsyncs the log asynchronously, and completes with a {@link ReplicaEvent.Flushed} of the same
+   * generation. With flush {@code group}, one fsync may serve all requests made before it starts,
+   * and only the last needs a completion event. With flush {@code each}, every request gets its own
+   * fsync.
    *
-   * @param upTo the log end when asked
-   * @param generation rises when the log is cut, so that an fsync begun before says nothing about
-   *     what was written after
+   * @param upTo the log end at the time of the request
+   * @param generation increases with each truncation, so that an fsync started before it does not
+   *     count for records written after it
    */
   record Flush(long upTo, long generation) implements Persist {}
 
   /**
-   * Store the high watermark as a hint for the next start; need not be durable, has no answer.
+   * Stores the high watermark as a hint for the next startup. Need not be durable, and has no
+   * completion event.
    *
-   * @param highWatermark the value; where the cluster flushes at most what is durable here
+   * @param highWatermark at most this replica's durable offset, unless flush is {@code none}
    */
   record CheckpointHighWatermark(long highWatermark) implements Persist {}
 
   /**
-   * Send a fetch to the leader; answered by {@link ReplicaEvent.FetchAnswered} or {@link
-   * ReplicaEvent.FetchFailed}, or not at all.
-   *
-   * @param leader the node to send it to
-   * @param request the message
+   * Sends a fetch to the leader. It may complete with {@link ReplicaEvent.FetchAnswered}, with
+   * {@link ReplicaEvent.FetchFailed}, or not at all.
    */
   record SendFetch(NodeId leader, FetchRequest request) implements Send {}
 
-  /**
-   * Send a report to the leader.
-   *
-   * @param leader the node to send it to
-   * @param report the message
-   */
+  /** Sends a durable-offset report to the leader. There is no response. */
   record SendDurableReport(NodeId leader, DurableReport report) implements Send {}
 
   /**
-   * Answer a follower's fetch: read whole batches from {@code head.fetchOffset()} on and below
-   * {@code upToOffset}, at most {@code maxBytes} or one batch, and send them with {@code head}.
-   * Where that is not all of them, and others may continue it, {@link ReplicaEvent.AnswerCutShort}
-   * says so.
+   * Responds to a follower's fetch. The shell reads whole batches from {@code head.fetchOffset()}
+   * to {@code upToOffset} and sends them with {@code head}. It stops at {@code maxBytes}, but a
+   * larger first batch is still sent. If it stops early and pipelined fetches may follow, it must
+   * report {@link ReplicaEvent.AnswerCutShort}.
    *
-   * @param requestId of the event
-   * @param head the answer without records
-   * @param upToOffset where to stop; equal to the fetch offset when there is nothing to read
-   * @param maxBytes of the request
+   * @param head the response without its records
+   * @param upToOffset exclusive; equal to the fetch offset if there is nothing to read
    */
   record AnswerFetch(long requestId, FetchResponse head, long upToOffset, int maxBytes)
       implements Send {}
 
   /**
-   * Compare and set the partition's state in ZooKeeper; answered by {@link
-   * ReplicaEvent.ProposalAnswered}, always, in the end.
+   * Replaces the partition's state in ZooKeeper if its version is {@code expectedVersion}. Always
+   * completes eventually with {@link ReplicaEvent.ProposalAnswered}.
    *
-   * @param expectedVersion the version that must be stored
-   * @param proposed the new content; its nonce identifies the proposal
+   * @param proposed the new state, whose nonce identifies the proposal
    */
   record ProposeIsr(int expectedVersion, PartitionState proposed) implements Send {}
 
-  /** Read the partition's state from ZooKeeper, after a sync; answered by {@code StateRead}. */
+  /** Syncs, then reads the partition's state from ZooKeeper. Completes with {@code StateRead}. */
   record ReadState() implements Send {}
 
   /**
-   * Ask ZooKeeper, by a check that goes through its quorum and not by a read, whether a state is
-   * still the stored one; answered by {@link ReplicaEvent.StateConfirmed}, always, in the end.
-   *
-   * @param version of the state
+   * Asks ZooKeeper whether the partition's state still has this version. The check must go through
+   * the quorum, because a read may be stale. Always completes eventually with {@link
+   * ReplicaEvent.StateConfirmed}.
    */
   record ConfirmState(int version) implements Send {}
 
   /**
-   * Answer a client's append.
+   * Responds to a client's append.
    *
-   * @param requestId of the event
    * @param error {@code NONE} if the batch is committed
-   * @param baseOffset the offset of the batch's first record; -1 with an error
-   * @param epoch the epoch of the acknowledging leader; -1 with an error
+   * @param baseOffset the offset of the batch's first record, or -1 on error
+   * @param epoch the acknowledging leader's epoch, or -1 on error
    */
   record AnswerProduce(long requestId, ProduceError error, long baseOffset, long epoch)
       implements Acknowledge {}
 
   /**
-   * Answer a client's read: without an error, read whole batches that hold {@code fromOffset} and
-   * what follows, below {@code highWatermark}, within {@code maxBytes}.
+   * Responds to a client's read. Unless there is an error, the shell sends up to {@code maxBytes}
+   * of whole batches, starting with the one that contains {@code fromOffset}.
    *
-   * @param requestId of the event
-   * @param error why there are no records
-   * @param fromOffset of the event
-   * @param highWatermark no record at or above it may be sent
-   * @param maxBytes of the event
-   * @param epoch the answering leader's epoch, or the newest known
+   * @param highWatermark no record at or above this offset may be sent
+   * @param epoch the responding leader's epoch, or the newest epoch that a non-leader knows
    */
   record AnswerRead(
       long requestId,
@@ -171,43 +144,45 @@ public sealed interface ReplicaEffect {
       implements Acknowledge {}
 
   /**
-   * Records were cut where unclean elections are allowed. Those below the high watermark were
-   * committed and are lost by such an election. Those above it may have been: a replica that led
-   * alone, and died, remembers a high watermark from before its end, and its high watermark was the
-   * end of its log.
+   * Reports a truncation while unclean elections are enabled. Truncated records below the high
+   * watermark were committed and are now lost. Those above it may have been committed too: a leader
+   * that was alone in the ISR can have committed its whole log, yet recover only an older high
+   * watermark after a crash.
    *
-   * @param fromOffset the first record cut
-   * @param toOffset the offset after the last one that is known to have been committed; {@code
-   *     fromOffset} if none is
-   * @param cutToOffset the offset after the last record cut
+   * @param fromOffset the first truncated offset
+   * @param toOffset the end (exclusive) of the records known to have been committed; {@code
+   *     fromOffset} if there are none
+   * @param cutToOffset the end (exclusive) of the truncated records
    */
   record CommittedRecordsLost(long fromOffset, long toOffset, long cutToOffset)
       implements Acknowledge {}
 
   /**
-   * The partition lies on other nodes: delete this replica. It takes no further event; should the
-   * partition come back, a new replica begins with an empty log, and with this epoch for accepted:
-   * the storage is the same, and what an earlier epoch's leader expects of it is not there any more
-   * (R19).
+   * Deletes this replica because the partition was reassigned to other nodes. The replica handles
+   * no further events.
    *
-   * @param epoch of the state that named other nodes
+   * <p>If the partition moves back, the new replica starts with an empty log and with {@code epoch}
+   * as its accepted epoch. It must not follow a leader of an earlier epoch, which would see the
+   * same storage id and assume that the deleted records are still there (R19).
+   *
+   * @param epoch the epoch of the state that excluded this node, or the accepted epoch if higher
    */
   record Removed(long epoch) implements Acknowledge {}
 
   /**
-   * The replica has halted: its disk is kept as it is and must be looked at. The node must end its
-   * registration, so that the controller moves its leadership.
+   * Reports that the replica has halted. Its files are left untouched for an operator to inspect.
+   * The node must deregister, so that the controller moves its leaderships.
    *
-   * @param reason one line
+   * @param reason a one-line explanation
    */
   record Halted(String reason) implements Acknowledge {}
 
   /**
-   * The outcome of a log comparison (R21).
+   * Reports the outcome of a log comparison (R21).
    *
    * @param ends the log end and last epoch of each replica that took part
    * @param leader the replica with the most complete log
-   * @param missed electable replicas that did not appear in time, if none did; else empty
+   * @param missed the other electable replicas if none of them fetched in time; otherwise empty
    */
   record LogsCompared(Map<NodeId, OffsetAndEpoch> ends, NodeId leader, List<NodeId> missed)
       implements Acknowledge {}

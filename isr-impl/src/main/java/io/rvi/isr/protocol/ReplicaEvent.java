@@ -4,66 +4,51 @@ import io.rvi.api.Consistency;
 import java.util.Objects;
 
 /**
- * What can happen to a replica. Request ids are the shell's: unique among the requests that wait at
- * one replica, each answered by exactly one effect that carries it (G18).
+ * An input to a replica's state machine. The shell assigns request ids, which must be unique among
+ * the replica's pending requests. Each request gets exactly one response effect with its id (G18).
  */
 public sealed interface ReplicaEvent {
-  /**
-   * The controller's view of the partition arrived.
-   *
-   * @param metadata the message
-   */
+  /** Metadata for the partition has arrived. */
   record MetadataReceived(Metadata metadata) implements ReplicaEvent {}
 
   /**
-   * The node has registered (again): from now on it is this member.
+   * The node has registered in ZooKeeper, possibly not for the first time.
    *
-   * @param self the node with its storage and its new life
+   * @param self this node, with its storage id and new incarnation
    */
   record Registered(Member self) implements ReplicaEvent {}
 
   /**
-   * The session with ZooKeeper came up, or is suspended or lost. Safety does not rest on it; while
-   * it is down no change of the in-sync set is proposed.
-   *
-   * @param connected whether it is up
+   * The ZooKeeper session has connected, or has been suspended or lost. A leader proposes no ISR
+   * changes while disconnected, but safety does not depend on this event.
    */
   record SessionChanged(boolean connected) implements ReplicaEvent {}
 
   /**
-   * A client appends.
+   * A client's append. The response is a {@link ReplicaEffect.AnswerProduce}.
    *
-   * @param requestId answered by {@link ReplicaEffect.AnswerProduce}
-   * @param batch without a place
-   * @param deadlineMs when to give up waiting for the commit, on the clock of {@code nowMs}
+   * @param batch a batch that has no offset or epoch yet
+   * @param deadlineMs when to stop waiting for the commit, on the same clock as {@code nowMs}
    */
   record Produce(long requestId, RecordBatch batch, long deadlineMs) implements ReplicaEvent {}
 
   /**
-   * A follower fetches.
-   *
-   * @param requestId answered by {@link ReplicaEffect.AnswerFetch}, perhaps after a wait
-   * @param request the message
+   * A follower's fetch. The response is a {@link ReplicaEffect.AnswerFetch}, which may be delayed.
    */
   record FetchReceived(long requestId, FetchRequest request) implements ReplicaEvent {}
 
-  /**
-   * A follower reports progress of its disk. Has no answer.
-   *
-   * @param report the message
-   */
+  /** A follower's report of its durable offset. There is no response. */
   record DurableReported(DurableReport report) implements ReplicaEvent {}
 
   /**
-   * A client reads, or asks for the high watermark alone.
+   * A client's request for records, or for the high watermark only. The response is a {@link
+   * ReplicaEffect.AnswerRead}.
    *
-   * @param requestId answered by {@link ReplicaEffect.AnswerRead}
-   * @param fromOffset the first offset wanted, or {@link #HIGH_WATERMARK_ONLY}
-   * @param maxBytes a bound on the answer's bytes; handed through
-   * @param waitUntilMs until when to wait for a first record at the high watermark; not later than
-   *     {@code deadlineMs}
-   * @param deadlineMs when to give up
-   * @param consistency how fresh the answer must be
+   * @param fromOffset the first offset to read, or {@link #HIGH_WATERMARK_ONLY}
+   * @param maxBytes the size limit of the response, which is passed through to the shell
+   * @param waitUntilMs until when a read at the high watermark waits for new records; not later
+   *     than {@code deadlineMs}
+   * @param deadlineMs when the read fails if it still cannot be served
    */
   record Read(
       long requestId,
@@ -73,7 +58,7 @@ public sealed interface ReplicaEvent {
       long deadlineMs,
       Consistency consistency)
       implements ReplicaEvent {
-    /** The offset of a read that wants no records. */
+    /** The offset of a read that requests no records. */
     public static final long HIGH_WATERMARK_ONLY = -1;
 
     /** Checks the components. */
@@ -82,104 +67,77 @@ public sealed interface ReplicaEvent {
     }
   }
 
-  /**
-   * The leader answered this replica's fetch.
-   *
-   * @param response the message
-   */
+  /** The leader responded to this replica's fetch. */
   record FetchAnswered(FetchResponse response) implements ReplicaEvent {}
 
   /**
-   * An answer to a follower had no room for all records that it was to carry.
+   * A {@link ReplicaEffect.AnswerFetch} hit its size limit before it had included all records.
    *
-   * @param requestId of {@link ReplicaEffect.AnswerFetch}
-   * @param endOffset where its records ended
+   * @param endOffset the offset after the last record that was sent
    */
   record AnswerCutShort(long requestId, long endOffset) implements ReplicaEvent {}
 
-  /**
-   * This replica's fetch was certainly not answered: the connection broke, or there was none.
-   *
-   * @param correlationId of the fetch
-   */
+  /** This replica's fetch will get no response, because the connection broke or did not exist. */
   record FetchFailed(long correlationId) implements ReplicaEvent {}
 
-  /**
-   * The answer to {@link ReplicaEffect.ProposeIsr}.
-   *
-   * @param nonce of the proposal
-   * @param outcome what became of it
-   */
+  /** The outcome of the {@link ReplicaEffect.ProposeIsr} with the given nonce. */
   record ProposalAnswered(Nonce nonce, WriteOutcome outcome) implements ReplicaEvent {}
 
-  /**
-   * The answer to {@link ReplicaEffect.ReadState}.
-   *
-   * @param current what the read returned; may be stale
-   */
+  /** The result of {@link ReplicaEffect.ReadState}, which may be stale. */
   record StateRead(VersionedState current) implements ReplicaEvent {}
 
   /**
-   * The node has learned of a stored state of the partition by itself, not from the controller.
-   * Tells a replica that it was reassigned away, also when it was down meanwhile.
+   * The node has read the partition's state from ZooKeeper on its own. This is how a replica learns
+   * that it was reassigned away, even if it was down at the time.
    *
-   * @param state what was read; may be stale
+   * @param state the state that was read, which may be stale
    */
   record StateSeen(VersionedState state) implements ReplicaEvent {}
 
   /**
-   * The answer to {@link ReplicaEffect.ConfirmState}.
+   * The result of {@link ReplicaEffect.ConfirmState}.
    *
-   * @param version of the effect
-   * @param confirmed whether the state of that version was the stored one after it was asked; false
-   *     when it was not, or the answer was lost
+   * @param confirmed true if {@code version} was still the stored version at some point after the
+   *     request; false if it was not, or if the response was lost
    */
   record StateConfirmed(int version, boolean confirmed) implements ReplicaEvent {}
 
   /**
-   * An fsync that {@link ReplicaEffect.Flush} asked for has returned.
+   * An fsync requested by {@link ReplicaEffect.Flush} has completed.
    *
    * @param upTo the log end that was captured before the fsync began
-   * @param generation of the effect
+   * @param generation copied from the effect
    */
   record Flushed(long upTo, long generation) implements ReplicaEvent {}
 
-  /**
-   * What {@link ReplicaEffect.PersistEpochStart} asked for is durable.
-   *
-   * @param epoch of the effect
-   */
+  /** The {@link ReplicaEffect.PersistEpochStart} for this epoch has completed. */
   record EpochStartDurable(long epoch) implements ReplicaEvent {}
 
-  /**
-   * What {@link ReplicaEffect.PersistAcceptedEpoch} asked for is durable.
-   *
-   * @param epoch of the effect
-   */
+  /** The {@link ReplicaEffect.PersistAcceptedEpoch} for this epoch has completed. */
   record AcceptedEpochDurable(long epoch) implements ReplicaEvent {}
 
   /**
-   * A write or an fsync of this replica's storage failed, or its log was found damaged. The replica
-   * halts for good (R16).
+   * A write or fsync failed, or the log was found to be corrupt. The replica halts permanently
+   * (R16).
    *
    * @param reason names the file and the error
    */
   record IoFailed(String reason) implements ReplicaEvent {}
 
   /**
-   * The oldest records need not be kept any longer. They stay where they are not committed, by what
-   * this replica knows.
+   * Retention allows the oldest records to be deleted. The replica ignores the event unless it
+   * knows that all of them are committed.
    *
-   * @param before where a batch starts; at most the durable offset
+   * @param before the proposed log start: a batch boundary, at most the durable offset
    */
   record RecordsExpired(long before) implements ReplicaEvent {}
 
-  /** Time has passed; comes at least every {@link ReplicaConfig#tickMs()}. */
+  /** A timer event, delivered at least every {@link ReplicaConfig#tickMs()}. */
   record Tick() implements ReplicaEvent {}
 
   /**
-   * The node is about to stop in an orderly way: a follower asks its leader to let it leave the
-   * in-sync set, and fetches no more; a leader leads on until the controller has moved leadership.
+   * The node has begun a controlled shutdown. A follower asks its leader to remove it from the ISR
+   * and stops fetching. A leader keeps serving until the controller has moved leadership.
    */
   record ShutdownStarted() implements ReplicaEvent {}
 

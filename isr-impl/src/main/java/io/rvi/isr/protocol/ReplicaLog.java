@@ -3,8 +3,8 @@ package io.rvi.isr.protocol;
 import io.rvi.api.Flush;
 
 /**
- * What a replica knows of its own log, and the only place that changes it. The payload is the
- * shell's; here are the offsets, the epochs and the producers.
+ * The offsets, epochs and producer state of a replica's log. All changes to the log go through this
+ * class, but the records themselves are stored by the shell.
  *
  * <p>{@code 0 <= start <= highWatermark <= logEnd} and {@code 0 <= durableOffset <= logEnd} (G10).
  */
@@ -13,19 +13,21 @@ final class ReplicaLog {
   private final EpochHistory epochs;
   private final ProducerState producers;
 
-  // The offset of the first record: what was before is deleted.
+  // The offset of the first record. Earlier records have been deleted.
   private long start;
-  // The offset after the last record. Rebuilt from the log at start.
+  // The offset after the last record. Rebuilt from the log at startup.
   private long logEnd;
-  // Everything below survives a power loss. Volatile: a restart learns it from its own flush.
+  // Records below this offset survive a power loss. Not persisted: a restarted replica establishes
+  // it with its own flush.
   private long durableOffset;
-  // Never falls, but in an unclean election. Persisted as a hint: at start a lower bound.
+  // Decreases only after an unclean election. The checkpoint is a hint: a lower bound at startup.
   private long highWatermark;
-  // Rises with each cut, so that an fsync begun before a cut counts for nothing after it.
+  // Increases with each truncation, which invalidates the fsyncs that started before it.
   private long flushGeneration;
-  // The last epoch that a later life of this replica will know of; at least the log's last one.
+  // The latest epoch that this replica will remember after a restart; at least the last epoch of
+  // the recovered log.
   private long acceptedEpoch;
-  // The log end that the last flush asked for covers; at or below durableOffset: none is under way.
+  // The log end at the last flush request. No flush is in flight if this is <= durableOffset.
   private long flushAskedTo;
   // Whether acknowledged records may be missing: from a restart until the log is confirmed (R21).
   private boolean inDoubt;
@@ -56,7 +58,7 @@ final class ReplicaLog {
     return start;
   }
 
-  /** Where a follower goes on that lacks what is deleted here, and the epoch before. */
+  /** Where a follower that is behind the log start resumes, and the preceding record's epoch. */
   OffsetAndEpoch startPosition() {
     return new OffsetAndEpoch(start, epochs.lastRecordEpoch(start));
   }
@@ -74,9 +76,9 @@ final class ReplicaLog {
   }
 
   /**
-   * The high watermark as far as this copy counts: what the next start may rely on. A follower that
-   * catches up learns of a high watermark above what its disk has, and records that a power loss
-   * took would be missed as if they had been promised.
+   * The high watermark to checkpoint, capped at the counted offset. A follower that is catching up
+   * can learn a high watermark above its durable offset. If it checkpointed that value, recovery
+   * after a power loss would mistake the missing unflushed records for lost acknowledged ones.
    */
   long highWatermarkHint() {
     return Math.max(start, Math.min(highWatermark, counted()));
@@ -109,22 +111,20 @@ final class ReplicaLog {
     return epochs.lastRecordEpoch(logEnd);
   }
 
-  /** The last epoch that is known to be accepted after a crash of any kind (R19). */
+  /** The latest accepted epoch that is certain to survive a crash or power loss (R19). */
   long acceptedEpoch() {
     return acceptedEpoch;
   }
 
-  /** An epoch is durably accepted. */
   void acceptedEpochDurable(long epoch) {
     acceptedEpoch = Math.max(acceptedEpoch, epoch);
   }
 
-  /** How far this copy counts in its flush class (R6). */
+  /** How far this log counts towards a commit: its end or, with fsync, its durable offset (R6). */
   long counted() {
     return config.flush() == Flush.NONE ? logEnd : durableOffset;
   }
 
-  /** Appends a batch at the end. */
   void append(RecordBatch batch, long epoch, Effects out) {
     epochs.assign(epoch, logEnd);
     producers.append(batch, logEnd, highWatermark);
@@ -135,7 +135,9 @@ final class ReplicaLog {
     }
   }
 
-  /** Cuts the end. The caller has made sure that nothing committed goes, or accepts it. */
+  /**
+   * Truncates the log. The caller must ensure that nothing committed is lost, or accept the loss.
+   */
   void truncateTo(long offset, Effects out) {
     if (offset < 0 || offset > logEnd) {
       throw new IllegalStateException("cut at " + offset + " of a log that ends at " + logEnd);
@@ -150,7 +152,7 @@ final class ReplicaLog {
     out.add(new ReplicaEffect.TruncateTo(offset));
   }
 
-  /** Deletes the oldest records, but none that is not known to be committed (R20). */
+  /** Deletes the records below {@code offset}, but only if all are known to be committed (R20). */
   void deleteBefore(long offset, Effects out) {
     if (offset > start && offset <= highWatermark) {
       start = offset;
@@ -159,8 +161,9 @@ final class ReplicaLog {
   }
 
   /**
-   * Gives up all records and goes on where the leader's log begins: what is deleted there was
-   * committed. The caller has made sure that nothing else goes that was (R20).
+   * Discards all records and resumes at the leader's log start. Everything below that offset was
+   * committed, since retention deletes nothing else. The caller must ensure that no committed
+   * record above it is lost, or accept the loss (R20).
    */
   void restartAt(OffsetAndEpoch position, Effects out) {
     start = position.offset();
@@ -194,8 +197,8 @@ final class ReplicaLog {
   }
 
   /**
-   * At the end of a turn: asks for an fsync if something waits for one and none is under way, so
-   * that what arrives during one fsync shares the next.
+   * Ends a turn. Requests an fsync if there are unflushed records and no fsync is in flight, so
+   * that all records arriving during one fsync share the next.
    */
   void settle(Effects out) {
     if (config.flush() != Flush.NONE && durableOffset < logEnd && flushAskedTo <= durableOffset) {
@@ -204,9 +207,9 @@ final class ReplicaLog {
   }
 
   /**
-   * Takes the answer of an fsync.
+   * Applies a completed fsync.
    *
-   * @return whether more is durable now
+   * @return whether the durable offset advanced
    */
   boolean flushed(long upTo, long generation) {
     if (generation != flushGeneration || upTo <= durableOffset) {

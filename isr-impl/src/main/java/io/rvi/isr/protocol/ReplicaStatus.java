@@ -5,17 +5,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a replica says of itself, as of one moment.
+ * A snapshot of a replica's status.
  *
- * @param role what it does
- * @param leaderEpoch the newest epoch it knows, -1 before any metadata
+ * @param leaderEpoch the newest epoch that the replica knows, or -1 before any metadata
  * @param leader the leader of that epoch, if known
- * @param inSync the in-sync set as far as it knows: committed, not proposed
- * @param replicas the assignment as far as it knows
+ * @param inSync the last known ISR, without pending proposals
+ * @param replicas the last known assignment
  * @param highWatermark {@code 0 <= highWatermark <= logEnd}
  * @param durableOffset {@code 0 <= durableOffset <= logEnd}
- * @param logEnd the offset after its last record
- * @param waiting requests that wait at it for an answer
+ * @param logEnd the offset after the last record
+ * @param waiting the number of requests awaiting a response
  */
 public record ReplicaStatus(
     Role role,
@@ -27,19 +26,19 @@ public record ReplicaStatus(
     long durableOffset,
     long logEnd,
     int waiting) {
-  /** What a replica does. */
+  /** A replica's current role. */
   public enum Role {
-    /** Knows no leader to follow and does not lead: waits for metadata. */
+    /** Neither leads nor follows, and is waiting for metadata. */
     OFFLINE,
     /** Fetches from the leader of its epoch. */
     FOLLOWER,
-    /** Leads, but does not serve before the start of its epoch is durable. */
+    /** Elected, but still comparing logs or waiting for its epoch's start to become durable. */
     STARTING_LEADER,
     /** Leads and serves. */
     LEADER,
-    /** Has failed, for good. */
+    /** Has failed permanently. */
     HALTED,
-    /** Was reassigned away, for good: about to be deleted. */
+    /** Was reassigned away and is about to be deleted. */
     REMOVED
   }
 }

@@ -3,10 +3,9 @@ package io.rvi.isr.protocol;
 import java.util.Objects;
 
 /**
- * A partition's state with the version of the node that stores it.
+ * A partition's state with the version of the znode that stores it.
  *
- * @param state the content
- * @param version 0 or more; grows by one with each write. Never the wildcard of ZooKeeper
+ * @param version 0 or more, so never ZooKeeper's wildcard of -1; each write increments it
  */
 public record VersionedState(PartitionState state, int version) {
   /** Checks the components. */

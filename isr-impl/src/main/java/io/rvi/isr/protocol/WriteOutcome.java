@@ -2,24 +2,20 @@ package io.rvi.isr.protocol;
 
 import org.jspecify.annotations.Nullable;
 
-/** What became of a compare-and-set in ZooKeeper. */
+/** The outcome of a compare-and-set in ZooKeeper. */
 public sealed interface WriteOutcome {
-  /**
-   * It was applied.
-   *
-   * @param version the version it gave the node
-   */
+  /** The write was applied, and the znode now has {@code version}. */
   record Committed(int version) implements WriteOutcome {}
 
   /**
-   * It was not applied and never will be: the version had moved on.
+   * The write was not applied and never will be, because the version had changed.
    *
-   * @param current the state read after the refusal; may be stale, the protocol checks. Null if the
-   *     node does not exist
+   * @param current the state read after the rejection, which may be stale; null if the znode does
+   *     not exist
    */
   record Rejected(@Nullable VersionedState current) implements WriteOutcome {}
 
-  /** The answer was lost: it was applied, or not, or will be later (Z2). */
+  /** The response was lost. The write may have been applied, or may still be (Z2). */
   record Unknown() implements WriteOutcome {}
 
   /** A newer controller exists; nothing was written (controller writes only). */

@@ -1,64 +1,80 @@
 /**
- * The protocol of in-sync-replica replication, as pure state machines: {@code (state, event, nowMs)
- * -> effects}. No IO, no clock, no thread, no randomness; the same code runs in production and in
- * the simulator. Rules R1 to R22 are listed in {@code docs/isr-protocol.md}, invariants G1 to G19
- * in {@code docs/testing.md}.
+ * The in-sync replica (ISR) protocol as pure state machines: {@code (state, event, nowMs) ->
+ * effects}. The package uses no I/O, clock, threads or randomness, so the same code runs in
+ * production and in the simulator. Rules R1 to R22 are listed in {@code docs/isr-protocol.md},
+ * invariants G1 to G19 in {@code docs/testing.md}.
+ *
+ * <h2>Terms</h2>
+ *
+ * <ul>
+ *   <li>The <em>shell</em> is the code that delivers events to a state machine and executes its
+ *       effects: a real node or the simulator.
+ *   <li>A <em>storage id</em> identifies the contents of a node's disk, and an <em>incarnation</em>
+ *       is one registration of the node in ZooKeeper. See {@link io.rvi.isr.protocol.Member}.
+ *   <li>A replica's <em>counted offset</em> is how far its log counts towards a commit: the log end
+ *       with flush {@code none}, otherwise the durable offset.
+ *   <li>A replica is <em>electable</em> if it is in the ISR or among the eligible leader replicas
+ *       (ELR).
+ * </ul>
  *
  * <h2>How to drive a replica</h2>
  *
- * <p>One thread owns a {@link io.rvi.isr.protocol.ReplicaCore} with its {@link
- * io.rvi.isr.protocol.Effects} and works in turns. A turn is:
+ * <p>One thread owns a {@link io.rvi.isr.protocol.ReplicaCore} and its {@link
+ * io.rvi.isr.protocol.Effects}, and drives them in <em>turns</em>. In each turn:
  *
  * <ol>
- *   <li>clear the effects and read a monotonic clock once;
- *   <li>{@code handle} one event, or as many as are at hand (up to a bound): appends that arrive
- *       together are written, and sent to waiting followers, together;
- *   <li>{@code settle}, once;
- *   <li>do the effects: all of {@code persist}, then all of {@code send}, then all of {@code
- *       acknowledge}, each in order.
+ *   <li>Clear the effects and read a monotonic clock once.
+ *   <li>Call {@code handle} for one event, or for a bounded number of queued events. Appends in the
+ *       same turn are written together and sent to waiting followers together.
+ *   <li>Call {@code settle} once.
+ *   <li>Execute the effects in order: all of {@code persist}, then all of {@code send}, then all of
+ *       {@code acknowledge}.
  * </ol>
  *
- * <p>The first turn of a replica has {@code start} instead of events. Between turns the core is
- * untouched. What the shell owes:
+ * <p>The first turn calls {@code start} instead of handling events. The shell must leave the core
+ * alone between turns, and must also guarantee the following:
  *
  * <ul>
- *   <li>{@code Append} and {@code TruncateTo} are done synchronously in their place: when {@code
- *       send} begins, a read of the log sees them, and a killed process does not lose them (they
- *       are in the page cache, not in a buffer of the process). {@code TruncateTo} is a barrier and
- *       durable when it returns. The core counts both as done when it has asked for them.
- *   <li>{@code Flush}, {@code PersistEpochStart} and {@code PersistAcceptedEpoch} may run beside;
- *       their events come back with the values of the effect. {@code Flushed} names the log end
- *       that was captured <em>before</em> the fsync.
- *   <li>A failed write or fsync is never repeated: the rest of the turn is dropped as {@link
- *       io.rvi.isr.protocol.Effects} says, and {@code IoFailed} is the next event (R16).
- *   <li>A message is handed in as it arrived, however late or often; the core fences what is not
- *       for it. A message that cannot be decoded is not handed in.
- *   <li>Each {@code ProposeIsr} is answered in the end, with {@code Unknown} when nothing is known.
- *       A {@code Rejected} carries what a read after the refusal returned.
- *   <li>{@code Tick} comes at least every {@code tickMs}. A late one is noticed and taken for a
- *       pause of this process.
- *   <li>After {@code Metadata} is handled, and its effects are done, the shell acknowledges its
- *       version to the controller, whether it was news or not; a node that does not host the
- *       partition, though it is among its replicas, first makes an empty log and a core for it.
- *   <li>What the node reads of a partition's state by itself is handed in as {@code StateSeen};
- *       {@code ConfirmState} is answered after ZooKeeper has put the check in order with the writes
- *       that came before. After a turn with {@code Removed}, before the next event, the replica is
- *       gone from the node. Metadata that come later make a new one, and so do those of the same
- *       turn that are handed in when {@code isRemoved} says so: they are not acknowledged, and are
- *       sent again.
- *   <li>A replica whose log was found at startup is told {@code Restarted} first. A stored epoch
- *       that the controller has not announced in time is handed in as {@code Metadata.ofStored}.
- *   <li>After {@code Halted} the node ends its registration. Later events are answered as failures.
+ *   <li>{@code Append} and {@code TruncateTo} run synchronously and in order, because the core
+ *       treats them as done once it has emitted them. When {@code send} begins, they are visible to
+ *       reads and survive a process kill: they are in the page cache, not in a user-space buffer.
+ *       {@code TruncateTo} is also a barrier, and is durable when it returns.
+ *   <li>{@code Flush}, {@code PersistEpochStart} and {@code PersistAcceptedEpoch} may run
+ *       asynchronously. Their completion events echo the values of the effect. {@code Flushed}
+ *       carries the log end that was captured <em>before</em> the fsync.
+ *   <li>A failed write or fsync is never retried. The rest of the turn is abandoned as described in
+ *       {@link io.rvi.isr.protocol.Effects}, and the next event is {@code IoFailed} (R16).
+ *   <li>Messages are delivered as they arrive, even if late or duplicated; the core fences those
+ *       that are not meant for it. Messages that cannot be decoded are not delivered.
+ *   <li>Every {@code ProposeIsr} eventually gets an outcome, {@code Unknown} if the result cannot
+ *       be determined. {@code Rejected} carries the state that was read after the rejection.
+ *   <li>{@code Tick} is delivered at least every {@code tickMs}. The core interprets a late tick as
+ *       a pause of this process.
+ *   <li>Once {@code Metadata} has been handled and its effects executed, the shell acknowledges its
+ *       version to the controller, even if the version was not new. If the node is assigned a
+ *       partition that it does not host yet, it first creates an empty log and a core for it.
+ *   <li>A partition state that the node reads from ZooKeeper on its own is delivered as {@code
+ *       StateSeen}. {@code ConfirmState} completes only after ZooKeeper has ordered the check after
+ *       all earlier writes.
+ *   <li>After a turn that emits {@code Removed}, the replica is removed from the node before the
+ *       next event, and later metadata creates a new one. Metadata delivered in that same turn,
+ *       once {@code isRemoved} is true, is left unacknowledged so that the controller resends it.
+ *   <li>A replica whose log was found on disk at startup receives {@code Restarted} first. If the
+ *       controller does not announce a stored epoch in time, the shell delivers it through {@code
+ *       Metadata.ofStored}.
+ *   <li>After {@code Halted}, the node deregisters. Later requests get error responses.
  * </ul>
  *
  * <h2>How to drive a controller</h2>
  *
  * <p>Every node has a {@link io.rvi.isr.protocol.ControllerCore}, owned by one thread. {@code Won}
- * starts a term of office: the core asks for {@code ReadAll}, and acts once that is answered. All
- * effects are done in order; reads and writes are answered by events in any order. {@code Lost} is
- * handed in when the session with ZooKeeper has ended or another node is controller, and ends the
- * term: answers to what was asked before are ignored. While the session is suspended no {@code
- * Tick} is handed in. Each term has its own epoch.
+ * starts a term with its own controller epoch: the core emits {@code ReadAll} and starts work when
+ * the result arrives. Effects are executed in order, but the results of reads and writes may arrive
+ * in any order.
+ *
+ * <p>The shell delivers {@code Lost} when the ZooKeeper session has ended or another node has
+ * become controller. This ends the term, and the core ignores the results of its earlier requests.
+ * No {@code Tick} is delivered while the session is suspended.
  */
 @NullMarked
 package io.rvi.isr.protocol;
