@@ -69,7 +69,7 @@ final class ClusterView {
   }
 
   /** Whether the member's node is registered with the same storage id and incarnation. */
-  boolean isThisLife(Member member) {
+  boolean isCurrentIncarnation(Member member) {
     return member.equals(registered.get(member.node()));
   }
 

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * therefore does not depend on seeing every change, or on the order in which responses arrive.
  */
 public final class ControllerCore {
-  private static final long OUT_OF_OFFICE = -1;
+  private static final long INACTIVE = -1;
 
   private final ControllerConfig config;
   private final ClusterView cluster;
@@ -29,7 +29,7 @@ public final class ControllerCore {
   private final NextState nextState;
 
   // The controller epoch, 0 or more while active. No cluster state below outlives the term.
-  private long epoch = OUT_OF_OFFICE;
+  private long epoch = INACTIVE;
   private boolean loaded;
   private final Map<String, TopicAssignment> topics = new TreeMap<>();
   private final Map<TopicPartition, PartitionControl> partitions = new LinkedHashMap<>();
@@ -64,18 +64,18 @@ public final class ControllerCore {
       begin(won.controllerEpoch(), nowMs, out);
     } else if (event instanceof ControllerEvent.Lost) {
       end(out);
-    } else if (epoch == OUT_OF_OFFICE) {
+    } else if (epoch == INACTIVE) {
       refuse(event, AdminResult.NOT_CONTROLLER, "", out);
     } else if (event instanceof ControllerEvent.ClusterRead read) {
       load(read, nowMs, out);
     } else if (!loaded) {
       refuse(event, AdminResult.NOT_NOW, "the controller is starting: try again", out);
     } else {
-      handleInOffice(event, nowMs, out);
+      handleActive(event, nowMs, out);
     }
   }
 
-  private void handleInOffice(ControllerEvent event, long nowMs, List<ControllerEffect> out) {
+  private void handleActive(ControllerEvent event, long nowMs, List<ControllerEffect> out) {
     if (event instanceof ControllerEvent.RegistrationsRead read) {
       cluster.update(read.registrations());
       workAll(nowMs, out);
@@ -92,13 +92,13 @@ public final class ControllerCore {
       topicCreation.begin(create, cluster, topics, placed(), writer, nowMs, out);
     } else if (event instanceof ControllerEvent.ShutdownRequested requested) {
       shutdown(requested, nowMs, out);
-    } else if (event instanceof ControllerEvent.Reassign wish) {
-      PartitionControl control = partitions.get(wish.partition());
-      reassignment.wish(wish, control, out);
+    } else if (event instanceof ControllerEvent.Reassign request) {
+      PartitionControl control = partitions.get(request.partition());
+      reassignment.handle(request, control, out);
       workIfKnown(control, nowMs, out);
-    } else if (event instanceof ControllerEvent.TransferLeadership wish) {
-      PartitionControl control = partitions.get(wish.partition());
-      reassignment.wish(wish, control, out);
+    } else if (event instanceof ControllerEvent.TransferLeadership request) {
+      PartitionControl control = partitions.get(request.partition());
+      reassignment.handle(request, control, out);
       workIfKnown(control, nowMs, out);
     } else if (event instanceof ControllerEvent.Tick) {
       tick(nowMs, out);
@@ -115,7 +115,7 @@ public final class ControllerCore {
     Map<TopicPartition, String> offline = new LinkedHashMap<>();
     for (PartitionControl control : partitions.values()) {
       VersionedState current = control.current();
-      if (current != null && !cluster.isThisLife(current.state().leaderMember())) {
+      if (current != null && !cluster.isCurrentIncarnation(current.state().leaderMember())) {
         offline.put(control.partition(), election.whyOffline(current.state()));
       }
     }
@@ -135,7 +135,7 @@ public final class ControllerCore {
       TopicCreation.answer(requested.requestId(), AdminResult.NOT_CONTROLLER, "", out);
     }
     topicCreation.end(out);
-    epoch = OUT_OF_OFFICE;
+    epoch = INACTIVE;
     loaded = false;
     cluster.update(List.of());
     topics.clear();
@@ -343,10 +343,10 @@ public final class ControllerCore {
       TopicCreation.answer(create.requestId(), result, detail, out);
     } else if (event instanceof ControllerEvent.ShutdownRequested requested) {
       TopicCreation.answer(requested.requestId(), result, detail, out);
-    } else if (event instanceof ControllerEvent.Reassign wish) {
-      TopicCreation.answer(wish.requestId(), result, detail, out);
-    } else if (event instanceof ControllerEvent.TransferLeadership wish) {
-      TopicCreation.answer(wish.requestId(), result, detail, out);
+    } else if (event instanceof ControllerEvent.Reassign request) {
+      TopicCreation.answer(request.requestId(), result, detail, out);
+    } else if (event instanceof ControllerEvent.TransferLeadership request) {
+      TopicCreation.answer(request.requestId(), result, detail, out);
     }
   }
 }

@@ -33,7 +33,7 @@ final class Election {
 
   /** Whether the stored leader is dead, has registered again, or is shutting down. */
   boolean isDue(PartitionState state) {
-    return !cluster.isThisLife(state.leaderMember()) || !cluster.stays(state.leader());
+    return !cluster.isCurrentIncarnation(state.leaderMember()) || !cluster.stays(state.leader());
   }
 
   /**
@@ -48,7 +48,7 @@ final class Election {
     if (fromIsr != null) {
       return new Elected(fromIsr.node(), refreshed(state.isr()), state.elr());
     }
-    if (cluster.isThisLife(state.leaderMember())) {
+    if (cluster.isCurrentIncarnation(state.leaderMember())) {
       // The leader is shutting down, but no ISR member can replace it.
       return null;
     }

@@ -30,8 +30,8 @@ final class FollowerProgress {
   // Where the next response starts. NOTHING until a non-pipelined fetch sets it.
   private long position = NOTHING;
   // The request id of the last response, and the confirmation round that it carried.
-  private long toldRequest = NOTHING;
-  private long toldRound;
+  private long lastResponseId = NOTHING;
+  private long sentRound;
 
   /** A parked fetch, with its arrival time and the deadline for its response. */
   record Waiting(long requestId, FetchRequest request, long sinceMs, long deadlineMs) {}
@@ -61,10 +61,10 @@ final class FollowerProgress {
 
   /** Whether this fetch, or a later one, has already been seen. */
   boolean isStale(FetchRequest request) {
-    long life = request.follower().incarnation();
-    return life == member.incarnation()
+    long incarnation = request.follower().incarnation();
+    return incarnation == member.incarnation()
         ? request.correlationId() <= correlationId
-        : life < member.incarnation();
+        : incarnation < member.incarnation();
   }
 
   /** Whether a pipelined fetch directly follows the last one and fits within the limit. */
@@ -93,7 +93,7 @@ final class FollowerProgress {
     pace.fetched(fetchOffset, leaderEnd, nowMs);
     if (!request.continuing()) {
       position = fetchOffset;
-      toldRound = request.echoedRound();
+      sentRound = request.echoedRound();
     }
     lag.observe(counted(), leaderEnd, nowMs);
   }
@@ -127,7 +127,7 @@ final class FollowerProgress {
     Waiting oldest = waiting.peekFirst();
     return oldest != null
         && (position < leaderEnd
-            || toldRound < round
+            || sentRound < round
             || oldest.request.leaving()
             || oldest.deadlineMs <= nowMs);
   }
@@ -141,7 +141,7 @@ final class FollowerProgress {
     Waiting oldest = waiting.peekFirst();
     return oldest != null
         && position < leaderEnd
-        && toldRound >= round
+        && sentRound >= round
         && !oldest.request.leaving()
         && !pace.isRested(oldest.sinceMs, leaderEnd, nowMs);
   }
@@ -149,8 +149,8 @@ final class FollowerProgress {
   /** Records that a response is being sent with this round and the records below {@code upTo}. */
   void told(long requestId, long upTo, long round) {
     position = upTo;
-    toldRequest = requestId;
-    toldRound = round;
+    lastResponseId = requestId;
+    sentRound = round;
   }
 
   /**
@@ -158,7 +158,7 @@ final class FollowerProgress {
    * sent since, it is too late: the follower sees the gap and fetches again.
    */
   void cutShort(long requestId, long endOffset) {
-    if (requestId == toldRequest && position != NOTHING) {
+    if (requestId == lastResponseId && position != NOTHING) {
       position = endOffset;
     }
   }

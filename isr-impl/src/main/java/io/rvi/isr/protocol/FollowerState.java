@@ -80,7 +80,7 @@ final class FollowerState {
   @Nullable String answered(FetchResponse response, long nowMs, Effects out) {
     boolean next = response.correlationId() == awaited && response.fetchOffset() == log.logEnd();
     if (!next) {
-      if (isUnderWay(response.correlationId())) {
+      if (isInFlight(response.correlationId())) {
         awaited = NONE; // An earlier response was lost or cut short: restart fetching.
       }
       return null;
@@ -120,7 +120,7 @@ final class FollowerState {
   }
 
   private void failed(long correlationId, long nowMs) {
-    if (isUnderWay(correlationId)) {
+    if (isInFlight(correlationId)) {
       awaited = NONE;
       retryAtMs = nowMs + config.times().fetchBackoffMs();
     }
@@ -144,7 +144,7 @@ final class FollowerState {
     }
   }
 
-  private boolean isUnderWay(long correlationId) {
+  private boolean isInFlight(long correlationId) {
     return awaited != NONE && awaited <= correlationId && correlationId <= last;
   }
 

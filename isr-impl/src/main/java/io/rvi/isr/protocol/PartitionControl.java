@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The active controller's view of one partition, including pending changes and writes. */
 final class PartitionControl {
-  private static final int WISHES_KEPT = 1_000;
-  private static final int WISHES_STORED = 8;
+  private static final int REQUEST_IDS_KEPT = 1_000;
+  private static final int REQUEST_IDS_STORED = 8;
 
   private final TopicPartition partition;
   private final UUID topicId;
@@ -27,8 +27,8 @@ final class PartitionControl {
   private @Nullable NodeId wantedLeader;
   private @Nullable Placement wantedPlacement;
   // Recent reassignment request ids, in order of first arrival. Only the latest is carried out.
-  private final Set<Long> wishes = new LinkedHashSet<>();
-  private long lastWish;
+  private final Set<Long> requestIds = new LinkedHashSet<>();
+  private long latestRequestId;
   // The earliest times for retrying a write and for reading the state again.
   private long retryAtMs;
   private long readAtMs;
@@ -95,8 +95,8 @@ final class PartitionControl {
 
   /** Schedules the latest reassignment request's target to be stored, with recent request ids. */
   void wantTarget(List<NodeId> target) {
-    int earlier = Math.max(0, wishes.size() - WISHES_STORED);
-    wantedPlacement = new Placement(target, List.of(), wishes.stream().skip(earlier).toList());
+    int earlier = Math.max(0, requestIds.size() - REQUEST_IDS_STORED);
+    wantedPlacement = new Placement(target, List.of(), requestIds.stream().skip(earlier).toList());
   }
 
   void wantNoTarget() {
@@ -107,21 +107,21 @@ final class PartitionControl {
    * Records a reassignment request, which may be a retry. Returns false if a newer request has
    * superseded it.
    */
-  boolean isLastWish(long wish) {
+  boolean isLatestRequest(long requestId) {
     Placement stored = current == null ? null : current.state().placement();
-    if (wishes.isEmpty() && stored != null) {
-      stored.wishes().forEach(this::hear); // Requests seen by earlier controllers.
+    if (requestIds.isEmpty() && stored != null) {
+      stored.wishes().forEach(this::remember); // Requests seen by earlier controllers.
     }
-    hear(wish);
-    return wish == lastWish;
+    remember(requestId);
+    return requestId == latestRequestId;
   }
 
-  private void hear(long wish) {
-    if (wishes.add(wish)) {
-      lastWish = wish;
+  private void remember(long requestId) {
+    if (requestIds.add(requestId)) {
+      latestRequestId = requestId;
     }
-    if (wishes.size() > WISHES_KEPT) {
-      wishes.remove(wishes.iterator().next());
+    if (requestIds.size() > REQUEST_IDS_KEPT) {
+      requestIds.remove(requestIds.iterator().next());
     }
   }
 
@@ -198,8 +198,8 @@ final class PartitionControl {
     if (last == null || last.incarnation != node.incarnation()) {
       return true;
     }
-    boolean unheard = !last.acknowledged && nowMs - last.sentMs >= retryMs;
-    return unheard || last.version < current.version();
+    boolean timedOut = !last.acknowledged && nowMs - last.sentMs >= retryMs;
+    return timedOut || last.version < current.version();
   }
 
   void noteSent(Member node, long nowMs) {

@@ -91,7 +91,7 @@ public record PartitionState(
     return placement != null && !placement.replicas().contains(node);
   }
 
-  /** The leader as a member of the in-sync set. */
+  /** The leader's entry in the ISR. */
   public Member leaderMember() {
     return Objects.requireNonNull(find(isr, leader), "checked at construction");
   }

@@ -38,7 +38,7 @@ public record Placement(List<NodeId> target, List<NodeId> leaving, List<Long> wi
   }
 
   /** Whether this placement lists the reassignment request that produced {@code other}. */
-  boolean knowsWishOf(Placement other) {
+  boolean containsRequestOf(Placement other) {
     return wishes.contains(other.wishes.get(other.wishes.size() - 1));
   }
 

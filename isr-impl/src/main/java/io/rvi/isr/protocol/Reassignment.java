@@ -36,7 +36,7 @@ final class Reassignment {
     Placement placement = state.placement();
     Placement wanted = control.wantedPlacement();
     if (wanted != null
-        && (placement == null || !placement.knowsWishOf(wanted))
+        && (placement == null || !placement.containsRequestOf(wanted))
         && (control.isUnsure() || !wanted.target().equals(control.target()))) {
       return new Step(unchanged(state), wanted.from(control.replicas()));
     }
@@ -80,25 +80,25 @@ final class Reassignment {
   }
 
   /** Starts a reassignment, or reports its progress if the request is a retry. */
-  void wish(
-      ControllerEvent.Reassign wish,
+  void handle(
+      ControllerEvent.Reassign request,
       @Nullable PartitionControl control,
       List<ControllerEffect> out) {
     VersionedState current = control == null ? null : control.current();
     if (control == null || current == null) {
-      answer(wish.requestId(), AdminResult.NOT_NOW, "its state is not known yet", out);
+      answer(request.requestId(), AdminResult.NOT_NOW, "its state is not known yet", out);
       return;
     }
-    boolean isLast = control.isLastWish(wish.wish());
-    if (isAtRest(control) && wish.target().equals(control.target())) {
-      String open = whatIsOpen(control, current.state());
+    boolean isLatest = control.isLatestRequest(request.wish());
+    if (isAtRest(control) && request.target().equals(control.target())) {
+      String open = waitingFor(control, current.state());
       AdminResult result = open.isEmpty() ? AdminResult.DONE : AdminResult.NOT_NOW;
-      answer(wish.requestId(), result, open, out);
-    } else if (isLast) {
-      begin(wish, control, out);
+      answer(request.requestId(), result, open, out);
+    } else if (isLatest) {
+      begin(request, control, out);
     } else {
       String detail = "superseded by a newer reassignment to " + control.target();
-      answer(wish.requestId(), AdminResult.NOT_NOW, detail, out);
+      answer(request.requestId(), AdminResult.NOT_NOW, detail, out);
     }
   }
 
@@ -108,22 +108,22 @@ final class Reassignment {
   }
 
   private void begin(
-      ControllerEvent.Reassign wish, PartitionControl control, List<ControllerEffect> out) {
+      ControllerEvent.Reassign request, PartitionControl control, List<ControllerEffect> out) {
     List<NodeId> absent =
-        wish.target().stream()
+        request.target().stream()
             .filter(node -> !control.replicas().contains(node) && !cluster.stays(node))
             .toList();
     if (absent.isEmpty()) {
-      control.wantTarget(wish.target());
-      answer(wish.requestId(), AdminResult.NOT_NOW, "the target is being stored", out);
+      control.wantTarget(request.target());
+      answer(request.requestId(), AdminResult.NOT_NOW, "the target is being stored", out);
     } else {
       String detail = absent + " must be running to receive new replicas: start them";
-      answer(wish.requestId(), AdminResult.NOT_NOW, detail, out);
+      answer(request.requestId(), AdminResult.NOT_NOW, detail, out);
     }
   }
 
   /** Describes what the reassignment to the stored target is waiting for; empty if it is done. */
-  private String whatIsOpen(PartitionControl control, PartitionState state) {
+  private String waitingFor(PartitionControl control, PartitionState state) {
     List<NodeId> behind =
         control.target().stream()
             .filter(node -> PartitionState.find(state.isr(), node) == null)
@@ -135,28 +135,31 @@ final class Reassignment {
     if (placement != null && !placement.leaving().isEmpty()) {
       return placement.leaving() + " have not left yet";
     }
-    return cluster.isThisLife(state.leaderMember()) ? "" : "it has no running leader";
+    return cluster.isCurrentIncarnation(state.leaderMember()) ? "" : "it has no running leader";
   }
 
   /** Starts a leadership transfer, or reports its progress if the request is a retry. */
-  void wish(
-      ControllerEvent.TransferLeadership wish,
+  void handle(
+      ControllerEvent.TransferLeadership request,
       @Nullable PartitionControl control,
       List<ControllerEffect> out) {
     VersionedState current = control == null ? null : control.current();
     if (control == null || current == null) {
-      answer(wish.requestId(), AdminResult.NOT_NOW, "its state is not known yet", out);
-    } else if (!control.target().contains(wish.leader())) {
-      String detail = wish.leader() + " holds no replica of it, or is leaving it";
+      answer(request.requestId(), AdminResult.NOT_NOW, "its state is not known yet", out);
+    } else if (!control.target().contains(request.leader())) {
+      String detail = request.leader() + " holds no replica of it, or is leaving it";
       answer(
-          wish.requestId(), AdminResult.INVALID, detail + "; name one of " + control.target(), out);
-    } else if (current.state().leader().equals(wish.leader())
-        && cluster.isThisLife(current.state().leaderMember())) {
-      answer(wish.requestId(), AdminResult.DONE, "", out);
+          request.requestId(),
+          AdminResult.INVALID,
+          detail + "; name one of " + control.target(),
+          out);
+    } else if (current.state().leader().equals(request.leader())
+        && cluster.isCurrentIncarnation(current.state().leaderMember())) {
+      answer(request.requestId(), AdminResult.DONE, "", out);
     } else {
-      control.wantLeader(wish.leader());
-      String detail = wish.leader() + " takes over once it is in sync";
-      answer(wish.requestId(), AdminResult.NOT_NOW, detail, out);
+      control.wantLeader(request.leader());
+      String detail = request.leader() + " takes over once it is in sync";
+      answer(request.requestId(), AdminResult.NOT_NOW, detail, out);
     }
   }
 

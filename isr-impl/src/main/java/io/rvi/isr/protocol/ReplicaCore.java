@@ -306,7 +306,7 @@ public final class ReplicaCore {
       cutToHighWatermarkIfLegacy(out);
       follower = new FollowerState(log, config, state.leader(), state.leaderEpoch());
       follower.begin(out);
-    } else if (isThisLife(state.leaderMember())) {
+    } else if (isCurrentIncarnation(state.leaderMember())) {
       if (LogComparison.isNeeded(log, config, state)) {
         comparison = new LogComparison(log, config, entered, nowMs);
       } else {
@@ -322,7 +322,7 @@ public final class ReplicaCore {
   }
 
   /** Whether a member matches this replica's node, storage id and current incarnation. */
-  private boolean isThisLife(Member member) {
+  private boolean isCurrentIncarnation(Member member) {
     return !config.rules().incarnationMatters() || member.equals(replica.self());
   }
 

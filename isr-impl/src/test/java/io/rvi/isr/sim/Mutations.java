@@ -182,7 +182,7 @@ final class Mutations {
                   FOLLOWERS,
                   "(progress.member().sameStorage(member) || !config.rules().storageMatters())",
                   "true"),
-              edit(PROGRESS, "        : life < member.incarnation();", "        : false;"),
+              edit(PROGRESS, "        : incarnation < member.incarnation();", "        : false;"),
               edit(
                   PROGRESS,
                   "long nowMs) {\n    member = request.follower();",
