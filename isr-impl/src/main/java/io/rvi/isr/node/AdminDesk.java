@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Takes administrative requests to the controller, if this node is it. */
+/** Validates administrative requests and passes them to the controller if it runs on this node. */
 final class AdminDesk {
   private static final Pattern TOPIC_NAME = Pattern.compile("[A-Za-z0-9._-]{1,100}");
 
-  /** More would not fit the one ZooKeeper transaction that creates a topic. */
+  /** A topic is created in one ZooKeeper transaction, which has no room for more partitions. */
   private static final int PARTITIONS_MAX = 1_000;
 
   private final ControllerOffice office;

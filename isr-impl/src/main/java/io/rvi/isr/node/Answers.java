@@ -15,8 +15,9 @@ import io.rvi.isr.wire.WireError;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts a replica's answers into messages, with the records that they carry. Many are made in one
- * turn, before the network takes any: so each takes memory only if there is room for it.
+ * Builds a replica's responses and attaches their records. One turn can produce many responses
+ * before the network sends any, so records are read into memory only if the connection has room for
+ * them.
  */
 final class Answers {
   private final TopicPartition partition;
@@ -26,10 +27,10 @@ final class Answers {
   private final int bytesMax;
 
   /**
-   * Answers for a replica.
+   * Creates the response builder for one replica.
    *
-   * @param bytesMax bound on the records of one answer, whatever was asked for; one larger batch
-   *     comes alone
+   * @param bytesMax caps the record bytes of a response, whatever the request asks for; a larger
+   *     batch is sent alone
    */
   Answers(
       TopicPartition partition,
@@ -45,10 +46,10 @@ final class Answers {
   }
 
   /**
-   * Answers a follower. One that is refused for want of room takes the answer for lost, and fetches
-   * again a little later.
+   * Responds to a fetch. If the connection has no room, the fetch is refused; the follower treats
+   * that as a lost response and retries shortly.
    *
-   * @return where the records of the answer end
+   * @return the offset after the last record sent, or {@code answer.upToOffset()} if refused
    */
   long fetch(Asker asker, ReplicaEffect.AnswerFetch answer) throws LogFailure {
     long from = answer.head().fetchOffset();

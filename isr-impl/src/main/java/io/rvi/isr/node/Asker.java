@@ -3,9 +3,9 @@ package io.rvi.isr.node;
 import io.rvi.isr.wire.Connection;
 
 /**
- * Who waits for an answer.
+ * The return address of a request.
  *
- * @param connection where the request came from
- * @param correlation what it is called there
+ * @param connection the connection that the request arrived on
+ * @param correlation the request's id on that connection
  */
 record Asker(Connection connection, int correlation) {}

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Text that changes when the machine reboots, and thus tells a power loss from a process crash. */
+/** A token that changes when the machine reboots, to tell a power loss from a process crash. */
 final class BootToken {
   private static final Logger LOG = LoggerFactory.getLogger(BootToken.class);
   private static final Path LINUX = Path.of("/proc/sys/kernel/random/boot_id");
@@ -24,7 +24,10 @@ final class BootToken {
     return read(configured.or(() -> Optional.of(LINUX).filter(Files::exists)), MAC);
   }
 
-  /** Reads the file, or without one runs the command. A failure gives a token that never recurs. */
+  /**
+   * Reads the token from the file, or from the command's output if there is no file. On failure,
+   * returns a random token that matches no other.
+   */
   static String read(Optional<Path> file, List<String> command) {
     try {
       String token = file.isPresent() ? Files.readString(file.get()) : output(command);

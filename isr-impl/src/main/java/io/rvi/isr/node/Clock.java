@@ -2,7 +2,7 @@ package io.rvi.isr.node;
 
 import java.util.concurrent.TimeUnit;
 
-/** The times that a turn needs; read once for each. */
+/** The node's source of time. */
 interface Clock {
   /** This machine's clocks. */
   Clock SYSTEM =
@@ -18,9 +18,9 @@ interface Clock {
         }
       };
 
-  /** Never goes back, whatever happens to the wall clock; for every bound. */
+  /** Monotonic time, unaffected by changes to the wall clock. Used for timeouts and deadlines. */
   long monotonicMs();
 
-  /** Milliseconds since 1970; for what people read. */
+  /** Milliseconds since 1970. Used for batch timestamps and retention. */
   long wallMs();
 }

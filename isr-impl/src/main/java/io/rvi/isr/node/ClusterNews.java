@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Passes what the node learns of its cluster on to whom it concerns. */
+/** Dispatches ZooKeeper events to the node's cluster view, replicas and controller. */
 final class ClusterNews implements CoordinationListener {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterNews.class);
 
@@ -32,7 +32,7 @@ final class ClusterNews implements CoordinationListener {
     this.failed = failed;
   }
 
-  /** Who is told; before anything is. */
+  /** Sets the recipients. Must be called before the first event arrives. */
   void tell(Replicas toldReplicas, ControllerOffice toldOffice) {
     replicas = toldReplicas;
     office = toldOffice;

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The cluster as this node last heard of it from ZooKeeper; may be stale, and decides nothing. */
+/** This node's cache of the cluster state in ZooKeeper. It may be stale and makes no decisions. */
 final class ClusterView {
   private static final int NONE = 0;
 
@@ -85,7 +85,7 @@ final class ClusterView {
     return replicas.stream().map(NodeId::value).toList();
   }
 
-  /** What clients are told of a topic. */
+  /** The partition metadata that clients receive for a topic. */
   List<PartitionMetadata> partitions(TopicAssignment topic) {
     List<PartitionMetadata> partitions = new ArrayList<>();
     for (int number = 0; number < topic.replicas().size(); number++) {

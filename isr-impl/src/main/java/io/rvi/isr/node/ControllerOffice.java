@@ -24,11 +24,11 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The controller of this node, which acts while the node is the cluster's. Runs its turns. */
+/** Runs this node's {@link ControllerCore}, which is active while the node is the controller. */
 final class ControllerOffice {
   private static final Logger LOG = LoggerFactory.getLogger(ControllerOffice.class);
 
-  /** Requests that wait for the controller; more are answered as if it was not one. */
+  /** Limit on pending admin requests. Further ones are refused with {@code NOT_CONTROLLER}. */
   private static final int REQUESTS_MAX = 10_000;
 
   private final NodeId self;
@@ -42,21 +42,12 @@ final class ControllerOffice {
   private long lastRequestId;
   private boolean turnPlanned;
 
-  /** The epoch in which this node is controller; 0 when it is not. */
+  /** The controller epoch, or 0 while this node is not the controller. */
   private long epoch;
 
   private boolean connected = true;
 
-  /**
-   * What a controller acts upon.
-   *
-   * @param loop the node's event loop
-   * @param clock its times
-   * @param coordination the cluster's register
-   * @param view the cluster as this node sees it
-   * @param peers the other nodes
-   * @param replicas this node's own replicas
-   */
+  /** The parts of the node that the controller uses. */
   record Parts(
       EventLoop loop,
       Clock clock,
@@ -66,10 +57,10 @@ final class ControllerOffice {
       Replicas replicas) {}
 
   /**
-   * An office that this node does not hold yet.
+   * Creates an inactive controller.
    *
-   * @param failed told when a turn ends in a fault: what it had to do is lost, and another node
-   *     must take over
+   * @param failed called when a turn throws; the turn's effects are lost, so another node must take
+   *     over
    */
   ControllerOffice(
       NodeId self,
@@ -94,7 +85,7 @@ final class ControllerOffice {
     submit(new ControllerEvent.Lost());
   }
 
-  /** Without ZooKeeper an office rests: each tick would ask for reads that pile up. */
+  /** Ticks are skipped while ZooKeeper is disconnected, since each would queue more reads. */
   void session(boolean isConnected) {
     connected = isConnected;
   }
@@ -109,7 +100,10 @@ final class ControllerOffice {
     }
   }
 
-  /** All has been read again after a reconnect: a write without an answer shows in it. */
+  /**
+   * Gives the controller the full cluster state. After a reconnect, that state reveals the outcome
+   * of any write whose response was lost.
+   */
   void clusterRead() {
     if (inOffice()) {
       submit(
@@ -138,10 +132,10 @@ final class ControllerOffice {
 
   void reassign(
       TopicPartition partition,
-      long wish,
+      long reassignmentId,
       List<NodeId> target,
       Consumer<ControllerEffect.AnswerAdmin> answer) {
-    submit(new ControllerEvent.Reassign(expect(answer), partition, wish, target));
+    submit(new ControllerEvent.Reassign(expect(answer), partition, reassignmentId, target));
   }
 
   void transferLeadership(
@@ -153,7 +147,6 @@ final class ControllerOffice {
     submit(new ControllerEvent.ShutdownRequested(expect(answer), node, incarnation));
   }
 
-  /** Whether it takes another request now. */
   boolean hasRoom() {
     return requests.size() < REQUESTS_MAX;
   }
@@ -180,7 +173,7 @@ final class ControllerOffice {
       LOG.error("the controller on node {} stops after an internal error", self, e);
       epoch = 0;
       queue.clear();
-      parts.view().controller(null); // Nobody is sent here any more.
+      parts.view().controller(null); // Stop redirecting clients to this node.
       failed.accept("internal error: " + e);
     }
   }
@@ -257,8 +250,8 @@ final class ControllerOffice {
                     metadata.partition(),
                     metadata.current().version()));
     if (node.equals(self)) {
-      // In a task of its own, so that a fault of a replica does not end the controller. What this
-      // node is not ready for is not noticed, and sent again.
+      // Use a separate task, so that an exception in a replica does not stop the controller.
+      // Metadata that the node is not ready for stays unacknowledged and is resent.
       parts
           .loop()
           .execute(
@@ -272,7 +265,7 @@ final class ControllerOffice {
         .request(
             node,
             new ReplicaMessage.StateRequest(List.of(metadata)),
-            // The core sends again when it is not told in time; what comes later is still noticed.
+            // The core resends on its own timer. This longer timeout lets a late reply still count.
             10 * config.metadataRetryMs(),
             (reply, payload) -> {
               if (reply instanceof SessionMessage.Done) {

@@ -16,9 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds a disk that hangs, on a thread of its own that never touches the disk: the node's loop and
- * the threads that flush may be blocked in it for ever, while the session with ZooKeeper is kept up
- * by threads that know nothing of that.
+ * Detects a hung disk so that the node can leave the cluster. The event loop and the flush threads
+ * may block on the disk indefinitely while ZooKeeper's client threads keep the session alive, so
+ * the check runs on its own thread, which never touches the disk.
  *
  * <p>Operations that complete after the node has left are harmless: a commit needs the whole
  * maximal ISR, which includes any new leader (R6, R10), and followers accept only the response they
@@ -28,14 +28,14 @@ import org.slf4j.LoggerFactory;
 final class DiskWatch {
   private static final Logger LOG = LoggerFactory.getLogger(DiskWatch.class);
 
-  /** Looks within the bound, which is overrun by one of them; fewer where that is often enough. */
-  private static final long LOOKS = 50;
+  /** Minimum number of checks per stall limit. Detection is only as precise as their period. */
+  private static final long CHECKS_MIN = 50;
 
   private static final long PERIOD_MS_MAX = 100;
 
   /**
-   * How many times longer an fsync may take in flush class {@code none}. No append waits for it,
-   * and it may have a whole segment to write, on a disk that is slow and does not hang.
+   * Multiplies the stall limit for fsyncs with flush {@code none}. No append waits for such an
+   * fsync, and it may have to write a whole segment to a slow but healthy disk.
    */
   private static final long BACKGROUND_FACTOR = 6;
 
@@ -49,13 +49,11 @@ final class DiskWatch {
   private final ScheduledExecutorService timer;
 
   /**
-   * Prepares; {@link #start} begins to look.
+   * Creates a watch that stays idle until {@link #start}.
    *
-   * @param node whose
-   * @param disk that disk
-   * @param stallMax how long an operation may take
-   * @param flush what appends wait for
-   * @param hangs told once, on the watch's thread, what hangs; nothing is looked at any more then
+   * @param stallMax how long a disk operation may take
+   * @param hangs called once, on the watch's thread, with a description of the hung operation; no
+   *     further checks run
    */
   DiskWatch(NodeId node, WatchedDisk disk, Duration stallMax, Flush flush, Consumer<String> hangs) {
     this.node = node;
@@ -63,7 +61,7 @@ final class DiskWatch {
     this.stallNanosMax = stallMax.toNanos();
     this.fsyncNanosMax = flush == Flush.NONE ? BACKGROUND_FACTOR * stallNanosMax : stallNanosMax;
     this.periodNanos =
-        Math.min(stallNanosMax / LOOKS, TimeUnit.MILLISECONDS.toNanos(PERIOD_MS_MAX));
+        Math.min(stallNanosMax / CHECKS_MIN, TimeUnit.MILLISECONDS.toNanos(PERIOD_MS_MAX));
     this.hangs = hangs;
     this.timer =
         Executors.newSingleThreadScheduledExecutor(
@@ -81,9 +79,9 @@ final class DiskWatch {
   }
 
   /**
-   * Ends the watch.
+   * Stops the watch.
    *
-   * @param msMax how long to wait for a look under way, which may be telling what it found
+   * @param msMax how long to wait for a running check, which may be in the {@code hangs} callback
    */
   void close(long msMax) {
     timer.shutdown();
@@ -97,7 +95,7 @@ final class DiskWatch {
   }
 
   /**
-   * Looks once.
+   * Checks each thread's disk operation once.
    *
    * @param nowNanos the time on a monotonic clock
    */

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Carries out what a replica's turn asks for, in its order. */
+/** Executes the effects of a replica's turn in order: persist, send, acknowledge. */
 final class EffectWorker {
   private static final Logger LOG = LoggerFactory.getLogger(EffectWorker.class);
 
@@ -28,13 +28,19 @@ final class EffectWorker {
   private final FreshBatches fresh = new FreshBatches();
   private final Answers answers;
 
-  /** Who waits for an answer; removed when it is given, as giving it may fail. */
+  /**
+   * Pending requests by id. An entry is removed only after its response is sent, so that {@link
+   * #dropAskers} still finds it if sending throws.
+   */
   private final LongObjectHashMap<Asker> askers = new LongObjectHashMap<>();
 
   private long lastRequestId;
   private long flushGeneration;
 
-  /** The follower's batches of this turn that lie one behind the other and wait to be written. */
+  /**
+   * The first of a run of fetched batches that are adjacent in one buffer and not yet written. The
+   * run is appended in one call.
+   */
   private @Nullable StoredBatch runFirst;
 
   private int runEnd;
@@ -57,12 +63,12 @@ final class EffectWorker {
     return log;
   }
 
-  /** The generation of the last flush that was asked for. */
+  /** The generation of the most recently requested flush. */
   long flushGeneration() {
     return flushGeneration;
   }
 
-  /** Remembers who waits, and names the request to the protocol. */
+  /** Registers a pending request and returns the id that the protocol knows it by. */
   long expect(Asker asker) {
     long requestId = ++lastRequestId;
     askers.put(requestId, asker);
@@ -70,8 +76,8 @@ final class EffectWorker {
   }
 
   /**
-   * Ends the connections of all who wait for an answer: which effects were lost is not known, and
-   * this takes no memory.
+   * Closes the connections of all pending requests after a failed turn. It is not known which
+   * effects were lost, and closing, unlike responding, needs no buffer.
    */
   void dropAskers() {
     List<Asker> waiting = List.copyOf(askers.values());
@@ -79,7 +85,6 @@ final class EffectWorker {
     waiting.forEach(asker -> asker.connection().close("internal error"));
   }
 
-  /** Does all effects of a turn. */
   void perform(Effects effects) {
     boolean stored;
     try {
@@ -128,7 +133,7 @@ final class EffectWorker {
     fresh.add(batch, effect.baseOffset());
   }
 
-  @SuppressWarnings("ReferenceEquality") // Two buffers of equal bytes are not one run.
+  @SuppressWarnings("ReferenceEquality") // A run needs the same buffer, not an equal one.
   private void joinRun(StoredBatch batch) throws LogFailure {
     StoredBatch first = runFirst;
     if (first != null && first.bytes() == batch.bytes() && runEnd == batch.position()) {
@@ -186,7 +191,7 @@ final class EffectWorker {
     }
   }
 
-  /** The protocol's count of offsets and the log's must never part. */
+  /** Checks that the protocol and the log agree on the log end offset. */
   private void requireEnd(long offset) {
     if (log.endOffset() != offset) {
       throw new IllegalStateException(

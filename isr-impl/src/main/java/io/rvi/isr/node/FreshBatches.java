@@ -7,9 +7,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The batches that a leader has appended in this turn, still in the network's buffers. Followers
- * that wait at the log's end are answered from here, all with the same copy, and not from the file.
- * Empty between turns, so that it holds no memory for anybody who is slow.
+ * The batches that a leader has appended in the current turn, still in their network buffers.
+ * Followers waiting at the log end are served from one shared copy of them, without reading the
+ * file. The cache is empty between turns, so it holds no memory for slow followers.
  *
  * <p>The batches are copied so that a slow follower cannot pin a much larger network buffer. {@code
  * sendfile} is not used because a concurrent truncation would change the bytes sent.
@@ -17,20 +17,20 @@ import org.jspecify.annotations.Nullable;
 final class FreshBatches {
   private final List<StoredBatch> batches = new ArrayList<>();
 
-  /** {@code baseOffset <= endOffset}; the offsets that the batches hold, without a gap. */
+  /** The batches cover the offsets {@code [baseOffset, endOffset)} without a gap. */
   private long baseOffset;
 
   private long endOffset;
   private int bytes;
 
-  /** All batches one behind the other, once somebody has asked for them. */
+  /** The concatenated batches, built on first use. */
   private @Nullable ByteBuf joined;
 
   /**
-   * Takes notice of a batch.
+   * Adds a batch that was just appended.
    *
-   * @param batch as it was written, stamped
-   * @param offset of its first record: that after the last batch of this turn
+   * @param batch the batch as written, with its offset and epoch filled in
+   * @param offset its base offset, which must directly follow any earlier batch of this turn
    */
   void add(StoredBatch batch, long offset) {
     release();
@@ -43,10 +43,10 @@ final class FreshBatches {
   }
 
   /**
-   * The bytes of all batches of this turn.
+   * Returns the bytes of all batches of this turn.
    *
-   * @return owned by the caller; null when these are not exactly the batches from one offset to the
-   *     other, or are more bytes than wanted
+   * @return a buffer that the caller must release; null if the batches do not cover exactly {@code
+   *     [from, upTo)} or exceed {@code bytesMax}
    */
   @Nullable ByteBuf between(long from, long upTo, int bytesMax) {
     if (batches.isEmpty() || from != baseOffset || upTo != endOffset || bytes > bytesMax) {
@@ -63,7 +63,7 @@ final class FreshBatches {
     return all.retainedDuplicate();
   }
 
-  /** The turn is over, and the network's buffers are about to go. */
+  /** Must be called at the end of each turn, before the network buffers are released. */
   void clear() {
     release();
     batches.clear();

@@ -30,13 +30,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One replica on this node: queues what happens to it and runs its turns. See the package for what
- * a turn is.
+ * One replica on this node. Queues its events and runs its turns, as described in the package
+ * documentation.
  */
 final class HostedReplica implements LogListener {
   private static final Logger LOG = LoggerFactory.getLogger(HostedReplica.class);
 
-  /** Events of one turn; more wait for the next, so that other replicas get theirs. */
+  /** Limits the events handled per turn, so that a busy replica does not starve the others. */
   private static final int TURN_EVENTS_MAX = 1_024;
 
   private final TopicPartition partition;
@@ -50,7 +50,7 @@ final class HostedReplica implements LogListener {
   private final Runnable turn = this::turn;
   private final LongConsumer left;
 
-  /** How many answers in a row were damaged; only the first is logged. */
+  /** Number of consecutive corrupt fetch responses. Only the first is logged. */
   private long damagedAnswers;
 
   private boolean turnPlanned;
@@ -58,22 +58,20 @@ final class HostedReplica implements LogListener {
   private boolean ended;
 
   /**
-   * An event.
+   * A queued event.
    *
-   * @param bytes the network's buffer that it lies in, held until its turn is over
-   * @param handled run when its turn is over
+   * @param bytes the network buffer that backs the event, retained until its turn ends
+   * @param handled run when its turn ends
    */
   private record Queued(ReplicaEvent event, @Nullable ByteBuf bytes, @Nullable Runnable handled) {}
 
   /**
    * Creates the replica and runs its first turn.
    *
-   * @param self this node in its present life
-   * @param partition which partition
-   * @param topicId its topic's identity
-   * @param opened its log, which this becomes the listener of
-   * @param left told the epoch, in a turn, when the partition lies on other nodes and this is to be
-   *     deleted
+   * @param self this node's current incarnation
+   * @param opened the replica's log; the replica becomes its listener
+   * @param left called during a turn, with the leader epoch, when the partition has been reassigned
+   *     to other nodes and this replica must be deleted
    */
   HostedReplica(
       Member self,
@@ -95,32 +93,32 @@ final class HostedReplica implements LogListener {
     effects.clear();
   }
 
-  /** What the replica says of itself, as of its last turn. */
+  /** The replica's status as of its last turn. */
   ReplicaStatus status() {
     return core.status();
   }
 
-  /** Its log. */
   PartitionLog log() {
     return worker.log();
   }
 
-  /** Queues an event that lies in no buffer. */
+  /** Queues an event that has no network buffer. */
   void submit(ReplicaEvent event) {
     queue(event, null);
   }
 
   /**
-   * Takes the controller's news.
+   * Queues metadata from the controller.
    *
-   * @param handled run when the turn that handled them is over; never, when this replica was
-   *     removed before: then they are sent again, and make a new one
+   * @param handled run at the end of the turn that handles the metadata. If the replica is removed
+   *     first, it never runs; the controller then resends the metadata, which can create a new
+   *     replica.
    */
   void metadata(Metadata metadata, Runnable handled) {
     queue(new Queued(new ReplicaEvent.MetadataReceived(metadata), null, handled));
   }
 
-  /** Time has passed, and old records may have to go. */
+  /** Drives the replica's timers and checks for records past retention. */
   void tick() {
     submit(new ReplicaEvent.Tick());
     if (!around.settings().log().retention().equals(Retention.ALL)) {
@@ -131,13 +129,12 @@ final class HostedReplica implements LogListener {
     }
   }
 
-  /** A client appends; the batch lies in the bytes. */
+  /** Queues a client's append. Retains {@code bytes}, which backs the batch. */
   void produce(Asker asker, StoredBatch batch, ByteBuf bytes) {
     long deadlineMs = deadlineMs();
     queue(new ReplicaEvent.Produce(worker.expect(asker), batch, deadlineMs), bytes.retain());
   }
 
-  /** A client reads. */
   void read(Asker asker, ReadRequest request) {
     long deadlineMs = deadlineMs();
     long waitUntilMs =
@@ -152,17 +149,15 @@ final class HostedReplica implements LogListener {
             request.consistency()));
   }
 
-  /** A follower fetches. */
   void fetch(Asker asker, FetchRequest request) {
     submit(new ReplicaEvent.FetchReceived(worker.expect(asker), request));
   }
 
-  /** A follower reports what its disk has done. */
   void report(DurableReport report) {
     submit(new ReplicaEvent.DurableReported(report));
   }
 
-  /** The leader answered; the batches lie in the payload. */
+  /** Verifies and queues the leader's fetch response. Retains the payload if it is intact. */
   void fetched(FetchResponse response, ByteBuf payload) {
     try {
       ByteBuffer bytes = payload.nioBuffer();
@@ -171,7 +166,7 @@ final class HostedReplica implements LogListener {
           payload.retain());
       damagedAnswers = 0;
     } catch (BatchException e) {
-      // As if it had been lost: the next fetch asks for the same.
+      // Treat the response as lost: the next fetch asks for the same records.
       if (damagedAnswers++ == 0) {
         LOG.warn(
             "{}: the leader's response arrived damaged, fetching again: {}",
@@ -192,12 +187,12 @@ final class HostedReplica implements LogListener {
     submit(new ReplicaEvent.IoFailed(String.valueOf(failure.getMessage())));
   }
 
-  /** The partition lies on other nodes, by a state of this epoch. */
+  /** Called when the partition state of this epoch assigns the partition to other nodes. */
   void removed(long epoch) {
     left.accept(epoch);
   }
 
-  /** Forgets what is queued, and lets go of its buffers; no turn runs any more. */
+  /** Discards the queued events and releases their buffers. No further turn runs. */
   void end() {
     ended = true;
     for (Queued queued : queue) {
@@ -236,8 +231,8 @@ final class HostedReplica implements LogListener {
     }
   }
 
-  /** For what waits only for time to pass: no event need come, and the next tick is far off. */
-  @SuppressWarnings("FutureReturnValueIgnored") // It runs, or the loop is gone.
+  /** Schedules a turn for work that waits on a short delay and cannot wait for the next tick. */
+  @SuppressWarnings("FutureReturnValueIgnored") // The task runs unless the loop has stopped.
   private void planTurnSoon() {
     if (!soonPlanned) {
       soonPlanned = true;
@@ -280,9 +275,9 @@ final class HostedReplica implements LogListener {
   }
 
   /**
-   * Ends a turn that failed where nothing should. Effects of it are lost, and the log may not be
-   * what the protocol believes: so the replica halts as after a failed disk (R16), and the node
-   * leaves the cluster instead of leading without answering.
+   * Handles an unexpected exception in a turn. The turn's effects are lost and the log may no
+   * longer match the protocol's state, so the replica halts as it does after a disk failure (R16).
+   * The node leaves the cluster rather than remain a leader that does not respond.
    */
   private void halt(Throwable fault) {
     LOG.error("{} halts after an internal error", partition, fault);
@@ -308,7 +303,7 @@ final class HostedReplica implements LogListener {
     core.settle(nowMs, effects);
   }
 
-  /** Whoever waits is answered in the last turn, however many they are. */
+  /** A removed replica has no next turn, so it drains its queue to answer every request. */
   private boolean isMore(int handled) {
     return !queue.isEmpty() && (handled < TURN_EVENTS_MAX || core.isRemoved());
   }

@@ -16,11 +16,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A node. It is {@code FAILED} for good once a replica halts, and temporarily while its disk hangs.
+ * A node of the ISR backend. It is {@code FAILED} permanently once a replica halts, and temporarily
+ * while its disk hangs.
  *
  * <p>When a hung disk responds again, the node restarts in place, through the same recovery as
- * after a crash. It does not if a write or fsync has failed: the page cache may then show data that
- * the disk lacks (R16).
+ * after a crash. It does not restart if a write or fsync has failed, because the page cache may
+ * then show data that the disk lacks (R16).
  */
 public final class IsrNode implements LogNode {
   private static final Logger LOG = LoggerFactory.getLogger(IsrNode.class);
@@ -31,7 +32,10 @@ public final class IsrNode implements LogNode {
   private final Disk disk;
   private final String zooKeeper;
 
-  /** Read once: a restart in place keeps the page cache, even on a machine without a boot id. */
+  /**
+   * Read once, because a restart in place keeps the page cache. Without a boot id, a second read
+   * would return a different token and suggest a power loss.
+   */
   private final String bootToken;
 
   private final CompletableFuture<Boolean> stopped = new CompletableFuture<>();
@@ -51,15 +55,15 @@ public final class IsrNode implements LogNode {
   }
 
   /**
-   * Starts a node; returns when it serves.
+   * Starts a node and returns once it serves requests.
    *
-   * @throws StartException naming what is at fault; nothing of the node is left then
+   * @throws StartException naming the cause; the partly started node is halted first
    */
   public static IsrNode start(NodeSpec spec, NodeSettings settings) throws StartException {
     return start(spec, settings, new RealDisk());
   }
 
-  /** As {@link #start(NodeSpec, NodeSettings)}, on a disk of the caller's. */
+  /** Like {@link #start(NodeSpec, NodeSettings)}, but on the given disk. */
   static IsrNode start(NodeSpec spec, NodeSettings settings, Disk disk) throws StartException {
     String zooKeeper = spec.services().get(Service.ZOOKEEPER);
     if (zooKeeper == null) {

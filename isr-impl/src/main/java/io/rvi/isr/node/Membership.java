@@ -18,11 +18,11 @@ import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A node's part in its cluster: all that exists between joining and leaving it. */
+/** The components that a node runs between joining and leaving its cluster. */
 final class Membership {
   private static final Logger LOG = LoggerFactory.getLogger(Membership.class);
 
-  /** An orderly stop waits so long for others to take over; then it stops all the same. */
+  /** How long a graceful stop waits for leadership to move before it stops anyway. */
   private static final long HAND_OVER_MS_MAX = 3_000;
 
   private static final long HAND_OVER_RETRY_MS = 50;
@@ -36,7 +36,7 @@ final class Membership {
   private final ControllerOffice office;
   private final ReplicaWatch watch;
 
-  /** Builds all parts; called on the node's loop, after its storage was opened. */
+  /** Must be called on the event loop, after the node's storage has been opened. */
   Membership(
       NodeSpec spec, NodeSettings settings, CoordinationSpec coordinationSpec, NodeRuntime node) {
     this.spec = spec;
@@ -69,9 +69,9 @@ final class Membership {
   }
 
   /**
-   * Registers in the cluster; waits.
+   * Registers the node in ZooKeeper, blocking until that is done.
    *
-   * @return the cluster's id
+   * @return the cluster id
    */
   UUID join() throws StartException {
     try {
@@ -84,7 +84,6 @@ final class Membership {
     }
   }
 
-  /** Time has passed. */
   void tick() {
     peers.dial();
     replicas.tick();
@@ -96,7 +95,7 @@ final class Membership {
     return watch.detail();
   }
 
-  /** Lets others take over what this node leads; waits, with a bound. */
+  /** Asks the controller to move leadership off this node, and waits a bounded time for that. */
   void handOver() {
     CompletableFuture<Boolean> done = new CompletableFuture<>();
     loop.execute(
@@ -156,7 +155,7 @@ final class Membership {
     }
   }
 
-  /** Ends the session with ZooKeeper in order; waits, so never on the loop. */
+  /** Closes the ZooKeeper session. Blocks, so it must not be called on the event loop. */
   void end() {
     coordination.close();
   }

@@ -26,25 +26,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One run of an {@link IsrNode}: opens its storage, joins the cluster, serves, and stops. {@code
- * STARTING -> RUNNING -> STOPPED}, and {@code FAILED} from the moment a replica halts or the disk
- * hangs until the node is closed.
+ * One run of an {@link IsrNode}: opens its storage, joins the cluster, serves, and stops. Its
+ * status goes from {@code RUNNING} to {@code STOPPED}. If a replica halts or the disk hangs, it is
+ * {@code FAILED} until the node is closed.
  */
 final class NodeRuntime {
   private static final Logger LOG = LoggerFactory.getLogger(IsrNode.class);
 
-  /** Two for fsyncs of different logs at a time, one for side files. */
+  /** Two for concurrent fsyncs of different logs, one for side files. */
   private static final int DISK_THREADS = 3;
 
-  /** How long closing the logs may take; a disk may never answer. */
+  /** Limit on closing the logs, since a disk may never respond. */
   static final long STOP_MS_MAX = 10_000;
 
-  /** How long a stop waits for a disk that is known to hang, in case it has just come back. */
+  /** How long a stop waits for a disk that is known to hang, in case it has just recovered. */
   private static final long HUNG_STOP_MS_MAX = 1_000;
 
-  /**
-   * How long opening the logs may take: a killed node's newest segments are read, on a slow disk.
-   */
+  /** Limit on opening the logs. Allows for scanning segments on a slow disk after a crash. */
   private static final long OPEN_MS_MAX = 300_000;
 
   private final NodeSpec spec;
@@ -64,7 +62,7 @@ final class NodeRuntime {
   private @Nullable ScheduledFuture<?> ticks;
   private volatile NodeStatus status = new NodeStatus(NodeStatus.State.RUNNING, "");
 
-  /** {@code stalled} runs after a hung disk, and nothing else, has taken this out of service. */
+  /** {@code stalled} is called only if a hung disk is what takes this runtime out of service. */
   NodeRuntime(NodeSpec spec, NodeSettings settings, Disk beneath, Runnable stalled) {
     this.stalled = stalled;
     this.spec = spec;
@@ -92,16 +90,16 @@ final class NodeRuntime {
     return thread;
   }
 
-  /** Returns when the node serves. After a failure the caller must {@link #halt} it. */
+  /** Returns once the node serves requests. If it throws, the caller must call {@link #halt}. */
   void begin(String zooKeeper, String bootToken) throws StartException {
     try {
-      // The port first: it is cheap to find taken, and peers may dial as soon as we are known.
+      // Bind first: a port conflict is cheap to detect, and peers may connect once we register.
       transport.listen(spec.listen(), spec.cluster(), spec.id().value(), desk);
       NodeStorage opened =
           onLoop(
               OPEN_MS_MAX,
               () -> {
-                // Assigned on the loop, so that its lock is also released after a timeout.
+                // Assigned here, so that a stop can release it even if the wait times out.
                 storage = NodeStorage.open(disk, spec, settings, bootToken, loop, pool);
                 return storage();
               });
@@ -138,7 +136,7 @@ final class NodeRuntime {
     watch.start();
   }
 
-  /** A periodic task that fails once never runs again: no append would expire any more. */
+  /** Catches failures, which would otherwise cancel the periodic task and with it all timeouts. */
   private void tick(Membership joined) {
     try {
       joined.tick();
@@ -171,7 +169,7 @@ final class NodeRuntime {
     return new StartException(kind, String.valueOf(failure.getMessage()), failure);
   }
 
-  /** Runs work on the loop, and waits for it: for start and stop only. */
+  /** Runs work on the event loop and blocks for its result. Only for starting and stopping. */
   private <T> T onLoop(long msMax, Callable<T> work) throws LogFailure {
     try {
       return loop.submit(work).get(msMax, TimeUnit.MILLISECONDS);
@@ -189,13 +187,13 @@ final class NodeRuntime {
     }
   }
 
-  /** A replica halted, or the node may not take part any more: it leaves the cluster. */
+  /** Marks the node as failed, for example after a replica halts, and leaves the cluster. */
   void failed(String reason) {
     if (noteFailed(reason)) {
       LOG.error("node {} is out of service: {}", spec.id(), reason);
       Membership leaving = membership;
       if (leaving != null) {
-        // It waits, so never on the loop; and whoever is on the disk's threads may never return.
+        // Leaving blocks, so it cannot run on the loop, and the disk threads may be stuck.
         thread("leave", leaving::end).start();
       }
     }
@@ -210,16 +208,16 @@ final class NodeRuntime {
   }
 
   /**
-   * The disk does not answer: the node leaves the cluster. On the watch's thread, and without the
-   * loop and the disk's threads, which may be blocked for ever.
+   * Leaves the cluster because the disk hangs. Runs on the watch's thread and must not wait for the
+   * event loop or the disk threads, which may be blocked indefinitely.
    *
-   * <p>What returns from the disk later fails as a write does (R16). What the turn that it was in,
-   * and those planned before, still say may be said at any time, also under another leader: an
-   * append is acknowledged, and a read confirmed, by all that may lead next, before either is an
-   * effect; and a fetch is answered in its epoch (R1, R3).
+   * <p>A disk operation that returns later is treated as a failed write (R16). The blocked turn and
+   * those already scheduled may still send responses, which is safe even under a new leader. An
+   * append or linearizable read is answered only after every electable replica has acknowledged or
+   * confirmed it, and a fetch response is valid only in its own epoch (R1, R3).
    */
   private void diskHangs(String reason) {
-    // In this order, or an operation refused by the failed disk could pass for the cause.
+    // Record the reason first, so that errors from the failed disk cannot take its place.
     boolean first = noteFailed(reason);
     disk.fail(reason);
     transport.beginClose();
@@ -229,7 +227,7 @@ final class NodeRuntime {
     }
     if (first) {
       stalled.run();
-      // Last, as the log of this process may lie on that disk.
+      // Log last, because the process's log file may be on the hung disk.
       LOG.error("node {} is out of service until its disk responds: {}", spec.id(), reason);
     }
   }
@@ -336,13 +334,13 @@ final class NodeRuntime {
     }
   }
 
-  /** Frees what is left: threads, sockets, files and the directory's lock. */
+  /** Releases the threads, sockets, files and directory lock. */
   private void release() {
     if (ticks != null) {
       ticks.cancel(false);
     }
     transport.beginClose();
-    // Not interrupted: that would close the file that a thread is busy with, which waits for it.
+    // No interrupts: one would close the thread's file, and that close waits for the pending I/O.
     pool.getQueue().clear();
     pool.shutdown();
     Thread last = thread("release", this::letGo);
@@ -357,8 +355,8 @@ final class NodeRuntime {
   }
 
   /**
-   * Lets go of the files when nobody works on them any more. Who opens the directory next must not
-   * meet a write of this node that hung and lands late; hence its lock is held until then.
+   * Closes the files once no thread uses them. The directory stays locked until then, so that a
+   * hung write of this node cannot complete after someone else has opened the directory.
    */
   private void letGo() {
     transport.awaitEnd();

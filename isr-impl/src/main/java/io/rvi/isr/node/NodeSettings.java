@@ -8,18 +8,15 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * A node's settings, resolved.
+ * A node's resolved settings.
  *
- * @param replica how its replicas behave
- * @param controller how it behaves as controller
- * @param log the shape of its logs
- * @param sessionTimeout the ZooKeeper session timeout to ask for
+ * @param sessionTimeout the ZooKeeper session timeout to request
  * @param startTimeout how long connecting to ZooKeeper and registering may take
- * @param requestDeadline how long a request may wait here before it is answered as timed out
- * @param stallMax how long an operation of the disk may take before the node leaves the cluster
- * @param recordBytesMax the largest payload of a record
- * @param bootToken a file whose content changes when unflushed bytes may have been lost; empty: the
- *     kernel's boot id
+ * @param requestDeadline how long a request may wait on this node before it times out
+ * @param stallMax how long a disk operation may take before the node leaves the cluster
+ * @param recordBytesMax the maximum payload size of a record
+ * @param bootToken a file whose content changes when unflushed data may have been lost; if absent,
+ *     the kernel's boot id is used
  */
 public record NodeSettings(
     ReplicaConfig replica,

@@ -30,25 +30,29 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A node's directory and the logs in it. Decides under which identity the storage is offered (rule
- * R12): it gets a new one when it may have lost what it acknowledged, which is the case when the
- * log of a replica that it holds is gone, after damage that no crash explains or when a log has
- * forgotten what epoch was accepted, and in flush class {@code none} after a stop by which the page
- * cache may have gone too.
+ * A node's data directory and the logs in it. Replaces the storage id at startup if acknowledged
+ * data may have been lost (R12), which is the case when:
  *
- * <p>A replica is held from {@link #create} to {@link #remove}. Its files are durable before the
- * storage says so, and go after it says so no more: a crash between the two leaves files of which
- * nobody was promised anything, which the next start takes for a replica like any other.
+ * <ul>
+ *   <li>the log of a held replica is missing,
+ *   <li>a log has damage that a crash cannot explain,
+ *   <li>a log has lost the record of its accepted epoch, or
+ *   <li>flush is {@code none} and the last stop may have lost the page cache.
+ * </ul>
+ *
+ * <p>A replica is <em>held</em> from {@link #create} to {@link #remove}. Its files are made durable
+ * before it is recorded as held, and deleted only after that record is removed. A crash between the
+ * two steps leaves files that nobody relies on, which the next start opens like any other replica.
  */
 final class NodeStorage {
   private static final Logger LOG = LoggerFactory.getLogger(NodeStorage.class);
 
   static final String LOGS = StorageDirectory.LOGS;
 
-  /** With a number, ends the name of a replica's directory that is to be deleted. */
+  /** Suffix, followed by a number, of a replica directory that awaits deletion. */
   private static final String REMOVED = ".removed-";
 
-  /** Never the name of a replica, which ends in a UUID, whatever its topic is called. */
+  /** Cannot match a live replica of any topic, because a replica's name ends in a UUID. */
   private static final Pattern REMOVED_NAME = Pattern.compile(".*\\.removed-(\\d{1,9})");
 
   private final Disk disk;
@@ -73,14 +77,11 @@ final class NodeStorage {
   }
 
   /**
-   * Takes the directory into use and opens its logs. Blocks while it reads them.
+   * Locks the data directory and opens its logs. Blocks while it recovers them.
    *
-   * @param disk beneath it
-   * @param spec whose directory
-   * @param settings the node's
-   * @param owner the thread that the logs are used on, which is this one
+   * @param owner runs tasks on the thread that uses the logs, which must be the calling thread
    * @param pool threads that may block on the disk
-   * @throws LogFailure when the directory can't be used, or a file in it, naming it
+   * @throws LogFailure if the directory or a file in it is unusable; the message names it
    */
   static NodeStorage open(
       Disk disk, NodeSpec spec, NodeSettings settings, Executor owner, Executor pool)
@@ -127,7 +128,7 @@ final class NodeStorage {
       doubtful |= opened.log().recovery().epochForgotten();
     }
     if (doubtful && !found.isEmpty()) {
-      // First the identity, then the repair: a crash between the two must not hide the damage.
+      // Replace the id before repairing, so that a crash in between cannot hide the damage.
       directory.replaceIdentity(UUID.randomUUID());
       for (OpenedLog opened : found.values()) {
         if (opened.log().recovery().damage().isPresent()) {
@@ -137,8 +138,7 @@ final class NodeStorage {
     }
     for (OpenedLog opened : found.values()) {
       if (!opened.isReadAhead()) {
-        // What is damaged now was not when it was repaired; it comes again as the replica is
-        // hosted.
+        // Any damage found now is newer than the repair, and surfaces when the replica is hosted.
         var unused = opened.readAhead(settings.replica());
       }
     }
@@ -147,8 +147,9 @@ final class NodeStorage {
   }
 
   /**
-   * After a clean stop a log is taken for whole when it is opened. If its end then cannot be read,
-   * it is opened once more, which reads all that is in doubt, so that this very start judges it.
+   * Opens a log and verifies its tail. Recovery trusts a log after a clean stop, so if the tail
+   * turns out to be unreadable, the log is reopened. That scans the suspect data, and the damage is
+   * handled during this start rather than the next.
    */
   private OpenedLog openReadable(ReplicaName name) throws LogFailure {
     OpenedLog opened = openLog(name);
@@ -165,8 +166,9 @@ final class NodeStorage {
   }
 
   /**
-   * Before any log is opened: that makes what is not there, and a start that died then would leave
-   * an empty log as if it had always been one.
+   * Replaces the storage id if a held replica's files are missing. Must run before any log is
+   * opened: opening creates missing files, so a crash at that point would leave an empty log and no
+   * evidence of the loss.
    */
   private void giveUpWhatIsLost() throws LogFailure {
     List<String> losses = directory.losses();
@@ -193,9 +195,9 @@ final class NodeStorage {
   }
 
   /**
-   * Makes the logs of replicas that are new here, and notes that the storage holds them, durably;
-   * then they are {@link #found}. Blocks. May run in a {@link #lane}; meanwhile the owner's thread
-   * may only take over what is found.
+   * Creates the logs of new replicas, durably records them as held, and adds them to {@link
+   * #found}. Blocks. It may run in a {@link #lane}, provided that the owner thread meanwhile does
+   * nothing with this storage but take logs from {@link #found}.
    */
   void create(List<ReplicaName> names) throws LogFailure {
     Map<ReplicaName, OpenedLog> created = new HashMap<>();
@@ -211,7 +213,7 @@ final class NodeStorage {
     found.putAll(created);
   }
 
-  /** Does work on this storage beside the owner's thread. */
+  /** Returns a lane that runs blocking work on this storage off the owner thread. */
   DiskLane lane(Consumer<IOException> failed) {
     return new DiskLane(pool, owner, failed);
   }
@@ -224,12 +226,13 @@ final class NodeStorage {
   }
 
   /**
-   * Deletes a replica: its directory gets another name in one step, so that a crash leaves all of
-   * it or nothing; its files go afterwards, beside the loop. A power loss may bring the whole
-   * directory back, which is found to be reassigned once more then.
+   * Deletes a replica. Its directory is renamed atomically, so that a crash leaves all of it or
+   * none, and the files are then deleted in the background. A power loss may undo the rename; the
+   * replica then learns again that it was reassigned.
    *
-   * @param name whose log was closed
-   * @param epoch in which it was reassigned; remembered first, and that the replica is not held
+   * @param name a replica whose log is closed
+   * @param epoch the epoch in which it was reassigned. This epoch, and the fact that the replica is
+   *     no longer held, are persisted before the rename.
    */
   void remove(ReplicaName name, long epoch) throws LogFailure {
     departures.note(name.toString(), epoch);
@@ -245,10 +248,10 @@ final class NodeStorage {
     pool.execute(() -> delete(removed));
   }
 
-  /** File by file, each a task of its own: fsyncs of other logs use the same threads. */
+  /** Deletes one file per task, so as not to delay the fsyncs that share the pool. */
   private void delete(Path removed) {
     try {
-      // The new name first, or a power loss could bring the replica back with half of its files.
+      // Persist the rename first, or a power loss could restore the replica with files missing.
       disk.forceDirectory(removed.resolveSibling("."));
       deleteNext(removed, disk.list(removed).iterator());
     } catch (IOException e) {
@@ -268,7 +271,7 @@ final class NodeStorage {
     } catch (IOException e) {
       warnOf(removed, e);
     } catch (RejectedExecutionException e) {
-      // The node stops; its next start deletes the rest.
+      // The node is stopping. Its next start deletes the rest.
     }
   }
 
@@ -276,7 +279,7 @@ final class NodeStorage {
     LOG.warn("cannot delete {}, the next start tries again: {}", removed, e.toString());
   }
 
-  /** What a removal left behind when the node stopped. */
+  /** Finishes deletions that were interrupted when the node stopped. */
   private void deleteRemoved() throws LogFailure {
     Path logs = root.resolve(LOGS);
     try {
@@ -293,7 +296,7 @@ final class NodeStorage {
     }
   }
 
-  /** The logs that no replica has taken over yet; whoever does removes it. */
+  /** The open logs that no replica owns yet. The caller removes each log that it takes over. */
   Map<ReplicaName, OpenedLog> found() {
     return found;
   }
@@ -306,21 +309,21 @@ final class NodeStorage {
     return directory.cleanStop();
   }
 
-  /** The cluster that the directory belongs to, or null when it is new. */
+  /** The id of the cluster that the directory belongs to, or null if the directory is new. */
   @Nullable UUID clusterId() throws LogFailure {
     return new ClusterIdFile(disk, root).read();
   }
 
-  /** Binds a new directory to its cluster, durably. */
+  /** Durably binds a new directory to its cluster. */
   void bind(UUID clusterId) throws LogFailure {
     new ClusterIdFile(disk, root).write(clusterId);
   }
 
   /**
-   * Gives the directory up in order, after the replicas have closed their logs well; closes those
-   * that no replica has taken over.
+   * Closes the logs that no replica owns and records a clean stop. Call it only after the replicas
+   * have closed their own logs successfully.
    *
-   * @throws LogFailure when one of them had failed, or fails now: the stop then counts as unclean
+   * @throws LogFailure if a log has failed or fails to close; the stop then counts as unclean
    */
   void closeClean() throws LogFailure {
     for (OpenedLog opened : found.values()) {
@@ -329,7 +332,7 @@ final class NodeStorage {
     directory.closeClean();
   }
 
-  /** Gives up the directory, and the logs that no replica has taken over, as a killed process. */
+  /** Releases the directory and any unowned logs without flushing, as a killed process would. */
   void abandon() {
     found.values().forEach(opened -> opened.log().abandon());
     directory.abandon();

@@ -20,15 +20,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A log as it was opened, before there is a replica that listens to it: logs are opened first, as
- * their damage decides the identity under which the node registers.
+ * An open log that may not have a replica yet. Logs are opened first because any damage in them
+ * decides which storage id the node registers with.
  */
 final class OpenedLog implements LogListener {
   private static final int SCAN_BYTES = 1 << 20;
 
   /**
-   * How much of the log's end is read for what producers may still repeat: more than a partition
-   * takes in a producer's deadline at 25 MB/s, and read in a fraction of a second.
+   * How much of the log's tail is scanned to rebuild the deduplication state. It must cover the
+   * batches that producers may still retry: this is more than a partition receives at 25 MB/s
+   * within the default request deadline, and takes under a second to read.
    */
   private static final long PRODUCER_BYTES = 256L << 20;
 
@@ -39,11 +40,11 @@ final class OpenedLog implements LogListener {
   private @Nullable ProducerState producers;
 
   /**
-   * Opens a log; the directory is created when absent.
+   * Opens a log, creating its directory if necessary.
    *
-   * @param place where it lies
-   * @param powerLossPossible as {@link PartitionLog#open} has it
-   * @param departedIn the epoch in which an earlier replica was deleted; -1 for none
+   * @param powerLossPossible see {@link PartitionLog#open}
+   * @param departedIn the epoch in which this node deleted an earlier replica of the partition, or
+   *     -1 if it never did
    */
   OpenedLog(LogPlace place, boolean powerLossPossible, long departedIn) throws LogFailure {
     this.departedIn = departedIn;
@@ -54,7 +55,7 @@ final class OpenedLog implements LogListener {
     return log;
   }
 
-  /** From now on the listener hears of flushes and failures. */
+  /** Forwards flushes and failures to the listener, including a failure that already happened. */
   void attach(LogListener attached) {
     listener = attached;
     if (failure != null) {
@@ -78,11 +79,11 @@ final class OpenedLog implements LogListener {
   }
 
   /**
-   * Reads the end of the log for {@link #recovered}, which would do so on the loop of a node that
-   * takes part. Blocks.
+   * Scans the log's tail in advance, so that {@link #recovered} does not block the event loop of a
+   * node that has joined the cluster. Blocks.
    *
-   * @return whether it can be read; else it has to be opened anew, which finds the damage
-   * @throws LogFailure when the disk fails
+   * @return false if the tail is damaged; the log must then be reopened to locate the damage
+   * @throws LogFailure if the disk fails
    */
   boolean readAhead(ReplicaConfig config) throws LogFailure {
     try {
@@ -100,7 +101,7 @@ final class OpenedLog implements LogListener {
     return producers != null;
   }
 
-  /** What the protocol has to know of it. Reads the end of the log unless that was done. */
+  /** The protocol's initial state for this log. Scans the tail unless {@link #readAhead} has. */
   RecoveredLog recovered(ReplicaConfig config) throws LogFailure {
     List<OffsetAndEpoch> fromBatches = new ArrayList<>();
     List<OffsetAndEpoch> noted = new ArrayList<>();

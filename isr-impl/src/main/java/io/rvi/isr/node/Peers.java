@@ -16,11 +16,9 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
-/**
- * Links to the other nodes, each dialled at the address that the node's spec gives and no other.
- */
+/** Links to the other nodes. Each connects only to the address in this node's spec. */
 final class Peers {
-  /** Loopback and data-centre links connect in milliseconds; a dead host must not hold a dial. */
+  /** Healthy links connect in milliseconds. The limit ends an attempt to reach a dead host. */
   private static final long CONNECT_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
 
   private final Map<NodeId, Link> links = new TreeMap<>();
@@ -43,25 +41,21 @@ final class Peers {
             });
   }
 
-  /** Dials whoever is not connected, so that the first message after a failover finds a link. */
+  /** Reconnects missing links in advance, so that a failover does not wait for a connection. */
   void dial() {
     links.values().forEach(Link::dial);
   }
 
-  /** Closes the links for good; what waits on them is lost. */
+  /** Closes the links permanently. Pending requests are reported as lost. */
   void close() {
     links.values().forEach(link -> link.close("the node is stopping"));
   }
 
   /**
-   * Sends a request. One that is lost, or overdue, takes its connection with it: the next request
-   * dials anew, which a link that was cut and healed answers sooner than its old connection.
+   * Sends a request. If it is lost or times out, the connection is dropped and the next request
+   * reconnects: after a network partition heals, a new connection responds sooner than the old one.
    *
-   * @param node whom to ask
-   * @param message what
-   * @param timeoutMs how long to wait for the reply
-   * @param replied takes the reply
-   * @param lost told once instead when there will be none
+   * @param lost called once, instead of {@code replied}, if no reply will come
    */
   void request(
       NodeId node,
@@ -92,7 +86,7 @@ final class Peers {
         });
   }
 
-  /** Sends what has no reply, if the node is connected now. */
+  /** Sends a one-way message, or drops it if the node is not connected. */
   void tell(NodeId node, Message message) {
     Link link = links.get(node);
     Connection connection = link == null ? null : link.connection();

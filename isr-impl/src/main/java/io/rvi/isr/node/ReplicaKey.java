@@ -2,10 +2,5 @@ package io.rvi.isr.node;
 
 import java.util.UUID;
 
-/**
- * A partition by its topic's identity, as messages name it.
- *
- * @param topicId the topic
- * @param partition 0 or more
- */
+/** Identifies a partition as wire messages do, by topic id rather than topic name. */
 record ReplicaKey(UUID topicId, int partition) {}

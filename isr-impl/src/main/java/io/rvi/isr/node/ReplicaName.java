@@ -7,17 +7,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A replica's name, which is also that of its directory: {@code <topic>-<partition>-<topic id>}. A
- * topic that was deleted and made anew under its old name has another directory.
- *
- * @param partition the partition
- * @param topicId its topic's identity
+ * The name of a replica and of its directory: {@code <topic>-<partition>-<topic id>}. The id gives
+ * a topic that is recreated under the same name a different directory.
  */
 record ReplicaName(TopicPartition partition, UUID topicId) {
   private static final Pattern DIRECTORY =
       Pattern.compile("(.+)-(\\d{1,9})-([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})");
 
-  /** Reads the name of a directory; empty when it is that of something else. */
+  /** Parses a directory name. Returns empty if it is not a replica's. */
   static Optional<ReplicaName> parse(String directory) {
     Matcher matcher = DIRECTORY.matcher(directory);
     if (!matcher.matches()) {

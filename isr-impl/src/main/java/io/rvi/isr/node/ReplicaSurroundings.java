@@ -5,15 +5,10 @@ import io.rvi.isr.coordination.Coordination;
 import java.util.function.Consumer;
 
 /**
- * What a replica acts upon beside its own log.
+ * The parts of the node that a replica uses, apart from its own log.
  *
- * @param loop the node's event loop
- * @param clock its times
- * @param peers the other nodes
- * @param coordination the cluster's register
- * @param view who leads, for hints
- * @param settings the node's settings
- * @param failed told when a replica has halted, with the reason
+ * @param view supplies leader hints for error responses
+ * @param failed called with the reason when a replica halts
  */
 record ReplicaSurroundings(
     EventLoop loop,

@@ -47,7 +47,7 @@ final class ReplicaWatch {
     stuckMs = settings.requestDeadline().toMillis();
   }
 
-  /** The problems that have outlasted a request deadline; empty if none has. For any thread. */
+  /** The problems that have lasted longer than a request deadline, or "". Thread-safe. */
   String detail() {
     Set<String> all = stuck;
     String more = all.size() > SHOWN_MAX ? "; and " + (all.size() - SHOWN_MAX) + " more" : "";

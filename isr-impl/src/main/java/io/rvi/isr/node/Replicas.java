@@ -22,33 +22,36 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The replicas of this node. The logs of new ones are made beside the loop, several at a time: each
- * takes fsyncs, and a topic may have many.
+ * The replicas hosted on this node. New logs are created off the event loop and in batches, because
+ * each needs several fsyncs and a topic may have many partitions.
  */
 final class Replicas {
   private static final Logger LOG = LoggerFactory.getLogger(Replicas.class);
 
-  /** Few enough that an append whose fsync finds all threads busy waits little. */
-  private static final int MADE_AT_ONCE_MAX = 16;
+  /** Kept small so that an append's fsync does not wait long when all disk threads are busy. */
+  private static final int CREATION_BATCH_MAX = 16;
 
   private final NodeStorage storage;
   private final ReplicaSurroundings around;
   private final Map<ReplicaKey, HostedReplica> hosted = new HashMap<>();
 
-  /** What replicas are to be told once they have a log; logs are being made until it is empty. */
+  /**
+   * The latest metadata for each replica that is waiting for its log. Log creation continues until
+   * this map is empty.
+   */
   private final Map<ReplicaName, Metadata> awaited = new LinkedHashMap<>();
 
-  private final DiskLane making;
+  private final DiskLane creationLane;
   private @Nullable Member self;
   private boolean connected;
 
   Replicas(NodeStorage storage, ReplicaSurroundings around) {
     this.storage = storage;
     this.around = around;
-    this.making = storage.lane(e -> around.failed().accept(String.valueOf(e.getMessage())));
+    this.creationLane = storage.lane(e -> around.failed().accept(String.valueOf(e.getMessage())));
   }
 
-  /** This node has a new life; the first one brings the replicas of the directory to life too. */
+  /** Announces a new incarnation to the replicas. The first call also starts those on disk. */
   void registered(Member registered) throws LogFailure {
     self = registered;
     hosted.values().forEach(replica -> replica.submit(new ReplicaEvent.Registered(registered)));
@@ -69,28 +72,29 @@ final class Replicas {
     }
   }
 
-  /** This node as the cluster knows it, or null before it was registered. */
+  /** This node's current incarnation, or null before it registers and after {@link #close}. */
   @Nullable Member self() {
     return self;
   }
 
-  /** The session with ZooKeeper came up or went down. */
+  /** Tells the replicas that the ZooKeeper connection went up or down. */
   void session(boolean isConnected) {
     connected = isConnected;
     hosted.values().forEach(replica -> replica.submit(new ReplicaEvent.SessionChanged(connected)));
   }
 
-  /** The replica of a partition, or null when none is here. */
+  /** The replica of a partition, or null if this node hosts none. */
   @Nullable HostedReplica find(UUID topicId, int partition) {
     return hosted.get(new ReplicaKey(topicId, partition));
   }
 
   /**
-   * Takes the controller's news, and makes the replica that they are about if it is to be here.
+   * Passes the controller's metadata to its replica, or starts creating the replica if it is newly
+   * assigned to this node.
    *
-   * @param handled run when they are handled and acted upon
-   * @return false when they must be sent again: the replica has no log yet, or they are for a life
-   *     that this node has not heard of, as the controller may see a registration before the node
+   * @param handled run once the metadata has been applied or ignored
+   * @return false if the metadata must be resent. Either the replica has no log yet, or the
+   *     controller has seen a new incarnation of this node before the node itself has.
    */
   boolean metadata(Metadata metadata, Runnable handled) {
     Member me = self;
@@ -98,7 +102,7 @@ final class Replicas {
       return false;
     }
     if (metadata.incarnation() < me.incarnation()) {
-      // For an earlier life: noticed, and of no consequence.
+      // Meant for an earlier incarnation: acknowledge and ignore it.
       handled.run();
       return true;
     }
@@ -111,30 +115,30 @@ final class Replicas {
     }
     if (awaited.containsKey(name) || metadata.replicas().contains(me.node())) {
       create(name, metadata);
-      return false; // Not kept waiting: a request that is answered late costs its connection.
+      return false; // Refuse rather than wait: a late reply makes the sender disconnect.
     }
     handled.run();
     return true;
   }
 
-  private void create(ReplicaName name, Metadata news) {
-    boolean underWay = !awaited.isEmpty();
-    awaited.put(name, news);
-    if (!underWay) {
-      makeLogs();
+  private void create(ReplicaName name, Metadata metadata) {
+    boolean inProgress = !awaited.isEmpty();
+    awaited.put(name, metadata);
+    if (!inProgress) {
+      createLogs();
     }
   }
 
-  private void makeLogs() {
-    making.submit(
+  private void createLogs() {
+    creationLane.submit(
         () -> {
-          List<ReplicaName> names = awaited.keySet().stream().limit(MADE_AT_ONCE_MAX).toList();
+          List<ReplicaName> names = awaited.keySet().stream().limit(CREATION_BATCH_MAX).toList();
           return () -> storage.create(names);
         },
-        this::logsMade);
+        this::logsCreated);
   }
 
-  private void logsMade() {
+  private void logsCreated() {
     try {
       hostFound(Objects.requireNonNull(self));
       for (ReplicaName name : List.copyOf(awaited.keySet())) {
@@ -144,31 +148,28 @@ final class Replicas {
         }
       }
       if (!awaited.isEmpty()) {
-        makeLogs();
+        createLogs();
       }
     } catch (LogFailure e) {
       around.failed().accept(String.valueOf(e.getMessage()));
-    } catch (RuntimeException | Error e) { // Else no replica would ever be made again.
+    } catch (RuntimeException | Error e) { // Uncaught, it would silently end all log creation.
       around.failed().accept("internal error: " + e);
     }
   }
 
-  private void begin(HostedReplica created, ReplicaName name, Metadata news) {
+  private void begin(HostedReplica created, ReplicaName name, Metadata metadata) {
     created.submit(new ReplicaEvent.SessionChanged(connected));
-    // The controller's news may be old: what this node knows itself may already say otherwise.
+    // The metadata may be stale: this node may already have seen a later reassignment.
     VersionedState seen = around.view().state(name.partition());
     if (seen != null) {
       created.submit(new ReplicaEvent.StateSeen(seen));
     }
-    created.metadata(news, () -> {});
+    created.metadata(metadata, () -> {});
   }
 
   /**
-   * A state of a partition is known to this node: tells its replica, which may have been
-   * reassigned.
-   *
-   * @param partition which
-   * @param state as read; may be stale
+   * Passes a state read from ZooKeeper to the partition's replica, so that it can detect that it
+   * was reassigned. The state may be stale.
    */
   void stateSeen(TopicPartition partition, VersionedState state) {
     HostedReplica replica = find(state.state().topicId(), partition.partition());
@@ -184,9 +185,9 @@ final class Replicas {
     }
     replica.end();
     try {
-      replica.log().close(); // Nothing is written under its name any more.
-      // In turn with the logs that are made: a new one of this name comes after it.
-      making.submit(
+      replica.log().close(); // No more writes to the directory that is about to be renamed.
+      // Share the creation lane, so that a new log of the same name is created after the removal.
+      creationLane.submit(
           () -> () -> storage.remove(name, epoch),
           () -> LOG.info("replica {} was reassigned to other nodes and is deleted", name));
     } catch (LogFailure e) {
@@ -194,7 +195,7 @@ final class Replicas {
     }
   }
 
-  /** What the replicas of a topic say of themselves. */
+  /** The status of each of the topic's replicas on this node. */
   List<ReplicaReport> reports(UUID topicId) {
     List<ReplicaReport> reports = new ArrayList<>();
     hosted.forEach(
@@ -221,15 +222,15 @@ final class Replicas {
     hosted.values().forEach(HostedReplica::tick);
   }
 
-  /** The node is about to stop in order. */
+  /** Tells the replicas that a graceful stop has begun. */
   void shutdownStarted() {
     hosted.values().forEach(replica -> replica.submit(new ReplicaEvent.ShutdownStarted()));
   }
 
-  /** Closes all logs in order; no replica is made any more. */
+  /** Closes all logs cleanly and stops creating replicas. */
   void close() throws LogFailure {
     self = null;
-    making.close();
+    creationLane.close();
     hosted.values().forEach(HostedReplica::end);
     LogFailure first = null;
     for (HostedReplica replica : hosted.values()) {
@@ -243,22 +244,24 @@ final class Replicas {
     if (first != null) {
       throw first;
     }
-    awaitMaking();
+    awaitCreation();
   }
 
-  /** What is being made is closed with the storage, as nobody takes it over. */
-  private void awaitMaking() throws LogFailure {
+  /**
+   * Waits for any log creation in progress. No replica owns those logs; the storage closes them.
+   */
+  private void awaitCreation() throws LogFailure {
     try {
-      making.await();
+      creationLane.await();
     } catch (IOException e) {
       throw new LogFailure(
           LogFailure.Kind.DISK, "cannot create the log of a new replica: " + e.getMessage(), e);
     }
   }
 
-  /** Lets go of all logs as a killed process would. */
+  /** Releases all logs without flushing, as a killed process would. */
   void abandon() {
-    making.close();
+    creationLane.close();
     hosted.values().forEach(HostedReplica::end);
     hosted.values().forEach(replica -> replica.log().abandon());
     hosted.clear();

@@ -25,7 +25,7 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/** Takes requests from the network to whom they concern, and refuses those that concern nobody. */
+/** Routes incoming requests to a replica or the controller, and refuses those with no recipient. */
 final class RequestDesk implements RequestHandler {
   private static final SessionMessage.Done DONE = new SessionMessage.Done();
 
@@ -34,13 +34,7 @@ final class RequestDesk implements RequestHandler {
   private @Nullable Staff staff;
   private boolean stopping;
 
-  /**
-   * Whom requests are taken to, once the node is up.
-   *
-   * @param replicas the node's replicas
-   * @param admin what clients ask of the controller
-   * @param coordination the cluster's register
-   */
+  /** The components that handle requests once the node has started. */
   record Staff(Replicas replicas, AdminDesk admin, Coordination coordination) {}
 
   RequestDesk(int recordBytesMax, ClusterView view) {
@@ -48,12 +42,12 @@ final class RequestDesk implements RequestHandler {
     this.view = view;
   }
 
-  /** From now on requests are served. */
+  /** Starts serving requests. */
   void open(Staff members) {
     staff = members;
   }
 
-  /** From now on requests are refused: the node is about to stop. */
+  /** Refuses all further requests because the node is stopping. */
   void stop() {
     stopping = true;
   }
@@ -177,7 +171,7 @@ final class RequestDesk implements RequestHandler {
     }
   }
 
-  /** A topic that is not known yet may have been created a moment ago: ask before denying it. */
+  /** An unknown topic may have just been created, so sync with ZooKeeper before refusing. */
   private void metadata(Staff on, Asker asker, String name) {
     if (view.topic(name) != null) {
       answerMetadata(asker, name);
@@ -221,7 +215,7 @@ final class RequestDesk implements RequestHandler {
                   });
     }
     if (!taken) {
-      // None of the rest counts as noticed then; hearing it twice does no harm.
+      // The controller resends the states that were accepted too, which is harmless.
       refuse(asker, WireError.NOT_READY, "this node is not registered yet, or has no log yet");
     }
   }

@@ -13,19 +13,17 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds the logs in the directory of a node that does not run. */
+/** Locates the logs in a stopped node's data directory. */
 public final class StoppedNode {
   private StoppedNode() {}
 
   /**
-   * Opens the log of a partition.
+   * Opens the log of a partition for reading.
    *
-   * @param dataDir the node's directory
-   * @param topic the topic's name
-   * @param partition its number
-   * @throws RequestFailedException with {@link ErrorCode#UNKNOWN_PARTITION} when it has none
-   * @throws IOException when the directory is in use, can't be read, or holds the logs of two
-   *     topics of this name, naming it
+   * @throws RequestFailedException with {@link ErrorCode#UNKNOWN_PARTITION} if the directory holds
+   *     no replica of the partition
+   * @throws IOException if the directory is in use, is unreadable, or holds logs of two topics with
+   *     this name; the message names the directory
    */
   public static OfflineLog open(Path dataDir, String topic, int partition) throws IOException {
     StorageDirectory.requireUnused(dataDir);

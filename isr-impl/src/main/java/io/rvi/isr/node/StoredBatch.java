@@ -9,20 +9,21 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A batch where it lies in a buffer of the network.
+ * A record batch inside a buffer, referenced without copying.
  *
- * @param bytes the buffer; its position and limit mean nothing here
- * @param position index of the batch's first byte
- * @param header its header, checked
- * @param placed whether a leader has given it its place
+ * @param bytes the buffer; its own position and limit are ignored
+ * @param position the index of the batch's first byte
+ * @param header the batch's validated header
+ * @param placed whether a leader has assigned its offset and epoch
  */
 record StoredBatch(ByteBuffer bytes, int position, BatchHeader header, boolean placed)
     implements RecordBatch {
   private static final int NO_PLACE = -1;
 
   /**
-   * Reads the batches of a leader's answer and checks every byte of them. Here and not on append,
-   * as what arrived damaged can be fetched again, and an append that fails halts the replica.
+   * Parses the batches of a fetch response and verifies their checksums. This happens before the
+   * append because a corrupt response can be fetched again, whereas a failed append halts the
+   * replica.
    */
   static List<StoredBatch> ofLeader(ByteBuffer bytes) throws BatchException {
     List<StoredBatch> batches = new ArrayList<>();
@@ -35,12 +36,12 @@ record StoredBatch(ByteBuffer bytes, int position, BatchHeader header, boolean p
     return batches;
   }
 
-  /** The bytes of the batch alone, from position to limit. */
+  /** A view of the buffer whose position and limit enclose this batch. */
   ByteBuffer slice() {
     return bytes.duplicate().limit(end()).position(position);
   }
 
-  /** Index of the first byte behind the batch. */
+  /** The index of the first byte after the batch. */
   int end() {
     return position + header.bytes();
   }

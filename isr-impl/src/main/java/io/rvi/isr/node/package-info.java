@@ -1,22 +1,24 @@
 /**
- * The shell of a node: it feeds events into the protocol's state machines and carries their effects
- * out. No protocol decision is taken here.
+ * The I/O shell around the ISR protocol. It feeds events into the protocol's state machines and
+ * executes their effects, but makes no protocol decisions.
  *
- * <p><b>One loop.</b> A node has one event loop, which owns its sockets, its replicas and its
- * controller. What arrives is queued at its replica and handled in a <em>turn</em> later in the
- * same pass of the loop, so that requests that arrive together are written, sent and acknowledged
- * together, and none waits for another thread. A turn reads the clock once, hands all events in,
- * and then does the effects: storage first, then other nodes, then clients.
+ * <p><b>Turns.</b> A node has one event loop, which owns its sockets, replicas and controller.
+ * Incoming events are queued at their replica and handled together in a <em>turn</em>, later in the
+ * same iteration of the loop. Requests that arrive together are thus written, replicated and
+ * acknowledged together, without a hand-off to another thread. A turn reads the clock once, passes
+ * the queued events to the state machine, and then executes the effects in order: storage, messages
+ * to other nodes, responses to clients.
  *
  * <pre>
  *   socket -> RequestDesk -> HostedReplica: events -> ReplicaCore -> effects -> log
  *                        \-> ControllerOffice           |-> Peers (fetches), Coordination (in-sync set)
- *                                                       \-> socket (answers)
+ *                                                       \-> socket (responses)
  * </pre>
  *
- * <p>Only fsyncs, ZooKeeper's client and the caller of {@code close} have threads of their own,
- * which hand over to the loop; and the watch over the disk, which must not, as the loop may be
- * blocked in the disk: it ends the node's part in the cluster itself.
+ * <p><b>Other threads.</b> The ZooKeeper client, slow disk work (such as fsync), and starting and
+ * stopping run on other threads, which pass their results to the loop. {@code DiskWatch} is the
+ * exception: the loop may be blocked on a hung disk, so the watch takes the node out of the cluster
+ * from its own thread.
  */
 @NullMarked
 package io.rvi.isr.node;
