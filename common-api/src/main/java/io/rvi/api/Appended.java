@@ -1,12 +1,10 @@
 package io.rvi.api;
 
 /**
- * The outcome <em>committed</em> of an append.
+ * The result of a committed append.
  *
- * @param offset the record's offset in its partition, 0 or more; dense over all records of the
- *     partition
- * @param epoch the leader epoch (Raft: term) in which the leader that acknowledged the record led,
- *     0 or more
+ * @param offset the record's offset, 0 or more; a partition's offsets have no gaps
+ * @param epoch the leader epoch (Raft: term) of the leader that acknowledged the record, 0 or more
  */
 public record Appended(long offset, long epoch) {
   /** Checks the ranges. */

@@ -3,16 +3,18 @@ package io.rvi.api;
 import java.util.List;
 
 /**
- * Consecutive committed records, the answer to a read.
+ * The result of a read: consecutive committed records.
  *
- * @param fromOffset the offset that was asked for, 0 or more
+ * @param fromOffset the requested offset, 0 or more
  * @param records the records at {@code fromOffset}, {@code fromOffset + 1}, ...; empty exactly when
  *     {@code fromOffset} equals the high watermark
- * @param highWatermark the high watermark that the answering replica knew when it read: every
- *     record here is below it
+ * @param highWatermark the responding replica's high watermark at the time of the read; every
+ *     record in the batch is below it
  */
 public record Batch(long fromOffset, List<LogRecord> records, long highWatermark) {
-  /** Checks that the records are dense from {@code fromOffset} and below the high watermark. */
+  /**
+   * Checks that the records are consecutive from {@code fromOffset} and below the high watermark.
+   */
   public Batch {
     records = List.copyOf(records);
     long expected = fromOffset;
@@ -29,7 +31,7 @@ public record Batch(long fromOffset, List<LogRecord> records, long highWatermark
     }
   }
 
-  /** The offset after the last record here: where the next read starts. */
+  /** The offset after the last record, where the next read starts. */
   public long nextOffset() {
     return fromOffset + records.size();
   }

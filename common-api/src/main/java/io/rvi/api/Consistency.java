@@ -3,16 +3,16 @@ package io.rvi.api;
 /** How fresh a read is. Both levels return committed records only. */
 public enum Consistency {
   /**
-   * Committed records, as the replica that believes to lead knows them. May be stale: a deposed
-   * leader that has not heard of its successor answers from its own past. Never wrong: what it
-   * returns is committed.
+   * Reads from the replica that believes it is the leader. The result may be stale, because a
+   * deposed leader keeps serving until it learns of its successor, but every record returned is
+   * committed.
    */
   COMMITTED,
 
   /**
-   * As {@link #COMMITTED}, and the high watermark of the answer covers every append acknowledged
+   * Like {@link #COMMITTED}, but the returned high watermark also covers every append acknowledged
    * before the read was sent (Raft: read index). A leader that cannot confirm its leadership does
-   * not answer.
+   * not serve the read.
    */
   LINEARIZABLE
 }

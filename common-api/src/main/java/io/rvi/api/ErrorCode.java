@@ -2,34 +2,34 @@ package io.rvi.api;
 
 /** Why an operation failed, in terms that mean the same on every backend. */
 public enum ErrorCode {
-  /** The argument itself is wrong: a name, a count, a size. */
+  /** An argument, such as a name, count or size, is invalid. */
   INVALID_ARGUMENT,
   /** The record is larger than the cluster's {@code record.bytes.max}. */
   RECORD_TOO_LARGE,
   /** The offset lies outside the readable range, from the first offset to the high watermark. */
   OFFSET_OUT_OF_RANGE,
-  /** No topic of this name. */
+  /** The topic does not exist. */
   UNKNOWN_TOPIC,
-  /** The topic has no partition of this number. */
+  /** The topic has no partition with this number. */
   UNKNOWN_PARTITION,
-  /** A topic of this name exists with another shape. */
+  /** The topic already exists with a different partition or replica count. */
   TOPIC_EXISTS,
-  /** The client, its log or its consumer was closed before the operation ended. */
+  /** The client, log or consumer was closed before the operation completed. */
   CLOSED,
-  /** The operation did not end before its deadline and nothing more specific is known. */
+  /** The operation missed its deadline, and no more specific cause is known. */
   DEADLINE_EXCEEDED,
   /** No leader, or no quorum to elect one, was found before the deadline. */
   NO_LEADER,
   /** Fewer in-sync replicas than {@code min.insync.replicas}. */
   NOT_ENOUGH_REPLICAS,
-  /** Leadership moved, or the connection to the leader broke, while the operation was under way. */
+  /** Leadership moved, or the connection to the leader broke, while the operation was in flight. */
   LEADER_CHANGED,
-  /** The client's own bound on pending operations was reached. */
+  /** The client has reached its limit on pending operations. */
   OVERLOADED,
   /** A replica's disk failed, is full or is damaged. */
   STORAGE,
   /** The backend does not have this capability. */
   UNSUPPORTED,
-  /** A fault of the backend itself; the message says what to report. */
+  /** A bug in the backend; the message says what to report. */
   INTERNAL
 }

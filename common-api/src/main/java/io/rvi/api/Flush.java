@@ -1,15 +1,16 @@
 package io.rvi.api;
 
 /**
- * When a replica's copy of a record counts: one setting with one meaning on every backend. An
- * acknowledgement promises what the replicas' copies have reached, so this decides what a power
- * loss can take.
+ * When a replica's copy of a record counts toward a commit. It means the same on every backend, and
+ * determines whether a power loss can destroy acknowledged records.
  */
 public enum Flush {
-  /** The copy counts once it is in memory or in the page cache; a power loss may take it. */
+  /**
+   * The copy counts once it is in memory or in the page cache, where a power loss can destroy it.
+   */
   NONE,
   /** The copy counts after an fsync that covers it; one fsync may cover many requests. */
   GROUP,
-  /** The copy counts after an fsync of its own: one for each append request (a client batch). */
+  /** The copy counts after a separate fsync for its append request (one client batch). */
   EACH
 }

@@ -4,53 +4,48 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Reads a topic record by record and tracks its own position in each partition. Positions live in
- * this object alone; store {@link #position} with the results to resume elsewhere by {@link #seek}.
- * Position 0 stands for the first record there is, wherever the log begins by now.
+ * Reads a topic and tracks a position in each partition. Positions are kept only in this object: to
+ * resume elsewhere, store {@link #position} with the results and pass it to {@link #seek}. Position
+ * 0 means the earliest available record, even after older ones have been deleted.
  *
- * <p>Not safe for use by several threads at once, apart from {@link #close}.
+ * <p>Not thread-safe, except for {@link #close}.
  */
 public interface LogConsumer extends AutoCloseable {
   /**
-   * Waits for records after the current positions and moves the positions past those returned.
+   * Waits for records at the current positions and advances the positions past those returned.
    *
-   * @param timeout the longest wait for records to arrive; zero looks once. A look under way is
-   *     awaited to its end, at most the client's deadline
-   * @return the records of one or more partitions, each partition's in offset order; empty when
-   *     there were none in time
-   * @throws RequestFailedException when the partition can't be read within the client's deadline;
-   *     with {@link ErrorCode#OFFSET_OUT_OF_RANGE} when records were deleted before they were read:
-   *     a seek to {@link ReplicatedLog#startOffset} goes on without them
+   * @param timeout how long to wait for records to arrive; zero checks once. A read in flight is
+   *     always awaited, which can take up to the client's request deadline.
+   * @return records of one or more partitions, in offset order within each; empty if none arrived
+   *     in time
+   * @throws RequestFailedException if a partition cannot be read within the client's deadline. The
+   *     code is {@link ErrorCode#OFFSET_OUT_OF_RANGE} if records were deleted before they were
+   *     read; seek to {@link ReplicatedLog#startOffset} to skip them.
    */
   List<ConsumedRecord> poll(Duration timeout);
 
   /**
-   * Moves the position of a partition.
+   * Sets the position in a partition.
    *
    * @param partition 0 or more
-   * @param offset the next offset to return, 0 or more; one outside the readable range shows in the
-   *     next poll as {@link ErrorCode#OFFSET_OUT_OF_RANGE}
+   * @param offset the next offset to return, 0 or more; if it is outside the readable range, the
+   *     next poll fails with {@link ErrorCode#OFFSET_OUT_OF_RANGE}
    */
   void seek(int partition, long offset);
 
-  /** The next offset that {@link #poll} will return of a partition. */
+  /** The next offset that {@link #poll} will return for a partition. */
   long position(int partition);
 
   /**
-   * How many committed records of a partition lie at or after the position, asked of its leader
-   * now, 0 or more.
+   * Asks the partition's leader for the number of committed records at or after the position. The
+   * result is never negative.
    */
   long lag(int partition);
 
-  /** Ends a poll under way with {@link ErrorCode#CLOSED}; a second close does nothing. */
+  /** Fails a poll in progress with {@link ErrorCode#CLOSED}. Closing again has no effect. */
   @Override
   void close();
 
-  /**
-   * A record and the partition it came from.
-   *
-   * @param partition 0 or more
-   * @param record the record
-   */
+  /** A record and the partition it came from. */
   record ConsumedRecord(int partition, LogRecord record) {}
 }

@@ -4,9 +4,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A failed operation on a replicated log. The subtype says what is known of the operation's
- * outcome, the {@link #code()} says why it failed, and the message names the topic, node or value
- * at fault and what to do.
+ * A failed operation on a replicated log. The subtype says what is known about the outcome, and
+ * {@link #code()} says why it failed. The message names the topic, node or value at fault and how
+ * to fix the problem.
  */
 public abstract sealed class LogException extends RuntimeException
     permits NotCommittedException, UnknownOutcomeException, RequestFailedException {
@@ -22,7 +22,7 @@ public abstract sealed class LogException extends RuntimeException
     return code;
   }
 
-  /** Names what is at fault and says what to do; never null. */
+  /** Describes the problem and how to fix it. Never null. */
   @Override
   public final String getMessage() {
     return Objects.requireNonNull(super.getMessage(), "every LogException has a message");

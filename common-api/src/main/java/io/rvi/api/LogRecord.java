@@ -1,13 +1,13 @@
 package io.rvi.api;
 
 /**
- * One committed record as a reader sees it.
+ * A committed record, as returned by a read.
  *
- * <p>Equality is by identity of the payload array, as for every record with an array component;
- * compare offsets and payload contents explicitly.
+ * <p>{@code equals} compares the payload arrays by identity, so compare offsets and payload
+ * contents explicitly.
  *
- * @param offset its offset, 0 or more
- * @param payload its bytes, possibly none; owned by the receiver, who may change them
+ * @param offset 0 or more
+ * @param payload possibly empty; the receiver owns the array and may modify it
  */
 @SuppressWarnings("ArrayRecordComponent") // The array is handed over, never shared.
 public record LogRecord(long offset, byte[] payload) {}

@@ -1,7 +1,7 @@
 package io.rvi.api;
 
 /**
- * The identity of a node of a cluster; it outlives restarts of the node.
+ * Identifies a node of a cluster. It stays the same across restarts.
  *
  * @param value 1 or more; unique in its cluster
  */

@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 /**
  * One partition of a topic: a log replicated on several nodes.
  *
- * <p>Each future ends within the client's {@code request.deadline}, always.
+ * <p>Every returned future completes within the client's {@code request.deadline}.
  */
 public interface ReplicatedLog {
   /** The topic's name. */
@@ -17,47 +17,48 @@ public interface ReplicatedLog {
   /**
    * Appends one record.
    *
-   * <p>Appends of one client to one partition take their place in the log in the order of these
-   * calls, also across retries and changes of leader. A failed append leaves no hole for others.
-   * Retries inside the client never store a record twice.
+   * <p>A client's appends to a partition are stored in call order, even across retries and leader
+   * changes. A failed append leaves no gap in the offsets. The client's own retries never store a
+   * record twice.
    *
-   * @param payload the record's bytes, possibly none; copied before this returns
-   * @return completes with where the record was committed; or exceptionally with {@link
-   *     NotCommittedException} or {@link UnknownOutcomeException}, whose code says why
-   * @implSpec Must not block on the network: when the bound on pending operations is reached, the
-   *     future fails at once with {@link ErrorCode#OVERLOADED}. A record above the limit fails at
-   *     once with {@link ErrorCode#RECORD_TOO_LARGE} naming limit and size.
+   * @param payload the record's bytes, possibly empty; copied before this method returns
+   * @return a future of the committed record's offset and epoch. It fails with {@link
+   *     NotCommittedException} or {@link UnknownOutcomeException}, whose code gives the reason.
+   * @implSpec Must not block on the network. At the limit on pending operations, the future fails
+   *     immediately with {@link ErrorCode#OVERLOADED}. An oversized record fails immediately with
+   *     {@link ErrorCode#RECORD_TOO_LARGE} and a message that gives its size and the limit.
    */
   CompletableFuture<Appended> append(byte[] payload);
 
   /**
    * Reads committed records.
    *
-   * @param fromOffset the first offset wanted, from the log's first offset to its high watermark;
+   * @param fromOffset the first offset to read, from the log's start offset to its high watermark;
    *     at the high watermark the batch is empty
-   * @param maxBytes a bound on the payload bytes returned, 1 or more; the first record is returned
-   *     even if it alone is larger
-   * @param consistency how fresh the answer must be
-   * @return the records; or exceptionally {@link RequestFailedException}, with {@link
-   *     ErrorCode#OFFSET_OUT_OF_RANGE} and the true range in its message for an offset outside
+   * @param maxBytes the limit on payload bytes returned, 1 or more; the first record is returned
+   *     even if it exceeds the limit
+   * @param consistency how fresh the result must be
+   * @return a future of the records, which fails with {@link RequestFailedException}. For an offset
+   *     outside the readable range, the code is {@link ErrorCode#OFFSET_OUT_OF_RANGE} and the
+   *     message gives that range.
    */
   CompletableFuture<Batch> read(long fromOffset, int maxBytes, Consistency consistency);
 
   /**
-   * The offset of the first record that can be read; above 0 once older ones were deleted, where
-   * that is configured. Each replica deletes for itself, so another leader may name another offset.
+   * The offset of the first readable record, which is above 0 once retention has deleted older
+   * ones. Replicas delete independently, so a different leader may report a different offset.
    *
-   * @implSpec 0, for backends that keep every record
+   * @implSpec The default returns 0, for backends that keep every record.
    */
   default CompletableFuture<Long> startOffset() {
     return CompletableFuture.completedFuture(0L);
   }
 
   /**
-   * The high watermark: the offset after the last committed record, 0 for an empty log.
+   * The high watermark: the offset after the last committed record, or 0 for an empty log. The
+   * values that one client sees never decrease, whichever replica responds.
    *
-   * @param consistency how fresh the answer must be
-   * @return never decreases for one client object, whatever replica answers
+   * @param consistency how fresh the result must be
    */
   CompletableFuture<Long> highWatermark(Consistency consistency);
 }

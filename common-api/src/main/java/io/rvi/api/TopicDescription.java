@@ -7,8 +7,7 @@ import java.util.Set;
 /**
  * The state of a topic.
  *
- * @param topic its name
- * @param partitions its partitions, by number
+ * @param partitions ordered by partition number
  */
 public record TopicDescription(String topic, List<Partition> partitions) {
   /** Copies the list. */
@@ -19,16 +18,16 @@ public record TopicDescription(String topic, List<Partition> partitions) {
   /**
    * The state of a partition.
    *
-   * @param partition its number, 0 or more
-   * @param leader its leader, if it has one that answers
+   * @param partition the partition number, 0 or more
+   * @param leader empty if there is no leader or it does not respond
    * @param epoch the leader epoch (Raft: term), 0 or more
-   * @param replicas the nodes that the partition is assigned to, the preferred leader first; those
-   *     that leave it while it is reassigned come last
-   * @param inSync the replicas that an append waits for (ISR), or may be counted for its majority
+   * @param replicas the assigned nodes, preferred leader first; during a reassignment, outgoing
+   *     replicas come last
+   * @param inSync the replicas that an append waits for (ISR), or that count toward its majority
    *     (Raft: the voters)
-   * @param highWatermark the leader's high watermark, 0 or more; 0 without a leader
+   * @param highWatermark the leader's high watermark, or 0 without a leader
    * @param logEnd the offset after the leader's last record, committed or not
-   * @param replicaStates what each replica that answered says of itself, by node
+   * @param replicaStates the state reported by each replica that responded
    */
   public record Partition(
       int partition,
@@ -48,11 +47,10 @@ public record TopicDescription(String topic, List<Partition> partitions) {
   }
 
   /**
-   * What a replica says of itself.
+   * The state that a replica reports about itself.
    *
-   * @param node where it is
-   * @param epoch the newest leader epoch (Raft: term) it knows
-   * @param highWatermark the high watermark it knows; may trail the leader's
+   * @param epoch the latest leader epoch (Raft: term) that it knows
+   * @param highWatermark its own high watermark, which may trail the leader's
    * @param logEnd the offset after its last record
    */
   public record ReplicaState(NodeId node, long epoch, long highWatermark, long logEnd) {}

@@ -3,27 +3,16 @@ package io.rvi.api;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The outcome <em>unknown</em> of an append: the record may appear in the log, at most once, now or
- * later. Appending it again by hand may store it twice.
+ * An append whose outcome is unknown: the record may appear in the log, now or later, at most once.
+ * If the caller appends it again, it may be stored twice.
  */
 public final class UnknownOutcomeException extends LogException {
-  /**
-   * Creates the exception.
-   *
-   * @param code why
-   * @param message what is at fault and what to do
-   */
+  /** Creates the exception. The message should describe the problem and how to fix it. */
   public UnknownOutcomeException(ErrorCode code, String message) {
     this(code, message, null);
   }
 
-  /**
-   * Creates the exception with its cause.
-   *
-   * @param code why
-   * @param message what is at fault and what to do
-   * @param cause what led to it, or null
-   */
+  /** Creates the exception with an optional cause. */
   public UnknownOutcomeException(ErrorCode code, String message, @Nullable Throwable cause) {
     super(code, message, cause);
   }

@@ -4,31 +4,31 @@ import java.io.PrintStream;
 import java.util.List;
 
 /**
- * A command of the command line that belongs to one backend, such as one that shows its files in
- * words. Implementations have a public constructor without arguments, hold no state, and name
- * themselves in {@code META-INF/services}.
+ * A CLI subcommand supplied by a backend, such as one that dumps its log files. Implementations are
+ * stateless, have a public no-argument constructor, and are registered in {@code
+ * META-INF/services}.
  */
 public interface BackendCommand {
-  /** Exit code when all went well. */
+  /** Exit code for success. */
   int FINE = 0;
 
-  /** Exit code for arguments that cannot be used. */
+  /** Exit code for invalid arguments. */
   int USAGE = 2;
 
-  /** The word that calls it: lower-case letters and hyphens, such as {@code dump-log}. */
+  /** The subcommand's name, in lower-case letters and hyphens, such as {@code dump-log}. */
   String name();
 
-  /** One line for the list of commands. */
+  /** A one-line description for the list of commands. */
   String summary();
 
   /**
-   * Runs it.
+   * Runs the command.
    *
-   * @param arguments what followed the name
-   * @param out for data
-   * @param err for talk: one line that names the argument or file at fault and what to do
-   * @return the process's exit code: {@link #FINE}, {@link #USAGE}, or another of the command
-   *     line's
+   * @param arguments the arguments after the command's name
+   * @param out receives the output
+   * @param err receives diagnostics; an error is one line that names the argument or file at fault
+   *     and how to fix it
+   * @return the process's exit code: {@link #FINE}, {@link #USAGE}, or another of the CLI's codes
    */
   int run(List<String> arguments, PrintStream out, PrintStream err);
 }

@@ -1,18 +1,20 @@
 package io.rvi.spi;
 
-/** What a backend may be able to do; the contract suite tests what is declared, no more. */
+/** An optional ability of a backend. The contract suite requires only those that are declared. */
 public enum Capability {
-  /** Reads at {@link io.rvi.api.Consistency#LINEARIZABLE}; else they fail as unsupported. */
+  /**
+   * Supports {@link io.rvi.api.Consistency#LINEARIZABLE}. Otherwise such reads fail as unsupported.
+   */
   LINEARIZABLE_READS,
-  /** Retries inside a client never store a record twice, also across changes of leader. */
+  /** A client's retries never store a record twice, even across leader changes. */
   IDEMPOTENT_APPENDS,
-  /** Data survives a restart of every node at once. */
+  /** Data survives a simultaneous restart of all nodes. */
   DURABLE,
-  /** {@link LogBackend#readOffline}. */
+  /** Supports {@link LogBackend#readOffline}. */
   OFFLINE_READING,
   /**
-   * {@link io.rvi.api.LogClient#reassign} and {@link io.rvi.api.LogClient#transferLeadership}; else
-   * they fail as unsupported.
+   * Supports {@link io.rvi.api.LogClient#reassign} and {@link
+   * io.rvi.api.LogClient#transferLeadership}. Otherwise they fail as unsupported.
    */
   REASSIGNMENT
 }

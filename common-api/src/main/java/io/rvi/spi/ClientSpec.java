@@ -4,14 +4,13 @@ import io.rvi.api.NodeId;
 import java.util.Map;
 
 /**
- * All that a client needs.
+ * The configuration of a client.
  *
- * <p>A client dials nodes at {@code nodes}, never at an address that a node announced.
+ * <p>A client connects only to the addresses in {@code nodes}, never to one that a node advertises.
  *
  * @param cluster the cluster's name
  * @param clientId a name for logs and messages; letters, digits and hyphens
- * @param nodes every node of the cluster as this client reaches it
- * @param settings resolved settings
+ * @param nodes the address at which this client reaches each node of the cluster
  */
 public record ClientSpec(
     String cluster, String clientId, Map<NodeId, Endpoint> nodes, Settings settings) {

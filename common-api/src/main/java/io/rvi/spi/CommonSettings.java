@@ -83,7 +83,7 @@ public final class CommonSettings {
           value -> value < 1 || value > 1_024 ? "must be 1 to 1024" : "");
 
   /**
-   * {@code replicationWindow}. A backend that honours it states {@link
+   * {@code replicationWindow}. A backend that honours it reports {@link
    * ParityItem#REPLICATION_WINDOW}.
    */
   public static final Setting<Integer> REPLICATION_WINDOW =
@@ -130,7 +130,7 @@ public final class CommonSettings {
 
   private CommonSettings() {}
 
-  /** All of them, in a fixed order. */
+  /** All common settings, in a fixed order. */
   public static List<Setting<?>> all() {
     return ALL;
   }

@@ -21,8 +21,7 @@ public record Endpoint(String host, int port) {
   /**
    * Parses {@code host:port}.
    *
-   * @param text the text
-   * @throws IllegalArgumentException naming the text when it is not of that form
+   * @throws IllegalArgumentException if the text is not a valid address of that form
    */
   public static Endpoint parse(String text) {
     int colon = text.lastIndexOf(':');

@@ -3,7 +3,8 @@ package io.rvi.spi;
 import io.rvi.api.Flush;
 
 /**
- * What the harness expects of a backend unless {@link LogBackend#missingFeatures} says otherwise.
+ * A feature that the harness assumes unless the backend lists it in {@link
+ * LogBackend#missingFeatures}.
  */
 public enum Feature {
   /** Flush class {@code none}. */

@@ -11,96 +11,93 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A way to replicate a log. Implementations have a public constructor without arguments, hold no
- * state that outlives their nodes and clients, and name themselves in {@code META-INF/services}.
+ * An implementation of a replicated log. Implementations have a public no-argument constructor,
+ * hold no state that outlives their nodes and clients, and are registered in {@code
+ * META-INF/services}.
  */
 public interface LogBackend {
-  /** The name that configuration uses: lower-case letters and digits, such as {@code isr}. */
+  /** The backend's name in configuration: lower-case letters and digits, such as {@code isr}. */
   String name();
 
-  /** What it can do beyond appending and reading committed records. */
+  /** What the backend supports beyond appending and reading committed records. */
   Set<Capability> capabilities();
 
-  /** How it replicates under the given resolved settings. */
+  /** The backend's acknowledgement rule under the given settings. */
   default ReplicationProtocol protocol(Settings settings) {
     return ReplicationProtocol.UNDECLARED;
   }
 
-  /** The experiments that it cannot run, by name, each with the reason. Plans skip them. */
+  /** The experiments that the backend cannot run, by name, with the reason. Run plans skip them. */
   default Map<String, String> unsupportedExperiments() {
     return Map.of();
   }
 
-  /** The features that it lacks, each with the reason. Plans skip what needs them. */
+  /** The features that the backend lacks, with the reason. Run plans skip whatever needs them. */
   default Map<Feature, String> missingFeatures() {
     return Map.of();
   }
 
-  /** What a user should know before loading this many partitions. Plans print it. */
+  /** A warning, if any, about putting load on this many partitions. Run plans print it. */
   default Optional<String> partitionsWarning(int partitions) {
     return Optional.empty();
   }
 
-  /** Every key it takes, those of {@link CommonSettings} included, each once. */
+  /** Every setting that the backend accepts, including {@link CommonSettings}, each listed once. */
   List<Setting<?>> settings();
 
   /**
-   * What the given settings come to, in words that all backends share. A backend that has keys of
-   * its own which change an item, or that knows more items, overrides this.
+   * The effective value of each parity item under the given settings, in a form that is comparable
+   * across backends. Override this if the backend's own keys affect an item, or to report more
+   * items.
    *
-   * @param settings resolved settings of this backend
-   * @return text by item; an item that is not in it is stated by nobody
-   * @throws SettingException when two settings contradict each other
+   * @return the value of each item as text; a missing item is shown as not stated
+   * @throws SettingException if two settings contradict each other
    */
   default Map<ParityItem, String> effective(Settings settings) {
     return ParityItem.ofCommon(settings);
   }
 
-  /** As {@link #effective(Settings)}, for a backend whose items depend on the cluster's size. */
+  /** Like {@link #effective(Settings)}, for a backend whose items depend on the cluster's size. */
   default Map<ParityItem, String> effective(Settings settings, int nodes) {
     return effective(settings);
   }
 
   /**
-   * The value in effect of each key that it can derive from other settings, as text by key.
+   * The effective value, as text by key, of each setting that the backend can derive from others.
    *
-   * @throws SettingException when two settings contradict each other
+   * @throws SettingException if two settings contradict each other
    */
   default Map<String, String> derivedSettings(Settings settings, int nodes) {
     return Map.of();
   }
 
-  /** The outside services that a cluster of it needs. */
+  /** The external services that a cluster of this backend needs. */
   Set<Service> services();
 
   /**
-   * Starts a node and returns when it serves requests; it may not have found its peers yet.
+   * Starts a node and returns once it serves requests. It may not have reached its peers yet.
    *
-   * @param spec who it is, where its data lies and whom it talks to
-   * @throws StartException when it can't start, naming the port, path, service or key at fault;
-   *     nothing of it is left running
+   * @throws StartException if the node cannot start. The message names the port, path, service or
+   *     key at fault, and nothing is left running.
    */
   LogNode startNode(NodeSpec spec) throws StartException;
 
   /**
-   * Creates a client. Returns at once; an unreachable cluster shows in the first operation.
+   * Creates a client without waiting for the cluster. If the cluster is unreachable, the first
+   * operation fails.
    *
-   * @param spec whom it talks to
-   * @throws StartException when the spec itself is unusable
+   * @throws StartException if the spec is invalid
    */
   LogClient connect(ClientSpec spec) throws StartException;
 
   /**
-   * Opens the log of one partition in the directory of a stopped node, for reading without the
-   * node.
+   * Opens a partition's log for reading, directly from a stopped node's data directory.
    *
-   * @param dataDir the directory that {@link NodeSpec#dataDir} named
-   * @param topic the topic's name
-   * @param partition the partition's number
-   * @throws RequestFailedException with {@link ErrorCode#UNSUPPORTED} unless the backend has {@link
-   *     Capability#OFFLINE_READING}; with {@link ErrorCode#UNKNOWN_PARTITION} when the directory
-   *     holds no replica of it
-   * @throws IOException when the directory can't be read or a node uses it; the message names it
+   * @param dataDir the node's {@link NodeSpec#dataDir}
+   * @throws RequestFailedException with {@link ErrorCode#UNSUPPORTED} if the backend lacks {@link
+   *     Capability#OFFLINE_READING}, or with {@link ErrorCode#UNKNOWN_PARTITION} if the directory
+   *     holds no replica of the partition
+   * @throws IOException if the directory is unreadable or in use; the message names it
    */
   default OfflineLog readOffline(Path dataDir, String topic, int partition) throws IOException {
     throw new RequestFailedException(

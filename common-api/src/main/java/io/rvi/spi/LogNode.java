@@ -4,24 +4,25 @@ import io.rvi.api.NodeId;
 
 /** One running server of a backend. */
 public interface LogNode extends AutoCloseable {
-  /** Who it is. */
+  /** The node's id. */
   NodeId id();
 
-  /** How it is now. */
+  /** The node's current status. */
   NodeStatus status();
 
   /**
-   * Stops in order: hands leadership over where it can, flushes, says goodbye. Returns within
-   * seconds when all is gone; a second close, or a close after {@link #halt}, does nothing.
+   * Stops gracefully: transfers leadership where possible, flushes, and leaves the cluster. Returns
+   * within seconds, once the node has stopped. Has no effect after an earlier close or {@link
+   * #halt}.
    */
   @Override
   void close();
 
   /**
-   * Stops as SIGKILL would, as far as one process can: nothing is flushed, no goodbye is said,
-   * sessions are left to expire. What had reached the page cache stays.
+   * Simulates SIGKILL as closely as is possible within a process: flushes nothing, notifies nobody,
+   * and leaves sessions to expire. Data already in the page cache survives.
    *
-   * @implSpec Must free ports, threads and file handles, so that the node can be started again in
+   * @implSpec Must release ports, threads and file handles, so that the node can be restarted in
    *     this process.
    */
   void halt();

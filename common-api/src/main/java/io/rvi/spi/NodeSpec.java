@@ -5,20 +5,18 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /**
- * All that a node needs to start.
+ * The configuration of a node.
  *
- * <p>A node dials its peers at {@code peers}, never at an address that a peer announced: so a
- * harness can route each pair of nodes through a link of its own.
+ * <p>A node connects only to the addresses in {@code peers}, never to one that a peer advertises.
+ * This lets a harness route each pair of nodes through a separate link.
  *
  * @param cluster the cluster's name: letters, digits and hyphens; nodes of different clusters do
- *     not mix
- * @param id who it is
- * @param listen the address it binds and serves peers and clients at
- * @param peers every node of the cluster as <em>this</em> node reaches it; the own entry is the
- *     address that it serves clients at
- * @param dataDir its directory, created when absent; no other node may use it
+ *     not talk to each other
+ * @param listen the address to bind, for both peers and clients
+ * @param peers the address at which <em>this</em> node reaches each node of the cluster; its own
+ *     entry is the address at which it serves clients
+ * @param dataDir the data directory, created if absent; no other node may use it
  * @param services the connect string of each service that the backend needs
- * @param settings resolved settings
  */
 public record NodeSpec(
     String cluster,

@@ -1,20 +1,19 @@
 package io.rvi.spi;
 
 /**
- * How a node is.
+ * The health of a node.
  *
- * @param state in short
- * @param detail for {@link State#FAILED}: what failed, naming the file or service; for {@link
- *     State#RUNNING}: any repair that is overdue and still being retried; may be empty
+ * @param detail possibly empty. For {@link State#FAILED}, it says what failed and names the file or
+ *     service. For {@link State#RUNNING}, it lists any overdue repair that is still being retried.
  */
 public record NodeStatus(State state, String detail) {
   /** A node's state. */
   public enum State {
-    /** It serves requests. */
+    /** The node serves requests. */
     RUNNING,
-    /** It took itself, or some replica of its, out of service and needs to be looked at. */
+    /** The node has taken itself or one of its replicas out of service and needs attention. */
     FAILED,
-    /** It was closed or halted. */
+    /** The node was closed or halted. */
     STOPPED
   }
 }

@@ -4,30 +4,30 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * The log of one partition as the directory of a stopped node holds it, read from its first record
- * to its last without starting the node. For verdicts where no quorum is left to ask.
+ * A sequential reader of one partition's log in a stopped node's data directory. It lets a checker
+ * inspect the log when no quorum is left to serve reads.
  *
- * <p>Reading changes nothing in the directory. What it returns was written, which does not say that
- * it was committed: only what lies below {@link #highWatermark} is known to be.
+ * <p>Reading does not modify the directory. The records returned were written but not necessarily
+ * committed: only those below {@link #highWatermark} are known to be committed.
  */
 public interface OfflineLog extends AutoCloseable {
-  /** The offset of the first record; above 0 where the replica had deleted those before as old. */
+  /** The offset of the first record, which is above 0 if retention has deleted older ones. */
   default long startOffset() {
     return 0;
   }
 
   /**
-   * The high watermark that the replica had noted on its disk, a lower bound of the true one; 0
-   * where it had noted none.
+   * The high watermark that the replica stored on disk, or 0 if it stored none. It is a lower bound
+   * on the true high watermark.
    */
   long highWatermark();
 
   /**
-   * The next record, in the order of offsets, or empty after the last. A torn record at the very
-   * end counts as not written.
+   * Returns the next record in offset order, or empty after the last. A torn record at the end of
+   * the log is treated as never written.
    *
-   * @throws IOException when the log is damaged before its end or can't be read; the message names
-   *     the file and the position
+   * @throws IOException if the log is unreadable or damaged before its end; the message names the
+   *     file and position
    */
   Optional<Entry> next() throws IOException;
 
@@ -35,11 +35,11 @@ public interface OfflineLog extends AutoCloseable {
   void close() throws IOException;
 
   /**
-   * A record as it lies on disk.
+   * A record as stored on disk.
    *
-   * @param offset its offset, 0 or more
+   * @param offset 0 or more
    * @param epoch the leader epoch (Raft: term) in which it was written
-   * @param payload its bytes; owned by the receiver
+   * @param payload owned by the receiver
    */
   @SuppressWarnings("ArrayRecordComponent") // The array is handed over, never shared.
   record Entry(long offset, long epoch, byte[] payload) {}

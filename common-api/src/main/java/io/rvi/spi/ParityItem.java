@@ -5,46 +5,45 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a fair comparison of two backends holds equal, or at least shows: an item that every backend
- * states in the same words, whatever its own keys are called. Where an item's key is a common
- * setting's, its value is what the backend makes of that setting and of native keys that override
- * it.
+ * A property that a fair comparison of backends holds equal, or at least discloses. Every backend
+ * reports it in the same form, whatever its own keys are called. For an item that corresponds to a
+ * common setting, the value is the one in effect after any native keys have overridden it.
  */
 public enum ParityItem {
-  /** When a replica's copy counts. */
+  /** When a replica's copy counts toward a commit. */
   FLUSH(CommonSettings.FLUSH),
   /**
-   * When an fsync is made that no acknowledgement waits for: how much a power loss of all replicas
-   * takes in flush class {@code none}, the only one in which it is stated.
+   * When background fsyncs happen, which determines how much data a power loss of all replicas
+   * destroys. Reported only with flush {@code none}.
    */
   UNAWAITED_FSYNC("fsyncNotWaitedFor", true),
-  /** How long a client holds a record back for others. */
+  /** How long a client waits to fill a batch. */
   LINGER(CommonSettings.LINGER),
-  /** What one append request gathers at the most. */
+  /** The maximum payload size of an append request. */
   BATCH_BYTES(CommonSettings.BATCH_BYTES),
-  /** Append requests under way at the most. */
+  /** The maximum number of append requests in flight. */
   IN_FLIGHT(CommonSettings.IN_FLIGHT),
-  /** What a client holds at the most. */
+  /** The maximum payload size of a client's pending appends. */
   PENDING_BYTES(CommonSettings.PENDING_BYTES),
-  /** The largest record. */
+  /** The maximum size of a record. */
   RECORD_BYTES_MAX(CommonSettings.RECORD_BYTES_MAX),
-  /** When an operation ends at the latest. */
+  /** The time limit of a client operation. */
   REQUEST_DEADLINE(CommonSettings.REQUEST_DEADLINE),
-  /** The mean time from a crash to its detection, as all keys together give it. */
+  /** The mean time from a crash to its detection, taking all settings into account. */
   FAILURE_DETECTION(CommonSettings.FAILURE_DETECTION),
-  /** How long a node's disk may hang before others lead. */
+  /** How long a node's disk may hang before the node gives up leadership. */
   STALL_MAX(CommonSettings.STALL_MAX),
-  /** How often a client sends an append again before it ends as unknown. */
+  /** How often a client retries an append before it reports an unknown outcome. */
   RETRIES("retries", false),
-  /** Where the leader of a new partition is. */
+  /** Which node leads a new partition. */
   LEADER_PLACEMENT("leaderPlacement", false),
   /** How often leadership moves back to the preferred leaders. */
   LEADER_BALANCE(CommonSettings.LEADER_BALANCE),
-  /** How long a client waits before it sends again: part of each backend's client. */
+  /** The client's backoff between retries, which is built into each backend's client. */
   RETRY_PAUSE("retryPause", true),
-  /** Whose copies an acknowledgement waits for: what the protocols are compared in. */
+  /** Which replicas an acknowledgement waits for. This is the difference being studied. */
   ACK_POINT("ackPoint", true),
-  /** What carries messages between nodes and from clients. */
+  /** The transport between nodes, and between clients and nodes. */
   TRANSPORT("transport", true),
   /**
    * The most replication messages in flight to one follower. Each design has its own default, so a
@@ -52,8 +51,8 @@ public enum ParityItem {
    */
   REPLICATION_WINDOW("replicationWindow", true),
   /**
-   * What the backend is, then after a colon how it departs from the product that readers may take
-   * it for. Reports show the first part on their first screen.
+   * What the backend is, followed by a colon and how it differs from the product that readers may
+   * mistake it for. Reports show the first part on their first screen.
    */
   IMPLEMENTATION("implementation", true);
 
@@ -69,21 +68,23 @@ public enum ParityItem {
     this.isInherent = isInherent;
   }
 
-  /** Its name in sheets and messages. */
+  /** The item's name in parity sheets and messages. */
   public String key() {
     return key;
   }
 
-  /** Whether backends may differ in it by their nature, so that a run does not refuse it. */
+  /**
+   * Whether backends may differ in this item by design, so that a difference does not block a run.
+   */
   public boolean isInherent() {
     return isInherent;
   }
 
   /**
-   * The items that are common settings, as those settings have them: where a backend begins.
+   * The items that follow directly from the common settings, as a starting point for {@link
+   * LogBackend#effective(Settings)}.
    *
-   * @param settings resolved settings of a backend
-   * @return text by item, to be added to
+   * @return a mutable map of each item's value as text
    */
   public static Map<ParityItem, String> ofCommon(Settings settings) {
     Map<ParityItem, String> stated = new EnumMap<>(ParityItem.class);

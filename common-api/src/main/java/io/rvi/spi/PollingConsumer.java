@@ -18,14 +18,14 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A consumer made of a client's own reads, for backends whose reads do not wait for records: while
- * there are none it looks again every millisecond. Owns no thread and no connection.
+ * A consumer built on a client's ordinary reads, for backends that do not support long polling.
+ * While there are no records, it reads again every millisecond. It owns no thread or connection.
  */
 public final class PollingConsumer implements LogConsumer {
-  private static final long BETWEEN_LOOKS_MS = 1;
+  private static final long POLL_INTERVAL_MS = 1;
 
-  /** Bounds what one look at one partition brings; a consumer that keeps up never reaches it. */
-  private static final int LOOK_BYTES_MAX = 1 << 20;
+  /** The size limit of one read from a partition. A consumer that keeps up does not reach it. */
+  private static final int READ_BYTES_MAX = 1 << 20;
 
   private final LogClient client;
   private final String topic;
@@ -35,10 +35,10 @@ public final class PollingConsumer implements LogConsumer {
   private @Nullable List<Cursor> cursors;
 
   /**
-   * A consumer at the first offset of each partition.
+   * Creates a consumer positioned at the start of each partition.
    *
-   * @param client whose reads it makes; closing the consumer leaves it open
-   * @param topic the topic's name; one that does not exist shows in the first use
+   * @param client performs the reads; closing the consumer leaves it open
+   * @param topic the topic's name; an unknown topic is reported on first use
    */
   public PollingConsumer(LogClient client, String topic) {
     this.client = client;
@@ -49,7 +49,7 @@ public final class PollingConsumer implements LogConsumer {
   public List<ConsumedRecord> poll(Duration timeout) {
     long startNanos = System.nanoTime();
     while (true) {
-      List<ConsumedRecord> records = look();
+      List<ConsumedRecord> records = readPartitions();
       if (!records.isEmpty() || System.nanoTime() - startNanos >= timeout.toNanos()) {
         return records;
       }
@@ -57,19 +57,20 @@ public final class PollingConsumer implements LogConsumer {
     }
   }
 
-  private List<ConsumedRecord> look() {
+  private List<ConsumedRecord> readPartitions() {
     List<Cursor> all = cursors();
-    all.forEach(Cursor::beginLook);
+    all.forEach(Cursor::beginRead);
     List<ConsumedRecord> records = new ArrayList<>();
     LogException failure = null;
     for (Cursor cursor : all) {
       try {
-        cursor.endLook(records);
+        cursor.endRead(records);
       } catch (LogException e) {
         failure = e;
       }
     }
-    // The positions have moved past these records. A failure that lasts shows in a later look.
+    // The positions have advanced past these records, so they must be returned. A persistent
+    // failure will surface in a later poll.
     if (failure != null && records.isEmpty()) {
       throw failure;
     }
@@ -125,7 +126,7 @@ public final class PollingConsumer implements LogConsumer {
     return known;
   }
 
-  /** Waits for an operation, which its own deadline ends, or for the close. */
+  /** Waits until the operation completes, which its deadline guarantees, or the consumer closes. */
   private <T> T await(CompletableFuture<T> operation) {
     try {
       CompletableFuture.anyOf(operation, closing).get();
@@ -147,10 +148,10 @@ public final class PollingConsumer implements LogConsumer {
 
   private void pause() {
     try {
-      closing.get(BETWEEN_LOOKS_MS, TimeUnit.MILLISECONDS);
+      closing.get(POLL_INTERVAL_MS, TimeUnit.MILLISECONDS);
       throw closed();
     } catch (TimeoutException e) {
-      return; // The usual end of a pause: nobody closed the consumer meanwhile.
+      return; // The normal case: the consumer was not closed during the pause.
     } catch (ExecutionException e) {
       throw new IllegalStateException("closing never fails", e);
     } catch (InterruptedException e) {
@@ -165,16 +166,16 @@ public final class PollingConsumer implements LogConsumer {
         ErrorCode.CLOSED, "the consumer of topic " + topic + " is closed");
   }
 
-  /** How a position came about, which says what it means when there is nothing to read. */
+  /** How a position was set, which determines how an out-of-range error is handled. */
   private enum Origin {
-    /** It is the first record there is, wherever the log begins. */
+    /** The position means the earliest available record, wherever the log now starts. */
     BEGINNING,
     SOUGHT,
-    /** Everything before it was read. */
+    /** The position follows a successful read. */
     READ
   }
 
-  /** The position in one partition, and the look under way. */
+  /** The position in one partition and its read in flight. */
   private final class Cursor {
     private final ReplicatedLog log;
 
@@ -182,7 +183,7 @@ public final class PollingConsumer implements LogConsumer {
     private long position;
 
     private Origin origin = Origin.BEGINNING;
-    private @Nullable CompletableFuture<Batch> look;
+    private @Nullable CompletableFuture<Batch> inFlight;
 
     Cursor(ReplicatedLog log) {
       this.log = log;
@@ -193,13 +194,13 @@ public final class PollingConsumer implements LogConsumer {
       origin = offset == 0 ? Origin.BEGINNING : Origin.SOUGHT;
     }
 
-    void beginLook() {
-      look = log.read(position, LOOK_BYTES_MAX, Consistency.COMMITTED);
+    void beginRead() {
+      inFlight = log.read(position, READ_BYTES_MAX, Consistency.COMMITTED);
     }
 
-    void endLook(List<ConsumedRecord> into) {
-      CompletableFuture<Batch> begun = look;
-      look = null;
+    void endRead(List<ConsumedRecord> into) {
+      CompletableFuture<Batch> begun = inFlight;
+      inFlight = null;
       if (begun == null) {
         return;
       }
@@ -218,7 +219,7 @@ public final class PollingConsumer implements LogConsumer {
         } else if (position < start) {
           throw e;
         }
-        // Else a replica that is behind knows less than what was read before; it will catch up.
+        // Otherwise the replica's high watermark trails what was already read. It will catch up.
       }
     }
   }

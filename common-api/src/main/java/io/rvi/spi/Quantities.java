@@ -9,11 +9,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Parses numbers, durations and sizes exactly: nothing is rounded. A malformed text throws {@link
- * IllegalArgumentException}, and one too large for its type {@link ArithmeticException}.
+ * Parses numbers, durations and sizes exactly, without rounding. Malformed text throws {@link
+ * IllegalArgumentException}, and a value too large for its type throws {@link ArithmeticException}.
  */
 final class Quantities {
-  /** With the two-digit exponent, this bounds the cost of the arithmetic. */
+  /** Together with the two-digit limit on exponents, this bounds the cost of the arithmetic. */
   private static final int LENGTH_MAX = 100;
 
   private static final Pattern QUANTITY =
@@ -48,7 +48,7 @@ final class Quantities {
     }
   }
 
-  /** A malformed text for which there is better advice than an example. */
+  /** A parse error that carries specific advice, to be shown instead of an example value. */
   static final class AdviceException extends IllegalArgumentException {
     private final String advice;
 
@@ -91,7 +91,7 @@ final class Quantities {
       throw new AdviceException(text, "sizes are in bytes, not bits");
     }
     if (unit.matches("[KMGT]B?")) {
-      // Powers of 1000 to some tools, and of 1024 to others.
+      // Ambiguous: some tools read these as powers of 1000, others as powers of 1024.
       throw new AdviceException(text, "did you mean " + matcher.group(1) + unit.charAt(0) + "iB?");
     }
     if (unit.startsWith("B")) {
@@ -100,7 +100,7 @@ final class Quantities {
     return scaled(text, SIZES, "bytes").longValueExact();
   }
 
-  /** A written duration or size in the largest unit that divides it; other texts stay. */
+  /** Rewrites a value in ms or B in the largest unit that divides it. Other text is unchanged. */
   static String shortest(String written) {
     if (!written.matches("[1-9]\\d{0,30}(ms|B)")) {
       return written;
@@ -148,7 +148,7 @@ final class Quantities {
         : new IllegalArgumentException(text);
   }
 
-  /** In much of the world, 1.000 of something indivisible is a thousand. */
+  /** Rejects a count such as 1.000, which means one thousand in many locales. */
   private static void rejectGrouping(String text, Matcher matcher) {
     if (matcher.group(1).matches("[+-]?[1-9]\\d{0,2}\\.\\d{3}")) {
       throw new AdviceException(text, "write it without the point");

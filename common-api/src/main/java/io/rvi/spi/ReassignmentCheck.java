@@ -4,31 +4,31 @@ import io.rvi.api.NodeId;
 import java.util.Collection;
 import java.util.List;
 
-/** What is wrong with the nodes that somebody wants a partition on, the same on every backend. */
+/** Validates the target of a reassignment request in the same way for every backend. */
 public final class ReassignmentCheck {
   private ReassignmentCheck() {}
 
   /**
-   * Looks at a wish before anything is asked of the cluster.
+   * Checks the target before the request is submitted.
    *
-   * @param partition topic and number, for the message
-   * @param replicas the nodes that shall hold it
-   * @param nodes the nodes of the cluster
-   * @return one line that names what is wrong; empty when it can be done
+   * @param partition the partition's name, for the message
+   * @param replicas the target nodes
+   * @param nodes all nodes of the cluster
+   * @return a one-line error message, or an empty string if the target is valid
    */
   public static String complaint(
       String partition, List<NodeId> replicas, Collection<NodeId> nodes) {
-    String wish = "replicas " + replicas + " of " + partition + ": ";
+    String prefix = "replicas " + replicas + " of " + partition + ": ";
     List<NodeId> known = nodes.stream().sorted().toList();
     if (replicas.isEmpty()) {
-      return wish + "name 1 node or more of " + known;
+      return prefix + "name 1 node or more of " + known;
     }
     for (NodeId node : replicas) {
       if (!nodes.contains(node)) {
-        return wish + node + " is not a node of the cluster, which has " + known;
+        return prefix + node + " is not a node of the cluster, which has " + known;
       }
       if (replicas.indexOf(node) != replicas.lastIndexOf(node)) {
-        return wish + node + " is listed more than once; name each node once";
+        return prefix + node + " is listed more than once; name each node once";
       }
     }
     return "";

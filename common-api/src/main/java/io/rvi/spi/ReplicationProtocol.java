@@ -1,8 +1,12 @@
 package io.rvi.spi;
 
-/** A backend's acknowledgement rule. It selects the predictions, baseline and claims that apply. */
+/**
+ * A backend's acknowledgement rule, which selects the predictions, baseline and claims that apply.
+ */
 public enum ReplicationProtocol {
-  /** Waits for every in-sync replica; setting {@code min.insync.replicas} is the smallest set. */
+  /**
+   * Waits for every in-sync replica, of which there must be {@code min.insync.replicas} or more.
+   */
   IN_SYNC_SET,
   /** Waits for a majority of the replicas. */
   MAJORITY,

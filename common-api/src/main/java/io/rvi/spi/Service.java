@@ -1,6 +1,6 @@
 package io.rvi.spi;
 
-/** An outside service that a cluster may need. */
+/** An external service that a cluster may need. */
 public enum Service {
   /** A ZooKeeper ensemble, given by its connect string. */
   ZOOKEEPER

@@ -8,14 +8,14 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
- * One key that configuration may set.
+ * The definition of a configuration key.
  *
  * @param <T> the type of its values
- * @param key its name, lower case with dots; native keys keep their upstream names
- * @param type how its text is read and shown
- * @param defaultText the default, as text
- * @param meaning one sentence: what it does, and what too small and too large values cost
- * @param check returns an empty string for a good value, else what is wrong with it
+ * @param key the key's name; native keys keep their upstream names
+ * @param type how values are parsed and formatted
+ * @param defaultText the default value, as text
+ * @param meaning a short description of what it does and what too small or too large a value costs
+ * @param check returns an error message for an invalid value, or an empty string for a valid one
  */
 public record Setting<T>(
     String key,
@@ -30,7 +30,7 @@ public record Setting<T>(
   private static final Pattern STANDARD =
       Pattern.compile(" *\\d+ *(us|ms|s|min|h|B|KiB|MiB|GiB) *");
 
-  /** The largest value of each built-in type; the duration still fits a long of nanoseconds. */
+  /** The largest value of each built-in type. The duration fits in a long of nanoseconds. */
   private static final List<String> LARGEST =
       List.of(
           "2562047h",
@@ -39,7 +39,7 @@ public record Setting<T>(
           Long.toString(Long.MAX_VALUE),
           Integer.toString(Integer.MAX_VALUE));
 
-  /** Checks that the default itself is good. */
+  /** Checks that the default is valid. */
   public Setting {
     Objects.requireNonNull(key, "key");
     String complaint = check.apply(type.parse(defaultText));
@@ -48,22 +48,15 @@ public record Setting<T>(
     }
   }
 
-  /**
-   * A setting whose type alone limits it.
-   *
-   * @param key its name
-   * @param type how its text is read
-   * @param defaultText the default, as text
-   * @param meaning one sentence
-   */
+  /** Creates a setting that accepts every value of its type. */
   public static <T> Setting<T> of(
       String key, SettingType<T> type, String defaultText, String meaning) {
     return new Setting<>(key, type, defaultText, meaning, value -> "");
   }
 
   /**
-   * Stands for every lower-case, dotted key that a backend does not list. The backend finds those
-   * in {@link Settings#given}, and must reject the wrong ones in {@link
+   * Creates a wildcard that matches every lower-case, dotted key that a backend does not list. The
+   * backend reads those keys from {@link Settings#given} and must reject invalid ones in {@link
    * LogBackend#derivedSettings}.
    */
   public static Setting<String> passThrough(String meaning) {
@@ -81,7 +74,7 @@ public record Setting<T>(
     return key.equals(ANY_KEY);
   }
 
-  /** The setting of a key that this one passes through; empty if it does not. */
+  /** The setting for {@code name} if this is a wildcard that matches it, otherwise empty. */
   public Optional<Setting<?>> passing(String name) {
     return isPassThrough() && NATIVE_KEY.matcher(name).matches()
         ? Optional.of(new Setting<>(name, type, defaultText, meaning, check))
@@ -89,11 +82,11 @@ public record Setting<T>(
   }
 
   /**
-   * Reads a value. A bare number is accepted if the key names the unit, as {@code batchBytes} and
-   * {@code log.retention.ms} do.
+   * Parses and validates a value. A bare number is accepted if the key names the unit, as {@code
+   * batchBytes} and {@code log.retention.ms} do.
    *
-   * @param text as in a file or on the command line
-   * @throws SettingException naming key, text and what is expected
+   * @param text the value as written in a file or on the command line
+   * @throws SettingException naming the key, the text and what is expected
    */
   public T parse(String text) {
     String complaint;
@@ -110,8 +103,8 @@ public record Setting<T>(
   }
 
   /**
-   * Checks a text and returns its standard spelling: {@code 90s} for {@code 1.5min}. A text that is
-   * standard already stays as it is, so that stored configurations remain comparable.
+   * Validates a value and returns its standard spelling, such as {@code 90s} for {@code 1.5min}.
+   * Text that is already standard is kept, so that stored configurations remain comparable.
    *
    * @throws SettingException as {@link #parse} does
    */
@@ -146,7 +139,9 @@ public record Setting<T>(
     return type.equals(SettingType.DURATION) && key.endsWith(".ms") ? "ms" : "";
   }
 
-  /** Only the check knows the key's range, and it states it when given a value beyond it. */
+  /**
+   * Only the check knows the valid range, so pass it the type's largest value to get its message.
+   */
   private String range() {
     for (String largest : LARGEST) {
       try {
@@ -156,7 +151,7 @@ public record Setting<T>(
           return complaint.isEmpty() ? "is out of range; use at most " + largest : complaint;
         }
       } catch (IllegalArgumentException | ArithmeticException ignored) {
-        // The limit of another type.
+        // This limit belongs to another type.
       }
     }
     return "is too large";

@@ -1,6 +1,6 @@
 package io.rvi.spi;
 
-/** A setting that can't be used: unknown key, text of the wrong form, value out of range. */
+/** An invalid setting: an unknown key, a malformed value or a value out of range. */
 public final class SettingException extends RuntimeException {
   private final String key;
   private final String complaint;

@@ -8,13 +8,13 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * How the text of a setting is read and shown. Durations and sizes carry their unit in the text:
- * {@code 0.6s}, {@code 1MiB}; only zero needs none. Letter case matters only in {@link #TEXT}.
+ * How a setting's values are parsed and formatted. Durations and sizes need a unit, as in {@code
+ * 0.6s} or {@code 1MiB}, unless they are zero. Letter case matters only in {@link #TEXT}.
  *
  * @param <T> the type of the values
- * @param expected what the text should be, for messages: "a duration with its unit"
- * @param reader reads a text or throws IllegalArgumentException
- * @param writer shows a value so that the reader reads it back
+ * @param expected describes valid text in error messages, such as "a duration with its unit"
+ * @param reader parses text or throws {@link IllegalArgumentException}
+ * @param writer formats a value so that {@code reader} can parse it back
  */
 public record SettingType<T>(
     String expected, Function<String, T> reader, Function<T, String> writer) {
@@ -60,15 +60,11 @@ public record SettingType<T>(
           text -> Math.toIntExact(Quantities.bytes(text)),
           value -> value + "B");
 
-  /** As {@link #BYTES}, 64 bits: for what does not have to fit into memory. */
+  /** Like {@link #BYTES}, but 64 bits, for sizes that need not fit in memory. */
   public static final SettingType<Long> LARGE_BYTES =
       new SettingType<>(BYTES.expected(), Quantities::bytes, value -> value + "B");
 
-  /**
-   * One of an enum's constants, shown in lower case.
-   *
-   * @param type the enum
-   */
+  /** One of an enum's constants, written in lower case with hyphens. */
   public static <E extends Enum<E>> SettingType<E> oneOf(Class<E> type) {
     String names =
         Arrays.stream(type.getEnumConstants())
@@ -85,10 +81,9 @@ public record SettingType<T>(
   }
 
   /**
-   * Reads a value.
+   * Parses a value.
    *
-   * @param text the text
-   * @throws IllegalArgumentException when it is not what is {@link #expected}
+   * @throws IllegalArgumentException if the text is not of the {@link #expected} form
    */
   public T parse(String text) {
     try {

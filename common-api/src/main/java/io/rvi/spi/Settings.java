@@ -9,8 +9,8 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * Resolved settings: an immutable map from key to text, in which every text was read and checked
- * once. A key that nobody set has its default.
+ * Resolved settings: an immutable map from key to text, in which every value has been validated. A
+ * key that was not set has its default.
  */
 public final class Settings {
   private final Map<String, String> given;
@@ -19,17 +19,18 @@ public final class Settings {
     this.given = Map.copyOf(given);
   }
 
-  /** No key set: every setting has its default. */
+  /** Returns settings in which every key has its default. */
   public static Settings defaults() {
     return new Settings(Map.of());
   }
 
   /**
-   * Checks and keeps the given texts.
+   * Validates the given values.
    *
-   * @param known the keys that may be set
-   * @param given text by key
-   * @throws SettingException naming an unknown key (with the nearest known one) or a bad text
+   * @param known the settings that may be set
+   * @param given the values as text, by key
+   * @throws SettingException for an invalid value, or for an unknown key, in which case it suggests
+   *     the closest known one
    */
   public static Settings resolve(List<Setting<?>> known, Map<String, String> given) {
     Map<String, Setting<?>> byKey = new LinkedHashMap<>();
@@ -53,35 +54,22 @@ public final class Settings {
     return new Settings(given);
   }
 
-  /**
-   * The value of a setting.
-   *
-   * @param setting which
-   */
+  /** The value of a setting, or its default if it was not set. */
   public <T> T get(Setting<T> setting) {
     return setting.parse(given.getOrDefault(setting.key(), setting.defaultText()));
   }
 
-  /**
-   * Whether the key was set, rather than left at its default.
-   *
-   * @param setting which
-   */
+  /** Whether the key was set explicitly, rather than left at its default. */
   public boolean isSet(Setting<?> setting) {
     return given.containsKey(setting.key());
   }
 
-  /** The texts that were set, by key, in the order of the keys. */
+  /** The explicitly set values as text, sorted by key. */
   public Map<String, String> given() {
     return new TreeMap<>(given);
   }
 
-  /**
-   * These settings with one more.
-   *
-   * @param setting which
-   * @param value its value
-   */
+  /** Returns a copy of these settings with the given value set. */
   public <T> Settings with(Setting<T> setting, T value) {
     Map<String, String> copy = new TreeMap<>(given);
     copy.put(setting.key(), setting.type().writer().apply(Objects.requireNonNull(value)));
@@ -90,17 +78,16 @@ public final class Settings {
   }
 
   /**
-   * The phrase that suggests the nearest of some names to a mistyped one.
+   * Suggests the closest valid name for a mistyped one, as a suffix for an error message.
    *
-   * @param wrong the mistyped name
-   * @param names the good ones
-   * @return such as {@code "; did you mean flush?"}, or empty where nothing is near
+   * @return for example {@code "; did you mean flush?"}; if no name is close, {@code "; known: "}
+   *     followed by all of them
    */
   public static String suggestion(String wrong, Iterable<String> names) {
     List<String> candidates = new ArrayList<>();
     names.forEach(candidates::add);
     return candidates.stream()
-        // A much longer text is never near, and measuring it would be slow.
+        // A much longer text cannot be close, and its edit distance is slow to compute.
         .filter(name -> wrong.length() <= 2 * name.length() + 2)
         .min(Comparator.comparingInt(name -> editDistance(wrong, name)))
         .filter(name -> editDistance(wrong, name) <= Math.max(2, wrong.length() / 3))

@@ -1,31 +1,32 @@
 package io.rvi.spi;
 
 /**
- * Says when work stands still: something is asked for, and for too long nothing is done. Pure: who
- * watches looks again and again, and tells the time. Time counts only between two looks that saw
- * the same work stand still, and of each gap only as much as lies between two looks as a rule: when
- * the whole process was stopped, or whoever looks was kept busy, nobody looked, and that nothing
- * was seen to be done in the meantime says nothing about a disk.
+ * Detects work that is pending but makes no progress for too long. It has no clock or thread: the
+ * caller samples the work periodically and passes in the time.
+ *
+ * <p>Time counts only between consecutive samples that show pending work and no progress, and each
+ * interval is capped. A long interval means that the process was paused or the sampling thread was
+ * busy, which is no evidence of a stalled disk.
  */
 public final class StallDetector {
   private final long stallNanosMax;
   private final long gapNanosMax;
 
-  /** What was done and whether more was asked for, as of the last look. */
+  /** The progress counter at the last sample. */
   private long done;
 
   private boolean waiting;
-  private long lookedAtNanos;
+  private long sampledAtNanos;
 
-  /** {@code 0 <= stoodStillNanos}; never more than it really was, and 0 when nothing waits. */
+  /** The observed length of the stall, never above its true length; 0 when no work is pending. */
   private long stoodStillNanos;
 
   /**
-   * Creates a detector that has seen nothing yet.
+   * Creates a detector.
    *
-   * @param stallNanosMax from how long on work counts as standing still, above 0
-   * @param gapNanosMax how much of the time between two looks counts at the most, above 0; to be
-   *     less than stallNanosMax, so that one gap, however long, is no stall
+   * @param stallNanosMax how long without progress counts as a stall, above 0
+   * @param gapNanosMax the cap on the interval between two samples, above 0. It should be less than
+   *     {@code stallNanosMax}, so that a single long interval is never a stall.
    */
   public StallDetector(long stallNanosMax, long gapNanosMax) {
     if (stallNanosMax < 1 || gapNanosMax < 1) {
@@ -37,25 +38,24 @@ public final class StallDetector {
   }
 
   /**
-   * Looks at the work.
+   * Takes a sample and returns whether the work is stalled.
    *
-   * @param doneUpTo grows, and only when something gets done
-   * @param askedUpTo above that while something waits to be done
+   * @param doneUpTo a counter that increases when, and only when, work completes
+   * @param askedUpTo greater than {@code doneUpTo} while work is pending
    * @param nowNanos the time on a monotonic clock
-   * @return whether it stands still
    */
   public boolean isStalled(long doneUpTo, long askedUpTo, long nowNanos) {
     boolean waits = doneUpTo < askedUpTo;
     boolean stoodStill = waits && waiting && doneUpTo == done;
-    long gapNanos = Math.min(nowNanos - lookedAtNanos, gapNanosMax);
+    long gapNanos = Math.min(nowNanos - sampledAtNanos, gapNanosMax);
     stoodStillNanos = stoodStill ? stoodStillNanos + gapNanos : 0;
     done = doneUpTo;
     waiting = waits;
-    lookedAtNanos = nowNanos;
+    sampledAtNanos = nowNanos;
     return stoodStillNanos >= stallNanosMax;
   }
 
-  /** For how long it has stood still, as far as that was seen. */
+  /** How long the work has been observed to make no progress. */
   public long stoodStillNanos() {
     return stoodStillNanos;
   }

@@ -3,19 +3,19 @@ package io.rvi.spi;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node or client that could not start for an operator's reason: its one-line message names the
- * port, path, service or key at fault and what to do.
+ * A node or client could not start, for a reason that an operator can fix. The one-line message
+ * names the port, path, service or key at fault and how to fix it.
  */
 public final class StartException extends Exception {
-  /** What kind of thing is at fault. */
+  /** The category of the cause. */
   public enum Kind {
     /** A setting or an argument. */
     CONFIGURATION,
-    /** Something of this machine: a port in use, a directory, a full disk. */
+    /** A local resource, such as a port in use, an unusable directory or a full disk. */
     MACHINE,
-    /** An outside service that does not answer. */
+    /** An external service that does not respond. */
     SERVICE,
-    /** Data on disk that does not fit this node or is damaged. */
+    /** Data on disk that is damaged or does not belong to this node. */
     STORAGE
   }
 
@@ -24,16 +24,14 @@ public final class StartException extends Exception {
   /**
    * Creates the exception.
    *
-   * @param kind what kind of thing is at fault
-   * @param message one line that names it and says what to do
-   * @param cause what led to it, or null
+   * @param message one line that describes the problem and how to fix it
    */
   public StartException(Kind kind, String message, @Nullable Throwable cause) {
     super(message, cause);
     this.kind = kind;
   }
 
-  /** What kind of thing is at fault. */
+  /** The category of the cause. */
   public Kind kind() {
     return kind;
   }

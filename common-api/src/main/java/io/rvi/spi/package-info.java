@@ -1,7 +1,8 @@
 /**
- * What a harness sees: how a backend starts nodes and connects clients, what it can do and which
- * settings it takes. A backend is found by {@link java.util.ServiceLoader} under {@link
- * io.rvi.spi.LogBackend}; nothing compiles against an implementation.
+ * The interface between the harness and a backend: how to start nodes and connect clients, what the
+ * backend supports, and which settings it accepts. Implementations of {@link io.rvi.spi.LogBackend}
+ * are discovered through {@link java.util.ServiceLoader}, so the harness never compiles against
+ * one.
  */
 @NullMarked
 package io.rvi.spi;

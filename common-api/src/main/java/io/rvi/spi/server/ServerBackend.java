@@ -10,10 +10,10 @@ import java.util.Set;
 
 /** A backend whose nodes are processes of another program. */
 public interface ServerBackend extends LogBackend {
-  /** The port of every node that {@link io.rvi.spi.ClientSpec#nodes} leads to. */
+  /** The name of the port that the addresses in {@link io.rvi.spi.ClientSpec#nodes} lead to. */
   String CLIENT_PORT = "client";
 
-  /** The port for clients that bypass all links; see {@link #announcesAddresses}. */
+  /** The name of the port for clients that bypass all links; see {@link #announcesAddresses}. */
   String OBSERVER_PORT = "observer";
 
   /**
@@ -26,7 +26,10 @@ public interface ServerBackend extends LogBackend {
   /** Describes the process of one server. Called before each start of that server. */
   ServerLaunch launch(ServerSite site) throws StartException;
 
-  /** Whether {@link #launch} gives a {@link Program.Jvm}; plans must know without the program. */
+  /**
+   * Whether {@link #launch} returns a {@link Program.Jvm}. Run plans need to know this before the
+   * program is installed.
+   */
   default boolean runsOnJvm() {
     return true;
   }
@@ -36,7 +39,9 @@ public interface ServerBackend extends LogBackend {
     return false;
   }
 
-  /** Whether nodes notice a killed peer by its closed connections, without waiting for a timer. */
+  /**
+   * Whether nodes detect a killed peer from its closed connections, without waiting for a timeout.
+   */
   default boolean noticesKills() {
     return false;
   }
@@ -47,8 +52,8 @@ public interface ServerBackend extends LogBackend {
   }
 
   /**
-   * Whether clients dial the addresses that nodes announce. If so, all clients share the links of
-   * {@link ServerSite#clientRoute}, and nodes must also serve {@link #OBSERVER_PORT}.
+   * Whether clients connect to the addresses that nodes advertise. If so, all clients share the
+   * links of {@link ServerSite#clientRoute}, and nodes must also serve {@link #OBSERVER_PORT}.
    */
   default boolean announcesAddresses() {
     return false;

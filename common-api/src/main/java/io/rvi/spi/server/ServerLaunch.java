@@ -8,10 +8,12 @@ import java.util.Optional;
 /**
  * How to start one server.
  *
- * @param files text to write before each start, at paths that the {@link ServerSite} gave
- * @param format runs to completion first if the data directory is empty, as it is after a wipe
+ * @param files the contents of files to write before each start, at paths from the {@link
+ *     ServerSite}
+ * @param format run to completion first if the data directory is empty, as it is after a wipe
  * @param server the process to measure and signal; it must not fork into the background
- * @param ready accepts connections once the server has started, with or without its peers
+ * @param ready an address that accepts connections once the server has started, whether or not its
+ *     peers have
  */
 public record ServerLaunch(
     Map<Path, String> files, Optional<Program> format, Program server, Endpoint ready) {

@@ -7,18 +7,18 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * What the harness provides to one server. Paths are those of the server's machine, so a backend
- * must not open them. A backend names its own ports; each is assigned on first use and then stays
- * the same for the life of the cluster.
+ * What the harness provides to one server. Paths refer to the server's machine, so a backend must
+ * not open them. A backend chooses its own port names; each name is assigned a port on first use
+ * and keeps it for the lifetime of the cluster.
  */
 public interface ServerSite {
   /** The cluster's name: letters, digits and hyphens. */
   String cluster();
 
-  /** The server to describe. */
+  /** The server being launched. */
   ServerId self();
 
-  /** The cluster's servers of one role, by number. */
+  /** The cluster's servers of one role, ordered by number. */
   List<ServerId> servers(ServerId.Role role);
 
   /** The backend's resolved settings. */
@@ -27,15 +27,15 @@ public interface ServerSite {
   /** This server's data directory. It exists and survives restarts. */
   Path dataDir();
 
-  /** A place for a generated file of this server, outside its data directory. */
+  /** The path for a generated file of this server, outside its data directory. */
   Path configFile(String name);
 
   /** The address that a server binds for a port. */
   Endpoint listen(ServerId server, String port) throws StartException;
 
-  /** The address at which one server reaches a port of another: a link's, if there are links. */
+  /** The address at which one server reaches another's port, through a link if there are links. */
   Endpoint route(ServerId dialer, ServerId target, String port) throws StartException;
 
-  /** The address at which clients reach this node, if it announces one. */
+  /** The address that this node should advertise to clients. */
   Endpoint clientRoute() throws StartException;
 }

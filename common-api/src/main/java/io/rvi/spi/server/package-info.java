@@ -1,6 +1,6 @@
 /**
- * Backends whose servers are programs of their own, such as Kafka. The backend describes each
- * process; the harness starts, supervises and signals it.
+ * Backends whose servers are separate programs, such as Kafka. The backend describes each process;
+ * the harness starts, supervises and signals it.
  */
 @NullMarked
 package io.rvi.spi.server;
