@@ -29,11 +29,12 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The in-memory backend. Its nodes and clients meet in the backend object that started them, so it
- * runs in the {@code embedded} topology alone.
+ * The in-memory backend. Its nodes and clients communicate through the backend object that created
+ * them, so it supports only the {@code embedded} topology.
  *
- * <p>A node's records live in this object for as long as the node's directory exists; the file
- * {@code memory-disk} in it says which are the node's. Removing the directory is how one wipes it.
+ * <p>A node's records are kept in this object for as long as the node's data directory exists. A
+ * token in the directory's {@code memory-disk} file identifies them. To wipe a node, delete its
+ * directory.
  */
 public final class MemoryBackend implements LogBackend {
   /** {@code memory.replication}. */
@@ -50,7 +51,7 @@ public final class MemoryBackend implements LogBackend {
   private final Map<String, MemoryDisk> disks = new HashMap<>();
   private final Map<String, MemoryCluster> clusters = new HashMap<>();
 
-  /** A backend without any cluster. */
+  /** Creates a backend with no clusters. */
   public MemoryBackend() {}
 
   private static Replication readReplication(String text) {
@@ -78,16 +79,15 @@ public final class MemoryBackend implements LogBackend {
   }
 
   /**
-   * All of them; {@link Capability#DURABLE} as long as the directories exist and this object does.
+   * All capabilities. {@link Capability#DURABLE} holds only while the directories and this object
+   * exist.
    */
   @Override
   public Set<Capability> capabilities() {
     return Set.of(Capability.values());
   }
 
-  /**
-   * The common ones, and the rule of replication; there is nothing here that {@code flush} does.
-   */
+  /** The common settings plus {@code memory.replication}. {@code flush} has no effect. */
   @Override
   public List<Setting<?>> settings() {
     List<Setting<?>> all = new ArrayList<>(CommonSettings.all());
@@ -188,9 +188,9 @@ public final class MemoryBackend implements LogBackend {
   }
 
   /**
-   * Drops the records of directories that are gone, and clusters that lost their last.
+   * Drops the records of deleted directories, and any cluster that has no directory left.
    *
-   * @param present the cluster that is about to get a node, so stays even if all others are gone
+   * @param present the cluster that is about to gain a node, which is kept even if it has none left
    */
   private void forgetWiped(String present) {
     List<MemoryDisk> wiped =

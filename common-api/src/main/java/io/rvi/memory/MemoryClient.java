@@ -23,11 +23,11 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** A client: submits requests, bounds what waits, and ends it at its close. */
+/** A client of the in-memory backend. It limits its pending requests and fails them on close. */
 final class MemoryClient implements LogClient {
   private static final Pattern TOPIC_NAME = Pattern.compile("[A-Za-z0-9._-]{1,100}");
 
-  /** More would be a mistake: each is a log of its own on every replica. */
+  /** A sanity limit: each partition is a separate log on every replica. */
   private static final int PARTITIONS_MAX = 10_000;
 
   private final MemoryCluster cluster;
@@ -52,7 +52,7 @@ final class MemoryClient implements LogClient {
     return spec.settings().get(CommonSettings.RECORD_BYTES_MAX);
   }
 
-  /** Submits a request, or ends it when this client is closed or holds too much. */
+  /** Submits a request, or fails it if this client is closed or over its pending byte limit. */
   <T> CompletableFuture<T> submit(MemoryRequest<T> request) {
     if (closed.get()) {
       request.fail(ErrorCode.CLOSED, closedMessage());
@@ -74,7 +74,7 @@ final class MemoryClient implements LogClient {
             .submit(request, deadline)
             .whenComplete((result, failure) -> pendingBytes.addAndGet(-request.bytes()));
     if (closed.get()) {
-      cluster.cancel(this, closedMessage()); // The close may have passed before the submission.
+      cluster.cancel(this, closedMessage()); // A concurrent close may have missed this request.
     }
     return outcome;
   }

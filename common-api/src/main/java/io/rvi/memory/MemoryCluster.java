@@ -22,9 +22,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One cluster: its nodes, its topics, and the requests that wait for a leader. Its monitor is the
- * lock of everything below it; futures are completed without it, so that a user's continuation may
- * call in again.
+ * One cluster: its nodes, its topics, and the requests that are waiting for a leader. Its monitor
+ * guards all of that state, including partitions and disks. Futures are completed outside the lock,
+ * so that their callbacks may call back in.
  */
 final class MemoryCluster {
   private final String name;
@@ -34,14 +34,14 @@ final class MemoryCluster {
   /** Never holds an empty queue. */
   private final Map<Lane, Deque<MemoryRequest<?>>> waiting = new LinkedHashMap<>();
 
-  /** Where the next topic starts in the ring of nodes, so that all topics together are even. */
+  /** The ring position of the next partition. It carries over to balance all topics together. */
   private int nextStart;
 
   MemoryCluster(String name) {
     this.name = name;
   }
 
-  /** A node serves from now on. */
+  /** Brings a node into service and retries the waiting requests. */
   void started(MemoryDisk disk) {
     List<Runnable> done;
     synchronized (this) {
@@ -53,10 +53,9 @@ final class MemoryCluster {
   }
 
   /**
-   * A node serves no longer.
+   * Takes a node out of service.
    *
-   * @param disk whose
-   * @param noticedAfter zero for one that said goodbye, else how long its crash goes unnoticed
+   * @param noticedAfter how long its crash goes undetected, or zero for a graceful stop
    */
   void stopped(MemoryDisk disk, Duration noticedAfter) {
     synchronized (this) {
@@ -88,12 +87,7 @@ final class MemoryCluster {
     return topics.values().stream().flatMap(List::stream).toList();
   }
 
-  /**
-   * Carries a request out, now or when there is a leader for it, but within the deadline.
-   *
-   * @param request what
-   * @param deadline how long it may wait
-   */
+  /** Executes a request now or once it has a leader, and fails it if the deadline passes first. */
   <T> CompletableFuture<T> submit(MemoryRequest<T> request, Duration deadline) {
     Runnable done;
     synchronized (this) {
@@ -154,7 +148,7 @@ final class MemoryCluster {
             + " ms; start more of its nodes");
   }
 
-  /** Ends every waiting request of a client. */
+  /** Fails all of a client's waiting requests. */
   void cancel(MemoryClient client, String why) {
     List<MemoryRequest<?>> cancelled = new ArrayList<>();
     synchronized (this) {
@@ -167,7 +161,7 @@ final class MemoryCluster {
   }
 
   /**
-   * The partitions of a topic, by number; null when no node runs that could tell.
+   * The partitions of a topic by number, or null if no node is running.
    *
    * @throws RequestFailedException with {@link ErrorCode#UNKNOWN_TOPIC}
    */
@@ -185,15 +179,12 @@ final class MemoryCluster {
   }
 
   /**
-   * Creates a topic unless it exists.
+   * Creates a topic unless it already exists.
    *
-   * @param topic its name
-   * @param partitions how many
-   * @param replicas of each
-   * @param nodes every node of the cluster
-   * @param replication its rule
-   * @return its partitions; null when no node runs that could create it
-   * @throws RequestFailedException with {@link ErrorCode#TOPIC_EXISTS}
+   * @param nodes all nodes of the cluster
+   * @return the topic's partitions, or null if no node is running
+   * @throws RequestFailedException with {@link ErrorCode#TOPIC_EXISTS} if it exists with a
+   *     different partition or replica count
    */
   @Nullable List<MemoryPartition> createTopic(
       String topic, int partitions, int replicas, Set<NodeId> nodes, Replication replication) {
@@ -226,7 +217,8 @@ final class MemoryCluster {
   }
 
   /**
-   * A partition that can be changed now; null while it can't.
+   * Returns the partition if it can commit, which an administrative change requires; otherwise
+   * null.
    *
    * @throws RequestFailedException with {@link ErrorCode#UNKNOWN_TOPIC} or {@link
    *     ErrorCode#UNKNOWN_PARTITION}
@@ -240,13 +232,7 @@ final class MemoryCluster {
     return found.canCommit() ? found : null;
   }
 
-  /**
-   * Moves a partition to other nodes.
-   *
-   * @param partition which
-   * @param replicas the nodes, the preferred leader first
-   * @return whether it was done
-   */
+  /** Calls {@link MemoryPartition#reassign} with the nodes that are currently running. */
   boolean reassign(MemoryPartition partition, List<NodeId> replicas) {
     return partition.reassign(replicas, running);
   }

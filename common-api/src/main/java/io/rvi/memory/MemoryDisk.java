@@ -9,27 +9,22 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What one node has stored. Outlives the node's restarts; a node whose directory was wiped gets a
- * new one, which is another disk to everybody even though the node is the same.
+ * One node's stored records, which survive its restarts. A node whose directory was wiped gets a
+ * new instance, which the cluster treats as a different replica despite the same node id.
  *
- * <p>Guarded by the lock of its cluster.
+ * <p>Guarded by the cluster's lock.
  */
 final class MemoryDisk {
   /**
    * A stored record.
    *
    * @param epoch the epoch in which it was appended
-   * @param payload its bytes; never changed
+   * @param payload never modified
    */
   @SuppressWarnings("ArrayRecordComponent") // Shared by all replicas and copied for each reader.
   record Entry(long epoch, byte[] payload) {}
 
-  /**
-   * Names a partition.
-   *
-   * @param topic the topic's name
-   * @param number the partition's number
-   */
+  /** Identifies a partition. */
   record PartitionId(String topic, int number) {}
 
   private final String cluster;
@@ -55,22 +50,20 @@ final class MemoryDisk {
     return directory;
   }
 
-  /** The records of a partition by offset, empty at first; changed only by its partition. */
+  /** A partition's records by offset, created on first use. Only that partition may modify them. */
   List<Entry> log(PartitionId partition) {
     return logs.computeIfAbsent(partition, absent -> new ArrayList<>());
   }
 
-  /** The records of every partition that it holds. */
   Collection<List<Entry>> logs() {
     return logs.values();
   }
 
-  /** Deletes a replica, if it holds one. */
+  /** Deletes the partition's replica, if there is one. */
   void drop(PartitionId partition) {
     logs.remove(partition);
   }
 
-  /** Whether it holds a replica of the partition. */
   boolean holds(PartitionId partition) {
     return logs.containsKey(partition);
   }

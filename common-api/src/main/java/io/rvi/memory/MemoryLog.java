@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** One partition as a client sees it. An append that has not taken effect never will. */
+/** A client's handle to one partition. A failed append has definitely not been stored. */
 final class MemoryLog implements ReplicatedLog {
   private final MemoryClient client;
   private final String topic;
@@ -72,14 +72,14 @@ final class MemoryLog implements ReplicatedLog {
     }
   }
 
-  /** The partition; null when no node runs that could tell. */
+  /** The partition, or null if no node is running. */
   private @Nullable MemoryPartition find() {
     List<MemoryPartition> partitions = client.cluster().topic(topic);
     return partitions == null ? null : partition(topic, partition, partitions);
   }
 
   /**
-   * A partition of a topic by its number.
+   * Looks up a partition by number.
    *
    * @throws RequestFailedException with {@link ErrorCode#UNKNOWN_PARTITION}
    */

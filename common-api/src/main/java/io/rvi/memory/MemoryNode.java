@@ -6,7 +6,7 @@ import io.rvi.spi.NodeStatus;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** One node: the right to use its disk in its cluster. */
+/** A node of the in-memory backend. Its disk takes part in the cluster until it is stopped. */
 final class MemoryNode implements LogNode {
   private final MemoryCluster cluster;
   private final MemoryDisk disk;

@@ -13,7 +13,7 @@ final class MemoryOfflineLog implements OfflineLog {
     this.entries = List.copyOf(entries);
   }
 
-  /** All of it: what reaches one replica here reaches all in the same step. */
+  /** Every record is committed, because an append reaches all running replicas atomically. */
   @Override
   public long highWatermark() {
     return entries.size();

@@ -20,33 +20,33 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One partition: who leads it and what its replicas hold. A pure state machine, guarded by the lock
- * of its cluster.
+ * One partition's leader and replicas. A pure state machine, guarded by the cluster's lock.
  *
- * <p>Invariant: while the leader runs, every running replica's log equals the leader's, since an
- * append reaches all of them at once. So the high watermark is the end of the leader's log.
+ * <p>Invariant: while the leader is running, every running replica's log equals the leader's,
+ * because an append reaches all of them atomically. The high watermark is therefore the end of the
+ * leader's log.
  */
 final class MemoryPartition {
   private final PartitionId id;
   private final int createdReplicas;
   private final Replication replication;
 
-  /** The preferred leader first. */
+  /** Preferred leader first. */
   private List<NodeId> assigned;
 
-  /** The disks of the nodes that run. */
+  /** The disks of the running replicas. */
   private final Set<MemoryDisk> running = new LinkedHashSet<>();
 
-  /** Those of {@link #running}, and of nodes whose crash nobody has noticed yet. */
+  /** The replicas believed to be alive: {@link #running}, plus those with an undetected crash. */
   private final Set<MemoryDisk> believed = new LinkedHashSet<>();
 
-  /** Used by {@link Replication#IN_SYNC}; empty until the first leader, then never again. */
+  /** Used by {@link Replication#IN_SYNC}. Empty only before the first election. */
   private final Set<MemoryDisk> inSync = new LinkedHashSet<>();
 
-  /** Among {@link #believed}; not running between its crash and the detection of it. */
+  /** A member of {@link #believed}, so it may have crashed without being detected yet. */
   private @Nullable MemoryDisk leader;
 
-  /** Grows by one with each leader; 0 before the first. */
+  /** Incremented for each new leader; 0 before the first. */
   private long epoch;
 
   MemoryPartition(PartitionId id, List<NodeId> assigned, Replication replication) {
@@ -56,7 +56,7 @@ final class MemoryPartition {
     this.replication = replication;
   }
 
-  /** How many replicas its topic was created with. */
+  /** The replica count at creation, regardless of later reassignments. */
   int createdReplicas() {
     return createdReplicas;
   }
@@ -66,11 +66,11 @@ final class MemoryPartition {
   }
 
   /**
-   * Moves it to other nodes. Only when {@link #canCommit}.
+   * Moves the partition to other nodes. Requires {@link #canCommit}.
    *
-   * @param replicas the nodes, the preferred leader first
-   * @param runningNow the disks of all nodes that run
-   * @return whether it was done: not while one that is new does not run
+   * @param replicas the target nodes, preferred leader first
+   * @param runningNow the disks of all running nodes
+   * @return false, with nothing changed, if a target node is not running
    */
   boolean reassign(List<NodeId> replicas, Set<MemoryDisk> runningNow) {
     List<MemoryDisk> present =
@@ -80,7 +80,7 @@ final class MemoryPartition {
     }
     running.addAll(present);
     believed.addAll(present);
-    settle(); // The new ones copy the log before the old ones leave.
+    settle(); // New replicas copy the log before the old ones leave.
     assigned = List.copyOf(replicas);
     List<MemoryDisk> leaving =
         running.stream().filter(disk -> !replicas.contains(disk.node())).toList();
@@ -93,10 +93,9 @@ final class MemoryPartition {
   }
 
   /**
-   * Hands leadership over. Only when {@link #canCommit}.
+   * Transfers leadership to an assigned node. Requires {@link #canCommit}.
    *
-   * @param node an assigned one
-   * @return whether the node leads now: not while it does not run
+   * @return false if the node is not running
    */
   boolean transferLeadership(NodeId node) {
     for (MemoryDisk disk : running) {
@@ -109,10 +108,10 @@ final class MemoryPartition {
     return false;
   }
 
-  /** A node runs now. */
+  /** Called when any node of the cluster starts. */
   void started(MemoryDisk disk) {
     if (!assigned.contains(disk.node())) {
-      disk.drop(id); // The partition left it while it was down.
+      disk.drop(id); // The partition may have been reassigned while the node was down.
       return;
     }
     believed.removeIf(other -> other.node().equals(disk.node()));
@@ -121,19 +120,19 @@ final class MemoryPartition {
     settle();
   }
 
-  /** A node stopped; nobody has noticed. */
+  /** Called when a node stops, before the others detect it. */
   void halted(MemoryDisk disk) {
     running.remove(disk);
   }
 
-  /** Everybody knows that a node stopped. */
+  /** Called when the other nodes detect that a node has stopped. */
   void detected(MemoryDisk disk) {
     if (!running.contains(disk) && believed.remove(disk)) {
       settle();
     }
   }
 
-  /** Elects a leader if there is none that is believed to run, and brings replicas level. */
+  /** Elects a leader if none is believed alive, then copies its log to the running followers. */
   private void settle() {
     if (leader == null || !believed.contains(leader)) {
       leader = electable();
@@ -164,7 +163,7 @@ final class MemoryPartition {
           .findFirst()
           .orElse(null);
     }
-    // Of equally complete ones the preferred: max keeps the last, so the order is turned round.
+    // Ties go to the replica listed last: the order is reversed, and max keeps the first of equals.
     return hasMajority()
         ? candidates
             .sorted(Comparator.comparingInt(disk -> -assigned.indexOf(disk.node())))
@@ -186,18 +185,18 @@ final class MemoryPartition {
     return disk.log(id).size();
   }
 
-  /** Whether a leader answers. */
+  /** Whether the partition has a running leader. */
   boolean isLed() {
     return leader != null && running.contains(leader);
   }
 
-  /** Whether a leader answers that can commit, so that it also knows to be the only one. */
+  /** Whether a running leader can commit, which also proves that it is the only leader. */
   boolean canCommit() {
     return isLed()
         && (replication == Replication.MAJORITY ? hasMajority() : running.containsAll(inSync));
   }
 
-  /** The end of the leader's log. Only when {@link #isLed}. */
+  /** The end of the leader's log. Requires {@link #isLed}. */
   long highWatermark() {
     return leaderLog().size();
   }
@@ -209,7 +208,7 @@ final class MemoryPartition {
     return leader.log(id);
   }
 
-  /** Stores a record on every running replica. Only when {@link #canCommit}. */
+  /** Stores a record on every running replica. Requires {@link #canCommit}. */
   Appended append(byte[] payload) {
     long offset = highWatermark();
     Entry entry = new Entry(epoch, payload);
@@ -219,7 +218,7 @@ final class MemoryPartition {
     return new Appended(offset, epoch);
   }
 
-  /** Reads from the leader. Only when {@link #isLed}. */
+  /** Reads from the leader. Requires {@link #isLed}. */
   Batch read(long fromOffset, int maxBytes) {
     List<Entry> log = leaderLog();
     if (fromOffset < 0 || fromOffset > log.size()) {

@@ -8,12 +8,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One operation of a client, which may have to wait for a leader.
+ * A client operation, which may have to wait for a leader.
  *
- * @param <T> what it returns
+ * @param <T> the type of its result
  */
 final class MemoryRequest<T> {
-  /** What a request is for; requests of other kinds do not wait for each other. */
+  /** The type of a request. Requests of different kinds do not wait for each other. */
   enum Kind {
     APPEND,
     READ,
@@ -21,12 +21,9 @@ final class MemoryRequest<T> {
   }
 
   /**
-   * Requests of one lane take effect in the order in which they were submitted.
+   * Identifies a queue of requests that take effect in submission order.
    *
-   * @param client whose requests
-   * @param kind what for
-   * @param topic the topic's name
-   * @param partition the partition's number, 0 for administration
+   * @param partition the partition number, or 0 for administrative requests
    */
   record Lane(MemoryClient client, Kind kind, String topic, int partition) {}
 
@@ -39,10 +36,10 @@ final class MemoryRequest<T> {
   /**
    * Creates a request.
    *
-   * @param lane its lane
-   * @param bytes the payload it holds while it waits
-   * @param attempt returns null when it can't be done yet; throws a LogException when it never can
-   * @param failure makes the exception that says how it failed
+   * @param bytes its payload size, which counts toward the client's pending byte limit
+   * @param attempt returns the result, or null if the request must wait; throws {@link
+   *     LogException} if it can never succeed
+   * @param failure creates the exception for {@link #fail}
    */
   MemoryRequest(
       Lane lane,
@@ -68,9 +65,10 @@ final class MemoryRequest<T> {
   }
 
   /**
-   * Tries to carry it out, under the cluster's lock.
+   * Tries to execute the request. The caller must hold the cluster's lock.
    *
-   * @return what then tells the user, to run without the lock; null when it has to wait
+   * @return an action that completes the future, to be run outside the lock; null if the request
+   *     must wait
    */
   @Nullable Runnable attempt() {
     try {
@@ -81,7 +79,7 @@ final class MemoryRequest<T> {
     }
   }
 
-  /** Ends it; without the lock. */
+  /** Fails the request. The caller must not hold the cluster's lock. */
   void fail(ErrorCode code, String message) {
     outcome.completeExceptionally(failure.apply(code, message));
   }

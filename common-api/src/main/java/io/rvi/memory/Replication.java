@@ -2,11 +2,13 @@ package io.rvi.memory;
 
 /** When the in-memory backend acknowledges an append, and who may lead. */
 enum Replication {
-  /** A majority of the assigned replicas runs; the most complete of those running leads. */
+  /**
+   * Commits need a majority of the assigned replicas. The most complete running replica is elected.
+   */
   MAJORITY,
   /**
-   * Every member of the in-sync set runs; a member leads. A member whose crash was detected leaves
-   * the set unless it is the last.
+   * Commits need every member of the in-sync set, and only a member can be elected. A member whose
+   * crash has been detected leaves the set, unless it is the last one.
    */
   IN_SYNC
 }

@@ -1,11 +1,11 @@
 /**
- * The in-memory backend: the oracle of the contract and the noise floor of the harness. All nodes
- * of a cluster, and its clients, live in one JVM and one {@link io.rvi.memory.MemoryBackend}; one
- * lock per cluster makes every operation atomic, so that each outcome is exact and none is ever
- * unknown. It forgets nothing while a node's directory exists, and everything when it is wiped.
+ * The in-memory backend: the reference implementation of the contract, and the baseline that shows
+ * the harness's own overhead. A cluster's nodes and clients share one JVM and one {@link
+ * io.rvi.memory.MemoryBackend}. One lock per cluster makes every operation atomic, so no outcome is
+ * ever unknown. A node keeps all its records until its directory is wiped.
  *
- * <p>Two rules of replication are at choice, as the simplest true models of the two that this
- * project compares: a majority of voters, and an in-sync set that shrinks and grows.
+ * <p>It offers minimal models of the two replication rules that this project compares: a majority
+ * of voters, and an in-sync set that shrinks and grows.
  */
 @NullMarked
 package io.rvi.memory;
