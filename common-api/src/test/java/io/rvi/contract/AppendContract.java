@@ -70,7 +70,7 @@ abstract class AppendContract extends ContractPart {
         .containsExactlyElementsOf(IntStream.range(0, 1_000).mapToObj(i -> "r" + i).toList());
   }
 
-  /** A record lingers for company only while a request of its partition is under way. */
+  /** Linger applies only while the partition has a request in flight. */
   @Test
   void shouldNotLetALoneAppendLinger() throws Exception {
     // given
@@ -84,14 +84,14 @@ abstract class AppendContract extends ContractPart {
     LogClient client = shared().connect(freshName(), given);
     ReplicatedLog log = freshLog(client);
 
-    // when each is sent after the one before has ended
+    // when each append is sent after the previous one completes
     CompletableFuture<Appended> last = log.append(Outcomes.bytes("r0"));
     for (int i = 1; i < 6; i++) {
       byte[] payload = Outcomes.bytes("r" + i);
       last = last.thenCompose(before -> log.append(payload));
     }
 
-    // then all take less time than they would linger, which is a minute
+    // then they finish well within the minute that lingering would take
     assertThat(last.get(30, TimeUnit.SECONDS).offset()).isEqualTo(5);
   }
 

@@ -3,17 +3,17 @@ package io.rvi.contract;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
-/** Waits for a condition by asking again and again, until a deadline. */
+/** Polls a condition until it holds or a deadline passes. */
 final class Await {
-  private static final Duration BETWEEN_LOOKS = Duration.ofMillis(10);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
-  /** A condition that may fail with any exception. */
+  /** A condition that may throw any exception. */
   @FunctionalInterface
   interface Condition {
     boolean holds() throws Exception;
   }
 
-  /** Tells what is seen; may fail with any exception. */
+  /** Describes the observed state for a failure message. */
   @FunctionalInterface
   interface Seen {
     String tell() throws Exception;
@@ -21,24 +21,26 @@ final class Await {
 
   private Await() {}
 
-  /** Returns once the condition holds; fails after {@link Outcomes#PATIENCE} naming it. */
+  /**
+   * Returns once the condition holds, or fails with {@code what} after {@link Outcomes#PATIENCE}.
+   */
   static void until(String what, Condition condition) {
     until(what, condition, () -> "");
   }
 
-  /** The same; the failure also tells what is seen instead. */
+  /** Like {@link #until(String, Condition)}, but adds the observed state to the failure message. */
   static void until(String what, Condition condition, Seen instead) {
     long startNanos = System.nanoTime();
     while (!holds(condition, what)) {
       if (System.nanoTime() - startNanos > Outcomes.PATIENCE.toNanos()) {
         throw new AssertionError(
-            "not within " + Outcomes.PATIENCE + ": " + what + " " + look(instead));
+            "not within " + Outcomes.PATIENCE + ": " + what + " " + describe(instead));
       }
-      LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
+      LockSupport.parkNanos(POLL_INTERVAL.toNanos());
     }
   }
 
-  private static String look(Seen instead) {
+  private static String describe(Seen instead) {
     try {
       return instead.tell();
     } catch (Exception e) {

@@ -18,10 +18,10 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The life of a client of a healthy cluster. */
+/** The lifecycle of a client on a healthy cluster. */
 @Tag("clients")
 abstract class ClientContract extends ContractPart {
-  /** "Within seconds", on a machine that does much else. */
+  /** The API's promise of "within seconds", with a margin for a busy machine. */
   private static final Duration SECONDS = Duration.ofSeconds(20);
 
   @Test
@@ -34,7 +34,7 @@ abstract class ClientContract extends ContractPart {
     client.close();
     client.close();
 
-    // then, also of a partition that was never opened before
+    // then every operation fails, even on a partition that was never opened before
     for (ReplicatedLog any : List.of(log, client.open(log.topic(), 1))) {
       LogException append = Outcomes.failure(any.append(new byte[1]));
       assertThat(append).isInstanceOf(NotCommittedException.class);
@@ -66,7 +66,7 @@ abstract class ClientContract extends ContractPart {
     Duration took = Duration.ofNanos(System.nanoTime() - startNanos);
     client.close();
 
-    // then each has ended in one of the three ways
+    // then each append has one of the three outcomes
     assertThat(took).isLessThan(SECONDS);
     Await.until("1000 appends ended", () -> pending.stream().allMatch(CompletableFuture::isDone));
     ReplicatedLog other = client().open(log.topic(), 0);
@@ -147,7 +147,7 @@ abstract class ClientContract extends ContractPart {
     // given
     ReplicatedLog log = freshLog(client());
 
-    // when each append is sent by the acknowledgement of the one before
+    // when each append is sent from the previous one's completion callback
     CompletableFuture<Appended> chain = log.append(Outcomes.bytes("r0"));
     for (int i = 1; i < 100; i++) {
       String text = "r" + i;

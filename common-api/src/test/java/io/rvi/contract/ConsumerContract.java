@@ -95,16 +95,16 @@ abstract class ConsumerContract extends ContractPart {
     try (LogConsumer consumer = client().consumer(log.topic())) {
       consume(consumer, 10);
 
-      // when, then back
+      // when, then: backward
       consumer.seek(0, 3);
       assertThat(consumer.position(0)).isEqualTo(3);
       assertThat(consume(consumer, 7).get(0).record().offset()).isEqualTo(3);
 
-      // when, then forth
+      // when, then: forward
       consumer.seek(0, 9);
       assertThat(consume(consumer, 1).get(0).record().offset()).isEqualTo(9);
 
-      // when, then to the end
+      // when, then: to the end
       consumer.seek(0, 10);
       assertThat(consumer.poll(SHORT)).isEmpty();
     }
@@ -179,7 +179,7 @@ abstract class ConsumerContract extends ContractPart {
       // when
       List<ConsumedRecord> consumed = consumer.poll(LONG);
 
-      // then nothing is lost on the way, and what is wrong shows when there is nothing else
+      // then the readable record is returned, and the error surfaces on the next poll
       assertThat(consumed).hasSize(1);
       assertThat(Outcomes.text(consumed.get(0).record().payload())).isEqualTo("kept");
       assertThat(failure(() -> consumer.poll(LONG)).code())
@@ -241,7 +241,7 @@ abstract class ConsumerContract extends ContractPart {
     return log;
   }
 
-  /** Polls until so many records came; none more may come with them. */
+  /** Polls until {@code count} records have arrived, and fails if more arrive with them. */
   private static List<ConsumedRecord> consume(LogConsumer consumer, int count) {
     List<ConsumedRecord> consumed = new ArrayList<>();
     Await.until(
@@ -254,7 +254,7 @@ abstract class ConsumerContract extends ContractPart {
     return consumed;
   }
 
-  /** Runs a poll on a thread of its own, since the pool of the JVM may be busy with others. */
+  /** Runs a poll on its own thread, because the common pool may be busy. */
   private static void run(Runnable poll) {
     Thread thread = new Thread(poll, "contract-poll");
     thread.setDaemon(true);

@@ -9,60 +9,44 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A running cluster of a backend, in whatever topology, for one test or for several that share it.
+ * A running cluster of a backend, in any topology. Several tests may share it.
  *
- * <p>Used by one thread at a time.
+ * <p>Not thread-safe.
  */
 public interface ContractCluster extends AutoCloseable {
-  /** Every node, running or not, by number. */
+  /** All nodes, running or not, ordered by id. */
   List<NodeId> nodes();
 
   /**
-   * Creates a client, which this cluster closes with itself if the test has not.
+   * Creates a client. Closing the cluster also closes the client.
    *
    * @param clientId letters, digits and hyphens; unique among the cluster's clients
-   * @param overrides settings of this client by key, on top of the cluster's
+   * @param overrides client settings that override the cluster's
    */
   LogClient connect(String clientId, Map<String, String> overrides) throws StartException;
 
   /**
-   * Stops a running node abruptly: SIGKILL for a process, {@link io.rvi.spi.LogNode#halt} in this
-   * JVM. Returns when it is gone.
-   *
-   * @param node which
+   * Kills a running node and waits until it is gone. Uses SIGKILL for a process and {@link
+   * io.rvi.spi.LogNode#halt} for a node in this JVM.
    */
   void kill(NodeId node);
 
-  /**
-   * Stops a running node in order. Returns when it is gone.
-   *
-   * @param node which
-   */
+  /** Stops a running node gracefully and waits until it is gone. */
   void stop(NodeId node);
 
   /**
-   * Starts a stopped node on its old address and directory. Returns when it serves requests; it may
-   * not have caught up yet.
-   *
-   * @param node which
+   * Restarts a stopped node with its previous address and directory. Returns once it serves
+   * requests, which may be before it has caught up.
    */
   void start(NodeId node) throws StartException;
 
-  /**
-   * How a node is; {@link NodeStatus.State#STOPPED} when it does not run.
-   *
-   * @param node which
-   */
+  /** A node's status, which is {@link NodeStatus.State#STOPPED} if it is not running. */
   NodeStatus status(NodeId node);
 
-  /**
-   * The directory of a node's data, on this machine.
-   *
-   * @param node which
-   */
+  /** A node's data directory on this machine. */
   Path dataDir(NodeId node);
 
-  /** Stops every client and node and removes every directory. A second close does nothing. */
+  /** Stops all clients and nodes and deletes their directories. Closing again has no effect. */
   @Override
   void close();
 }

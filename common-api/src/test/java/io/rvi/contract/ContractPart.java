@@ -16,13 +16,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.TestInstance;
 
 /**
- * What the parts of the contract share: clusters that close themselves after the test, and one
- * healthy cluster of three nodes that the undisturbed cases of a part share, each with topics of
- * its own.
+ * Base class of the contract's parts. Tests that inject no faults share one healthy three-node
+ * cluster per part, each using its own topics. Other tests get a private cluster, which is closed
+ * after the test.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class ContractPart {
-  /** On a busy machine a cluster may take longer to be there than a request may by default. */
+  /** On a busy machine, a cluster may need longer than the default deadline to become ready. */
   static final Map<String, String> PATIENT = Map.of("request.deadline", "50s");
 
   private @Nullable ContractCluster shared;
@@ -31,7 +31,7 @@ abstract class ContractPart {
 
   abstract ContractClusters clusters();
 
-  /** The part's healthy cluster of three nodes; no case may disturb it. */
+  /** The part's shared three-node cluster. Tests must not inject faults into it. */
   final ContractCluster shared() throws StartException {
     ContractCluster cluster = shared;
     if (cluster == null) {
@@ -41,37 +41,37 @@ abstract class ContractPart {
     return cluster;
   }
 
-  /** A cluster of this test's own. */
+  /** Starts a cluster for the current test only. */
   final ContractCluster cluster(int nodes) throws StartException {
     ContractCluster cluster = clusters().create(nodes, Map.of());
     own.add(cluster);
     return cluster;
   }
 
-  /** A patient client of the shared cluster, with default settings otherwise. */
+  /** Creates a client of the shared cluster with a long deadline and otherwise default settings. */
   final LogClient client() throws StartException {
     return shared().connect(freshName(), PATIENT);
   }
 
-  /** A name for a topic or a client that no other case of the part uses. */
+  /** A topic or client name that is unique within this part. */
   final String freshName() {
     names++;
     return "case-" + names;
   }
 
-  /** A log of a fresh topic with one partition on three replicas. */
+  /** Creates a topic with one partition and three replicas, and opens that partition. */
   final ReplicatedLog freshLog(LogClient client) {
     String topic = freshName();
     Outcomes.result(client.createTopic(topic, 1, 3));
     return client.open(topic, 0);
   }
 
-  /** Skips the case on a backend that does not declare the capability. */
+  /** Skips the test if the backend does not declare the capability. */
   final void assumeCapable(Capability capability) {
     assumeTrue(isCapable(capability), () -> "the backend does not declare " + capability);
   }
 
-  /** Whether the backend has a feature, as it does unless it declares otherwise. */
+  /** A backend has every feature that it does not declare missing. */
   final boolean has(Feature feature) {
     return !clusters().backend().missingFeatures().containsKey(feature);
   }

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** One node after the other stops and comes back; the log goes on. */
+/** The log stays available while nodes stop and restart one at a time. */
 @Tag("crashes")
 abstract class CrashContract extends FaultPart {
   private static final String UNPAUSABLE = "nodes of this topology can't be paused";
@@ -115,7 +115,7 @@ abstract class CrashContract extends FaultPart {
         .containsExactlyElementsOf(acknowledged);
   }
 
-  /** Messages between nodes have bounds of their own. */
+  /** Replication messages have their own size limits, which must fit the largest record. */
   @Test
   void shouldBringAFollowerLevelThatMissedRecordsOfTheLargestSize() throws Exception {
     // given
@@ -263,7 +263,7 @@ abstract class CrashContract extends FaultPart {
     ReplicatedLog log = client.open(TOPIC, 0);
     Production production = Production.start(log, "p");
     production.awaitProgress();
-    // and one that only reads, and gives a node much longer to answer than the read may take
+    // and a reader whose own failure detection is slow
     ReplicatedLog read =
         cluster
             .connect("reader", Map.of("failureDetection", "4s", "request.deadline", "10s"))
@@ -286,7 +286,7 @@ abstract class CrashContract extends FaultPart {
 
   @Test
   void shouldNotAnswerFromThePastAtALeaderThatWasSilent() throws Exception {
-    // given a reader that stays with the leader while that is silent
+    // given a reader that keeps using the leader while it is paused
     assumeCapable(Capability.LINEARIZABLE_READS);
     ContractCluster cluster = cluster(3);
     assumeTrue(cluster instanceof PausableCluster, UNPAUSABLE);
@@ -303,7 +303,7 @@ abstract class CrashContract extends FaultPart {
         .isEqualTo(acknowledged.size());
     NodeId leader = leader(cluster, client);
 
-    // when others went on without that leader, and it wakes amid questions
+    // when a new leader has committed more, and the old one resumes with reads in flight
     pausable.pause(leader);
     appendSome(log, acknowledged);
     List<CompletableFuture<Long>> answers = new ArrayList<>();

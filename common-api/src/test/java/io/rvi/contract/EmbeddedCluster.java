@@ -136,7 +136,7 @@ final class EmbeddedCluster implements ContractCluster {
     deleteRoot();
   }
 
-  /** At once rather than one by one: a node may take a second to end. */
+  /** Closes the nodes in parallel, because each may take a second. */
   private void closeNodes() {
     List<Thread> closing =
         running.values().stream()
@@ -150,7 +150,7 @@ final class EmbeddedCluster implements ContractCluster {
         try {
           thread.join();
         } catch (InterruptedException e) {
-          interrupted = true; // Nothing of the cluster may outlive the case.
+          interrupted = true; // Keep waiting: no node may outlive the test.
         }
       }
       if (interrupted) {

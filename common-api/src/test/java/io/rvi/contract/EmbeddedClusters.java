@@ -14,8 +14,8 @@ import java.util.UUID;
 import java.util.function.Supplier;
 
 /**
- * Makes clusters whose nodes all run in this JVM, started through the SPI on free loopback ports
- * and in a temporary directory.
+ * Creates clusters whose nodes all run in this JVM. They are started through the SPI, on free
+ * loopback ports and in a temporary directory.
  */
 public final class EmbeddedClusters implements ContractClusters {
   private final LogBackend backend;
@@ -29,20 +29,15 @@ public final class EmbeddedClusters implements ContractClusters {
     this.settings = Map.copyOf(settings);
   }
 
-  /**
-   * Clusters of a backend with its default settings.
-   *
-   * @param backend which
-   */
+  /** Returns a factory for clusters of the backend with its default settings. */
   public static EmbeddedClusters of(LogBackend backend) {
     return new EmbeddedClusters(backend, Map.of(), Map.of());
   }
 
   /**
-   * The same with a service.
+   * Returns a copy of this factory that also provides a service.
    *
-   * @param service which
-   * @param connectString asked once for each cluster
+   * @param connectString called once for each cluster
    */
   public EmbeddedClusters withService(Service service, Supplier<String> connectString) {
     Map<Service, Supplier<String>> copy = new HashMap<>(services);
@@ -50,12 +45,7 @@ public final class EmbeddedClusters implements ContractClusters {
     return new EmbeddedClusters(backend, copy, settings);
   }
 
-  /**
-   * The same with a setting of nodes and clients.
-   *
-   * @param key its key
-   * @param text its value
-   */
+  /** Returns a copy of this factory that applies a setting to all nodes and clients. */
   public EmbeddedClusters withSetting(String key, String text) {
     Map<String, String> copy = new HashMap<>(settings);
     copy.put(key, text);

@@ -9,28 +9,28 @@ import java.util.List;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * What the cases that do harm share. Each has a cluster of its own with one topic. Deadlines are
- * long, so that an operation that can succeed on a busy machine does.
+ * Base class of the parts that inject faults. A test that does so has its own cluster with one
+ * topic. Deadlines are long, so that a busy machine does not fail an operation that could succeed.
  */
 @Timeout(240)
 abstract class FaultPart extends ContractPart {
   static final String TOPIC = "topic";
 
-  /** A client of a cluster on which the topic was just created. */
+  /** Connects a client and creates the topic, with a replica on every node. */
   static LogClient clientWithTopic(ContractCluster cluster) throws Exception {
     LogClient client = cluster.connect("client", PATIENT);
     Outcomes.result(client.createTopic(TOPIC, 1, cluster.nodes().size()));
     return client;
   }
 
-  /** The leader, once it runs and another could follow it. */
+  /** Returns the leader once it is running and all running replicas are in sync to succeed it. */
   static NodeId leader(ContractCluster cluster, LogClient client) {
     Await.until(
         "a leader", () -> isWhole(cluster, partition(client)), () -> "but: " + partition(client));
     return partition(client).leader().orElseGet(() -> leader(cluster, client));
   }
 
-  /** Led, with every replica that runs in sync. */
+  /** Whether the leader is running and every running replica is in sync. */
   private static boolean isWhole(ContractCluster cluster, TopicDescription.Partition partition) {
     return partition.leader().filter(node -> isRunning(cluster, node)).isPresent()
         && partition.replicas().stream()
@@ -42,7 +42,6 @@ abstract class FaultPart extends ContractPart {
     return cluster.status(node).state() == NodeStatus.State.RUNNING;
   }
 
-  /** A node that does not lead. */
   static NodeId follower(ContractCluster cluster, LogClient client) {
     NodeId leader = leader(cluster, client);
     return cluster.nodes().stream().filter(node -> !node.equals(leader)).findFirst().orElseThrow();
@@ -52,7 +51,7 @@ abstract class FaultPart extends ContractPart {
     return Outcomes.result(client.describe(TOPIC)).partitions().get(0);
   }
 
-  /** Waits until every replica counts and has all that the leader has; nothing may be appended. */
+  /** Waits until every replica is in sync and fully caught up. No appends may be in flight. */
   static void awaitLevel(ContractCluster cluster, LogClient client) {
     Await.until(
         "every replica is level with the leader",
@@ -67,7 +66,7 @@ abstract class FaultPart extends ContractPart {
         () -> "but: " + partition(client));
   }
 
-  /** Everything in the log, up to a record appended now. */
+  /** Appends an end marker and returns all records up to and including it. */
   static List<String> everything(ReplicatedLog log) {
     long last = Outcomes.append(log, "the end").offset();
     return Outcomes.readTexts(log, last + 1);

@@ -7,12 +7,12 @@ import java.net.ServerSocket;
 import java.util.Random;
 
 /**
- * Gives out loopback ports that nobody listens at. Below the range from which systems take the
- * ports of outgoing connections, so that a node finds its port free again after a restart.
+ * Allocates free loopback ports. They are below the ephemeral range, so an outgoing connection
+ * cannot take a node's port while the node restarts.
  *
- * <p>Each JVM has a block of its own, held by listening at the first port of it, so that tests in
- * another JVM never take the port of a node that is down for a moment. Within a block ports go
- * round.
+ * <p>Each JVM reserves a block of ports by listening on the first one, so that tests in another JVM
+ * never take the port of a node that is briefly down. Ports are allocated round-robin within the
+ * block.
  */
 final class FreePorts {
   private static final int FIRST = 10_500;
@@ -25,14 +25,14 @@ final class FreePorts {
 
   private FreePorts() {}
 
-  /** A port that was free a moment ago and that was not given out for some hundred calls. */
+  /** Returns a port that was just free. It is not reused until the allocation wraps around. */
   static synchronized int next() {
     for (int attempt = 1; attempt < BLOCK_PORTS; attempt++) {
       last = last + 1 < LOCK.getLocalPort() + BLOCK_PORTS ? last + 1 : LOCK.getLocalPort() + 1;
       try (ServerSocket socket = listen(last)) {
         return socket.getLocalPort();
       } catch (IOException e) {
-        // Somebody listens there: the next one.
+        // In use: try the next port.
       }
     }
     throw new IllegalStateException("no free loopback port near " + LOCK.getLocalPort());
@@ -44,7 +44,7 @@ final class FreePorts {
       try {
         return listen(FIRST + (start + i) % BLOCKS * BLOCK_PORTS);
       } catch (IOException e) {
-        // Another JVM's block, or a port of somebody else: the next one.
+        // Taken by another JVM or program: try the next block.
       }
     }
     throw new IllegalStateException("no free block of loopback ports from " + FIRST);

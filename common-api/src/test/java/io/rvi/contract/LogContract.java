@@ -3,15 +3,15 @@ package io.rvi.contract;
 import org.junit.jupiter.api.Nested;
 
 /**
- * The contract of a replicated log. A backend extends this class once for each topology and gives
- * {@link #clusters}; each part is a nested class with a tag, to be run alone as in {@code
- * -Dtest=RaftContractTest -Pslow -Dtests.groups=appends}.
+ * The contract test suite for a replicated log. A backend extends this class once per topology and
+ * implements {@link #clusters}. Each part is a tagged nested class that can be run alone, as in
+ * {@code -Dtest=RaftContractTest -Pslow -Dtests.groups=appends}.
  *
- * <p>Cases that harm a cluster have one of their own. Nothing here is timed but the deadlines that
- * the API promises, and those with much room.
+ * <p>Tests that inject faults get their own cluster. The only timing assertions are on deadlines
+ * that the API promises, and they have wide margins.
  */
 public abstract class LogContract {
-  /** Makes the clusters that the cases run on; the same object each time. */
+  /** Returns the factory for the clusters under test. Must return the same object on every call. */
   protected abstract ContractClusters clusters();
 
   @Nested

@@ -31,7 +31,7 @@ abstract class OfflineContract extends FaultPart {
   @EnumSource
   void shouldReadTheSameRecordsFromTheDirectoryOfEachReplica(CrashContract.Stop stop)
       throws Exception {
-    // given a change of leader, whose entries must not show
+    // given a leader change, whose internal entries must stay hidden
     assumeCapable(Capability.OFFLINE_READING);
     ContractCluster cluster = cluster(3);
     LogClient client = clientWithTopic(cluster);

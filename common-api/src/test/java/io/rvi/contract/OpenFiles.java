@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What this process has open, by what the system calls it. A socket has a number of its own; of
- * other kinds there may be several under one name, so they are counted.
+ * A snapshot of this process's open file descriptors, by their names in {@code /proc}. Each socket
+ * has a unique name, but other descriptors can share one, so they are counted per name.
  */
 public final class OpenFiles {
   private static final Path DESCRIPTORS = Path.of("/proc/self/fd");
@@ -23,7 +23,9 @@ public final class OpenFiles {
 
   private static final Pattern BLANKS = Pattern.compile("\\s+");
 
-  /** Columns of a line about a connection: its ends in hexadecimal, its state, its socket. */
+  /**
+   * Columns of {@code /proc/net/tcp}: the two addresses in hex, the state and the socket's inode.
+   */
   private static final int LOCAL = 1;
 
   private static final int REMOTE = 2;
@@ -31,8 +33,8 @@ public final class OpenFiles {
   private static final int INODE = 9;
 
   /**
-   * Files that the JVM opens for itself and keeps: a class or a resource that is first wanted now
-   * opens the jar that holds it, and any jar on the way there; the rest is the JDK's own.
+   * Files that the JVM opens for itself and keeps open. Loading a class or resource opens its jar
+   * and every jar searched before it. The other entries belong to the JDK.
    */
   private static final List<String> FOREIGN =
       List.of(".jar", "/lib/modules", "/dev/random", "/dev/urandom", "/fd");
@@ -43,12 +45,10 @@ public final class OpenFiles {
     this.counts = counts;
   }
 
-  /** Whether this system tells. */
   static boolean canBeListed() {
     return Files.isDirectory(DESCRIPTORS);
   }
 
-  /** What is open at this moment. */
   static OpenFiles now() throws IOException {
     try (Stream<Path> files = Files.list(DESCRIPTORS)) {
       return new OpenFiles(
@@ -65,7 +65,7 @@ public final class OpenFiles {
     return now().counts.keySet().stream().filter(file -> file.startsWith(directory + "/")).toList();
   }
 
-  /** What is open here and was not then, or was less often; sockets with their two ends. */
+  /** The descriptors opened since an earlier snapshot, with both ports of each socket. */
   List<String> since(OpenFiles then) throws IOException {
     Map<String, Long> added = new TreeMap<>(counts);
     then.counts.forEach((file, count) -> added.merge(file, -count, Long::sum));
@@ -84,7 +84,7 @@ public final class OpenFiles {
     return known == null ? file : file + " " + known;
   }
 
-  /** What a descriptor stands for; nothing if it was closed meanwhile. */
+  /** The descriptor's target, or empty if it has been closed in the meantime. */
   private static Optional<String> target(Path descriptor) {
     try {
       return Optional.of(Files.readSymbolicLink(descriptor).toString());
@@ -110,7 +110,7 @@ public final class OpenFiles {
     return ends;
   }
 
-  /** The port of an address as the system writes it; the heading's word where it is none. */
+  /** The decimal port of a hexadecimal address. A column heading is returned unchanged. */
   private static String port(String address) {
     int colon = address.lastIndexOf(':');
     return colon < 0

@@ -26,12 +26,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The cluster is gone, or too little of it is left, and comes back. */
+/** All or most of the cluster's nodes go down and come back. */
 @Tag("outages")
 abstract class OutageContract extends FaultPart {
   private static final Map<String, String> HASTY = Map.of("request.deadline", "2s");
 
-  /** Above the hasty deadline by what a busy machine may take to notice it. */
+  /** The short deadline plus a margin for a busy machine. */
   private static final Duration HASTY_BOUND = Duration.ofSeconds(15);
 
   @ParameterizedTest
@@ -115,7 +115,7 @@ abstract class OutageContract extends FaultPart {
     assertThat(Duration.ofNanos(System.nanoTime() - startNanos)).isLessThan(HASTY_BOUND);
   }
 
-  /** Until an append is in time; a busy machine may need several. */
+  /** Appends until one attempt meets the short deadline. A busy machine may need several. */
   private static void awaitReached(ReplicatedLog log) {
     Await.until(
         "an append acknowledged within a short deadline",
@@ -153,7 +153,7 @@ abstract class OutageContract extends FaultPart {
     }
     Await.until("ended", () -> appends.stream().allMatch(CompletableFuture::isDone));
 
-    // then whatever the backend's rule, each ended in time, and the log shows it
+    // then, under any commit rule, each append completes in time and the log matches its outcome
     assertThat(Duration.ofNanos(System.nanoTime() - startNanos)).isLessThan(HASTY_BOUND);
     for (NodeId node : cluster.nodes()) {
       if (cluster.status(node).state() == NodeStatus.State.STOPPED) {
@@ -190,7 +190,7 @@ abstract class OutageContract extends FaultPart {
     Outcomes.append(log, "before");
     cluster.nodes().forEach(cluster::kill);
 
-    // when an append is sent while nobody is there
+    // when an append is sent while all nodes are down
     CompletableFuture<Appended> append = log.append(Outcomes.bytes("during"));
     for (NodeId node : cluster.nodes()) {
       cluster.start(node);

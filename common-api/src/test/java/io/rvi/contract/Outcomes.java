@@ -15,11 +15,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** How the cases wait for operations and read their outcomes. */
+/** Helpers that wait for operations and return their outcomes. */
 final class Outcomes {
   /**
-   * How long any operation may take. Far above the deadlines that the cases set, so that it ends
-   * only what would never have ended.
+   * How long to wait for any operation. It exceeds the request deadlines that the tests rely on, so
+   * only a hung operation reaches it.
    */
   static final Duration PATIENCE = Duration.ofSeconds(60);
 
@@ -41,7 +41,7 @@ final class Outcomes {
     }
   }
 
-  /** The failure of an operation that must fail, and in a typed way. */
+  /** The exception of an operation that must fail with a {@link LogException}. */
   static LogException failure(CompletableFuture<?> operation) {
     try {
       Object result = operation.get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
@@ -59,12 +59,14 @@ final class Outcomes {
     }
   }
 
-  /** Appends a text and waits for its offset. */
+  /** Appends a text and waits until it is committed. */
   static Appended append(ReplicatedLog log, String text) {
     return result(log.append(bytes(text)));
   }
 
-  /** The first records of a log, once that many are committed. */
+  /**
+   * Waits until {@code count} records are committed, then reads at least that many from offset 0.
+   */
   static List<LogRecord> read(ReplicatedLog log, long count) {
     Await.until(
         "high watermark of " + log.topic() + " reaches " + count,
@@ -77,7 +79,7 @@ final class Outcomes {
     return records;
   }
 
-  /** The payloads of the first records of a log as texts, once that many are committed. */
+  /** Like {@link #read}, but returns the payloads as text. */
   static List<String> readTexts(ReplicatedLog log, long count) {
     return read(log, count).stream().map(record -> text(record.payload())).toList();
   }

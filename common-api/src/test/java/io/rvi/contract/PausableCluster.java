@@ -4,17 +4,9 @@ import io.rvi.api.NodeId;
 
 /** A cluster whose nodes can be frozen, as SIGSTOP does: connections stay open and silent. */
 public interface PausableCluster extends ContractCluster {
-  /**
-   * Freezes a running node. Returns when it is frozen.
-   *
-   * @param node which
-   */
+  /** Freezes a running node and returns once it is frozen. */
   void pause(NodeId node);
 
-  /**
-   * Lets a frozen node go on.
-   *
-   * @param node which
-   */
+  /** Resumes a frozen node. */
   void resume(NodeId node);
 }

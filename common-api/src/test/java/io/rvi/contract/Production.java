@@ -18,11 +18,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * One client's appends to one log, pipelined on a thread of their own while the test does its harm,
- * and what the log must then hold. Each record says who wrote it and as which of its records.
+ * A background producer that pipelines appends to one log while the test injects faults, and
+ * afterwards checks the log against their outcomes. Each record holds the producer's name and a
+ * sequence number.
  */
 final class Production {
-  /** Enough to have some under way at any instant. */
+  /** Large enough to keep some appends in flight at all times. */
   private static final int WINDOW = 32;
 
   /** Keeps logs short on fast machines. */
@@ -34,7 +35,7 @@ final class Production {
   private final AtomicBoolean stopping = new AtomicBoolean();
   private final AtomicLong acknowledged = new AtomicLong();
 
-  /** By sequence number. Written by the thread, read after its end. */
+  /** Indexed by sequence number. Written by the producer thread and read after it exits. */
   private final List<CompletableFuture<Appended>> appends = new ArrayList<>();
 
   private Production(ReplicatedLog log, String producer) {
@@ -44,7 +45,6 @@ final class Production {
     thread.setDaemon(true);
   }
 
-  /** Starts to append. */
   static Production start(ReplicatedLog log, String producer) {
     Production production = new Production(log, producer);
     production.thread.start();
@@ -75,7 +75,7 @@ final class Production {
         producer + " has " + goal + " appends acknowledged", () -> acknowledged.get() >= goal);
   }
 
-  /** Stops appending and waits until each append has ended. */
+  /** Stops appending and waits until every append has completed. */
   Production finish() throws InterruptedException {
     stopping.set(true);
     thread.join(Outcomes.PATIENCE.toMillis());
@@ -94,10 +94,11 @@ final class Production {
   }
 
   /**
-   * Checks a log against the outcomes: what was committed is where it was said to be, what was not
-   * is nowhere, what is unknown is there at most once, and the order is that of the appends.
+   * Checks the log against the outcomes. Committed records must be at their acknowledged offsets,
+   * rejected ones absent, and those with an unknown outcome present at most once. All must be in
+   * append order.
    *
-   * @param texts the records of the log by offset, those of other producers among them
+   * @param texts all records of the log by offset, including those of other producers
    */
   void check(List<String> texts) {
     List<Integer> stored = new ArrayList<>();

@@ -85,7 +85,7 @@ abstract class ReadContract extends ContractPart {
     List<LogRecord> three = Outcomes.result(log.read(2, 399, Consistency.COMMITTED)).records();
     List<LogRecord> four = Outcomes.result(log.read(2, 400, Consistency.COMMITTED)).records();
 
-    // then at most what fits, and something
+    // then each read returns at least one record and no more than fit
     assertThat(three).hasSizeBetween(1, 3);
     assertThat(four).hasSizeBetween(1, 4);
     assertThat(three.get(0).offset()).isEqualTo(2);
@@ -209,7 +209,7 @@ abstract class ReadContract extends ContractPart {
         .isEqualTo(ErrorCode.UNKNOWN_PARTITION);
   }
 
-  /** A log of r0 to r9, known by its client to be committed. Shared, as no case here changes it. */
+  /** A log of r0 to r9 that its client has seen committed. Shared, since no test modifies it. */
   private ReplicatedLog logOfTen() throws Exception {
     ReplicatedLog log = ten;
     if (log == null) {

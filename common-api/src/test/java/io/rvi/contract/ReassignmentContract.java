@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Replicas move between nodes and leadership between replicas, while the log goes on. */
+/** Reassignments and leadership transfers while the log keeps serving. */
 @Tag("reassignment")
 abstract class ReassignmentContract extends FaultPart {
   private static final NodeId STRANGER = new NodeId(9);
@@ -123,7 +123,7 @@ abstract class ReassignmentContract extends FaultPart {
     Production production = Production.start(log, "p");
     production.awaitProgress();
 
-    // when each pair of nodes has it in turn
+    // when the partition moves to each pair of nodes in turn
     for (int first = 0; first < ring.size(); first++) {
       List<NodeId> pair = List.of(ring.get(first), ring.get((first + 1) % ring.size()));
       Outcomes.result(client.reassign(log.topic(), 0, pair));
@@ -285,7 +285,7 @@ abstract class ReassignmentContract extends FaultPart {
                 .connect("hasty", Map.of("request.deadline", "1s"))
                 .reassign(TOPIC, 0, cluster.nodes()));
 
-    // then the log goes on, and the node gets its replica once it is back
+    // then the log keeps serving, and the node gets its replica once it is back
     assertThat(late).isInstanceOf(RequestFailedException.class);
     Outcomes.append(log, "r1");
     cluster.start(down);
@@ -314,7 +314,7 @@ abstract class ReassignmentContract extends FaultPart {
     LogClient hasty = cluster.connect("hasty", Map.of("request.deadline", "2s"));
     LogException late = Outcomes.failure(hasty.reassign(TOPIC, 0, List.of(leader, down)));
 
-    // then the partition is not moved to where it could not serve, and a wish back is granted
+    // then the partition keeps serving, and a request for the original replicas succeeds
     assertThat(late).isInstanceOf(RequestFailedException.class);
     Outcomes.append(log, "r2");
     var back = client.reassign(TOPIC, 0, partition(client).replicas());
@@ -373,7 +373,7 @@ abstract class ReassignmentContract extends FaultPart {
     return nodes;
   }
 
-  /** Waits until exactly these nodes say that they hold that many records. */
+  /** Waits until exactly these nodes report a replica, each with this many records. */
   private static void awaitHeldBy(
       LogClient client, ReplicatedLog log, List<NodeId> nodes, long records) {
     Await.until(

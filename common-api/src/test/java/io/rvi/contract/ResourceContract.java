@@ -17,11 +17,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What is left of a cluster and its clients once they are closed. */
+/** A closed cluster and its clients leave no threads, open files or data behind. */
 @Tag("resources")
 @Timeout(300)
 abstract class ResourceContract extends ContractPart {
-  /** Cycles before the sample: what a library sets up once for the JVM is set up by then. */
+  /** Cycles run before the baseline, so that one-time initialization is not seen as a leak. */
   private static final int WARM_CYCLES = 1;
 
   private static final int CYCLES = 2;
@@ -81,7 +81,7 @@ abstract class ResourceContract extends ContractPart {
     LogClient client = cluster.connect("client", PATIENT);
     Outcomes.result(client.createTopic("topic", 1, 1));
 
-    // then the log is empty, though topic and client have the names of the other's
+    // then the log is empty, although the earlier cluster used the same topic and client names
     assertThat(Outcomes.append(client.open("topic", 0), "r0").offset()).isZero();
   }
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The suite must fail a backend that is wrong, whatever its flaw, and for no other reason. */
+/** Checks that the suite catches each planted flaw, and that the same tests pass without it. */
 final class SensitivityTest {
   private ContractClusters clusters = EmbeddedClusters.of(new BrokenBackend(Flaw.NONE));
   private final Appends appends = new Appends(() -> clusters);

@@ -175,7 +175,7 @@ abstract class TopicContract extends ContractPart {
     // when
     Outcomes.result(client.createTopic(topic, 6, 2));
 
-    // then two replicas of each partition on different nodes, four on each node, two led by each
+    // then each partition has two distinct replicas; each node holds four and is preferred for two
     List<TopicDescription.Partition> partitions =
         Outcomes.result(client.describe(topic)).partitions();
     assertThat(partitions.stream().map(TopicDescription.Partition::partition))

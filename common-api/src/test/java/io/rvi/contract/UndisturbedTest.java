@@ -20,15 +20,15 @@ import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
 import org.junit.jupiter.api.extension.TestTemplateInvocationContextProvider;
 
 /**
- * A test whose claim is about so short a time that a pause of the machine breaks it. When it fails
- * and the machine did pause meanwhile, it is tried again, three times in all.
+ * Marks a test with timing so tight that a machine pause can break it. If it fails and a pause was
+ * observed, it is retried, for at most three attempts in total.
  */
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)
 @TestTemplate
 @ExtendWith(UndisturbedTest.Tries.class)
 public @interface UndisturbedTest {
-  /** Begins another try only once a pause has spoilt the one before. */
+  /** Starts another attempt only if the previous one failed during a pause. */
   final class Tries implements TestTemplateInvocationContextProvider {
     @Override
     public boolean supportsTestTemplate(ExtensionContext context) {
@@ -42,7 +42,7 @@ public @interface UndisturbedTest {
     }
   }
 
-  /** One of several; its failure counts unless there was a pause and another is left. */
+  /** One attempt. Its failure is reported unless a pause was observed and attempts remain. */
   final class Try
       implements TestTemplateInvocationContext,
           BeforeEachCallback,
@@ -51,7 +51,7 @@ public @interface UndisturbedTest {
     private static final int LAST = 3;
     private static final long STEP_NANOS = 5_000_000;
 
-    /** Longer than a thread waits for its turn where nothing is wrong. */
+    /** Longer than a normal scheduling delay. */
     private static final long PAUSE_NANOS = 50_000_000;
 
     private final int number;

@@ -28,7 +28,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** The in-memory backend with one flaw, to show that a suite, a checker or a harness notices it. */
+/** The in-memory backend with one planted flaw, to prove that a suite or checker detects it. */
 public final class BrokenBackend implements LogBackend {
   private static final int TAIL = 3;
 
@@ -36,11 +36,7 @@ public final class BrokenBackend implements LogBackend {
   private final Flaw flaw;
   private final List<MemoryNode> started = new CopyOnWriteArrayList<>();
 
-  /**
-   * A backend with a flaw.
-   *
-   * @param flaw which
-   */
+  /** Creates a backend with the given flaw. */
   public BrokenBackend(Flaw flaw) {
     this.flaw = flaw;
   }

@@ -14,7 +14,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** A log as a client of a broken backend sees it. */
+/** Wraps a log to inject the flaws that affect appends and reads. */
 final class BrokenLog implements ReplicatedLog {
   private static final int EACH = 10;
 

@@ -1,25 +1,25 @@
 package io.rvi.memory;
 
-/** One way to be wrong, for tests of whoever has to notice. */
+/** A bug that {@link BrokenBackend} can plant, to test the code that should detect it. */
 public enum Flaw {
-  /** None: the control. */
+  /** No flaw: the control case. */
   NONE,
-  /** A crash of any node takes the last records of every replica with it, acknowledged or not. */
+  /** A crash of any node drops the last records from every replica, even if acknowledged. */
   LOSES_THE_TAIL_IN_A_CRASH,
-  /** A node comes back empty, so that a restart of all loses everything. */
+  /** A node restarts empty, so restarting all nodes loses everything. */
   COMES_BACK_EMPTY,
-  /** Each tenth append is acknowledged and not stored. */
+  /** Every tenth append is acknowledged but not stored. */
   ACKNOWLEDGES_WITHOUT_STORING,
-  /** Each tenth append is stored twice. */
+  /** Every tenth append is stored twice. */
   STORES_TWICE,
-  /** Of appends close to each other, each second overtakes the first. */
+  /** Appends sent in quick succession are swapped in pairs. */
   SWAPS_NEIGHBOURS,
-  /** Each tenth append stores a record of the backend's own before it. */
+  /** Every tenth append is preceded by an internal entry that readers can see. */
   SHOWS_INTERNAL_ENTRIES,
-  /** Each tenth append is stored and reported as not committed. */
+  /** Every tenth append is stored but reported as not committed. */
   DENIES_WHAT_IT_STORED,
-  /** A linearizable read misses the newest record. */
+  /** A linearizable read of the high watermark misses the newest record. */
   READS_THE_PAST,
-  /** Clients differ in the payload that they read at each tenth offset. */
+  /** Each client reads a different payload at every tenth offset. */
   DIVERGES
 }

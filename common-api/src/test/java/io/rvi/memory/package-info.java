@@ -1,4 +1,4 @@
-/** Tests of the in-memory backend, and broken variants of it that others must notice. */
+/** Tests of the in-memory backend, and deliberately broken variants of it for testing checkers. */
 @NullMarked
 package io.rvi.memory;
 

@@ -12,7 +12,7 @@ final class StallDetectorTest {
   private final StallDetector detector = new StallDetector(MAX, GAP);
   private long now = 5_000;
 
-  /** Looks once, so much later. */
+  /** Advances the clock and takes one sample. */
   private boolean look(long laterBy, long done, long asked) {
     now += laterBy;
     return detector.isStalled(done, asked, now);
@@ -20,7 +20,7 @@ final class StallDetectorTest {
 
   @Test
   void shouldSayThatWorkStandsStillOnceItHasDoneSoForTheBound() {
-    // given one thing under way
+    // given one pending operation
     assertThat(look(GAP, 7, 8)).isFalse();
 
     // when, then
@@ -61,12 +61,12 @@ final class StallDetectorTest {
 
   @Test
   void shouldNotCountTheTimeBeforeTheWorkWasAskedFor() {
-    // given a long rest, looked at throughout
+    // given a long idle period, sampled throughout
     for (int i = 0; i < 100; i++) {
       assertThat(look(GAP, 7, 7)).isFalse();
     }
 
-    // when something is asked for
+    // when an operation starts
     look(GAP, 7, 8);
 
     // then
@@ -75,10 +75,10 @@ final class StallDetectorTest {
 
   @Test
   void shouldNotTakeAPauseOfTheProcessForAStall() {
-    // given something under way
+    // given a pending operation
     look(GAP, 7, 8);
 
-    // when nobody looks for many times the bound
+    // when the next sample comes after many times the limit
     boolean stalled = look(50 * MAX, 7, 8);
 
     // then
