@@ -19,15 +19,17 @@ import org.openjdk.jmh.annotations.Timeout;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * The question: what does a single append cost beyond what the machine takes for the same hops and
- * the same writes?
+ * Measures the latency of a single append relative to the baseline, which makes the same network
+ * hops and file writes without a replication protocol. The result names call the baseline the
+ * "floor".
  *
- * <p>The trap: microseconds of one machine against those of another, or of a quiet hour against
- * those of a busy one. Here the bare chain of sockets and files is measured right before and right
- * after the cell, on the same machine, one operation after the other in each.
+ * <p>Absolute latencies are not comparable between machines, or between a quiet and a busy hour on
+ * one machine. The baseline therefore runs on the same machine, immediately before and after the
+ * cluster. Both are measured with one operation in flight.
  *
- * <p>The score is the length of the trial and means nothing. The secondary results: {@code p50} and
- * {@code p99} of the cell and of the floor, and {@code p50.ratio} and {@code p99.ratio}.
+ * <p>Ignore the primary score, which is only the duration of the trial. The secondary results are
+ * the cluster's {@code p50} and {@code p99}, the baseline's {@code floor.p50} and {@code
+ * floor.p99}, and their ratios {@code p50.ratio} and {@code p99.ratio}.
  *
  * <p>How to run: {@code java -jar benchmarks/target/benchmarks.jar jmh.AgainstFloor -p backend=isr
  * -p recordBytes=100}
@@ -44,13 +46,7 @@ public class AgainstFloor {
   private static final double P99 = 99;
   private static final double NS_PER_US = 1e3;
 
-  /**
-   * Floor, cell, floor.
-   *
-   * @param params which cell
-   * @param length how long each takes
-   * @throws Exception when one of them failed
-   */
+  /** Measures the baseline, then the cluster, then the baseline again. */
   @Benchmark
   public FloorTrial.Result trial(ClusterParams params, Length length) throws Exception {
     try (Lab lab = Lab.open(params.base())) {
@@ -72,14 +68,14 @@ public class AgainstFloor {
     }
   }
 
-  /** How long cell and floors take. */
+  /** The durations of the warm-up and the measurements. */
   @State(Scope.Benchmark)
   public static class Length {
-    /** Seconds of warm-up; -1 warms until a steady state, for at most eight minutes. */
+    /** Warm-up time in seconds; -1 waits for a steady state, for at most eight minutes. */
     @Param("" + JmhWarmUp.AUTOMATIC)
     public int warmUpSeconds;
 
-    /** Seconds of each that count. */
+    /** Duration of each of the three measurements, in seconds. */
     @Param("4")
     public int seconds;
   }

@@ -16,16 +16,16 @@ import org.openjdk.jmh.annotations.Threads;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * The question: what does one append cost when it is alone, one client, one at a time?
+ * Measures the latency of an append on an otherwise idle cluster, with one append in flight.
  *
- * <p>The trap: to read these percentiles as what users see. The client waits for each answer before
- * it sends the next append, so that a stall of a second is one slow sample and not the thousand
- * that were due in it. {@link OpenLoopLatency} answers that question. This one is for comparing
- * implementations of a protocol, and for setting them beside the floor, which is measured in the
- * same way: one operation after the other.
+ * <p>These percentiles are not the latency that users see under load. The client waits for each
+ * response before it sends the next append, so a one-second stall yields one slow sample instead of
+ * one for every append that was due in that second (coordinated omission). {@link OpenLoopLatency}
+ * measures latency under load. Use this benchmark to compare implementations with each other and
+ * with the bare-socket baseline, which is also measured one operation at a time.
  *
- * <p>The method: {@code append} and wait for its future, in sample mode, so that percentiles stand
- * in JMH's output. A failed append throws and ends the fork.
+ * <p>It runs in sample mode so that JMH reports percentiles. A failed append throws and ends the
+ * fork.
  *
  * <p>How to run: {@code java -jar benchmarks/target/benchmarks.jar AppendLatency -p
  * recordBytes=100}
@@ -38,17 +38,13 @@ import org.openjdk.jmh.annotations.Warmup;
 @Threads(1)
 @State(Scope.Benchmark)
 public class AppendLatency extends LayoutParams {
-  /** Warms the cluster until it is steady under this load. */
+  /** Warms up the cluster with this benchmark's load until it reaches a steady state. */
   @Setup(Level.Trial)
   public void warm(LogUnderTest under) {
     under.warm(under.open(layout())::append, 1);
   }
 
-  /**
-   * One append and its answer.
-   *
-   * @param under the log
-   */
+  /** Appends one record and waits for the acknowledgement. */
   @Benchmark
   public Appended append(LogUnderTest under) {
     return under.clients().append(0).join();

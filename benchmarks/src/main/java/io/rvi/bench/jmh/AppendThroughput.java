@@ -22,15 +22,15 @@ import org.openjdk.jmh.annotations.Threads;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * The question: how many appends a second do the producers get acknowledged?
+ * Measures acknowledged appends per second.
  *
- * <p>The trap: an asynchronous call returns before anything was replicated, so that a benchmark of
- * the call measures the queue in front of the log and fills the heap. Here an append may start only
- * when one of the {@code depth} before it has been acknowledged, and an iteration ends when the
- * last of its appends has. So the score is that of acknowledgements, to within {@code depth}
- * operations an iteration.
+ * <p>An asynchronous append returns before anything is replicated, so timing the call alone would
+ * measure the client's queue and fill the heap. This benchmark limits the appends in flight to a
+ * {@link Window}: once the window is full, each append waits for an earlier one to be acknowledged.
+ * The window is drained after every iteration. JMH's operation count therefore matches the number
+ * of acknowledgements to within one window per iteration.
  *
- * <p>The other trap: appends that fail are quick. One that fails here ends the fork.
+ * <p>A failed append ends the fork, because fast failures would inflate the score.
  *
  * <p>How to run: {@code java -jar benchmarks/target/benchmarks.jar AppendThroughput -p depth=1,256}
  */
@@ -42,52 +42,48 @@ import org.openjdk.jmh.annotations.Warmup;
 @Threads(1)
 @State(Scope.Benchmark)
 public class AppendThroughput extends LayoutParams {
-  /** Warms the cluster until it is steady under this load. */
+  /** Sizes the window, then warms up the cluster with that load until it reaches a steady state. */
   @Setup(Level.Trial)
   public void warm(LogUnderTest under, Window window) {
     window.spreadDepth = Layouts.inFlight(window.depth, layout(), under.cell());
     under.warm(under.open(layout())::append, window.total());
   }
 
-  /**
-   * One append, once there is room under way.
-   *
-   * @param under the log
-   * @param window the appends under way
-   * @throws InterruptedException when JMH ends the fork
-   */
+  /** Starts one append as soon as the window has room. */
   @Benchmark
   public void append(LogUnderTest under, Window window) throws InterruptedException {
     window.enter();
     var unused = under.clients().append(0).whenComplete(window::leave);
   }
 
-  /** The appends under way. */
+  /** Limits the number of appends in flight, and records the first failure. */
   @State(Scope.Benchmark)
   public static class Window {
-    /** How long the last appends of an iteration may take: beyond any deadline of a client. */
+    /** Timeout for an iteration's last appends; chosen to outlast a client's request deadline. */
     private static final int DRAIN_MAX_S = 30;
 
-    /** Appends in flight for each producer and partition; the total of several is capped. */
+    /**
+     * Appends in flight per producer and partition. With several of either, the total is capped.
+     */
     @Param("256")
     public int depth;
 
     private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
-    private Semaphore room = new Semaphore(0);
+    private Semaphore permits = new Semaphore(0);
     private int spreadDepth;
 
     private int total() {
       return Math.max(depth, spreadDepth);
     }
 
-    /** Opens the window. */
+    /** Starts the iteration with no appends in flight. */
     @Setup(Level.Iteration)
     public void open() {
-      room = new Semaphore(total());
+      permits = new Semaphore(total());
     }
 
     void enter() throws InterruptedException {
-      room.acquire();
+      permits.acquire();
       throwFailure();
     }
 
@@ -95,17 +91,13 @@ public class AppendThroughput extends LayoutParams {
       if (error != null) {
         failure.compareAndSet(null, error);
       }
-      room.release();
+      permits.release();
     }
 
-    /**
-     * Waits for the last appends.
-     *
-     * @throws InterruptedException when JMH ends the fork
-     */
+    /** Waits for the appends still in flight, and throws if any append failed. */
     @TearDown(Level.Iteration)
     public void drain() throws InterruptedException {
-      if (!room.tryAcquire(total(), DRAIN_MAX_S, TimeUnit.SECONDS)) {
+      if (!permits.tryAcquire(total(), DRAIN_MAX_S, TimeUnit.SECONDS)) {
         throw new IllegalStateException("appends did not end within " + DRAIN_MAX_S + " s");
       }
       throwFailure();

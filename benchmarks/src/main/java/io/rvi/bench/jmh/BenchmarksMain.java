@@ -9,10 +9,9 @@ public final class BenchmarksMain {
   private BenchmarksMain() {}
 
   /**
-   * Runs JMH.
+   * Runs JMH with the given options; {@code -h} lists them.
    *
-   * @param args JMH's options; {@code -h} shows them
-   * @throws IOException when JMH can't read its list of benchmarks
+   * @throws IOException if JMH cannot read its list of benchmarks
    */
   public static void main(String[] args) throws IOException {
     int code = JmhLauncher.runStandalone(List.of(args));

@@ -19,10 +19,10 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
-/** What every benchmark here can be asked about. */
+/** The cluster parameters that all benchmarks in this package share. */
 @State(Scope.Benchmark)
 public class ClusterParams {
-  /** What stands between two settings. */
+  /** Separates the entries of {@link #settings}. */
   static final String SETTING_END = ";";
 
   static final String HOSTS_FILE = "hostsFile";
@@ -31,19 +31,19 @@ public class ClusterParams {
   @Param({"isr", "raft"})
   public String backend = "";
 
-  /** Replicas of each partition, and nodes of the cluster. */
+  /** The number of replicas per partition, which is also the number of nodes. */
   @Param("3")
   public int replicas;
 
-  /** Payload bytes of a record. */
+  /** Payload size of each record, in bytes. */
   @Param("1024")
   public int recordBytes;
 
-  /** When a replica's copy counts: none, group or each. */
+  /** The flush class, which decides when replicas fsync: none, group or each. */
   @Param("none")
   public String flush = "";
 
-  /** Where the nodes run: processes, hosts, or embedded for a first look. */
+  /** Where the nodes run: processes, hosts, or embedded (in this JVM, for a quick trial). */
   @Param("processes")
   public String topology = "";
 
@@ -54,15 +54,18 @@ public class ClusterParams {
   @Param("")
   public String settings = "";
 
-  /** Where clusters keep their data while they run; on the disk that is to be measured. */
+  /** The directory for the nodes' data. Put it on the disk that you want to measure. */
   @Param("rvi-lab")
   public String dataDir = "";
 
-  /** Set by rvi from the keys of topology hosts, which keeps host names out of the results. */
+  /**
+   * A file that describes the SSH hosts, written by rvi for topology {@code hosts}. Passing a file
+   * keeps host names out of JMH's results.
+   */
   @Param("")
   public String hostsFile = "";
 
-  /** Connects to the hosts, if the topology has some. The connections end with the fork. */
+  /** Connects to the SSH hosts, if the topology uses any. The connections end with the fork. */
   @Setup(Level.Trial)
   public void connect() throws IOException {
     if (!hostsFile.isEmpty()) {
@@ -72,7 +75,10 @@ public class ClusterParams {
     }
   }
 
-  /** JMH logs the exception to the bundle, so it has neither the destination nor ssh's message. */
+  /**
+   * Throws if a host could not be connected. JMH's log ends up in the result bundle, so the message
+   * omits the host's address and ssh's output.
+   */
   static void requireConnected(List<HostSpec> hosts, Set<HostSpec> failed) throws IOException {
     for (int i = 0; i < hosts.size(); i++) {
       if (failed.contains(hosts.get(i))) {
@@ -81,7 +87,6 @@ public class ClusterParams {
     }
   }
 
-  /** These parameters as a cell. */
   Cell cell(boolean crashes) {
     return new Cell(
         backend,
@@ -110,7 +115,6 @@ public class ClusterParams {
     return given;
   }
 
-  /** Where clusters keep their data. */
   Path base() {
     return Path.of(dataDir).toAbsolutePath();
   }

@@ -26,11 +26,12 @@ import org.openjdk.jmh.runner.options.OptionsBuilder;
 import org.openjdk.jmh.runner.options.TimeValue;
 
 /**
- * The closed-loop append of a cell, driven by JMH: one client, one append after the other, in a
- * forked JVM on a cluster of its own. Stored as JMH's own JSON, for JMH's own tools.
+ * Runs {@link AppendLatency} for one cell, in a forked JVM with its own cluster. Results are stored
+ * in JMH's JSON format, so that tools for JMH can read them.
  *
- * <p>Short: one fork of a few seconds, so its error is that of one cluster. Nodes run with the
- * lab's default JVM flags and ZooKeeper.
+ * <p>Each fork measures for only a few seconds. With a single fork, the reported error covers the
+ * variation within one cluster, not between clusters. The nodes use the lab's default JVM flags and
+ * ZooKeeper setup.
  */
 public final class JmhCell {
   private static final int ITERATIONS = 3;
@@ -41,17 +42,17 @@ public final class JmhCell {
   private final Duration warmUpMax;
 
   /**
-   * A place for them.
+   * Creates a runner with the default warm-up limit.
    *
-   * @param work where clusters keep their data
-   * @param forks fresh JVMs; 0 runs in this one, for tests: then nothing is isolated from what ran
-   *     here before
+   * @param work the directory for the clusters' data
+   * @param forks the number of JVMs to fork; 0 is for tests and runs in this JVM, with no isolation
+   *     from earlier work
    */
   public JmhCell(Path work, int forks) {
     this(work, forks, Duration.ofSeconds(JmhWarmUp.MAX_SECONDS));
   }
 
-  /** The same with another limit for the warm-up. */
+  /** Creates a runner that warms up each cluster for at most {@code warmUpMax}. */
   public JmhCell(Path work, int forks, Duration warmUpMax) {
     this.warmUpMax = warmUpMax;
     this.work = work;
@@ -59,19 +60,20 @@ public final class JmhCell {
   }
 
   /**
-   * Runs a cell.
+   * Benchmarks a cell with one producer and one partition.
    *
-   * @param cell which
-   * @param json where JMH writes its results
-   * @param log where JMH writes what it would print
-   * @return the score and its unit, in one line
-   * @throws RunnerException when the benchmark failed; the log says why
+   * @param json the file for JMH's results
+   * @param log the file for JMH's console output
+   * @return a one-line summary with the score and its unit
+   * @throws RunnerException if the benchmark failed; the log has the cause
    */
   public String run(Cell cell, Path json, Path log) throws RunnerException {
     return run(cell, Layout.SINGLE, json, log);
   }
 
-  /** The same with appends that go to the partitions and producers of a layout in turn. */
+  /**
+   * Benchmarks a cell with appends spread round robin over the layout's partitions and producers.
+   */
   public String run(Cell cell, Layout layout, Path json, Path log) throws RunnerException {
     ChainedOptionsBuilder options =
         new OptionsBuilder()

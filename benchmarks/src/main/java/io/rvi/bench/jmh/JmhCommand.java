@@ -45,7 +45,7 @@ public final class JmhCommand {
   private final PrintStream out;
   private final PrintStream err;
 
-  /** The streams take the summary and warnings; JMH itself writes to standard output. */
+  /** Prints the summary and warnings to these streams. JMH itself writes to standard output. */
   public JmhCommand(PrintStream out, PrintStream err) {
     this.out = out;
     this.err = err;
@@ -126,7 +126,10 @@ public final class JmhCommand {
     return 0;
   }
 
-  /** JMH attaches a fork's failure as a suppressed exception, and has logged its stack trace. */
+  /**
+   * Describes a failure in one line. JMH attaches a fork's failure as a suppressed exception, and
+   * has already logged its stack trace.
+   */
   private static String cause(Throwable e) {
     Throwable wrapped = Objects.requireNonNullElse(e.getCause(), e);
     Throwable first = wrapped.getSuppressed().length > 0 ? wrapped.getSuppressed()[0] : wrapped;

@@ -25,14 +25,16 @@ import org.openjdk.jmh.runner.options.CommandLineOptions;
 import org.openjdk.jmh.util.Optional;
 
 /**
- * JMH's options plus the parameters from a configuration. These do not go through {@code -p}, which
- * would split a setting or a path at its commas.
+ * JMH's options plus the parameters from an rvi configuration. Those parameters bypass {@code -p},
+ * which would split a setting or a path at its commas.
  */
 final class JmhOptions extends CommandLineOptions {
   private static final long serialVersionUID = 1;
   private static final String WARM_UP_MAX = "warmUpMaxSeconds";
 
-  /** Given with {@code -p}, but it sets other parameters and is not one itself. */
+  /**
+   * Accepted by {@code -p}, although it only sets other parameters and no benchmark declares it.
+   */
   private static final String WORKLOAD = WorkloadKeys.FILE.key();
 
   private static final List<String> HOST_KEYS = HostKeys.ALL.stream().map(Setting::key).toList();
@@ -43,7 +45,7 @@ final class JmhOptions extends CommandLineOptions {
 
   JmhOptions(List<String> arguments) throws CommandLineOptionException {
     super(withDefaults(arguments));
-    // JMH does not list the names that it parsed, but it answers for any candidate.
+    // JMH cannot list the parameter names that it parsed, so look up each argument as a name.
     for (String argument : arguments) {
       String name = argument.replaceFirst("^--?p=?", "").split("=", 2)[0];
       if (!explicit(name).isEmpty() && !name.equals(WORKLOAD) && !HOST_KEYS.contains(name)) {
@@ -92,7 +94,7 @@ final class JmhOptions extends CommandLineOptions {
     if (explicit(WORKLOAD).size() > 1) {
       throw new ConfigException("-p workload: give one file, without a comma in its path");
     }
-    // JMH has split these at their commas.
+    // JMH has split these values at their commas; join them again.
     List<String> keys =
         Stream.concat(Stream.of(WORKLOAD), HOST_KEYS.stream())
             .filter(key -> !explicit(key).isEmpty())
@@ -111,7 +113,10 @@ final class JmhOptions extends CommandLineOptions {
     return parameters.warnings();
   }
 
-  /** Rewrites the values given with {@code -p}; explicit settings follow the configured ones. */
+  /**
+   * Normalizes the values given with {@code -p}. For {@code settings}, each is appended to the
+   * configured value, so that the command line wins.
+   */
   void rewrite(String name, UnaryOperator<String> normalize) {
     if (!explicit(name).isEmpty()) {
       List<String> before = configured.getOrDefault(name, List.of());

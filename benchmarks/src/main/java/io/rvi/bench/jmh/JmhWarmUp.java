@@ -6,9 +6,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 
-/** The warm-up as JMH parameters and results. */
+/** Converts JMH parameters to warm-up limits, and reports a warm-up in JMH's log and results. */
 final class JmhWarmUp {
-  /** The value of {@code warmUpSeconds} that warms until a steady state. */
+  /** The value of {@code warmUpSeconds} that means "warm up until a steady state". */
   static final int AUTOMATIC = -1;
 
   static final int MAX_SECONDS = 480;

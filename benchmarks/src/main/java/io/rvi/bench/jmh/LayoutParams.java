@@ -5,18 +5,18 @@ import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
 
-/** The parameters of the benchmarks that can spread their appends. */
+/** Parameters for the benchmarks that can spread their load over partitions and clients. */
 @State(Scope.Benchmark)
 public class LayoutParams {
-  /** Partitions of the topic, which get the appends in turn. */
+  /** The number of partitions; appends go to them round robin. */
   @Param("1")
   public int partitions = 1;
 
-  /** Clients that take turns to append. */
+  /** The number of clients that append; they take turns. */
   @Param("1")
   public int producers = 1;
 
-  /** Clients that read the records, sharing the partitions. */
+  /** The number of clients that read the records; they divide the partitions among them. */
   @Param("0")
   public int consumers;
 

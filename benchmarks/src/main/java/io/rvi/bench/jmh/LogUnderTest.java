@@ -35,14 +35,14 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
-/** A fresh cluster with one empty topic, for the length of a fork. */
+/** A fresh cluster with one initially empty topic. It lives as long as the fork. */
 @State(Scope.Benchmark)
 public class LogUnderTest {
   private static final String TOPIC = "jmh";
 
   /**
-   * Limit of the warm-up that precedes JMH's own warm-up iterations. 0 leaves those alone, as
-   * {@code -wi} and {@code -w} do.
+   * Time limit of the automatic warm-up that precedes JMH's warm-up iterations. 0 disables it, and
+   * is the default when {@code -wi} or {@code -w} is given.
    */
   @Param("" + JmhWarmUp.MAX_SECONDS)
   public int warmUpMaxSeconds;
@@ -57,12 +57,7 @@ public class LogUnderTest {
   private @Nullable Cell cell;
   private @Nullable TopicClients clients;
 
-  /**
-   * Starts the cluster.
-   *
-   * @param params which
-   * @throws Exception when it does not start; nothing is left running
-   */
+  /** Starts the cluster. If that fails, nothing is left running. */
   @Setup(Level.Trial)
   public void start(ClusterParams params) throws Exception {
     if (warmUpMaxSeconds < 0) {
@@ -75,13 +70,13 @@ public class LogUnderTest {
       cluster = lab.start(CellCluster.spec(cell));
       deadline = CellSettings.deadline(cell);
     } catch (Exception e) {
-      // JMH tears down only what was set up.
+      // JMH does not call the tear-down method of a state whose setup failed.
       stop();
       throw e;
     }
   }
 
-  /** Creates the topic and its clients, unless they exist. */
+  /** Returns the topic's clients. The first call creates the topic and connects them. */
   synchronized TopicClients open(Layout layout) {
     if (clients == null) {
       Cluster started = Objects.requireNonNull(cluster, "the cluster was not started");
@@ -117,9 +112,9 @@ public class LogUnderTest {
   }
 
   /**
-   * Warms the cluster with the benchmark's operation, once for all threads.
+   * Warms up the cluster with the benchmark's operation, once for all threads.
    *
-   * @param depth operations that the benchmark keeps in flight
+   * @param depth the number of operations that the benchmark keeps in flight
    */
   synchronized void warm(Operation operation, int depth) {
     if (warmUpMaxSeconds == 0 || !curve.windows().isEmpty()) {
@@ -164,7 +159,7 @@ public class LogUnderTest {
         warmUpMaxSeconds == 0 ? SteadyState.isCompilationQuiet(iterations) : curve.steady());
   }
 
-  /** Ends the cluster and its processes. */
+  /** Closes the clients and stops the cluster. */
   @TearDown(Level.Trial)
   public void stop() {
     if (clients != null) {
@@ -175,7 +170,7 @@ public class LogUnderTest {
     }
   }
 
-  /** The topic's clients; it has one partition unless the benchmark opened it otherwise. */
+  /** The topic's clients. Creates a single-partition topic if {@link #open} was not called. */
   TopicClients clients() {
     return clients == null ? open(Layout.SINGLE) : clients;
   }
@@ -185,7 +180,7 @@ public class LogUnderTest {
     return clients().partitions().get(0);
   }
 
-  /** A payload of the size asked for; appends copy it. */
+  /** A payload of {@code recordBytes} bytes. It can be reused, because appends copy it. */
   byte[] payload() {
     return clients().payload();
   }

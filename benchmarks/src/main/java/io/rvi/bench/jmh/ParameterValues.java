@@ -17,12 +17,19 @@ import io.rvi.spi.SettingType;
 import java.time.Duration;
 
 /**
- * Reads the values of {@code -p} as a run would, and spells them as the benchmarks' fields need.
+ * Parses {@code -p} values with the syntax of {@code rvi run}, and converts them to the form that
+ * JMH can assign to the benchmarks' fields.
  */
 final class ParameterValues {
   private ParameterValues() {}
 
-  /** The value for JMH, or a {@link SettingException}. */
+  /**
+   * Returns the value in the form that JMH needs.
+   *
+   * @param example a valid value, for error messages
+   * @param home the user's home directory, for expanding paths
+   * @throws SettingException if the value is invalid
+   */
   static String normalize(String name, String text, String example, String home) {
     Setting<String> directory = UserPaths.directory(name, "data", "");
     Reading value = new Reading(name, text, example);
@@ -53,7 +60,9 @@ final class ParameterValues {
     };
   }
 
-  /** A number of the unit that the parameter names, or a duration that is a multiple of it. */
+  /**
+   * Accepts a plain number of {@code unit}s, or a duration that is a whole multiple of the unit.
+   */
   private static SettingType<Integer> time(String unit) {
     Duration one = SettingType.DURATION.parse("1" + unit);
     return new SettingType<>(

@@ -35,7 +35,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 
-/** Finds before the first fork what would otherwise end in a stack trace, or go unnoticed. */
+/**
+ * Checks the command line before the first fork, for mistakes that would otherwise end in a stack
+ * trace or go unnoticed.
+ */
 final class Preflight {
   private final JmhOptions options;
   private final Selection selection;
@@ -50,9 +53,10 @@ final class Preflight {
   }
 
   /**
-   * Normalizes the parameters of configured options, and returns warnings.
+   * Normalizes and checks the parameters, and returns warnings. Call {@link JmhOptions#configure}
+   * first.
    *
-   * @throws ConfigException with everything that is wrong with the command line
+   * @throws ConfigException listing the problems with the command line
    */
   static List<String> prepare(JmhOptions options, Selection selection) {
     Preflight preflight = new Preflight(options, selection);
@@ -172,7 +176,7 @@ final class Preflight {
     }
   }
 
-  /** Finds or fetches every backend's program, so that no fork does. */
+  /** Locates or downloads each backend's server program up front, so that no fork has to. */
   static void install(JmhOptions options) throws StartException {
     for (String name : options.getParameter("backend").orElse(List.of())) {
       if (Lab.backend(name) instanceof ServerBackend backend) {
@@ -231,7 +235,7 @@ final class Preflight {
         warnUnused(key.key());
       }
     }
-    // A workload file sets these; given with -p, they are meant for the benchmarks that have them.
+    // Warn only if the configuration set these. With -p, they target the benchmarks that have them.
     for (String name : List.of("ratePerSecond", "seconds", "warmUpSeconds")) {
       if (options.getParameter(name).hasValue() && options.explicit(name).isEmpty()) {
         warnUnused(name);
@@ -260,7 +264,10 @@ final class Preflight {
     return values(name).stream().mapToInt(Integer::parseInt).max().orElse(0);
   }
 
-  /** With {@code -foe false}, the user wants the combinations that do work. */
+  /**
+   * Reports a combination that cannot run. With {@code -foe false} this is only a warning, because
+   * the user wants the remaining combinations to run.
+   */
   private void impossible(String combination) {
     if (options.shouldFailOnError().get()) {
       problems.add(combination);

@@ -18,14 +18,16 @@ import org.openjdk.jmh.annotations.Threads;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * The question: what does it cost to be sure that a read misses nothing that was acknowledged?
+ * Measures the extra latency of a linearizable read, which must see every acknowledged append.
  *
- * <p>The trap: a leader that remembers that it was the leader answers as fast as one that does not
- * care. Both backends ask their followers for each such read; the contract's {@code
- * shouldNotAnswerFromThePastAtALeaderThatWasSilent} holds them to it.
+ * <p>A leader that merely assumes it still leads would answer as fast as for a committed read, but
+ * could return stale data. The ISR and Raft leaders both confirm their leadership with their
+ * followers for each linearizable read. The contract test {@code
+ * shouldNotAnswerFromThePastAtALeaderThatWasSilent} checks that a deposed leader serves no stale
+ * read.
  *
- * <p>The method: the same record is read again and again, one read at a time, at each level of
- * consistency in clusters of its own. Compare the levels of one backend by their ratio.
+ * <p>The benchmark reads the same record repeatedly, one read at a time. Each consistency level
+ * gets its own clusters. Compare the two levels of a backend by the ratio of their latencies.
  *
  * <p>How to run: {@code java -jar benchmarks/target/benchmarks.jar ReadLatency -p recordBytes=100}
  */
@@ -37,18 +39,13 @@ import org.openjdk.jmh.annotations.Warmup;
 @Threads(1)
 @State(Scope.Benchmark)
 public class ReadLatency {
-  /** Warms the cluster until it is steady under this load. */
+  /** Warms up the cluster with this benchmark's load until it reaches a steady state. */
   @Setup(Level.Trial)
   public void warm(LogUnderTest under, Wanted wanted) {
     under.warm(index -> under.log().read(0, 1, wanted.consistency), 1);
   }
 
-  /**
-   * One read of the log's only record.
-   *
-   * @param under the log
-   * @param wanted how sure to be
-   */
+  /** Reads the log's only record. */
   @Benchmark
   public Batch read(LogUnderTest under, Wanted wanted) {
     Batch batch = under.log().read(0, 1, wanted.consistency).join();
@@ -58,18 +55,14 @@ public class ReadLatency {
     return batch;
   }
 
-  /** The reads' level of consistency, and the record. */
+  /** Holds the consistency parameter, and prepares the log. */
   @State(Scope.Benchmark)
   public static class Wanted {
-    /** How sure a read must be. */
+    /** The consistency level of every read. */
     @Param({"COMMITTED", "LINEARIZABLE"})
     public Consistency consistency = Consistency.COMMITTED;
 
-    /**
-     * Appends the record.
-     *
-     * @param under the log
-     */
+    /** Appends the record that the benchmark reads. */
     @Setup(Level.Trial)
     public void fill(LogUnderTest under) {
       under.log().append(under.payload()).join();

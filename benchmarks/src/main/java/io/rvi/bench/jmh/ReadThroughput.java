@@ -23,14 +23,14 @@ import org.openjdk.jmh.annotations.Threads;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * The question: how fast does one reader go through a log that is in the page cache?
+ * Measures how fast one reader scans a log that is in the page cache.
  *
- * <p>The trap: to count requests where records were meant. A read returns as many records as fit
- * {@code readBytes}, so that the score, in reads, depends on that parameter; the secondary result
- * {@code records} counts what was read.
+ * <p>The primary score counts read requests, not records. Each read returns as many records as fit
+ * in {@code readBytes}, so the score depends on that parameter. The secondary result {@code
+ * records} gives the records per second.
  *
- * <p>The method: the log is filled before, then read from its first record to its last, over and
- * over, at the level {@code COMMITTED} that both backends have.
+ * <p>The log is filled during setup, then read from start to end repeatedly. Reads use the
+ * consistency level {@code COMMITTED}, which every backend supports.
  *
  * <p>How to run: {@code java -jar benchmarks/target/benchmarks.jar ReadThroughput}
  */
@@ -41,13 +41,7 @@ import org.openjdk.jmh.annotations.Warmup;
 @Fork(3)
 @Threads(1)
 public class ReadThroughput {
-  /**
-   * One read of the next records.
-   *
-   * @param under the log
-   * @param position where the reader is
-   * @param counters counts records
-   */
+  /** Reads the next batch of records, wrapping around at the end of the log. */
   @Benchmark
   public Batch read(LogUnderTest under, Position position, Counters counters) {
     Batch batch = under.log().read(position.next, position.readBytes, Consistency.COMMITTED).join();
@@ -59,46 +53,42 @@ public class ReadThroughput {
     return batch;
   }
 
-  /** Records read; JMH reports them per second. */
+  /** Counters that JMH reports as rates, in its secondary results. */
   @AuxCounters
   @State(Scope.Thread)
   public static class Counters {
-    /** Records read. */
+    /** The number of records read. */
     public long records;
   }
 
-  /** A filled log and a place in it. */
+  /** Fills the log, and tracks the reader's offset in it. */
   @State(Scope.Thread)
   public static class Position {
-    /** Appends under way while the log is filled. */
+    /** The maximum number of appends in flight while the log is filled. */
     private static final int FILL_DEPTH = 128;
 
-    /** Payload bytes of one read at the most. */
+    /** The maximum payload bytes per read. */
     @Param("65536")
     public int readBytes;
 
-    /** Records in the log. */
+    /** The number of records to fill the log with. */
     @Param("20000")
     public int filled;
 
     private long next;
 
-    /**
-     * Fills the log and warms the cluster with reads.
-     *
-     * @param under the log
-     */
+    /** Fills the log, then warms up the cluster with reads. */
     @Setup(Level.Trial)
     public void fill(LogUnderTest under) {
       ReplicatedLog log = under.log();
-      Deque<CompletableFuture<?>> underWay = new ArrayDeque<>();
+      Deque<CompletableFuture<?>> inFlight = new ArrayDeque<>();
       for (int i = 0; i < filled; i++) {
-        if (underWay.size() == FILL_DEPTH) {
-          underWay.remove().join();
+        if (inFlight.size() == FILL_DEPTH) {
+          inFlight.remove().join();
         }
-        underWay.add(log.append(under.payload()));
+        inFlight.add(log.append(under.payload()));
       }
-      underWay.forEach(CompletableFuture::join);
+      inFlight.forEach(CompletableFuture::join);
       under.warm(index -> log.read(index % filled, readBytes, Consistency.COMMITTED), 1);
     }
   }

@@ -19,19 +19,24 @@ import org.openjdk.jmh.annotations.Timeout;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * The question: how much of what the machine's sockets and files can carry does a saturated log
- * reach?
+ * Measures the maximum append throughput relative to the baseline, which moves the same bytes
+ * through sockets and files without a replication protocol. The result names call the baseline the
+ * "floor".
  *
- * <p>The trap: a floor that passes single records on is beaten by whoever batches. Here the floor
- * passes on payloads as large as the log's batches can be, as many under way, and has nothing to do
- * for each record. So the part is small where records are: it says what records cost.
+ * <p>Any log that batches would beat a baseline that forwards single records. The baseline
+ * therefore forwards payloads as large as the log's batches can be, and keeps as many in flight. It
+ * does no per-record work, so the ratio is low for small records and shows the log's per-record
+ * overhead.
  *
- * <p>Another trap: a log that only grows soon takes memory that nothing used before, and a virtual
- * machine finds that several times more slowly than memory that was freed. The floor reuses its
- * files; give the log a retention, as below, so that it does too.
+ * <p>A log that only grows keeps touching memory that was never used before, which a virtual
+ * machine allocates several times more slowly than recently freed memory. The baseline avoids this
+ * by reusing its files. For a fair comparison, give the log a retention limit, as in the command
+ * below.
  *
- * <p>The score is the length of the trial and means nothing. The secondary results: {@code rate} of
- * the cell and {@code floor.rate}, both in records a second, and {@code rate.ratio}.
+ * <p>Ignore the primary score, which is only the duration of the trial. The secondary results are
+ * the cluster's {@code rate} and the baseline's {@code floor.rate}, both in records per second,
+ * their ratio {@code rate.ratio}, and {@code floor.batch}, the size of a baseline payload in
+ * records.
  *
  * <p>How to run: {@code java -jar benchmarks/target/benchmarks.jar SaturationAgainstFloor -p
  * backend=isr -p recordBytes=100,1024 -p dataDir=/dev/shm -p
@@ -45,13 +50,7 @@ import org.openjdk.jmh.annotations.Warmup;
 @Threads(1)
 @Timeout(time = 1, timeUnit = TimeUnit.HOURS) // One iteration includes the whole warm-up.
 public class SaturationAgainstFloor {
-  /**
-   * Floor, cell, floor.
-   *
-   * @param params which cell
-   * @param load how much and how long
-   * @throws Exception when one of them failed
-   */
+  /** Measures the baseline, then the cluster, then the baseline again. */
   @Benchmark
   public SaturationTrial.Result trial(ClusterParams params, Load load) throws Exception {
     try (Lab lab = Lab.open(params.base())) {
@@ -71,18 +70,21 @@ public class SaturationAgainstFloor {
     }
   }
 
-  /** The load on cell and floors. */
+  /** The load on the cluster and the baseline. */
   @State(Scope.Benchmark)
   public static class Load {
-    /** Appends under way. */
+    /** The number of appends in flight. */
     @Param("512")
     public int depth;
 
-    /** Seconds of warm-up; -1 warms until a steady state, for at most eight minutes. */
+    /** Warm-up time in seconds; -1 waits for a steady state, for at most eight minutes. */
     @Param("" + JmhWarmUp.AUTOMATIC)
     public int warmUpSeconds;
 
-    /** Seconds of each that count: few, as where files are on a disk none is to wait for it. */
+    /**
+     * Duration of each of the three measurements, in seconds. The default is short so that writes
+     * do not start to block on disk write-back.
+     */
     @Param("3")
     public int seconds;
   }

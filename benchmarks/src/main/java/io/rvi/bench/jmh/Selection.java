@@ -18,8 +18,9 @@ import org.openjdk.jmh.runner.BenchmarkList;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
 
 /**
- * The benchmarks that a command line selects. JMH itself skips a pattern that matches nothing and
- * ignores an unknown parameter, so the default would pass for what was asked.
+ * The benchmarks that a command line selects. JMH silently ignores a pattern that matches nothing
+ * and a parameter that it does not know, so after a typo it would measure something other than what
+ * was requested. This class reports both mistakes.
  */
 final class Selection {
   private final List<BenchmarkListEntry> all;
@@ -67,7 +68,7 @@ final class Selection {
     return experiments;
   }
 
-  /** The selected benchmarks that do not have a parameter. */
+  /** The names of the selected benchmarks that do not declare the given parameter. */
   List<String> without(String parameter) {
     return selected.stream()
         .filter(entry -> !entry.getParams().orElse(Map.of()).containsKey(parameter))

@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Rewrites {@code -p settings} from the spellings of a run to what {@link ClusterParams} reads. */
+/**
+ * Converts {@code -p settings} from the syntax that {@code rvi run} accepts to the canonical form
+ * that {@link ClusterParams} parses.
+ */
 final class SettingsParameter {
   static final String NAME = "settings";
 
@@ -67,7 +70,7 @@ final class SettingsParameter {
     } else if (distinct.get(0).startsWith("flush=")) {
       warnings.add("-p settings: " + typed + ": not used; set it with -p flush");
     }
-    // A key that passes through is found again only with its backend's name.
+    // A pass-through key, which its backend does not list, resolves only with the backend prefix.
     boolean isListed = names.values().stream().noneMatch(own -> own.passesThrough(key));
     return distinct.size() == 1
             && byBackend.keySet().containsAll(selected)

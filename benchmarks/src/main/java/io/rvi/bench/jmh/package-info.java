@@ -1,12 +1,12 @@
 /**
- * The JMH benchmarks: one question a class. JMH runs forks and parameters; each fork has a fresh
- * cluster, and is the sample of what is concluded.
+ * The JMH benchmarks, one class per question, and the command line that runs them. JMH manages
+ * forks and parameters. Each fork starts a fresh cluster and counts as one statistical sample.
  *
- * <p>JMH's own score is a closed loop, which is right for saturation and for the cost of a single
- * operation, and wrong for latency under load. Percentiles, outages and losses therefore come from
- * this project's own recorder and appear as secondary results ({@link
- * io.rvi.bench.jmh.TrialFigures}). A trial that failed or missed its rate throws: it is never a
- * fast one.
+ * <p>JMH's primary score comes from a closed loop. That suits maximum throughput and the cost of a
+ * single operation, but understates latency under load. Latency under load, outages and losses are
+ * therefore recorded by this project's own harness and reported as secondary results ({@link
+ * io.rvi.bench.jmh.TrialFigures}). A trial that fails or misses its target rate throws, so that it
+ * cannot be mistaken for a fast one.
  */
 @NullMarked
 package io.rvi.bench.jmh;

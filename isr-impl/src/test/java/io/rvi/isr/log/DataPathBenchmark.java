@@ -25,13 +25,15 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * The question: what does each step of a record's way cost, and what does it allocate?
+ * Measures the time and allocation of each step on a record's path: encoding, appending, serving a
+ * follower and recovery.
  *
- * <p>The trap: a step that allocates for each record looks cheap alone, and is paid for by the
- * collector's pauses. With {@code -prof gc} the bytes of an operation stand beside its time: an
- * operation is a batch of 64 records, so anything for each record shows in them 64 times.
+ * <p>A step that allocates per record looks cheap in isolation, but causes GC pauses later. Run
+ * with {@code -prof gc} to see the bytes allocated per operation. A batch has 64 records, so a
+ * per-record allocation shows up 64 times per batch.
  *
- * <p>No fsync ever runs, and the files are in the page cache: these are costs of the processor.
+ * <p>Appended records are never flushed and the files stay in the page cache, so the results are
+ * CPU costs.
  */
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
@@ -41,17 +43,17 @@ import org.openjdk.jmh.annotations.Warmup;
 public class DataPathBenchmark {
   private static final int RECORDS = 64;
 
-  /** A batch, as a client builds it, in the memory that a socket takes it from. */
+  /** A batch as a client builds it, in a direct buffer that a socket can send from. */
   @State(Scope.Thread)
   public static class Client {
-    /** Payload bytes of a record. */
+    /** Payload size of each record, in bytes. */
     @Param({"100", "1024"})
     public int recordBytes;
 
     private byte[] payload = {};
     private ByteBuffer batch = ByteBuffer.allocate(0);
 
-    /** Takes the memory. */
+    /** Allocates the buffer and encodes the first batch. */
     @Setup
     public void allocate() {
       payload = new byte[recordBytes];
@@ -70,7 +72,7 @@ public class DataPathBenchmark {
     }
   }
 
-  /** A log that begins anew with each iteration, so that it never fills the disk. */
+  /** A log that is recreated for each iteration, so that it never fills the disk. */
   @State(Scope.Thread)
   public static class Log {
     private static final int FILLED_BYTES = 32 << 20;
@@ -79,7 +81,7 @@ public class DataPathBenchmark {
     private Path directory = Path.of("");
     private PartitionLog log;
 
-    /** Writes 32 MiB, none of which is flushed, then one batch in another life of the log. */
+    /** Writes 32 MiB without flushing, reopens the log, and appends one more batch. */
     @Setup(Level.Iteration)
     public void fill(Client client) throws IOException {
       directory = Files.createTempDirectory("rvi-benchmark-");
@@ -89,14 +91,14 @@ public class DataPathBenchmark {
         log.appendAsLeader(client.batch, 1, 0);
       }
       log.abandon();
-      log = open(); // What an earlier life wrote is checked when it is read.
+      log = open(); // Batches written before a reopen are verified on every read.
       log.appendAsLeader(client.batch, 1, 0);
     }
 
     private PartitionLog open() throws LogFailure {
       LogPlace place =
           new LogPlace(new RealDisk(), directory, LogSettings.DEFAULT, task -> {}, task -> {});
-      return PartitionLog.open(place, false, new Nobody());
+      return PartitionLog.open(place, false, new ThrowingListener());
     }
 
     /** Deletes the log. */
@@ -124,26 +126,26 @@ public class DataPathBenchmark {
     return client.encode();
   }
 
-  /** Checks a client's batch, gives it its place and writes it to the page cache. */
+  /** Validates a client's batch, assigns its offsets and writes it to the page cache. */
   @Benchmark
   public long append(Client client, Log log) throws Exception {
     BatchBytes.checkRecords(client.batch, 0, BatchBytes.checked(client.batch, 0));
     return log.log.appendAsLeader(client.batch, 1, 0);
   }
 
-  /** Reads the newest batch for a follower that keeps up. */
+  /** Reads the newest batch, as for a follower that is caught up. */
   @Benchmark
   public int serveNewest(Log log) throws LogFailure {
     return log.serve(log.log.endOffset() - 1, 1 << 20);
   }
 
-  /** Reads and checks 1 MiB of old batches for a follower that is behind. */
+  /** Reads and verifies 1 MiB of old batches, as for a lagging follower. */
   @Benchmark
   public int serveOldMebibyte(Log log) throws LogFailure {
     return log.serve(0, 1 << 20);
   }
 
-  /** Opens a log after a kill, which reads and checks 32 MiB. */
+  /** Opens the log as after a crash, which reads and verifies 32 MiB. */
   @Benchmark
   public long recover32Mebibytes(Log log) throws LogFailure {
     PartitionLog recovered = log.open();
@@ -151,8 +153,8 @@ public class DataPathBenchmark {
     return recovered.endOffset();
   }
 
-  /** Hears of flushes that never come. */
-  private static final class Nobody implements LogListener {
+  /** Ignores flushes, which never run here, and throws if the log fails. */
+  private static final class ThrowingListener implements LogListener {
     @Override
     public void flushed(long durableOffset) {}
 

@@ -22,10 +22,11 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * The question: is an fsync faster when the file already has the length that is written to?
+ * Measures whether an fsync is faster when the file is preallocated, so that writes do not extend
+ * it.
  *
- * <p>The trap: one file alone on the disk. Replicas often share one, as all those of a test machine
- * do: {@code -t 3} has three threads, each with a file of its own.
+ * <p>A single file has the disk to itself, but replicas often share one, as they all do on a test
+ * machine. Run with {@code -t 3} to measure that case: three threads, each with its own file.
  */
 @BenchmarkMode(Mode.SampleTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
@@ -38,10 +39,10 @@ public class PreallocationBenchmark {
   /** More than an iteration writes. */
   private static final int ZEROS_BYTES = 16 << 20;
 
-  /** A file that begins anew with each iteration. */
+  /** A file that is recreated for each iteration. */
   @State(Scope.Thread)
   public static class Written {
-    /** Whether zeros are written and flushed ahead. */
+    /** Whether the file is preallocated by writing and flushing zeros. */
     @Param({"false", "true"})
     public boolean zerosAhead;
 
@@ -49,7 +50,7 @@ public class PreallocationBenchmark {
     private FileChannel file;
     private long end;
 
-    /** Opens it, in the directory of temporary files. */
+    /** Creates the file in the system's temporary directory. */
     @Setup(Level.Iteration)
     public void open() throws IOException {
       Path path = Files.createTempFile("rvi-benchmark-", "");
@@ -61,14 +62,14 @@ public class PreallocationBenchmark {
       file.force(true);
     }
 
-    /** Closes and deletes it. */
+    /** Closes the file, which deletes it. */
     @TearDown(Level.Iteration)
     public void close() throws IOException {
       file.close();
     }
   }
 
-  /** One record written and flushed. */
+  /** Writes one record and fsyncs it. */
   @Benchmark
   public long append(Written written) throws IOException {
     written.end += written.file.write(written.record.clear(), written.end);
