@@ -1,6 +1,7 @@
 /**
- * Faults under load with a verdict: one cluster, producers and a reader whose every operation is
- * recorded, a schedule of faults, and the checker's word on what the log then holds.
+ * Fault-injection trials. Each trial runs producers and a reader against a fresh cluster, injects a
+ * schedule of faults, and records every operation. The history checker then compares that history
+ * with the final contents of the log.
  */
 @NullMarked
 package io.rvi.bench.campaign;

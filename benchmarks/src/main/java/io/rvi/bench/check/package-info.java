@@ -1,15 +1,16 @@
 /**
- * The history of every operation on one log, and the verdict on it.
+ * Records the history of all operations on one log, and checks it against the log's guarantees.
  *
  * <p>A {@link io.rvi.bench.check.RecordedProducer} appends self-describing {@linkplain
- * io.rvi.bench.check.Payload payloads}, a {@link io.rvi.bench.check.RecordedReader} reads, a {@link
- * io.rvi.bench.check.LogScan} reads a whole log, live or from a stopped node's directory; each puts
- * what it saw into a {@link io.rvi.bench.check.HistoryWriter}. Afterwards the {@link
- * io.rvi.bench.check.Checker} reads the file with a {@link io.rvi.bench.check.HistoryReader} and
- * says whether the log kept its promises. It knows nothing of how a backend works.
+ * io.rvi.bench.check.Payload payloads}, and a {@link io.rvi.bench.check.RecordedReader} reads them.
+ * A {@link io.rvi.bench.check.LogScan} reads a whole log, either from a running cluster or from a
+ * stopped node's directory. All three record what they observe with a {@link
+ * io.rvi.bench.check.HistoryWriter}. Afterwards the {@link io.rvi.bench.check.Checker} reads the
+ * file with a {@link io.rvi.bench.check.HistoryReader} and reports any violations. It knows nothing
+ * about a backend's internals.
  *
- * <p>All times are {@link java.lang.System#nanoTime} of one JVM: producers and readers of one
- * history share a process, so that "before" means something.
+ * <p>All timestamps come from {@link java.lang.System#nanoTime}. The producers and readers of one
+ * history run in the same JVM, so their timestamps are comparable.
  */
 @NullMarked
 package io.rvi.bench.check;

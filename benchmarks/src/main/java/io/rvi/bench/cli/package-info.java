@@ -1,7 +1,7 @@
 /**
- * The command line: reads arguments, hands them to the other packages, prints what comes back. Data
- * goes to standard output, talk to standard error; every failure is one line and an exit code of
- * {@link io.rvi.bench.cli.ExitCode}.
+ * The command line: parses arguments, calls the other packages and prints the results. Data goes to
+ * standard output; progress and diagnostics go to standard error. A failed command prints one line
+ * per problem and exits with an {@link io.rvi.bench.cli.ExitCode}.
  */
 @NullMarked
 package io.rvi.bench.cli;

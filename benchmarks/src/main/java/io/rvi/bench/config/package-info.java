@@ -1,10 +1,11 @@
 /**
- * What a run is asked to do: keys, presets, and the one immutable {@link
- * io.rvi.bench.config.RunConfig} that comes of them.
+ * The configuration of a run: its keys and presets, and the immutable {@link
+ * io.rvi.bench.config.RunConfig} that they resolve to.
  *
- * <p>A value's way: default, then preset, then file, then environment ({@code RVI_*}), then command
- * line; the last one wins and its origin is kept. Nothing is ignored: an unknown key, a text of the
- * wrong form or a pair of values that cannot work is refused before anything starts.
+ * <p>From lowest to highest precedence, a value comes from its default, the preset, the
+ * configuration file, the environment ({@code RVI_*}) or the command line. The origin of each
+ * effective value is recorded. Unknown keys, malformed values and incompatible combinations are
+ * rejected before anything starts.
  */
 @NullMarked
 package io.rvi.bench.config;

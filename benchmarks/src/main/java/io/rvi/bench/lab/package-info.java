@@ -1,14 +1,14 @@
 /**
- * Clusters to experiment on: started from a {@link io.rvi.bench.lab.ClusterSpec}, hurt on purpose,
- * and gone at the end whatever happens.
+ * Starts clusters for experiments from a {@link io.rvi.bench.lab.ClusterSpec}, injects faults into
+ * them, and cleans up after them however the run ends.
  *
- * <p>{@link io.rvi.bench.lab.Lab} is the door: it finds backends, owns one run directory on disk,
- * and closes every {@link io.rvi.bench.lab.Cluster} it started, also when the process is told to
- * end. What a killed run left behind (processes, mounts, namespaces, directories) the next one
- * clears.
+ * <p>{@link io.rvi.bench.lab.Lab} is the entry point. It finds backends, owns one run directory on
+ * disk, and closes every {@link io.rvi.bench.lab.Cluster} that it started, including on JVM
+ * shutdown. If a run is killed, the next run removes its leftover processes, mounts, namespaces and
+ * directories.
  *
- * <p>Nothing here knows a backend: nodes and clients are reached through {@code io.rvi.spi} alone,
- * and all faults act from outside, on processes, links, disks and services.
+ * <p>This package depends on no specific backend. It starts nodes and clients only through {@code
+ * io.rvi.spi}, and injects all faults from outside: into processes, links, disks and services.
  */
 @NullMarked
 package io.rvi.bench.lab;

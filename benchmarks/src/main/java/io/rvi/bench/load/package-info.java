@@ -1,13 +1,14 @@
 /**
- * Generates load and records what became of every operation.
+ * Generates load and records the outcome of every operation.
  *
- * <p>{@link io.rvi.bench.load.OpenLoop} is the source of every latency figure: operations start
- * when a schedule says, whatever the system under test does, and are timed from that intended
- * start. {@link io.rvi.bench.load.ClosedLoop} serves single-operation cost and saturation only.
+ * <p>All figures for latency under load come from {@link io.rvi.bench.load.OpenLoop}. It starts
+ * operations on a schedule, however the system under test behaves, and times each from its intended
+ * start. {@link io.rvi.bench.load.ClosedLoop} is used only for single-operation latency and maximum
+ * throughput.
  *
- * <p>The open loop keeps one line for each operation ({@link io.rvi.bench.load.OperationLog}), and
- * everything else is computed from it: percentiles, interval logs, outages. So no figure can cover
- * other operations than its neighbour does.
+ * <p>The open loop records one entry per operation in an {@link io.rvi.bench.load.OperationLog}.
+ * Percentiles, interval logs and outages are all computed from that log, so they describe the same
+ * operations.
  */
 @NullMarked
 package io.rvi.bench.load;

@@ -1,7 +1,9 @@
 /**
- * What theory says an experiment should show, as functions of measured inputs. Pure arithmetic: no
- * clock, no randomness, no cluster. Symbols: n replicas, N = n - 1 followers, q = floor(n/2) + 1, k
- * = q - 1 follower acknowledgements for a majority, m = {@code min.insync.replicas}.
+ * Theoretical predictions for the experiments, computed from measured inputs. The functions are
+ * deterministic: they use no clock and no cluster, and any randomness is seeded.
+ *
+ * <p>Notation: n replicas, N = n - 1 followers, a majority of q = floor(n/2) + 1 replicas, k = q -
+ * 1 follower acknowledgements to reach a majority, and m = {@code min.insync.replicas}.
  */
 @NullMarked
 package io.rvi.bench.model;

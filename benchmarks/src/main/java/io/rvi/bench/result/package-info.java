@@ -1,10 +1,11 @@
 /**
- * The result bundle: a directory that holds all of one run, and the ids under which its figures are
- * cited. {@link io.rvi.bench.result.BundleWriter} makes one so that a run killed at any moment
- * leaves a readable, marked bundle; {@link io.rvi.bench.result.Bundle} opens and verifies one.
+ * Result bundles, and the ids that cite their figures. A bundle is a directory that holds
+ * everything about one run. {@link io.rvi.bench.result.BundleWriter} writes it so that a run killed
+ * at any moment leaves a readable bundle that is marked incomplete. {@link
+ * io.rvi.bench.result.Bundle} opens and verifies a bundle.
  *
- * <p>The bundle digest covers configuration, plan, environment and raw files; derived data and
- * report are recomputed from these and are covered by the manifest alone.
+ * <p>The bundle digest covers the configuration, plan, environment and raw files. Derived data and
+ * the report can be recomputed from those, so only the manifest's checksums cover them.
  */
 @NullMarked
 package io.rvi.bench.result;

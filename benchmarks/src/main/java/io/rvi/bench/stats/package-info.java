@@ -1,6 +1,7 @@
 /**
- * What can be concluded from repeated runs. The sample is the fork, a run on fresh processes;
- * operations within a fork are not independent and carry no interval of their own.
+ * Statistics over repeated runs. The sampling unit is the fork, which is one run on fresh
+ * processes. Operations within a fork are not independent, so they cannot support a confidence
+ * interval on their own.
  */
 @NullMarked
 package io.rvi.bench.stats;

@@ -1,4 +1,7 @@
-/** What clusters of processes take from their machine, and what their bounds hold. */
+/**
+ * Tests and manual benchmarks of multi-process clusters: resource use, memory bounds, catch-up
+ * speed, and relative latency and throughput.
+ */
 @NullMarked
 package io.rvi.bench.footprint;
 

@@ -1,4 +1,4 @@
-/** A seeded campaign of overlapping faults on a cluster of processes. */
+/** Injects a seeded schedule of overlapping faults into a multi-process cluster. */
 @NullMarked
 package io.rvi.bench.overlap;
 

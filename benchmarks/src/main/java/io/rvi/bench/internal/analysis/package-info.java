@@ -1,4 +1,4 @@
-/** Predictions, marks and statistics that several experiments share. */
+/** Predictions, warnings, statistics and tables that several experiments share. */
 @NullMarked
 package io.rvi.bench.internal.analysis;
 

@@ -1,4 +1,7 @@
-/** Loads backends from outside the class path. */
+/**
+ * Loads backends from outside the class path, and determines each backend's effective settings and
+ * unsupported features.
+ */
 @NullMarked
 package io.rvi.bench.internal.backend;
 

@@ -1,6 +1,6 @@
 /**
  * A document model and its renderers for HTML, Markdown and the terminal. The model holds plain
- * text only; each renderer escapes it. The same document gives the same bytes in every locale.
+ * text only; each renderer escapes it. A document renders to the same bytes in every locale.
  */
 @NullMarked
 package io.rvi.bench.internal.document;

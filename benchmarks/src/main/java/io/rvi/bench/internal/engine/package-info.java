@@ -1,4 +1,7 @@
-/** Plans, runs and judges the registered experiments without naming any of them. */
+/**
+ * Plans and runs the registered experiments and evaluates their results, without depending on any
+ * specific experiment.
+ */
 @NullMarked
 package io.rvi.bench.internal.engine;
 

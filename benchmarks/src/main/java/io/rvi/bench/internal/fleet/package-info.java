@@ -1,4 +1,4 @@
-/** The hosts of topology {@code hosts}: their connections, and what is measured of them. */
+/** Connects to the remote machines of topology {@code hosts}, and measures their properties. */
 @NullMarked
 package io.rvi.bench.internal.fleet;
 

@@ -1,4 +1,6 @@
-/** One machine: its ports, files, processes and link proxies, and what its system lacks. */
+/**
+ * Access to one machine's ports, files, processes, link proxies and platform-specific facilities.
+ */
 @NullMarked
 package io.rvi.bench.internal.host;
 

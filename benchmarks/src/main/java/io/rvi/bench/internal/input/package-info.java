@@ -1,4 +1,4 @@
-/** Reads what users type: YAML, key names and paths. */
+/** Parses user input: YAML, key names and paths. */
 @NullMarked
 package io.rvi.bench.internal.input;
 

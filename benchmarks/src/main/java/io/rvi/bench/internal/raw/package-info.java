@@ -1,4 +1,7 @@
-/** Reads a bundle's raw files independently of the code that measured, and checks stored values. */
+/**
+ * Checks a bundle's stored values against its raw files. The files are parsed independently of the
+ * code that wrote them.
+ */
 @NullMarked
 package io.rvi.bench.internal.raw;
 

@@ -1,4 +1,4 @@
-/** What an experiment contributes to a report, and the assembly of those parts into documents. */
+/** The parts that an experiment contributes to a report, and their assembly into documents. */
 @NullMarked
 package io.rvi.bench.internal.report;
 

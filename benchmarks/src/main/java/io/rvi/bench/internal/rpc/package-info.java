@@ -1,4 +1,7 @@
-/** Method calls between the harness and an agent, as JSON lines under a lease. */
+/**
+ * Remote method calls from the harness to a host's agent, sent as JSON lines. When the connection's
+ * lease ends, the agent closes every object that it handed out.
+ */
 @NullMarked
 package io.rvi.bench.internal.rpc;
 

@@ -1,4 +1,6 @@
-/** Which hosts a user has, and how the system's OpenSSH client starts a JVM on them. */
+/**
+ * Describes the user's remote hosts, and starts a JVM on them through the system's OpenSSH client.
+ */
 @NullMarked
 package io.rvi.bench.internal.ssh;
 

@@ -1,10 +1,11 @@
 /**
- * Faults as named objects, and their schedule on a load's timeline.
+ * Injectable faults, and the schedules that time them relative to the start of a load.
  *
- * <p>A {@link io.rvi.bench.lab.fault.Fault} says whether it is available on a cluster, and why not;
- * injected, it becomes an {@link io.rvi.bench.lab.fault.Injected}, which proves that it landed and
- * heals it. {@link io.rvi.bench.lab.fault.FaultRunner} runs a schedule, with a look at the
- * cluster's health before and after. A trial with a fault that did not land is void.
+ * <p>A {@link io.rvi.bench.lab.fault.Fault} has a name and can explain why it is unavailable on a
+ * given cluster. Injecting it returns an {@link io.rvi.bench.lab.fault.Injected}, which verifies
+ * that the fault took effect and later heals it. {@link io.rvi.bench.lab.fault.FaultRunner} runs a
+ * schedule, and checks the cluster's health before and after. A trial is invalid if one of its
+ * faults did not take effect.
  */
 @NullMarked
 package io.rvi.bench.lab.fault;

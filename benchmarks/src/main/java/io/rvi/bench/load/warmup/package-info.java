@@ -1,7 +1,7 @@
 /**
- * The warm-up that precedes every latency, rate and throughput measurement, in experiments and in
- * JMH alike. It applies load until JIT compilation has died down and latency has stopped falling,
- * or until a limit, and records the curve.
+ * The warm-up that precedes every latency, rate and throughput measurement, both in experiments and
+ * in JMH. It applies load until JIT compilation has subsided and latency has stopped falling, or
+ * until a time limit, and records how both changed over time.
  */
 @NullMarked
 package io.rvi.bench.load.warmup;

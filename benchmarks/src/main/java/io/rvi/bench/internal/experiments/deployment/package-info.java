@@ -1,4 +1,7 @@
-/** Latency, pauses, failures and traffic of a topic with spread leaders, one node per zone. */
+/**
+ * Measures latency, traffic, pauses and failures with one node per zone and a topic's leaders
+ * spread over the nodes.
+ */
 @NullMarked
 package io.rvi.bench.internal.experiments.deployment;
 

@@ -1,4 +1,4 @@
-/** The user's own fault schedule, injected under load and judged by the history checker. */
+/** Injects a user-defined fault schedule under load, and checks the resulting history. */
 @NullMarked
 package io.rvi.bench.internal.experiments.faults;
 

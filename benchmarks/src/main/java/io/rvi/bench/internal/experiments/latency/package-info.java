@@ -1,4 +1,4 @@
-/** Latency and throughput with all replicas up, beside the bare-socket baseline. */
+/** Latency and throughput with all replicas up, compared with the bare-socket baseline. */
 @NullMarked
 package io.rvi.bench.internal.experiments.latency;
 

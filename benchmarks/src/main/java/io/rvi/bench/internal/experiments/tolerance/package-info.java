@@ -1,4 +1,7 @@
-/** Crashes after which writes resume, and disk losses that records survive. */
+/**
+ * Measures how many crashes a cluster tolerates before writes stop, and how many disk losses an
+ * acknowledged record survives.
+ */
 @NullMarked
 package io.rvi.bench.internal.experiments.tolerance;
 

@@ -1,4 +1,4 @@
-/** Figures, tables, charts and raw checks of the deployment experiment. */
+/** Figures, tables, charts and raw-data checks of the deployment experiment. */
 @NullMarked
 package io.rvi.bench.internal.experiments.deployment.report;
 

@@ -1,4 +1,4 @@
-/** Figures, tables and raw checks of the durability experiment. */
+/** Figures, tables and raw-data checks of the durability experiment. */
 @NullMarked
 package io.rvi.bench.internal.experiments.durability.report;
 

@@ -1,4 +1,4 @@
-/** Figures, tables, charts and raw checks of the latency experiment. */
+/** Figures, tables, charts and raw-data checks of the latency experiment. */
 @NullMarked
 package io.rvi.bench.internal.experiments.latency.report;
 

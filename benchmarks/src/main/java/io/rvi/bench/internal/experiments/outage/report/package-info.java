@@ -1,4 +1,4 @@
-/** Figures, tables, chart and raw checks of the outage experiment. */
+/** Figures, tables, chart and raw-data checks of the outage experiment. */
 @NullMarked
 package io.rvi.bench.internal.experiments.outage.report;
 

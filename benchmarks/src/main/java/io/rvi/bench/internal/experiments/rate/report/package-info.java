@@ -1,4 +1,4 @@
-/** Figures, tables, chart and raw checks of the rate experiment. */
+/** Figures, tables, chart and raw-data checks of the rate experiment. */
 @NullMarked
 package io.rvi.bench.internal.experiments.rate.report;
 

@@ -1,4 +1,4 @@
-/** Figures, tables, chart and raw checks of the slow-follower experiment. */
+/** Figures, tables, chart and raw-data checks of the slow-follower experiment. */
 @NullMarked
 package io.rvi.bench.internal.experiments.slow.report;
 

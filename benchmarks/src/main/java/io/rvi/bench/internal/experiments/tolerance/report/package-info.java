@@ -1,4 +1,4 @@
-/** Figures, tables, charts and raw checks of the tolerance experiment. */
+/** Figures, tables, charts and raw-data checks of the tolerance experiment. */
 @NullMarked
 package io.rvi.bench.internal.experiments.tolerance.report;
 
