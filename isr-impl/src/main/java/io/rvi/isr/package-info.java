@@ -1,7 +1,7 @@
 /**
  * The ISR backend: primary-backup replication to an in-sync set, with leaders elected through
- * ZooKeeper. {@link io.rvi.isr.IsrBackend} is found by {@link java.util.ServiceLoader}; {@link
- * io.rvi.isr.IsrSettings} are its keys.
+ * ZooKeeper. {@link io.rvi.isr.IsrBackend} is discovered through {@link java.util.ServiceLoader},
+ * and {@link io.rvi.isr.IsrSettings} defines its settings.
  */
 @NullMarked
 package io.rvi.isr;

@@ -1,14 +1,16 @@
 /**
- * The majority-quorum backend, on Apache Ratis.
+ * The majority-quorum backend, built on Apache Ratis.
  *
- * <p>One Ratis server per node carries one Raft group for each partition, and one more on all
- * nodes, the <em>catalog</em>, which says which topics exist and where their partitions lie. The
- * Raft log of a group is its record log: a record is stored once. The state machine of a group
- * keeps what the log alone does not answer cheaply: at which index an offset lies, and what each
- * producer has appended already.
+ * <p>Each node runs one Ratis server, and each partition is one Raft group. One more group, the
+ * <em>catalog</em>, spans all nodes and records which topics exist and which nodes host their
+ * partitions. A partition's Raft log is also its record log, so each replica stores a record only
+ * once. The partition's state machine keeps what would be expensive to look up in the log: the log
+ * index of each offset, and what each producer has already appended.
  *
- * <p>Packages: {@code wire} (messages), {@code machine} (replicated state), {@code config}
- * (settings to Ratis keys), {@code node} (the server), {@code client}.
+ * <p>The subpackages are {@code node} (the server), {@code client}, {@code machine} (replicated
+ * state), {@code wire} (messages), {@code link} (connections to nodes), {@code transport} (changes
+ * to Ratis's gRPC transport), {@code storage} (direct access to Ratis's log files), {@code config}
+ * (settings) and {@code metrics} (disables Ratis's metrics).
  */
 @NullMarked
 package io.rvi.raft;

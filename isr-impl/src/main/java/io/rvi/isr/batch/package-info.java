@@ -1,10 +1,12 @@
 /**
- * The record batch: the one shape that records have from the client's request to every replica's
- * disk. The client writes it, the leader stamps its place into it, followers copy it byte for byte.
+ * The record batch format, which is the same from the client's request to every replica's disk. The
+ * client builds a batch, the leader fills in its offset, epoch and timestamp, and followers copy it
+ * byte for byte.
  *
  * <h2>Format, version 1</h2>
  *
- * All numbers are big-endian. A batch is a header of 64 bytes and a body of {@code length - 64}.
+ * All numbers are big-endian. A batch is a 64-byte header followed by a body of {@code length - 64}
+ * bytes.
  *
  * <table>
  * <caption>The header</caption>
@@ -13,18 +15,20 @@
  * <tr><td>4</td><td>4</td><td>length of the whole batch, header included</td><td>client</td></tr>
  * <tr><td>8</td><td>8</td><td>base offset: the offset of the first record</td><td>leader</td></tr>
  * <tr><td>16</td><td>8</td><td>leader epoch in which it was appended</td><td>leader</td></tr>
- * <tr><td>24</td><td>8</td><td>leader's wall clock at the append, ms since 1970; retention only</td><td>leader</td></tr>
+ * <tr><td>24</td><td>8</td><td>leader's wall clock at the append, ms since 1970; used only for retention</td><td>leader</td></tr>
  * <tr><td>32</td><td>8</td><td>producer id</td><td>client</td></tr>
- * <tr><td>40</td><td>8</td><td>base sequence: the producer's number of the first record</td><td>client</td></tr>
+ * <tr><td>40</td><td>8</td><td>base sequence: the first record's sequence number</td><td>client</td></tr>
  * <tr><td>48</td><td>4</td><td>producer epoch</td><td>client</td></tr>
  * <tr><td>52</td><td>4</td><td>number of records, 1 or more</td><td>client</td></tr>
  * <tr><td>56</td><td>4</td><td>CRC32C of the body</td><td>client</td></tr>
- * <tr><td>60</td><td>4</td><td>CRC32C of header bytes 0 to 59; here in every version</td><td>client, then leader</td></tr>
+ * <tr><td>60</td><td>4</td><td>CRC32C of header bytes 0 to 59; at this position in every version</td><td>client, then leader</td></tr>
  * </table>
  *
- * <p>The body is the records one after another: 4 bytes payload length, then the payload. The two
- * checksums cover every byte: the header's covers the body's, so offset and epoch cannot be swapped
- * unseen, and the body's is computed once, by the client, and never again until somebody reads.
+ * <p>The body is a sequence of records, each a 4-byte payload length followed by the payload.
+ *
+ * <p>Together the two checksums cover every byte. The header checksum includes the body checksum,
+ * which ties the offset and epoch to these records. The leader changes only the header, so the body
+ * checksum that the client computed is verified along the way but never rewritten.
  */
 @NullMarked
 package io.rvi.isr.batch;

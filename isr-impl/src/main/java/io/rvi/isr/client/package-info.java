@@ -1,6 +1,6 @@
 /**
- * The client of an ISR cluster: finds leaders, batches appends, retries them without storing one
- * twice, reads, and ends every operation within its deadline.
+ * The client of an ISR cluster. It finds leaders, batches appends, retries them without creating
+ * duplicates, and reads records. Every operation completes or fails within its deadline.
  */
 @NullMarked
 package io.rvi.isr.client;

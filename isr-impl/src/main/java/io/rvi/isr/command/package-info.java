@@ -1,6 +1,6 @@
 /**
- * Commands that the command line offers where this backend is present: they read arguments, call
- * the package that does the work, and print.
+ * The subcommands that this backend adds to the command line. They only parse arguments, call the
+ * package that does the work, and print the result.
  */
 @NullMarked
 package io.rvi.isr.command;

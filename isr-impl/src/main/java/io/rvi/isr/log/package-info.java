@@ -1,30 +1,32 @@
 /**
- * The log of a replica on disk: segments of record batches, with what is needed to find them again
- * after any crash, or to know that they are lost. {@link io.rvi.isr.log.PartitionLog} is the log,
- * {@link io.rvi.isr.log.StorageDirectory} the directory of a node, {@link io.rvi.isr.log.LogDump}
- * shows both in words.
+ * A replica's log on disk: segments of record batches, plus the metadata needed to recover them
+ * after a crash or to detect that they were lost. {@link io.rvi.isr.log.PartitionLog} is one log,
+ * {@link io.rvi.isr.log.StorageDirectory} is a node's data directory, and {@link
+ * io.rvi.isr.log.LogDump} prints their contents. A <em>side file</em> is a small checksummed text
+ * file; the last section gives its format.
  *
  * <h2>A node's directory</h2>
  *
  * <table>
  * <caption>Files</caption>
  * <tr><th>name</th><th>what</th></tr>
- * <tr><td>{@code lock}</td><td>held with a file lock while a node uses the directory; says which</td></tr>
+ * <tr><td>{@code lock}</td><td>locked while a node uses the directory; names that node</td></tr>
  * <tr><td>{@code identity}</td><td>side file, version 2: lines {@code cluster <name>}, {@code node
- * <n>}, {@code storage-id <uuid>}, {@code boot-token <text>}, then a line {@code replica <name>} for
- * each replica that may have acknowledged anything under that id (rule R12); version 1 had none of
- * the last. A replica is named after its log was made and before it is used, and no more before its
- * log is deleted. The token is that of the last life of the machine in which all logs were opened
- * and judged</td></tr>
- * <tr><td>{@code clean-stop}</td><td>side file, there only after every log was closed well; removed
- * before any log is touched</td></tr>
- * <tr><td>{@code departed}</td><td>a side file for each replica that was ever reassigned away, by its
- * name: a line {@code epoch <n>}, before which it follows nobody should it come back</td></tr>
+ * <n>}, {@code storage-id <uuid>}, {@code boot-token <text>}, then a line {@code replica <name>}
+ * for each replica that may have acknowledged records under that storage id (rule R12). Version 1
+ * has no replica lines. A replica is added after its log is created and before it is used, and
+ * removed before its log is deleted. The token identifies the machine's most recent boot during
+ * which all logs were opened and checked for lost data</td></tr>
+ * <tr><td>{@code clean-stop}</td><td>side file, written only after every log was closed cleanly;
+ * removed at startup before any log is opened</td></tr>
+ * <tr><td>{@code departed}</td><td>a directory with one side file per replica that was ever
+ * reassigned away, named after the replica: a line {@code epoch <n>}. If the replica returns, it
+ * follows no leader of an earlier epoch</td></tr>
  * <tr><td>{@code cluster-id}</td><td>side file, version 2: the id of the cluster that the node joined
  * first. Version 1, the bare id, is upgraded at the next start</td></tr>
- * <tr><td>{@code logs}</td><td>a directory for each replica, by its name: its log</td></tr>
+ * <tr><td>{@code logs}</td><td>one log directory per replica, named after the replica</td></tr>
  * <tr><td>{@code logs/storage}</td><td>side file: a line {@code storage-id <uuid>}, as in {@code
- * identity}. Where {@code logs} is a mount point, it may hold another storage's logs, or none</td></tr>
+ * identity}. It detects a wrong or missing volume when {@code logs} is a mount point</td></tr>
  * </table>
  *
  * <h2>A log's directory</h2>
@@ -32,15 +34,16 @@
  * <table>
  * <caption>Files</caption>
  * <tr><th>name</th><th>what</th></tr>
- * <tr><td>{@code <base offset, 20 digits>.log}</td><td>a segment: its header, then batches as {@link
- * io.rvi.isr.batch} has them, without a gap, the first at the base offset</td></tr>
- * <tr><td>{@code <base offset>.index}</td><td>index of a sealed segment; derived from it</td></tr>
+ * <tr><td>{@code <base offset, 20 digits>.log}</td><td>a segment: its header, then contiguous
+ * batches in the format of {@link io.rvi.isr.batch}, starting at the base offset</td></tr>
+ * <tr><td>{@code <base offset>.index}</td><td>index of a sealed segment; can be rebuilt from the segment</td></tr>
  * <tr><td>{@code epochs}</td><td>side file, version 2: a line {@code accepted <epoch>}, the last epoch
  * in which the replica led or followed, then a line {@code <epoch> <start offset>} for each epoch of
- * the log; derived, but for the first and for epochs without records</td></tr>
+ * the log. It can be rebuilt from the batches, except for the {@code accepted} line and epochs
+ * without records</td></tr>
  * <tr><td>{@code checkpoint}</td><td>side file: lines {@code start-offset <n>} (where the first
- * segment begins; those before are deleted, or about to be), {@code recovery-point <n>} (everything
- * before is flushed), {@code high-watermark <n>}</td></tr>
+ * segment begins; earlier segments are deleted, or about to be), {@code recovery-point <n>} (all
+ * earlier records are flushed), {@code high-watermark <n>}</td></tr>
  * <tr><td>{@code *.damaged}, {@code *.torn}</td><td>set aside by a recovery, never read again</td></tr>
  * </table>
  *
@@ -50,7 +53,7 @@
  * <caption>Bytes</caption>
  * <tr><th>at</th><th>bytes</th><th>field</th></tr>
  * <tr><td>0</td><td>4</td><td>magic {@code 52 56 53 47} ("RVSG")</td></tr>
- * <tr><td>4</td><td>4</td><td>version, 1; a newer one is refused by name</td></tr>
+ * <tr><td>4</td><td>4</td><td>version, 1; a newer version is rejected with an error that names it</td></tr>
  * <tr><td>8</td><td>8</td><td>base offset, as in the file's name</td></tr>
  * <tr><td>16</td><td>12</td><td>zeros</td></tr>
  * <tr><td>28</td><td>4</td><td>CRC32C of bytes 0 to 27</td></tr>
@@ -74,9 +77,10 @@
  *
  * <h2>Side file</h2>
  *
- * <p>Text: a line {@code <kind> <version>}, the content, and a last line {@code crc32c <8 hex
- * digits>} over all bytes before it. Replaced as a whole: written beside under {@code .tmp},
- * flushed, renamed over the old one, the directory flushed.
+ * <p>A side file has a line {@code <kind> <version>}, then its content, then a line {@code crc32c
+ * <8 hex digits>} that covers all preceding bytes. It is replaced atomically: the new content is
+ * written to a {@code .tmp} file, which is flushed and renamed over the old file, and then the
+ * directory is flushed.
  */
 @NullMarked
 package io.rvi.isr.log;

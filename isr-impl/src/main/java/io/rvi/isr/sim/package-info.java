@@ -1,10 +1,13 @@
 /**
- * A deterministic simulator of the replication protocol: the production state machines of {@link
- * io.rvi.isr.protocol} on simulated nodes, disks, clocks, network and ZooKeeper, driven by one
- * queue of events from one seed. The invariants of the protocol are checked after each event; a
- * walk is first unsafe (faults), then must come to rest (no faults, everything converges).
+ * A deterministic simulator of the replication protocol. It runs the production state machines of
+ * {@link io.rvi.isr.protocol} against simulated nodes, disks, clocks, network and ZooKeeper. A
+ * single event queue drives everything, so one seed reproduces a run.
  *
- * <p>The facade is {@link io.rvi.isr.sim.Simulation}.
+ * <p>A run is called a <em>walk</em> and has two phases. The first injects faults. The second
+ * injects none, and the cluster must converge. The protocol's invariants are checked after every
+ * event.
+ *
+ * <p>{@link io.rvi.isr.sim.Simulation} is the entry point.
  */
 @NullMarked
 package io.rvi.isr.sim;

@@ -1,5 +1,5 @@
 /**
- * How nodes and clients talk: frames and messages over TCP.
+ * The wire protocol of nodes and clients: framed messages over TCP.
  *
  * <h2>Frame, version 1</h2>
  *
@@ -8,7 +8,7 @@
  * <table>
  * <caption>A frame</caption>
  * <tr><th>at</th><th>bytes</th><th>field</th></tr>
- * <tr><td>0</td><td>4</td><td>length of all that follows this field, 16 to the connection's limit</td></tr>
+ * <tr><td>0</td><td>4</td><td>number of bytes after this field, from 16 up to the connection's limit</td></tr>
  * <tr><td>4</td><td>2</td><td>magic {@code 52 56} ("RV")</td></tr>
  * <tr><td>6</td><td>1</td><td>version, 1</td></tr>
  * <tr><td>7</td><td>1</td><td>message type, see {@link io.rvi.isr.wire.MessageType}</td></tr>
@@ -19,16 +19,17 @@
  * <tr><td></td><td></td><td>payload: record batches, which carry checksums of their own</td></tr>
  * </table>
  *
- * <p>A connection begins with {@code Hello} from the side that dialled and {@code Welcome} from the
- * side that listens; until then frames are at most {@link io.rvi.isr.wire.Frame#HELLO_BYTES_MAX}.
- * Requests may be pipelined; replies may come in any order and match by correlation id.
+ * <p>A connection begins with {@code Hello} from the connecting side and {@code Welcome} from the
+ * listening side. Until this handshake completes, frames are limited to {@link
+ * io.rvi.isr.wire.Frame#HELLO_BYTES_MAX} bytes. Requests may be pipelined. Replies may arrive in
+ * any order, and are matched to requests by correlation id.
  *
- * <p>Whatever comes from a socket is hostile until checked: magic, version and length before memory
- * is taken, and memory grows with the bytes that did arrive, not with the length that was claimed.
- * A bad frame closes its connection with one log line and harms nobody else.
+ * <p>All input is untrusted. Magic, version and length are checked before memory is allocated for a
+ * frame, and the buffer grows with the bytes received rather than with the declared length. An
+ * invalid frame is logged once and closes its connection; other connections are unaffected.
  *
- * <p>Everything about one connection happens on its event loop, by default the one loop of its
- * node, so a frame goes from socket to protocol to socket without a hand-off between threads.
+ * <p>Each connection is confined to one event loop. A node has a single loop, so a frame goes from
+ * socket to protocol to socket without a hand-off between threads.
  */
 @NullMarked
 package io.rvi.isr.wire;

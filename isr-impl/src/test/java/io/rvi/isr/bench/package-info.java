@@ -1,5 +1,5 @@
 /**
- * What this backend takes for things that no test times: programs to be run by hand. {@code
+ * A manually run benchmark of how long a killed node takes to serve again. {@code
  * docs/backend-costs.md} has the commands and the figures.
  */
 @NullMarked

@@ -1,4 +1,4 @@
-/** Tests of the coordination against a real ZooKeeper behind links that can be cut. */
+/** Tests of the coordination layer against a real ZooKeeper, over links that tests can cut. */
 @NullMarked
 package io.rvi.isr.coordination;
 

@@ -1,4 +1,7 @@
-/** Claims about the state machines, by table and against dumb oracles. */
+/**
+ * Tests of the protocol's state machines, table-driven or checked against naive reference
+ * implementations.
+ */
 @NullMarked
 package io.rvi.isr.protocol;
 

@@ -1,4 +1,7 @@
-/** Claims about the simulator and what it shows of the protocol. */
+/**
+ * Tests of the simulator, and of the protocol under simulation. Mutation tests check that the
+ * simulator detects deliberately introduced bugs.
+ */
 @NullMarked
 package io.rvi.isr.sim;
 

@@ -1,4 +1,7 @@
-/** Real parts for tests of the ISR backend: a ZooKeeper in this JVM, and a link that can be cut. */
+/**
+ * Test fixtures for the ISR backend: an embedded ZooKeeper, a TCP relay that can be cut, and
+ * helpers for ports, log capture and bounded waits.
+ */
 @NullMarked
 package io.rvi.isr.testkit;
 

@@ -1,4 +1,4 @@
-/** How settings become a Ratis configuration. */
+/** This backend's settings, and their translation to a Ratis configuration. */
 @NullMarked
 package io.rvi.raft.config;
 

@@ -1,4 +1,7 @@
-/** Connections to nodes, for clients and for nodes that ask each other. */
+/**
+ * Connections that clients and other nodes use to send requests to a node, and a rate limiter for
+ * retries.
+ */
 @NullMarked
 package io.rvi.raft.link;
 

@@ -1,6 +1,7 @@
 /**
- * The replicated state: the catalog of topics, and for each partition the offset-to-index map and
- * the producer table. Records themselves stay in the Raft log, stored once.
+ * The replicated state machines: the topic catalog and, for each partition, the map from offsets to
+ * Raft log indexes and the producer table that deduplicates retries. The records themselves are
+ * stored only in the Raft log.
  */
 @NullMarked
 package io.rvi.raft.machine;

@@ -1,4 +1,6 @@
-/** Ratis's metrics, left out: nothing reads them here, and each append would pay for them. */
+/**
+ * Disables Ratis's metrics, which nothing here reads and which would add overhead to every append.
+ */
 @NullMarked
 package io.rvi.raft.metrics;
 

@@ -1,6 +1,6 @@
 /**
- * What a client and a replica tell each other inside Ratis requests and replies, and its bytes.
- * Values only: no IO, no threads.
+ * The messages that clients and replicas exchange inside Ratis requests and replies, and their
+ * binary encoding. This package holds only values, with no I/O and no threads.
  */
 @NullMarked
 package io.rvi.raft.wire;

@@ -1,6 +1,6 @@
 /**
- * What this backend costs beside Ratis used bare, and what each setting is worth: programs to be
- * run by hand, not tests. {@code docs/backend-costs.md} has the commands and the figures.
+ * Manually run benchmarks of this backend's overhead over plain Ratis, its memory footprint and the
+ * effect of each setting. {@code docs/backend-costs.md} has the commands and the figures.
  */
 @NullMarked
 package io.rvi.raft.bench;

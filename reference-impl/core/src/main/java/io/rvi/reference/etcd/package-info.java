@@ -1,4 +1,4 @@
-/** The description of backend etcd. Not public API. */
+/** Defines the {@code etcd} backend and locates its server executable. Not public API. */
 @NullMarked
 package io.rvi.reference.etcd;
 

@@ -1,4 +1,4 @@
-/** What the adapters of Kafka, etcd and ZooKeeper share. None of it is API. */
+/** Locates the jars of the reference backends that have their own class path. Not public API. */
 @NullMarked
 package io.rvi.reference.internal;
 

@@ -1,4 +1,4 @@
-/** Describes backend {@code kafka} without needing Kafka's jars. None of it is API. */
+/** Defines the {@code kafka} backend without depending on Kafka's jars. Not public API. */
 @NullMarked
 package io.rvi.reference.kafka;
 

@@ -1,4 +1,4 @@
-/** Backend zookeeper. Not public API. */
+/** The {@code zookeeper} backend, which uses a ZooKeeper ensemble as a log. Not public API. */
 @NullMarked
 package io.rvi.reference.zookeeper;
 

@@ -1,4 +1,4 @@
-/** The client adapter of backend etcd, on its own class path. Not public API. */
+/** The client adapter of the {@code etcd} backend. It has its own class path. Not public API. */
 @NullMarked
 package io.rvi.reference.etcd.client;
 

@@ -1,4 +1,4 @@
-/** The part of backend {@code kafka} that runs on Kafka's class path. None of it is API. */
+/** The part of the {@code kafka} backend that runs on Kafka's class path. Not public API. */
 @NullMarked
 package io.rvi.reference.kafka.adapter;
 
