@@ -83,7 +83,7 @@ public final class RaftBackend implements LogBackend {
                 + PARTITIONS_WITHOUT_WARNING
                 + " partitions on a small machine, creating the topic can exceed request.deadline"
                 + " and CPU contention can cause elections; raise request.deadline and"
-                + " failureDetection (see docs/backend-costs.md)");
+                + " failureDetection (see docs/raft.md)");
   }
 
   @Override
