@@ -28,9 +28,9 @@ final class BackendPagesTest {
   @CsvSource({
     "isr, isr-protocol.md",
     "raft, raft.md",
-    "kafka, kafka.md",
-    "etcd, key-value-stores.md",
-    "zookeeper, key-value-stores.md"
+    "kafka, reference-backends.md",
+    "etcd, reference-backends.md",
+    "zookeeper, reference-backends.md"
   })
   void shouldListEachSettingWithItsDefaultAndDescription(String name, String page)
       throws IOException {
