@@ -24,7 +24,9 @@ final class ReferencePagesTest {
   private static final String UPDATE =
       "UPDATE_DOCS=1 mvn -B test -pl benchmarks -am -Dtest=ReferencePagesTest"
           + " -Dsurefire.failIfNoSpecifiedTests=false";
-  private static final String MARKER = "<!-- Generated from here on by: " + UPDATE + " -->\n";
+
+  /** The line that precedes the generated text of a page. */
+  static final String MARKER = "<!-- Generated from here on by: " + UPDATE + " -->\n";
 
   @Test
   void shouldListTheSettingsOfTheDefaultRun() throws IOException {
