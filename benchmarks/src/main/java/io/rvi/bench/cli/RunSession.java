@@ -85,7 +85,8 @@ final class RunSession {
   }
 
   private Calibration calibrate() throws StartException, InterruptedException {
-    try {
+    try (RunProgress progress = new RunProgress(context.terminal())) {
+      progress.doing("measuring the machine");
       MachineCheck check = new MachineCheck(config);
       Calibration own = check.calibrate();
       hosts = check.survey();
@@ -171,7 +172,10 @@ final class RunSession {
         finished = interruption.disarm();
       }
     }
-    return finished ? conclude(plan, watch, writer, json) : ExitCode.INTERRUPTED;
+    try (RunProgress progress = new RunProgress(context.terminal())) {
+      progress.doing("writing the report");
+      return finished ? conclude(plan, watch, writer, json) : ExitCode.INTERRUPTED;
+    }
   }
 
   private void printEarly(RunData soFar, RunProgress progress) {

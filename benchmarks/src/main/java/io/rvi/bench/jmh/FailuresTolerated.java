@@ -5,6 +5,7 @@ import io.rvi.bench.experiment.CellFinding;
 import io.rvi.bench.experiment.CrashFinding;
 import io.rvi.bench.experiment.LossFinding;
 import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.internal.analysis.CrashCounts;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -68,7 +69,7 @@ public class FailuresTolerated {
     }
     TrialFigures.count("undecided", crash.undecided() == null ? 0 : 1, "trials");
     if (crash.undecided() == null) {
-      TrialFigures.count("writesResumeAfter", crash.writesResume(), "kills");
+      TrialFigures.count("writesResumeAfter", CrashCounts.least(crash), "kills");
     }
     TrialFigures.count("kills", crash.kills().size(), "kills");
     reportRecords("acked", crash, AckAudit::acked);

@@ -218,7 +218,7 @@ public final class FigureBasis {
     return switch (id.experiment()) {
       case "throughput" ->
           (workload().isEmpty() ? "one producer at " : "") + "full speed (not a capacity)";
-      case "outage", "timeline" -> rate(isOutageTrial(id) ? "outages" : "shape");
+      case "outage", "timeline" -> isOutageTrial(id) ? rate("outages") : crashRate(id);
       case "slow" -> rate("slow") + (isMatched(id) ? ", matched windows" : "");
       case "rate" ->
           group(id).equals("sustained")
@@ -316,6 +316,20 @@ public final class FigureBasis {
   private String rate(String part) {
     JsonNode rate = plan.path(part).path("ratePerSecond");
     return rate.isNumber() ? CitedFigure.plain(rate.asDouble()) + " appends/s" : "";
+  }
+
+  /** A crash trial that was repeated may have run at less than the planned rate. */
+  private String crashRate(FigureId id) {
+    return findings
+        .path("cells")
+        .valueStream()
+        .filter(found -> found.path("cell").asString("").equals(id.cell()))
+        .map(found -> found.at("/crash/ratePerSecond"))
+        .filter(JsonNode::isNumber)
+        .map(rate -> CitedFigure.plain(rate.asDouble()) + " appends/s")
+        .distinct()
+        .reduce((first, second) -> first + " or " + second)
+        .orElse(rate("shape"));
   }
 
   private String setting(String key) {

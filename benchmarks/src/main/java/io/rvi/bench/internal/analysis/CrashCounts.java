@@ -26,12 +26,21 @@ public final class CrashCounts {
     }
     List<CrashFinding> decided =
         repetitions.stream().filter(one -> one.undecided() == null).toList();
-    OptionalInt least = decided.stream().mapToInt(CrashFinding::writesResume).min();
+    OptionalInt least = decided.stream().mapToInt(CrashCounts::least).min();
     Optional<String> why =
         repetitions.stream().map(CrashFinding::undecided).filter(Objects::nonNull).findFirst();
     return why.isPresent() && least.orElse(theory) >= theory
         ? new Tolerance(theory, null, repetitions.size(), UNDECIDED + ": " + why.get())
         : new Tolerance(theory, least.orElseThrow(), decided.size(), "");
+  }
+
+  /** The count of a repetition that is not undecided: the least of its trials that gave one. */
+  public static int least(CrashFinding repetition) {
+    return repetition.allTrials().stream()
+        .filter(trial -> trial.undecided() == null)
+        .mapToInt(CrashFinding::writesResume)
+        .min()
+        .orElseThrow();
   }
 
   /** Every trial of some repetitions, those that were repeated included. */

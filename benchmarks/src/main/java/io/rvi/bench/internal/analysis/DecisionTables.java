@@ -230,7 +230,7 @@ public final class DecisionTables {
         crashes.stream().mapToLong(crash -> crash.audit().atRisk()).sum(),
         crashes.size(),
         crashes.isEmpty() || lost > 0 ? null : ZeroEvents.upperBound95(crashes.size()),
-        outage(crashes),
+        outage(repeated),
         losses.isEmpty()
             ? null
             : permanentLoss(theory.permanentLossFull(), losses, LossFinding::permanentLossFull));

@@ -44,7 +44,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -56,9 +55,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class DurabilityTrial {
   private static final String TOPIC = "durability";
-
-  /** Appends after the restarts, so that a new leader has a history of its own. */
-  private static final int APPENDS_AFTER = 10;
 
   /** For a fresh cluster to be level, and for one to be level again if it ever is. */
   private static final Duration LEVEL_MAX = Duration.ofSeconds(30);
@@ -76,7 +72,7 @@ final class DurabilityTrial {
   private final @Nullable WriteBack writeBack;
   private final long seed;
   private final Duration resumeMax;
-  private final RecoveryWatch watch;
+  private final Comeback comeback;
   private final Path directory;
   private final Random random;
   private final AckLedger count = new AckLedger();
@@ -106,7 +102,7 @@ final class DurabilityTrial {
     this.writeBack = WriteBacks.matter(cell, event) ? plan.writeBack() : null;
     this.seed = seed;
     this.resumeMax = resumeMax.plus(CellSettings.recoveryWait(cell));
-    this.watch = new RecoveryWatch(cluster, TOPIC, this.resumeMax);
+    this.comeback = new Comeback(new RecoveryWatch(cluster, TOPIC, this.resumeMax), event);
     this.directory = directory;
     this.random = new Random(seed);
   }
@@ -194,12 +190,14 @@ final class DurabilityTrial {
       Map<String, Long> held = held(victims);
       List<NodeId> last = comesLast(acknowledging, victims);
       start(cluster.nodes().stream().filter(node -> isDown(node) && !last.contains(node)).toList());
-      Long ackNs = awaitAck(producer, !last.isEmpty() || mayStop());
+      boolean mayAwaitRest = event == DurabilityEvent.ACKER_WITH_LAGGARDS;
+      Long ackNs = comeback.awaitAppends(() -> appendOne(producer), mayAwaitRest || mayStop());
       Boolean servedWithoutRest = last.isEmpty() ? null : ackNs != null;
       if (!last.isEmpty()) {
         start(last);
-        Long laterNs = ackNs == null ? awaitAck(producer, mayStop()) : null;
-        ackNs = ackNs == null ? laterNs : ackNs;
+        if (ackNs == null) {
+          ackNs = comeback.awaitAppends(() -> appendOne(producer), mayStop());
+        }
       }
       if (ackNs != null) {
         remark(new Health(cluster, TOPIC).await(resumeMax).orElse(""));
@@ -323,30 +321,6 @@ final class DurabilityTrial {
     return event.promise(cell) == DurabilityEvent.Promise.MAY_BE_LOST;
   }
 
-  /** When the first of some appends was acknowledged; null if writes have stopped. */
-  private @Nullable Long awaitAck(RecordedProducer producer, boolean mayStop)
-      throws TrialException, InterruptedException {
-    Retried first = new Retried(() -> appendOne(producer));
-    if (await(first, mayStop) == Recovery.STOPPED) {
-      return null;
-    }
-    for (int i = 1; i < APPENDS_AFTER; i++) {
-      if (await(new Retried(() -> appendOne(producer)), mayStop) == Recovery.STOPPED) {
-        return null;
-      }
-    }
-    return first.succeededNs();
-  }
-
-  private Recovery await(Retried request, boolean mayStop)
-      throws TrialException, InterruptedException {
-    Recovery recovery = watch.await(request::hasSucceeded, mayStop, Set.of());
-    if (recovery == Recovery.UNDECIDED) {
-      throw new TrialException("after " + event.label() + ", " + RecoveryWatch.TOO_SLOW, null);
-    }
-    return recovery;
-  }
-
   private void readBack(LogScan scan) throws StartException, TrialException, InterruptedException {
     boolean linearizable =
         cluster.backend().capabilities().contains(Capability.LINEARIZABLE_READS)
@@ -357,7 +331,9 @@ final class DurabilityTrial {
         cluster.connect("reader", Map.of(CommonSettings.REQUEST_DEADLINE.key(), deadline))) {
       ReplicatedLog log = reader.open(TOPIC, 0);
       Duration patience =
-          await(new Retried(() -> log.highWatermark(level)), mayStop()).patienceForReading();
+          comeback
+              .await(new Retried(() -> log.highWatermark(level)), mayStop())
+              .patienceForReading();
       String complaint = scan.live(log, "reader", level, patience);
       isServed = complaint.isEmpty();
       remark(complaint);

@@ -7,12 +7,13 @@ import io.rvi.bench.experiment.CrashFinding;
 import io.rvi.bench.experiment.DecisionTable.Tolerance;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.TrialException;
-import io.rvi.bench.internal.trial.Clusters;
+import io.rvi.bench.internal.fleet.Fleet;
 import io.rvi.bench.internal.trial.LoadedCluster;
 import io.rvi.bench.internal.trial.Waiting;
 import io.rvi.bench.internal.trial.recovery.Recovery;
 import io.rvi.bench.internal.trial.recovery.RecoveryWatch;
 import io.rvi.bench.lab.Cluster;
+import io.rvi.bench.lab.fault.Health;
 import io.rvi.bench.load.OpenLoop;
 import io.rvi.bench.load.OperationLog;
 import io.rvi.bench.load.Outage;
@@ -129,7 +130,9 @@ final class CrashScene {
       }
       Thread.sleep(BETWEEN_DESCRIPTIONS.toMillis());
     }
-    undecided = "the cluster did not keep up with its load before a kill";
+    undecided =
+        "the cluster did not keep up with its load before a kill; reduce other work, or raise"
+            + " failureDetection";
     return Optional.empty();
   }
 
@@ -165,10 +168,14 @@ final class CrashScene {
     down.clear();
   }
 
-  /** Restarts every replica that is down, and waits until all have caught up. */
-  void heal() throws StartException, TrialException, InterruptedException {
+  /** Restarts every replica that is down. Unless all catch up, the trial is undecided. */
+  boolean heal() throws StartException, InterruptedException {
     restart();
-    Clusters.awaitCaughtUp(cluster(), topic, LoadedCluster.LEVEL_MAX, "after a restart");
+    new Health(cluster(), topic)
+        .await(LoadedCluster.LEVEL_MAX)
+        .ifPresent(
+            why -> undecided = "replicas did not catch up after a restart: " + Fleet.redact(why));
+    return undecided == null;
   }
 
   /** The running replicas other than the leader. */

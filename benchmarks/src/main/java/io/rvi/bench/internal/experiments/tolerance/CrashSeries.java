@@ -72,14 +72,14 @@ public final class CrashSeries {
       throws StartException, TrialException, IOException, InterruptedException {
     String name = trialName(isColocated, trials.size() + 1);
     try (Cluster cluster = context.lab().start(spec)) {
-      boolean isExpected = false;
       try {
         runTrial(cluster, name);
-        isExpected = !trials.isLatestUnexpected();
-      } finally {
-        if (!isExpected) {
-          keepLogs(cluster, name);
-        }
+      } catch (TrialException | StartException e) {
+        keepLogsAfter(e, cluster, name);
+        throw e;
+      }
+      if (trials.isLatestUnexpected()) {
+        keepLogs(cluster, name);
       }
       if (trials.isOver()) {
         sequel.run(cluster);
@@ -121,6 +121,14 @@ public final class CrashSeries {
             .run(trials.rate(shape.ratePerSecond()));
     trials.add(result.finding());
     result.load().files().write(context.raw(), step, name, killsNs(result.finding()));
+  }
+
+  private void keepLogsAfter(Exception failure, Cluster cluster, String name) {
+    try {
+      keepLogs(cluster, name);
+    } catch (IOException e) {
+      failure.addSuppressed(e);
+    }
   }
 
   private void keepLogs(Cluster cluster, String name) throws IOException {

@@ -50,10 +50,7 @@ final class FollowerCrash {
     TimeUnit.NANOSECONDS.sleep(detectedNs - scene.nowNs());
     boolean isReady = scene.awaitReady().isPresent();
     untilNs = scene.nowNs();
-    if (isReady) {
-      scene.heal();
-    }
-    return isReady;
+    return isReady && scene.heal();
   }
 
   /** Null if no follower was killed. */

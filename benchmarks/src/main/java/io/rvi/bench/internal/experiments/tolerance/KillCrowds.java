@@ -55,7 +55,7 @@ final class KillCrowds {
     CrashScene.Crash crash = scene.killAndWatch(victims);
     if (scene.undecided() == null) {
       crowds.add(new PendingCrowd(crash, scene.nowNs()));
-      scene.heal();
+      var unused = scene.heal();
     }
     return crash.resumed();
   }

@@ -1,6 +1,7 @@
 package io.rvi.bench.internal.experiments.tolerance;
 
 import io.rvi.api.Consistency;
+import io.rvi.api.ErrorCode;
 import io.rvi.api.LogClient;
 import io.rvi.api.LogException;
 import io.rvi.api.NodeId;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -32,6 +34,12 @@ import org.jspecify.annotations.Nullable;
 final class KillSequence {
   /** For the answer that a client gets where writes have stopped. */
   private static final Duration REFUSAL_MAX = Duration.ofSeconds(2);
+
+  private static final int REFUSAL_ATTEMPTS = 5;
+
+  /** What a client reports when it has not reached the leader in time. */
+  private static final Set<ErrorCode> TIMEOUTS =
+      Set.of(ErrorCode.DEADLINE_EXCEEDED, ErrorCode.NO_LEADER);
 
   private static final int READ_BYTES = 1 << 16;
 
@@ -76,8 +84,12 @@ final class KillSequence {
     return kills.isEmpty() ? leader : scene.pick(scene.alive());
   }
 
-  /** What an append and a read come to while too few replicas are up, the leader among them. */
-  private CrashFinding.Refusal askWhatIsRefused(int down)
+  /**
+   * What an append and a read come to while too few replicas are up, the leader among them. Below
+   * min.insync.replicas the leader is expected to respond, so a timeout shows nothing, and the
+   * result is null if there is no other.
+   */
+  private CrashFinding.@Nullable Refusal askWhatIsRefused(int down)
       throws InterruptedException, StartException {
     try (LogClient client =
         scene
@@ -86,27 +98,33 @@ final class KillSequence {
                 "refused",
                 Map.of(CommonSettings.REQUEST_DEADLINE.key(), REFUSAL_MAX.toMillis() + "ms"))) {
       ReplicatedLog log = client.open(scene.topic, 0);
-      String append;
       // An append that times out may still commit later, so the history has to know it.
       try (RecordedProducer probe = scene.loaded.probe(log, scene.cell.recordBytes())) {
-        append = code(probe.append(HistoryClock.nowNs()));
+        for (int attempt = 0; attempt < REFUSAL_ATTEMPTS; attempt++) {
+          Answer append = answer(probe.append(HistoryClock.nowNs()));
+          Answer read = answer(log.read(0, READ_BYTES, Consistency.COMMITTED));
+          if (scene.cell.minInSync() == 1 || !(append.isTimeout() || read.isTimeout())) {
+            return new CrashFinding.Refusal(down, append.code(), read.code());
+          }
+        }
       }
-      String read = code(log.read(0, READ_BYTES, Consistency.COMMITTED));
-      return new CrashFinding.Refusal(down, append, read);
+      return null;
     }
   }
 
-  /** The error's code, or an empty text where there was none. */
-  private static String code(CompletableFuture<?> future) throws InterruptedException {
+  /** The code is empty if there was no error. */
+  private record Answer(String code, boolean isTimeout) {}
+
+  private static Answer answer(CompletableFuture<?> future) throws InterruptedException {
     try {
       Object unused = future.get(2 * REFUSAL_MAX.toMillis(), TimeUnit.MILLISECONDS);
-      return "";
+      return new Answer("", false);
     } catch (ExecutionException e) {
       return e.getCause() instanceof LogException typed
-          ? typed.code().name()
-          : String.valueOf(e.getCause());
+          ? new Answer(typed.code().name(), TIMEOUTS.contains(typed.code()))
+          : new Answer(String.valueOf(e.getCause()), false);
     } catch (TimeoutException e) {
-      return "no answer by the deadline";
+      return new Answer("no answer by the deadline", true);
     }
   }
 

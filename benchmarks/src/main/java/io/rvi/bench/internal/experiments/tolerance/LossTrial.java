@@ -7,6 +7,7 @@ import io.rvi.bench.check.Verdict;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.LossFinding;
 import io.rvi.bench.experiment.LossVariant;
+import io.rvi.bench.experiment.Replication;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.TrialException;
 import io.rvi.bench.internal.analysis.Loads;
@@ -191,9 +192,11 @@ public final class LossTrial {
     try (LogClient reader = patientClient(name)) {
       ReplicatedLog log = reader.open(LEAST, 0);
       Retried end = new Retried(() -> log.highWatermark(Clusters.strongestRead(cluster)));
-      boolean isWhole = replicas.size() == cell.replicas();
+      int needed =
+          Replication.of(cell) == Replication.MAJORITY ? cell.replicas() / 2 + 1 : cell.replicas();
       Recovery recovery =
-          new RecoveryWatch(cluster, LEAST, window).await(end::hasSucceeded, !isWhole, Set.of());
+          new RecoveryWatch(cluster, LEAST, window)
+              .await(end::hasSucceeded, replicas.size() < needed, Set.of());
       if (recovery == Recovery.UNDECIDED) {
         throw new TrialException("after the disk losses, " + RecoveryWatch.TOO_SLOW, null);
       }

@@ -26,7 +26,7 @@ final class TrialLines {
     if (crash != null) {
       clauses.add(
           "crashes tolerated: "
-              + (crash.undecided() == null ? crash.writesResume() : CrashCounts.UNDECIDED));
+              + (crash.undecided() == null ? CrashCounts.least(crash) : CrashCounts.UNDECIDED));
       List<CrashFinding> trials = crash.allTrials();
       clauses.add(
           trials.stream().mapToLong(one -> one.audit().lost()).sum()

@@ -20,6 +20,7 @@ public final class RecoveryWatch {
   /** Detection, an election, a split vote, and the client's search for the new leader. */
   private static final int DETECTIONS_PER_WINDOW = 5;
 
+  private static final Duration LEARNT_WINDOW_MAX = Duration.ofMinutes(1);
   private static final Duration BETWEEN_PROBES = Duration.ofMillis(100);
 
   private final Cluster cluster;
@@ -50,7 +51,7 @@ public final class RecoveryWatch {
       throws InterruptedException {
     long faultNs = System.nanoTime();
     StopEvidence evidence = new StopEvidence(window, isStopPredicted);
-    Survivors survivors = new Survivors(cluster, topic, victims);
+    Survivors survivors = new Survivors(cluster, topic, victims, isStopPredicted);
     // Probes take CPU time, so a recovery that is expected, and timed, runs without them at first.
     Duration pause = isStopPredicted ? Duration.ZERO : window;
     while (!Waiting.until(serves, pause)) {
@@ -62,7 +63,8 @@ public final class RecoveryWatch {
       pause = BETWEEN_PROBES;
     }
     // A cluster that needed this long once may need it again, also where theory predicts a stop.
-    window = Collections.max(List.of(window, Duration.ofNanos(2 * (System.nanoTime() - faultNs))));
+    long twiceNs = Math.min(2 * (System.nanoTime() - faultNs), LEARNT_WINDOW_MAX.toNanos());
+    window = Collections.max(List.of(window, Duration.ofNanos(twiceNs)));
     return Recovery.RESUMED;
   }
 }

@@ -3,7 +3,10 @@ package io.rvi.bench.internal.trial.recovery;
 import io.rvi.api.NodeId;
 import io.rvi.api.TopicDescription;
 import io.rvi.bench.lab.Cluster;
+import io.rvi.bench.lab.LabException;
+import io.rvi.bench.lab.ZooKeeperEnsemble;
 import io.rvi.spi.NodeStatus;
+import io.rvi.spi.StartException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,9 +17,11 @@ import java.util.Set;
  * Probes the nodes that a fault left running, with requests that need no quorum.
  *
  * @param victims nodes that the fault paused or cut off; stopped nodes need not be listed
+ * @param mayLackQuorum whether theory predicts a stop. Some backends then refuse or delay even a
+ *     description, so only the processes have to respond.
  */
-record Survivors(Cluster cluster, String topic, Set<NodeId> victims) {
-  /** Below the time for which any backend's client waits for a silent node. */
+record Survivors(Cluster cluster, String topic, Set<NodeId> victims, boolean mayLackQuorum) {
+
   private static final Duration PROMPT = Duration.ofMillis(250);
 
   /** Whether every survivor responds promptly now. */
@@ -35,24 +40,36 @@ record Survivors(Cluster cluster, String topic, Set<NodeId> victims) {
         running.add(node);
       }
     }
-    return running.isEmpty() || describeThemselves(running);
+    return mayLackQuorum
+        || running.isEmpty()
+        || (describeThemselves(running) && isZooKeeperPrompt());
   }
 
   /**
-   * A status request bypasses the backend's own threads, and a description does not. A node that a
-   * quick description omits has refused, as some do without a quorum; that is a response too. A
-   * backend that cannot describe the topic at all is judged by its processes alone.
+   * A status request bypasses the backend's own threads, and a description does not. Clients omit a
+   * replica that does not respond within a fraction of a second.
    */
   private boolean describeThemselves(List<NodeId> running) {
+    return cluster.describe(topic).stream()
+        .flatMap(description -> description.partitions().stream())
+        .flatMap(partition -> partition.replicaStates().stream())
+        .map(TopicDescription.ReplicaState::node)
+        .toList()
+        .containsAll(running);
+  }
+
+  /** Replicas that wait for a slow ZooKeeper respond promptly themselves. */
+  private boolean isZooKeeperPrompt() {
+    Optional<ZooKeeperEnsemble> ensemble = cluster.zooKeeper();
     long askedNs = System.nanoTime();
-    Optional<TopicDescription> description = cluster.describe(topic);
-    return description.isEmpty()
-        || !isLate(askedNs)
-        || description.get().partitions().stream()
-            .flatMap(partition -> partition.replicaStates().stream())
-            .map(TopicDescription.ReplicaState::node)
-            .toList()
-            .containsAll(running);
+    try {
+      if (ensemble.isPresent()) {
+        var unused = ensemble.get().controller();
+      }
+      return !isLate(askedNs);
+    } catch (StartException | LabException e) {
+      return false;
+    }
   }
 
   private static boolean isLate(long askedNs) {

@@ -1,6 +1,6 @@
 /**
- * Decides whether a cluster keeps up before a fault, and whether it recovers after one. A timeout
- * alone decides neither, because a busy machine causes timeouts too.
+ * Decides whether a cluster has recovered from a fault. A timeout alone cannot, because a busy
+ * machine causes timeouts too.
  */
 @NullMarked
 package io.rvi.bench.internal.trial.recovery;

@@ -42,7 +42,7 @@ class RepeatedCrashesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "2, 2, 2", "2, ? 2, 2", "2, 0 0, 0", "2, 0 1, 1", "2, 3 3, 3", "2, ? 0 0, 0", "2, 0 ? 0, 0",
+    "2, 2, 2", "2, ? 2, 2", "2, 0 0, 0", "2, 0 1, 0", "2, 3 3, 3", "2, ? 0 0, 0", "2, 0 ? 0, 0",
     "2, 0 2,", "2, 0 3,", "2, ? ?,", "2, ? 0 2,", "2, 0 ? ?,", "-1, 0, 0", "-1, ? 1, 1"
   })
   void shouldRepeatUntilTheoryIsConfirmedOrContradictedTwice(

@@ -26,6 +26,21 @@ class SurvivorsTest {
   private static final Duration MAX = Duration.ofSeconds(60);
 
   @Test
+  void shouldNotBlameReplicasForAPausedZooKeeper(@TempDir Path directory) throws Exception {
+    Cell cell = new Cell("isr", 1, Flush.NONE, 64, Topology.PROCESSES, Map.of(), true);
+    try (Lab lab = Lab.open(directory);
+        Cluster cluster = lab.start(CellCluster.spec(cell).startingOften());
+        LogClient client = cluster.connect("test", Map.of())) {
+      Topics.create(client, "topic", 1);
+      Survivors survivors = new Survivors(cluster, "topic", Set.of(), false);
+      assertThat(Waiting.until(survivors::arePrompt, MAX)).isTrue();
+
+      cluster.zooKeeper().orElseThrow().pause(1);
+      assertThat(survivors.arePrompt()).isFalse();
+    }
+  }
+
+  @Test
   void shouldTellAPausedSurvivorFromOneWithoutAQuorum(@TempDir Path directory) throws Exception {
     Cell cell = new Cell("raft", 2, Flush.NONE, 64, Topology.PROCESSES, Map.of(), true);
     NodeId survivor = new NodeId(2);
@@ -34,12 +49,13 @@ class SurvivorsTest {
         LogClient client = cluster.connect("test", Map.of())) {
       Topics.create(client, "topic", 2);
       assertThat(Waiting.until(() -> cluster.leader("topic", 0).isPresent(), MAX)).isTrue();
-      Survivors survivors = new Survivors(cluster, "topic", Set.of());
+      Survivors survivors = new Survivors(cluster, "topic", Set.of(), false);
       cluster.kill(new NodeId(1));
 
       cluster.pause(survivor);
       assertThat(survivors.arePrompt()).isFalse();
-      assertThat(new Survivors(cluster, "topic", Set.of(survivor)).arePrompt()).isTrue();
+      assertThat(new Survivors(cluster, "topic", Set.of(), true).arePrompt()).isFalse();
+      assertThat(new Survivors(cluster, "topic", Set.of(survivor), false).arePrompt()).isTrue();
 
       cluster.resume(survivor);
       assertThat(Waiting.until(survivors::arePrompt, MAX)).isTrue();

@@ -48,6 +48,7 @@ record ToleranceAnswers(ReportData data, Outline outline) {
   void add() {
     Readings crashes = Readings.of(data, "tolerance", CRASHES);
     violations();
+    violation("The crashes tolerated are undecided in ", this::isUndecided);
     if (crashes.isEmpty()) {
       outline.unmeasured("Crashes and disk losses tolerated", RUN);
       return;
@@ -58,7 +59,7 @@ record ToleranceAnswers(ReportData data, Outline outline) {
             .filter(
                 row ->
                     row.flush().equals(first.flush()) && row.recordBytes() == first.recordBytes())
-            .filter(row -> find(row, CRASHES).isPresent())
+            .filter(row -> find(row, CRASHES).isPresent() || isUndecided(row))
             .toList();
     LinePlot plot =
         new LinePlot(
@@ -71,7 +72,9 @@ record ToleranceAnswers(ReportData data, Outline outline) {
     String title =
         "Failures tolerated "
             + (plot.hasOnePosition() ? "with " + crashes.replicas() : "by replica count");
-    Sentence finding = finding(crashes, rows).append(colocated(first.replicas(), rows));
+    Sentence finding =
+        finding(crashes, rows.stream().filter(row -> find(row, CRASHES).isPresent()).toList())
+            .append(colocated(first.replicas(), rows));
     outline.overview(
         new Setup(data).chart("tolerance", finding, title, plot, "trial", machines(rows)));
     if (data.backends().stream().anyMatch(data::needsZooKeeper)
@@ -89,9 +92,14 @@ record ToleranceAnswers(ReportData data, Outline outline) {
       outline.unmeasured(
           "Failures tolerated with a higher min ISR", RUN + " -P minInSync=1,majority");
     }
-    if (!plot.hasOnePosition()) {
+    // An undecided cell could be the smallest that meets a requirement.
+    if (!plot.hasOnePosition() && rows.stream().noneMatch(this::isUndecided)) {
       replicasNeeded(rows);
     }
+  }
+
+  private boolean isUndecided(Row row) {
+    return row.faults().writesResume().undecided() || Deployments.isUndecided(data.book(), row);
   }
 
   private Optional<CitedFigure> find(Row row, String metric) {

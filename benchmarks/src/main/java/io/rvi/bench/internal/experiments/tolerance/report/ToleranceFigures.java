@@ -88,7 +88,7 @@ public final class ToleranceFigures {
   /** The median stall after the follower kills of a cell's crash trials; empty without any. */
   static Optional<CitedFigure> followerStall(RunData run, Cell cell) {
     List<Long> stalls =
-        CrashCounts.allTrials(CellFilter.found(run.findings(), cell, CellFinding::crash)).stream()
+        CellFilter.found(run.findings(), cell, CellFinding::crash).stream()
             .flatMap(trial -> Stream.ofNullable(trial.follower()))
             .flatMap(kill -> Stream.ofNullable(kill.outageNs()))
             .toList();
