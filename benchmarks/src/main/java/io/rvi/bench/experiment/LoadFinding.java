@@ -1,6 +1,7 @@
 package io.rvi.bench.experiment;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.rvi.bench.internal.analysis.AuditMarks;
 import io.rvi.bench.internal.analysis.ConditionMarks;
 import io.rvi.bench.load.OutcomeCounts;
 import io.rvi.bench.load.Percentile;
@@ -38,6 +39,8 @@ import org.jspecify.annotations.Nullable;
  *     received; it repeats neither conditions nor warm-up. Null without consumers
  * @param slowest what a p99 pooled over repetitions needs; null if the load has its own p99, or if
  *     not recorded
+ * @param audit of the open loop; null if it was not checked
+ * @param throughputAudit of the throughput load, by a sample of its records; null likewise
  */
 public record LoadFinding(
     double targetPerSecond,
@@ -59,10 +62,83 @@ public record LoadFinding(
     @Nullable WarmUpCurve warmUp,
     @Nullable WarmUpCurve throughputWarmUp,
     @Nullable LoadFinding endToEnd,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable SlowestTimes slowest) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable SlowestTimes slowest,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Audit audit,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Audit throughputAudit) {
+  /**
+   * Whether a load ran on all replicas and its records were kept.
+   *
+   * @param dropouts each replica that dropped out of a round that counts, for display
+   * @param repeatedRounds for each round that was discarded, the replicas that dropped out of it
+   */
+  public record Audit(Records records, List<String> dropouts, List<String> repeatedRounds) {
+    /** Copies the lists. */
+    public Audit {
+      dropouts = List.copyOf(dropouts);
+      repeatedRounds = List.copyOf(repeatedRounds);
+    }
+  }
+
+  /**
+   * Acknowledged records by the result of reading them back.
+   *
+   * @param lost provably missing or different
+   * @param expired already deleted by retention
+   * @param unread not readable in time, which is no evidence of loss
+   * @param detail the first loss, or else why records are unread; for display
+   */
+  public record Records(long intact, long lost, long expired, long unread, String detail) {}
+
   /** Copies the list. */
   public LoadFinding {
     ownNs = ownNs == null ? null : List.copyOf(ownNs);
+  }
+
+  /** A finding that was not audited. */
+  public LoadFinding(
+      double targetPerSecond,
+      double achievedPerSecond,
+      Percentile p50,
+      Percentile p99,
+      Percentile p999,
+      long serviceP50Ns,
+      long latenessP99Ns,
+      OutcomeCounts counts,
+      boolean saturated,
+      boolean senderLate,
+      boolean unsteady,
+      double throughputPerSecond,
+      OutcomeCounts throughputCounts,
+      @Nullable LoadConditions conditions,
+      @Nullable LoadBytes bytes,
+      @Nullable List<Long> ownNs,
+      @Nullable WarmUpCurve warmUp,
+      @Nullable WarmUpCurve throughputWarmUp,
+      @Nullable LoadFinding endToEnd,
+      @Nullable SlowestTimes slowest) {
+    this(
+        targetPerSecond,
+        achievedPerSecond,
+        p50,
+        p99,
+        p999,
+        serviceP50Ns,
+        latenessP99Ns,
+        counts,
+        saturated,
+        senderLate,
+        unsteady,
+        throughputPerSecond,
+        throughputCounts,
+        conditions,
+        bytes,
+        ownNs,
+        warmUp,
+        throughputWarmUp,
+        endToEnd,
+        slowest,
+        null,
+        null);
   }
 
   /** A finding without its slowest times. */
@@ -233,6 +309,7 @@ public record LoadFinding(
 
   /** The marks of the throughput. Full CPUs are expected at saturation and are not marked. */
   public List<Mark> throughputMarks() {
-    return ConditionMarks.ofWarmUp(throughputWarmUp);
+    return Mark.union(
+        ConditionMarks.ofWarmUp(throughputWarmUp), AuditMarks.ofFigures(throughputAudit));
   }
 }

@@ -37,10 +37,14 @@ public enum Mark {
   NOT_RUN('r'),
   /** A repetition failed. */
   FAILED('f'),
-  /** A crash trial violated a guarantee. */
+  /** A crash trial violated a guarantee, or a load lost an acknowledged record. */
   PROMISE_BROKEN('x'),
   /** A disk-loss trial violated a guarantee. */
-  PROMISE_BROKEN_BY_LOSSES('y');
+  PROMISE_BROKEN_BY_LOSSES('y'),
+  /** A replica dropped out during the measurement, so the figure is partly of fewer replicas. */
+  REPLICA_DROPPED('o'),
+  /** Acknowledged records could not be read back in time, so a loss cannot be ruled out. */
+  NOT_READ_BACK('v');
 
   private final char letter;
 
@@ -60,7 +64,8 @@ public enum Mark {
 
   /**
    * The marks of a median over repetitions: those that at least half of them have. A minority
-   * cannot move the median outside the range of the unmarked repetitions.
+   * cannot move the median outside the range of the unmarked repetitions. {@link #REPLICA_DROPPED}
+   * and {@link #NOT_READ_BACK} question what was measured, so one repetition is enough for them.
    */
   public static List<Mark> ofMedian(List<List<Mark>> repetitions) {
     return repetitions.stream()
@@ -68,8 +73,10 @@ public enum Mark {
         .distinct()
         .filter(
             mark ->
-                2 * repetitions.stream().filter(one -> one.contains(mark)).count()
-                    >= repetitions.size())
+                mark == REPLICA_DROPPED
+                    || mark == NOT_READ_BACK
+                    || 2 * repetitions.stream().filter(one -> one.contains(mark)).count()
+                        >= repetitions.size())
         .sorted()
         .toList();
   }

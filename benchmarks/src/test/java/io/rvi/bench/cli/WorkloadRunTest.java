@@ -121,6 +121,7 @@ final class WorkloadRunTest {
     String backend = FlawedBackends.StoresNothing.NAME;
     rvi(
         shell,
+        ExitCode.SAFETY,
         "run",
         "lossy",
         "backend=" + backend + " consumers=1 request.deadline=200ms ratePerSecond=3100");
@@ -205,11 +206,15 @@ final class WorkloadRunTest {
   }
 
   private static String rvi(Shell shell, String command, String output, String keys) {
+    return rvi(shell, ExitCode.FINE, command, output, keys);
+  }
+
+  private static String rvi(Shell shell, int exitCode, String command, String output, String keys) {
     Stream<String> paths =
         Stream.of("output=" + temp.resolve(output), "work=" + temp.resolve("work"));
     Stream<String> options =
         Stream.concat(Stream.of((COMMON + keys).split(" ")), paths)
             .flatMap(key -> Stream.of("-P", key));
-    return shell.run(0, Stream.concat(Stream.of(command.split(" ")), options).toArray());
+    return shell.run(exitCode, Stream.concat(Stream.of(command.split(" ")), options).toArray());
   }
 }

@@ -55,6 +55,7 @@ public final class ConditionMarks {
       if (load.conditions() != null) {
         warnings.addAll(warnings(load.conditions()));
       }
+      warnings.addAll(AuditMarks.warnings(load));
       Map<Mark, String> joined = new LinkedHashMap<>();
       warnings.forEach(one -> joined.merge(one.mark(), one.detail(), (a, b) -> a + "; " + b));
       joined.forEach(
@@ -79,7 +80,7 @@ public final class ConditionMarks {
     if (load.unsteady() && !load.saturated()) {
       warnings.add(new Warning(Mark.NOT_STEADY, "latency drift during the measurement"));
     }
-    load.throughputMarks()
+    ofWarmUp(load.throughputWarmUp())
         .forEach(mark -> warnings.add(new Warning(mark, "throughput warm-up too short")));
     addLateness("p50", load.p50(), warnings);
     addLateness("p99", load.p99(), warnings);
@@ -225,10 +226,10 @@ public final class ConditionMarks {
     return Mark.union(marks, ofConditions(load, percentile.quantile()));
   }
 
-  /** The marks that a load's warm-up and conditions leave on any latency at a quantile. */
+  /** The marks that a load's warm-up, audit and conditions leave on any latency at a quantile. */
   public static List<Mark> ofConditions(LoadFinding load, double quantile) {
     return Mark.union(
-        ofWarmUp(load.warmUp()),
+        Mark.union(ofWarmUp(load.warmUp()), AuditMarks.ofFigures(load.audit())),
         load.conditions() == null ? List.of() : marks(load.conditions(), quantile));
   }
 }

@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.fleet;
 
+import io.rvi.bench.internal.host.Host;
 import io.rvi.bench.internal.host.Place;
 import io.rvi.bench.internal.ssh.HostSpec;
 import io.rvi.bench.lab.LabException;
@@ -90,6 +91,14 @@ public final class Fleet implements AutoCloseable {
       names.putIfAbsent(host.place().address(), host.name());
     }
     return redact(text, names);
+  }
+
+  /** The name under which bundles know a host; empty for this machine. */
+  public static Optional<String> nameOf(Host host) {
+    return current.connected.stream()
+        .filter(remote -> remote.place().host() == host)
+        .map(RemoteHost::name)
+        .findFirst();
   }
 
   /** Longest first, because a run directory contains both its host's root and its address. */

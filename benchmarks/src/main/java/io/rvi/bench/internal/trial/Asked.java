@@ -33,19 +33,20 @@ record Asked(Operation operation, Runnable end) implements Operation, AutoClosea
     byte[] payload = clients.payload();
     return switch (kind) {
       case APPEND -> new Asked(clients::append, () -> {});
-      case VISIBLE -> visible(cluster, log, payload);
+      case VISIBLE -> visible(cluster, log, clients);
       case READ -> reads(log, payload);
     };
   }
 
   /** The consumer has a client of its own, as one on another machine would. */
-  private static Asked visible(Cluster cluster, ReplicatedLog log, byte[] payload)
+  private static Asked visible(Cluster cluster, ReplicatedLog log, TopicClients clients)
       throws StartException, TrialException, InterruptedException {
     LogClient consumer = cluster.connect("consumer", Map.of());
     try {
       Tail tail = new Tail(consumer.open(log.topic(), log.partition()), records(log));
       return new Asked(
-          index -> log.append(payload).thenCompose(appended -> tail.read(appended.offset())),
+          index ->
+              clients.appendToFirst(index).thenCompose(appended -> tail.read(appended.offset())),
           () -> {
             tail.close();
             consumer.close();

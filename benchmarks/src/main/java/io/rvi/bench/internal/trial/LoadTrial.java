@@ -79,12 +79,15 @@ public final class LoadTrial implements AutoCloseable {
   private final Operation append;
   private final Asked asked;
   private final LoadWatch watch;
+  private final LoadAudit latencyAudit;
+  private final LoadAudit throughputAudit;
   private final List<LoadResult> rounds = new ArrayList<>();
   private final List<LoadResult> receipts = new ArrayList<>();
   private final List<ClosedLoop.Result> saturations = new ArrayList<>();
   private long startEpochMs;
   private Duration pipelineWait = Duration.ZERO;
   private @Nullable List<Long> ownNs;
+  private LoadFinding.@Nullable Audit latencyFound;
 
   /** Prepares loads on an existing topic. */
   public LoadTrial(Cluster cluster, TopicClients clients, Cell cell, Shape shape, long seed)
@@ -100,6 +103,8 @@ public final class LoadTrial implements AutoCloseable {
     this.inFlight = Layouts.inFlight(LoadFigures.PIPELINE_DEPTH, clients.layout(), cell);
     this.append = clients::append;
     this.watch = new LoadWatch(cluster, clients.topic());
+    this.latencyAudit = new LoadAudit(cluster, clients, cell, LoadAudit.Extent.ALL, seed);
+    this.throughputAudit = new LoadAudit(cluster, clients, cell, LoadAudit.Extent.SAMPLE, seed);
     this.asked = Asked.of(Loads.workload(shape).kind(), cluster, clients);
   }
 
@@ -137,27 +142,32 @@ public final class LoadTrial implements AutoCloseable {
    * the links alone lacks.
    */
   public void measureOwnTime() throws InterruptedException {
-    Histogram response =
-        new OpenLoop(plan(shape.warmUp(), Loads.ownTime(shape)), append, LoadClock.system())
-            .run()
-            .response(Outcome.COMMITTED);
+    OpenLoopPlan plan = plan(shape.warmUp(), Loads.ownTime(shape));
+    Histogram response;
+    try (LoadAudit.Round audited = latencyAudit.begin()) {
+      response = new OpenLoop(plan, append, LoadClock.system()).run().response(Outcome.COMMITTED);
+      latencyAudit.keep(audited.finish());
+    }
     ownNs =
         IntStream.range(0, OWN_QUANTILES)
             .mapToObj(i -> response.getValueAtPercentile(PERCENT * (i + 0.5) / OWN_QUANTILES))
             .toList();
   }
 
-  /** Runs one round of the open loop and returns its operations. */
-  public OperationLog latencyRound() throws IOException, InterruptedException {
-    return attemptRound(new StealBudget(Duration.ZERO));
+  /** Runs one round of the open loop, and returns the operations of the attempt that counts. */
+  public OperationLog latencyRound() throws TrialException, IOException, InterruptedException {
+    latencyRound(new StealBudget(Duration.ZERO));
+    return rounds.get(rounds.size() - 1).operations();
   }
 
   /**
-   * Runs one round, and repeats it while steal time disturbs it and the budget lasts.
+   * Runs one round, and repeats it while steal time disturbs it and the budget lasts. A round that
+   * a replica dropped out of is repeated too, within a limit of its own.
    *
    * @return the appends sent, in all attempts
    */
-  public long latencyRound(StealBudget budget) throws IOException, InterruptedException {
+  public long latencyRound(StealBudget budget)
+      throws TrialException, IOException, InterruptedException {
     long appends = 0;
     for (int before = rounds.size(); rounds.size() == before; ) {
       appends += attemptRound(budget).size();
@@ -165,7 +175,8 @@ public final class LoadTrial implements AutoCloseable {
     return appends;
   }
 
-  private OperationLog attemptRound(StealBudget budget) throws IOException, InterruptedException {
+  private OperationLog attemptRound(StealBudget budget)
+      throws TrialException, IOException, InterruptedException {
     clients.awaitConsumers(deadline);
     if (rounds.isEmpty()) {
       watch.beforeFirstRound();
@@ -173,21 +184,28 @@ public final class LoadTrial implements AutoCloseable {
     }
     OpenLoopPlan plan = plan(perRound(shape.warmUp()), perRound(shape.measured()));
     clients.startTiming();
-    try (RunningLoad running = RunningLoad.start(plan, asked)) {
+    try (LoadAudit.Round audited = latencyAudit.begin();
+        RunningLoad running = RunningLoad.start(plan, asked)) {
       LoadClock clock = LoadClock.system();
       long leadInLeftNs = plan.warmUp().toNanos() - running.loop().elapsedNs();
       clock.parkUntil(clock.nowNs() + leadInLeftNs - WATCH_AHEAD_NS);
       watch.start();
       LoadResult round = running.await();
+      List<String> dropouts = audited.finish();
       // A failed append always counts, whatever caused it.
       boolean counts =
           round.counts().of(Outcome.COMMITTED) < round.intended()
-              || !watch.repeats(budget, plan.warmUp().plus(plan.measured()));
+              || !(latencyAudit.repeats(dropouts)
+                  || watch.repeats(budget, plan.warmUp().plus(plan.measured())));
       if (counts) {
         watch.stop();
         rounds.add(round);
+        latencyAudit.keep(dropouts);
       }
       ClusterWarmUp.requireAllNodes(cluster);
+      if (!counts) {
+        latencyAudit.awaitReturn(dropouts);
+      }
       Receipts received = clients.stopTiming(deadline);
       if (counts && clients.layout().consumers() > 0) {
         receipts.add(new LoadResult(plan, running.loop().timedTo(received::of), round.sender()));
@@ -196,8 +214,8 @@ public final class LoadTrial implements AutoCloseable {
     }
   }
 
-  /** Runs one round at full speed. */
-  public void throughputRound() throws InterruptedException {
+  /** Runs one round at full speed, and repeats it within a limit if a replica drops out. */
+  public void throughputRound() throws TrialException, InterruptedException {
     Duration length =
         Collections.max(
             List.of(
@@ -206,13 +224,35 @@ public final class LoadTrial implements AutoCloseable {
                 pipelineWait.multipliedBy(SATURATION_WAITS)));
     Duration leadIn = length.dividedBy(SATURATION_LEAD_IN_PART);
     ClosedLoopPlan plan = new ClosedLoopPlan(inFlight, leadIn, length.minus(leadIn), deadline);
-    saturations.add(new ClosedLoop(plan, append).saturate());
-    clients.awaitConsumers(deadline);
-    ClusterWarmUp.requireAllNodes(cluster);
+    for (int before = saturations.size(); saturations.size() == before; ) {
+      try (LoadAudit.Round audited = throughputAudit.begin()) {
+        ClosedLoop.Result round = new ClosedLoop(plan, append).saturate();
+        List<String> dropouts = audited.finish();
+        clients.awaitConsumers(deadline);
+        ClusterWarmUp.requireAllNodes(cluster);
+        if (round.counts().failures() == 0 && throughputAudit.repeats(dropouts)) {
+          throughputAudit.awaitReturn(dropouts);
+        } else {
+          saturations.add(round);
+          throughputAudit.keep(dropouts);
+        }
+      }
+    }
   }
 
   /**
-   * Joins the rounds and writes their raw files.
+   * Reads the records of the latency rounds back, unless that has been done. Call it before further
+   * load lets retention delete them; otherwise {@link #finish} does it.
+   */
+  public LoadFinding.Audit readLatencyBack() throws InterruptedException {
+    if (latencyFound == null) {
+      latencyFound = latencyAudit.readBack();
+    }
+    return latencyFound;
+  }
+
+  /**
+   * Joins the rounds, reads their records back, and writes their raw files.
    *
    * @param name of the files of operations, without their extensions
    * @param pauseLogs where the JVMs' pause logs go
@@ -226,7 +266,7 @@ public final class LoadTrial implements AutoCloseable {
       WarmUpCurve warmUp,
       @Nullable WarmUpCurve throughputWarmUp,
       @Nullable LoadBytes bytes)
-      throws TrialException, IOException {
+      throws TrialException, IOException, InterruptedException {
     Rounds all = new Rounds(rounds);
     LoadResult load = all.joined(plan(shape.warmUp(), shape.measured()));
     new LoadFiles(load, startEpochMs).write(raw, step, name, List.of());
@@ -264,9 +304,9 @@ public final class LoadTrial implements AutoCloseable {
         throughputWarmUp,
         receipts.isEmpty() ? null : endToEnd(raw.file(step, name + Layouts.END_TO_END_FILE)),
         // Only the latency experiment pools its repetitions.
-        name.equals("latency") && !load.percentile(0.99).carried()
-            ? load.slowest().stored()
-            : null);
+        name.equals("latency") && !load.percentile(0.99).carried() ? load.slowest().stored() : null,
+        readLatencyBack(),
+        saturations.isEmpty() ? null : throughputAudit.readBack());
   }
 
   private LoadFinding endToEnd(Path file) throws IOException {

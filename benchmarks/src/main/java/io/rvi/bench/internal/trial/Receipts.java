@@ -26,9 +26,9 @@ final class Receipts {
     return new Receipts(round + 1);
   }
 
-  /** A copy of the payload that names this round and an index in it. */
-  byte[] stamp(byte[] payload, long index) {
-    return ByteBuffer.wrap(payload.clone()).putInt(round).putInt((int) index).array();
+  /** The first eight bytes of a record, which name this round and an index in it. */
+  long stamp(long index) {
+    return ((long) round << Integer.SIZE) | Integer.toUnsignedLong((int) index);
   }
 
   /** Notes a record's first receipt. Records of other rounds are ignored. */

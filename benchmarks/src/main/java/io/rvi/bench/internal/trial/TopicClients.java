@@ -26,6 +26,11 @@ public final class TopicClients implements AutoCloseable {
   private final LogClient first;
   private final Layout layout;
   private final byte[] payload;
+
+  /** A log copies a payload before it returns, so stamping one needs no copy of its own. */
+  @SuppressWarnings("ThreadLocalUsage") // Each topic has its own payload.
+  private final ThreadLocal<byte[]> buffer;
+
   private final List<LogClient> connected = new ArrayList<>();
 
   /** By producer, then by partition. */
@@ -40,6 +45,7 @@ public final class TopicClients implements AutoCloseable {
   private final @Nullable ConsumerGroup consumers;
   private volatile Receipts receipts = Receipts.NONE;
   private Receipts latest = Receipts.NONE;
+  private volatile @Nullable Acks tracked;
 
   /**
    * Connects the clients of an empty topic. If that fails, closing the cluster closes them.
@@ -54,6 +60,7 @@ public final class TopicClients implements AutoCloseable {
     this.layout = layout;
     this.payload = new byte[recordBytes];
     new SplittableRandom(seed).nextBytes(payload);
+    this.buffer = ThreadLocal.withInitial(payload::clone);
     for (int i = 0; i < layout.producers(); i++) {
       LogClient producer = i == 0 ? first : connect(topic + "-producer-" + i);
       logs.add(
@@ -94,12 +101,43 @@ public final class TopicClients implements AutoCloseable {
    * @param index the append's position in its load
    */
   public CompletableFuture<Appended> append(long index) {
-    long number = cycle == 1 ? 0 : turn.getAndIncrement();
+    long number = turn.getAndIncrement();
     int partition = (int) (number % layout.partitions());
     // One producer is skipped after each cycle, so that each of them writes to every partition.
     int producer = (int) ((number + number / cycle) % layout.producers());
-    return append(
-        producer, partition, consumers == null ? payload : receipts.stamp(payload, index));
+    return appendStamped(producer, partition, index, number);
+  }
+
+  /** Appends to the first partition through the first producer. */
+  CompletableFuture<Appended> appendToFirst(long index) {
+    return appendStamped(0, 0, index, turn.getAndIncrement());
+  }
+
+  /** Records must differ, or a read-back would mistake the successor of a lost one for it. */
+  private CompletableFuture<Appended> appendStamped(
+      int producer, int partition, long index, long number) {
+    Receipts round = receipts;
+    // Only a timed round has indexes that are unique.
+    long stamp = round.stamp(round.equals(Receipts.NONE) ? number : index);
+    CompletableFuture<Appended> append = append(producer, partition, stamped(stamp));
+    Acks acks = tracked;
+    return acks == null ? append : acks.track(partition, stamp, append);
+  }
+
+  /** The record with this stamp, valid until the calling thread's next call. */
+  byte[] stamped(long stamp) {
+    byte[] record = buffer.get();
+    long rest = stamp;
+    for (int i = Math.min(Long.BYTES, record.length) - 1; i >= 0; i--) {
+      record[i] = (byte) rest;
+      rest >>>= Byte.SIZE;
+    }
+    return record;
+  }
+
+  /** Notes the acknowledgements of the appends that follow; null stops that. */
+  void track(@Nullable Acks acks) {
+    tracked = acks;
   }
 
   /** The first producer's partitions. */
@@ -118,7 +156,7 @@ public final class TopicClients implements AutoCloseable {
     return partitions().get(0).topic();
   }
 
-  /** The payload of every record, which must not be changed. */
+  /** The payload of every record before it is stamped, which must not be changed. */
   public byte[] payload() {
     return payload;
   }

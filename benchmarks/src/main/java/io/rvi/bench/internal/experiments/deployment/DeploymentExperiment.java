@@ -14,6 +14,7 @@ import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.internal.engine.KeyChecks;
+import io.rvi.bench.internal.engine.LoadVerdicts;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.internal.engine.Verdict;
@@ -250,6 +251,7 @@ public final class DeploymentExperiment implements Experiment {
       String where = name() + ", " + found.cell() + ": ";
       verdict.addTrial(where, found.failure(), null);
       verdict.addConsumers(where, found.load());
+      LoadVerdicts.addAudits(verdict, where, Stream.ofNullable(found.load()).toList(), "loads");
       found.audits().forEach(audit -> verdict.addTrial(where, null, audit));
     }
     for (Deployed row : Deployed.of(run)) {

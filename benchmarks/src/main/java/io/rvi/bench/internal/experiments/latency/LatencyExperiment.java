@@ -14,14 +14,18 @@ import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.Workload;
+import io.rvi.bench.internal.analysis.AuditMarks;
+import io.rvi.bench.internal.analysis.CellFilter;
 import io.rvi.bench.internal.analysis.Layouts;
 import io.rvi.bench.internal.analysis.Loads;
 import io.rvi.bench.internal.analysis.Repetitions;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.analysis.Verdicts;
+import io.rvi.bench.internal.analysis.Warning;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.internal.engine.KeyChecks;
+import io.rvi.bench.internal.engine.LoadVerdicts;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.StepOrder;
 import io.rvi.bench.internal.engine.Task;
@@ -262,7 +266,7 @@ public final class LatencyExperiment implements Experiment {
     List<String> parts = new ArrayList<>();
     for (int i = 0; i < found.size(); i++) {
       LoadFinding load = found.get(i).load();
-      if (load == null) {
+      if (load == null || found.get(i).failure() != null) {
         return "FAILED: " + found.get(i).failure();
       }
       Cell cell = step.cells().get(i);
@@ -270,7 +274,11 @@ public final class LatencyExperiment implements Experiment {
       String count =
           (shape.rounds() == null ? "" : "n=" + cell.replicas() + " ")
               + (LatencyRun.byFlush(step).size() == 1 ? "" : flush + " ");
-      parts.add(count + "p50 " + load.p50().text() + Mark.suffix(load.marks(load.p50())));
+      List<Mark> marks =
+          Mark.union(
+              load.marks(load.p50()),
+              AuditMarks.warnings(load).stream().map(Warning::mark).toList());
+      parts.add(count + "p50 " + load.p50().text() + Mark.suffix(marks));
     }
     return String.join("; ", parts);
   }
@@ -330,6 +338,10 @@ public final class LatencyExperiment implements Experiment {
         .forEach(doubt -> verdict.add(Severity.DEGRADED, doubt));
     for (CellFinding found : run.findings().cells()) {
       verdict.addConsumers(found.cell() + ": ", found.load());
+    }
+    for (Cell cell : run.plan().cells()) {
+      List<LoadFinding> loads = CellFilter.found(run.findings(), cell, CellFinding::load);
+      LoadVerdicts.addAudits(verdict, cell.name() + ": ", loads, "repetitions");
     }
   }
 

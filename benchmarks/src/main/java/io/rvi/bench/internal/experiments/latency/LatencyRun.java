@@ -10,6 +10,7 @@ import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.TrialException;
 import io.rvi.bench.experiment.Workload;
+import io.rvi.bench.internal.analysis.AuditMarks;
 import io.rvi.bench.internal.analysis.Layouts;
 import io.rvi.bench.internal.analysis.Loads;
 import io.rvi.bench.internal.trial.ClusterWarmUp;
@@ -87,8 +88,11 @@ final class LatencyRun {
     return step.cells().stream()
         .map(
             cell -> {
-              LoadFinding load = failure == null ? loads.get(cell) : null;
-              return new CellFinding(cell.name(), step.fork(), load, null, null, failure);
+              LoadFinding load = loads.get(cell);
+              // A later failure must not hide a broken promise.
+              boolean isKept = failure == null || (load != null && AuditMarks.hasLoss(load));
+              return new CellFinding(
+                  cell.name(), step.fork(), isKept ? load : null, null, null, failure);
             })
         .toList();
   }
@@ -202,6 +206,14 @@ final class LatencyRun {
         shared(warmUp.apply(onAllTopics(LoadTrial::openLoop)), "warm-up.json");
     StealBudget budget = StealBudget.of(shape, repetitions, context.found().cells);
     inRounds(cluster, Loads.rounds(shape), trial -> () -> trial.latencyRound(budget));
+    List<Topic> lossy = new ArrayList<>();
+    for (Topic topic : topics) {
+      if (topic.trial.readLatencyBack().records().lost() > 0) {
+        lossy.add(topic);
+      }
+    }
+    // Recorded at once, in case the throughput load fails.
+    finish(lossy, latencyCurve, null);
     WarmUpCurve throughputCurve = null;
     if (!shape.saturation().isZero()) {
       throughputCurve =
@@ -210,7 +222,13 @@ final class LatencyRun {
               "throughput-warm-up.json");
       inRounds(cluster, Loads.throughputRounds(shape), trial -> trial::throughputRound);
     }
-    for (Topic topic : topics) {
+    finish(topics, latencyCurve, throughputCurve);
+  }
+
+  private void finish(
+      List<Topic> some, WarmUpCurve latencyCurve, @Nullable WarmUpCurve throughputCurve)
+      throws TrialException, IOException, InterruptedException {
+    for (Topic topic : some) {
       Step place = new Step.CellStep(topic.cell, step.fork());
       LoadBytes bytes = topic.bytes.asLoadBytes(topic.cell.recordBytes());
       loads.put(

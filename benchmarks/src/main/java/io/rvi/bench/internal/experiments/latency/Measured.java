@@ -77,7 +77,7 @@ public record Measured(Cell cell, String metric, List<Double> ms, List<String> d
     }
     List<Mark> marks = load.marks(percentile);
     for (Mark mark : marks) {
-      if (mark == Mark.NOT_STEADY || mark == Mark.SENDER_LATE) {
+      if (mark == Mark.NOT_STEADY || mark == Mark.SENDER_LATE || mark == Mark.REPLICA_DROPPED) {
         return mark.label();
       }
     }

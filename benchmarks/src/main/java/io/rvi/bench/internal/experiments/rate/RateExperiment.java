@@ -15,6 +15,7 @@ import io.rvi.bench.internal.analysis.Layouts;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.KeyChecks;
+import io.rvi.bench.internal.engine.LoadVerdicts;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.StepOrder;
 import io.rvi.bench.internal.engine.Task;
@@ -202,6 +203,8 @@ public final class RateExperiment implements Experiment {
     for (RateFinding found : run.findings().rate()) {
       String where = "rate, " + found.cell() + ", cluster " + (found.fork() + 1) + ": ";
       verdict.addTrial(where, found.failure(), null);
+      LoadVerdicts.addAudits(
+          verdict, where, found.rungs().stream().map(RateFinding.Rung::load).toList(), "loads");
     }
     for (RateTable.Sustained one : RateTables.of(run.plan(), run.findings()).sustained()) {
       for (Mark mark : one.rate().marks()) {

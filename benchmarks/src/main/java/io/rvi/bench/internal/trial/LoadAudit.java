@@ -1,0 +1,176 @@
+package io.rvi.bench.internal.trial;
+
+import io.rvi.api.NodeId;
+import io.rvi.api.ReplicatedLog;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.experiment.TrialException;
+import io.rvi.bench.internal.analysis.AuditMarks;
+import io.rvi.bench.internal.analysis.Warning;
+import io.rvi.bench.internal.fleet.Fleet;
+import io.rvi.bench.internal.trial.Acks.Ack;
+import io.rvi.bench.lab.Cluster;
+import io.rvi.bench.lab.NodeHosts;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Checks one load on one topic: that every replica took part in each round, and that the
+ * acknowledged records are in the log afterwards.
+ */
+public final class LoadAudit {
+  /** Repeats for all rounds of a load together. A replica that keeps dropping out is a result. */
+  private static final int REPEATS_MAX = 2;
+
+  /** Runs of consecutive records that are read of a sample, over all partitions. */
+  private static final int SAMPLE_RUNS = 32;
+
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Logger LOG = LoggerFactory.getLogger(LoadAudit.class);
+
+  private final Cluster cluster;
+  private final TopicClients clients;
+  private final Cell cell;
+  private final Extent extent;
+  private final long seed;
+  private final Acks acks;
+  private final Set<String> dropouts = new LinkedHashSet<>();
+  private final List<String> repeated = new ArrayList<>();
+
+  /** Which acknowledged records are read back. */
+  public enum Extent {
+    /** Every one. */
+    ALL,
+    /** A seeded sample, for a closed loop at full speed. */
+    SAMPLE
+  }
+
+  /** Prepares the audit of appends that go through {@link TopicClients#append(long)}. */
+  public LoadAudit(Cluster cluster, TopicClients clients, Cell cell, Extent extent, long seed) {
+    this.cluster = cluster;
+    this.clients = clients;
+    this.cell = cell;
+    this.extent = extent;
+    this.seed = seed;
+    this.acks = new Acks(extent == Extent.SAMPLE, clients.payload().length, seed);
+  }
+
+  /** Tracks appends and watches the replicas until the round is closed. */
+  public Round begin() {
+    return new Round();
+  }
+
+  /** One round of the load. Its records are read back even if its timings are discarded. */
+  public final class Round implements AutoCloseable {
+    private final ReplicaWatch watch;
+
+    private Round() {
+      clients.track(acks);
+      watch =
+          ReplicaWatch.start(
+              () -> cluster.describe(clients.topic()),
+              acks::isStalled,
+              CellSettings.failureDetection(cell));
+    }
+
+    /** Checks membership a last time, and describes each replica that dropped out. */
+    public List<String> finish() throws InterruptedException {
+      return watch.finish().entrySet().stream()
+          .map(dropout -> name(dropout.getKey()) + " " + dropout.getValue().text())
+          .toList();
+    }
+
+    @Override
+    public void close() {
+      watch.close();
+      clients.track(null);
+    }
+  }
+
+  private String name(NodeId node) {
+    return "node "
+        + node
+        + Fleet.nameOf(NodeHosts.of(cluster, node)).map(host -> " on " + host).orElse("");
+  }
+
+  /** Whether to discard a round with these dropouts; if so, one repeat is spent. */
+  boolean repeats(List<String> ofRound) {
+    if (ofRound.isEmpty() || repeated.size() == REPEATS_MAX) {
+      return false;
+    }
+    String reason = String.join(", ", ofRound);
+    repeated.add(reason);
+    LOG.warn("{}: {}; repeating the round", cell.name(), reason);
+    return true;
+  }
+
+  /** Notes the dropouts of a round that counts. */
+  void keep(List<String> ofRound) {
+    dropouts.addAll(ofRound);
+  }
+
+  /** Waits for the replicas that dropped out of a discarded round. */
+  void awaitReturn(List<String> ofRound) throws TrialException {
+    if (!ofRound.isEmpty()) {
+      LoadedCluster.awaitLevel(cluster, clients.topic(), "after " + String.join(", ", ofRound));
+    }
+  }
+
+  /**
+   * Reads the records back. Call it after the last round: a new kind of request deoptimizes the
+   * nodes' network code, which would show in the next one.
+   */
+  public LoadFinding.Audit readBack() throws InterruptedException {
+    ReadBack reader = new ReadBack(cluster, clients::stamped, PATIENCE);
+    Random random = new Random(seed);
+    for (ReplicatedLog log : clients.partitions()) {
+      List<Ack> all = acks.of(log.partition());
+      reader.check(log, extent == Extent.ALL ? all : thinned(all, random));
+    }
+    return new LoadFinding.Audit(reader.result(), List.copyOf(dropouts), repeated);
+  }
+
+  /**
+   * Refuses a load whose records were not all read back, where no finding can say so.
+   *
+   * @throws LostRecordsException when some are missing or different
+   * @throws IllegalStateException when some could not be read in time
+   */
+  public static void requireRecords(LoadFinding.Audit found) {
+    for (Warning warning : AuditMarks.warnings(found, "the load")) {
+      switch (warning.mark()) {
+        case PROMISE_BROKEN -> throw new LostRecordsException(warning.text());
+        case NOT_READ_BACK -> throw new IllegalStateException(warning.text());
+        default -> {}
+      }
+    }
+  }
+
+  /** Bounds the number of reads. The last run always stays, as a log loses its tail first. */
+  private List<Ack> thinned(List<Ack> all, Random random) {
+    List<List<Ack>> runs = new ArrayList<>();
+    int from = 0;
+    for (int i = 1; i <= all.size(); i++) {
+      if (i == all.size() || all.get(i).offset() > all.get(i - 1).offset() + 1) {
+        runs.add(all.subList(from, i));
+        from = i;
+      }
+    }
+    int wanted = Math.max(2, SAMPLE_RUNS / clients.partitions().size());
+    if (runs.size() <= wanted) {
+      return all;
+    }
+    Collections.shuffle(runs.subList(0, runs.size() - 1), random);
+    return runs.subList(runs.size() - wanted, runs.size()).stream()
+        .flatMap(List::stream)
+        .sorted(Acks.BY_OFFSET)
+        .toList();
+  }
+}

@@ -1,0 +1,166 @@
+package io.rvi.bench.internal.trial;
+
+import io.rvi.api.Batch;
+import io.rvi.api.Consistency;
+import io.rvi.api.LogRecord;
+import io.rvi.api.ReplicatedLog;
+import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.experiment.TrialException;
+import io.rvi.bench.internal.fleet.Fleet;
+import io.rvi.bench.internal.trial.Acks.Ack;
+import io.rvi.bench.lab.Cluster;
+import io.rvi.bench.lab.LabException;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Compares acknowledged records with what a cluster serves.
+ *
+ * <p>A record is lost only on evidence: its offset holds other bytes, or the log provably ends
+ * before it. Failed reads prove nothing, and neither does a short answer from a stale leader.
+ */
+final class ReadBack {
+  private static final int READ_BYTES = 1 << 20;
+  private static final long RETRY_MS = 20;
+
+  private final Cluster cluster;
+  private final LongFunction<byte[]> records;
+  private final Duration patience;
+  private long giveUpNs;
+  private long intact;
+  private long lost;
+  private long expired;
+  private long unread;
+  private @Nullable String firstLoss;
+  private @Nullable String lastFailure;
+
+  /**
+   * Prepares one read-back.
+   *
+   * @param records gives the payload that was appended with a stamp
+   * @param patience how long reads may make no progress before the rest is left unread
+   */
+  ReadBack(Cluster cluster, LongFunction<byte[]> records, Duration patience) {
+    this.cluster = cluster;
+    this.records = records;
+    this.patience = patience;
+    this.giveUpNs = System.nanoTime() + patience.toNanos();
+  }
+
+  /** Checks acknowledgements of one partition, which are sorted by offset. */
+  void check(ReplicatedLog log, List<Ack> acks) throws InterruptedException {
+    int next = 0;
+    while (next < acks.size() && System.nanoTime() - giveUpNs < 0) {
+      int settled = settle(log, acks.subList(next, acks.size()));
+      if (settled == 0) {
+        TimeUnit.MILLISECONDS.sleep(RETRY_MS);
+      } else {
+        next += settled;
+        giveUpNs = System.nanoTime() + patience.toNanos();
+      }
+    }
+    unread += acks.size() - next;
+  }
+
+  /** The totals of all checks. */
+  LoadFinding.Records result() {
+    String detail = lost > 0 ? firstLoss : unread > 0 ? lastFailure : null;
+    return new LoadFinding.Records(
+        intact, lost, expired, unread, detail == null ? "" : Fleet.redact(detail));
+  }
+
+  /** Returns how many of the leading acknowledgements were decided. */
+  private int settle(ReplicatedLog log, List<Ack> acks) throws InterruptedException {
+    long offset = acks.get(0).offset();
+    String what = "reading " + place(log, offset);
+    try {
+      Batch batch =
+          Waiting.result(
+              log.read(offset, bytesToRead(acks), Consistency.COMMITTED), patience, what);
+      int compared = compare(log, batch, acks);
+      if (compared > 0) {
+        return compared;
+      }
+      lastFailure = what + " returned nothing";
+    } catch (TrialException e) {
+      lastFailure = e.getMessage();
+    }
+    try {
+      return explainAbsence(log, acks);
+    } catch (TrialException | LabException e) {
+      // Undecided; the read's own failure says more than this one.
+      return 0;
+    }
+  }
+
+  /** Covers the leading consecutive offsets, so that the gaps of a sample are not read. */
+  private int bytesToRead(List<Ack> acks) {
+    int each = Math.max(1, records.apply(acks.get(0).stamp()).length);
+    int count = 1;
+    while (count < Math.min(acks.size(), READ_BYTES / each)
+        && acks.get(count).offset() <= acks.get(count - 1).offset() + 1) {
+      count++;
+    }
+    return count * each;
+  }
+
+  private int compare(ReplicatedLog log, Batch batch, List<Ack> acks) {
+    int count = 0;
+    for (LogRecord record : batch.records()) {
+      for (; count < acks.size() && acks.get(count).offset() == record.offset(); count++) {
+        if (Arrays.equals(record.payload(), records.apply(acks.get(count).stamp()))) {
+          intact++;
+        } else {
+          lose(1, place(log, record.offset()) + " holds a different record");
+        }
+      }
+    }
+    return count;
+  }
+
+  private int explainAbsence(ReplicatedLog log, List<Ack> acks)
+      throws TrialException, InterruptedException {
+    long offset = acks.get(0).offset();
+    long start = Waiting.result(log.startOffset(), patience, "asking for the log's start");
+    if (offset < start) {
+      int deleted = (int) acks.stream().takeWhile(ack -> ack.offset() < start).count();
+      expired += deleted;
+      return deleted;
+    }
+    if (endsBefore(log, offset)) {
+      lose(acks.size(), place(log, offset) + " is beyond the end of the log");
+      return acks.size();
+    }
+    return 0;
+  }
+
+  /** Without linearizable reads, only all replicas together can rule a record out. */
+  private boolean endsBefore(ReplicatedLog log, long offset)
+      throws TrialException, InterruptedException {
+    if (Clusters.strongestRead(cluster) == Consistency.LINEARIZABLE) {
+      return Waiting.result(
+              log.highWatermark(Consistency.LINEARIZABLE), patience, "asking for the log's end")
+          <= offset;
+    }
+    return cluster.describe(log.topic()).stream()
+        .flatMap(topic -> topic.partitions().stream())
+        .filter(one -> one.partition() == log.partition() && one.leader().isPresent())
+        .filter(one -> one.replicaStates().size() >= one.replicas().size())
+        .anyMatch(one -> one.replicaStates().stream().allMatch(state -> state.logEnd() <= offset));
+  }
+
+  private void lose(int count, String evidence) {
+    lost += count;
+    if (firstLoss == null) {
+      firstLoss = evidence;
+    }
+  }
+
+  private static String place(ReplicatedLog log, long offset) {
+    return "offset " + offset + " of " + log.topic() + "-" + log.partition();
+  }
+}
