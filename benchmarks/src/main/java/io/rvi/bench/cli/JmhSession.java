@@ -3,6 +3,7 @@ package io.rvi.bench.cli;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Workload.Layout;
 import io.rvi.bench.internal.fleet.Fleet;
+import io.rvi.bench.internal.trial.LostRecordsException;
 import io.rvi.bench.jmh.JmhCell;
 import io.rvi.bench.result.BundleWriter;
 import java.io.IOException;
@@ -52,7 +53,7 @@ final class JmhSession {
       } catch (RunnerException e) {
         requireHosts(watch, json);
         throw new CliException(
-            ExitCode.RUN_INVALID,
+            LostRecordsException.isIn(e) ? ExitCode.SAFETY : ExitCode.RUN_INVALID,
             "jmh: " + cell.name() + " failed (" + e.getMessage() + "); see " + log);
       }
     }

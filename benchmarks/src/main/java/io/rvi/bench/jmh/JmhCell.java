@@ -112,12 +112,14 @@ public final class JmhCell {
   private static String summary(RunResult run) {
     Result<?> score = run.getPrimaryResult();
     Result<?> unsteady = run.getSecondaryResults().get(JmhWarmUp.NOT_STEADY);
+    boolean dropped = run.getSecondaryResults().containsKey(JmhAudit.REPLICA_DROPPED);
     return String.format(
         Locale.ROOT,
-        "%.1f %s%s over %d appends",
+        "%.1f %s%s%s over %d appends",
         score.getScore(),
         score.getScoreUnit(),
         unsteady != null && unsteady.getScore() == 0 ? "" : Mark.suffix(List.of(Mark.NOT_STEADY)),
+        dropped ? Mark.suffix(List.of(Mark.REPLICA_DROPPED)) : "",
         score.getSampleCount());
   }
 

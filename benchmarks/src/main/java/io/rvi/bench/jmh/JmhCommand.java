@@ -2,6 +2,7 @@ package io.rvi.bench.jmh;
 
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.internal.input.Problems;
+import io.rvi.bench.internal.trial.LostRecordsException;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -26,6 +27,7 @@ public final class JmhCommand {
   private static final int FAILED = 1;
 
   private static final int USAGE = 2;
+  private static final int SAFETY = 4;
   private static final int MACHINE = 6;
 
   private static final String HELP =
@@ -92,7 +94,7 @@ public final class JmhCommand {
     } catch (ProfilersFailedException e) {
       return fail(USAGE, "-prof: " + cause(e) + "; -lprof lists the profilers");
     } catch (RunnerException e) {
-      return fail(FAILED, cause(e));
+      return fail(LostRecordsException.isIn(e) ? SAFETY : FAILED, cause(e));
     }
   }
 

@@ -8,6 +8,7 @@ import io.rvi.bench.experiment.TrialException;
 import io.rvi.bench.experiment.Workload.Layout;
 import io.rvi.bench.internal.trial.CellSettings;
 import io.rvi.bench.internal.trial.ClusterWarmUp;
+import io.rvi.bench.internal.trial.LoadAudit;
 import io.rvi.bench.internal.trial.StepWork;
 import io.rvi.bench.internal.trial.TopicClients;
 import io.rvi.bench.internal.trial.Topics;
@@ -56,6 +57,8 @@ public class LogUnderTest {
   private @Nullable Lab lab;
   private @Nullable Cell cell;
   private @Nullable TopicClients clients;
+  private LoadAudit.Extent extent = LoadAudit.Extent.ALL;
+  private @Nullable JmhAudit audit;
 
   /** Starts the cluster. If that fails, nothing is left running. */
   @Setup(Level.Trial)
@@ -117,6 +120,7 @@ public class LogUnderTest {
    * @param depth the number of operations that the benchmark keeps in flight
    */
   synchronized void warm(Operation operation, int depth) {
+    extent = depth == 1 ? LoadAudit.Extent.ALL : LoadAudit.Extent.SAMPLE;
     if (warmUpMaxSeconds == 0 || !curve.windows().isEmpty()) {
       return;
     }
@@ -139,7 +143,12 @@ public class LogUnderTest {
   /** Starts watching JIT compilation. */
   @Setup(Level.Iteration)
   public void beginIteration() {
-    compilation = new CompilationWatch(Objects.requireNonNull(cluster));
+    Cluster started = Objects.requireNonNull(cluster);
+    compilation = new CompilationWatch(started);
+    if (audit == null) {
+      audit = new JmhAudit(new LoadAudit(started, clients(), cell(), extent, 1));
+    }
+    audit.beginIteration();
     iterationStartNs = System.nanoTime();
   }
 
@@ -151,6 +160,7 @@ public class LogUnderTest {
   public void endIteration() {
     ClusterWarmUp.requireAllNodes(Objects.requireNonNull(cluster));
     long lengthMs = (System.nanoTime() - iterationStartNs) / 1_000_000;
+    Objects.requireNonNull(audit).endIteration();
     iterations.add(
         new WarmUpCurve.Window(
             "jmh", lengthMs, 0, 0, Objects.requireNonNull(compilation).nextMs()));
@@ -162,11 +172,17 @@ public class LogUnderTest {
   /** Closes the clients and stops the cluster. */
   @TearDown(Level.Trial)
   public void stop() {
-    if (clients != null) {
-      clients.close();
-    }
-    if (lab != null) {
-      lab.close();
+    try {
+      if (audit != null) {
+        audit.endTrial();
+      }
+    } finally {
+      if (clients != null) {
+        clients.close();
+      }
+      if (lab != null) {
+        lab.close();
+      }
     }
   }
 

@@ -2,13 +2,14 @@ package io.rvi.bench.internal.trial;
 
 import io.rvi.api.Flush;
 import io.rvi.api.LogClient;
-import io.rvi.api.ReplicatedLog;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellCluster;
 import io.rvi.bench.experiment.FloorTrial;
 import io.rvi.bench.experiment.SaturationTrial;
 import io.rvi.bench.experiment.TrialException;
+import io.rvi.bench.experiment.Workload.Layout;
 import io.rvi.bench.internal.analysis.Floors;
+import io.rvi.bench.internal.trial.LoadAudit.Extent;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.load.ClosedLoop;
@@ -26,6 +27,7 @@ import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.HdrHistogram.Histogram;
@@ -39,6 +41,7 @@ import org.HdrHistogram.Histogram;
 public record BaselineTrials(
     Lab lab, Path base, Cell cell, WarmUpLimits limits, Consumer<WarmUpCurve> warmed) {
   private static final int DIGITS = 3;
+  private static final long SEED = 1;
   private static final String TOPIC = "floor";
   private static final double PACED_PER_SECOND = 100;
 
@@ -81,24 +84,51 @@ public record BaselineTrials(
     try (Cluster cluster = lab.start(CellCluster.spec(cell));
         LogClient client = cluster.connect("floor", Map.of())) {
       Topics.create(client, TOPIC, cell.replicas());
-      ReplicatedLog log = client.open(TOPIC, 0);
-      byte[] payload = new byte[cell.recordBytes()];
+      TopicClients clients = clients(cluster, client);
       warmed.accept(
           ClusterWarmUp.of(cluster, limits)
-              .apply(WarmUpLoad.closedLoop(index -> log.append(payload), deadline)));
-      Histogram latencies = oneAfterTheOther(log, measured, deadline);
-      ClusterWarmUp.requireAllNodes(cluster);
-      return latencies;
+              .apply(WarmUpLoad.closedLoop(clients::append, deadline)));
+      return audited(
+          cluster, clients, Extent.ALL, () -> oneAfterTheOther(clients, measured, deadline));
     }
   }
 
-  private Histogram oneAfterTheOther(ReplicatedLog log, Duration length, Duration deadline)
+  /** With a single producer there is nothing to close besides {@code client}. */
+  private TopicClients clients(Cluster cluster, LogClient client) throws StartException {
+    return new TopicClients(cluster, client, TOPIC, Layout.SINGLE, cell.recordBytes(), SEED);
+  }
+
+  private interface Load<T> {
+    T run() throws TrialException, InterruptedException;
+  }
+
+  /** These results carry no marks, so a replica that keeps dropping out fails the trial. */
+  private <T> T audited(Cluster cluster, TopicClients clients, Extent extent, Load<T> load)
+      throws TrialException, InterruptedException {
+    LoadAudit audit = new LoadAudit(cluster, clients, cell, extent, SEED);
+    T result;
+    List<String> dropouts = List.of();
+    do {
+      audit.awaitReturn(dropouts);
+      try (LoadAudit.Round round = audit.begin()) {
+        result = load.run();
+        dropouts = round.finish();
+      }
+      ClusterWarmUp.requireAllNodes(cluster);
+    } while (audit.repeats(dropouts));
+    LoadAudit.requireRecords(audit.readBack());
+    if (!dropouts.isEmpty()) {
+      throw new TrialException(String.join(", ", dropouts) + " under load", null);
+    }
+    return result;
+  }
+
+  private Histogram oneAfterTheOther(TopicClients clients, Duration length, Duration deadline)
       throws TrialException, InterruptedException {
     Histogram histogram = new Histogram(DIGITS);
-    byte[] payload = new byte[cell.recordBytes()];
     long endNs = System.nanoTime() + length.toNanos();
     for (long startNs = System.nanoTime(); startNs < endNs; startNs = System.nanoTime()) {
-      Waiting.result(log.append(payload), deadline, "an append");
+      Waiting.result(clients.append(0), deadline, "an append");
       histogram.recordValue(System.nanoTime() - startNs);
     }
     return histogram;
@@ -127,22 +157,25 @@ public record BaselineTrials(
     try (Cluster cluster = lab.start(CellCluster.spec(cell));
         LogClient client = cluster.connect("saturation", Map.of())) {
       Topics.create(client, TOPIC, cell.replicas());
-      ReplicatedLog log = client.open(TOPIC, 0);
-      byte[] payload = new byte[cell.recordBytes()];
-      Operation append = index -> log.append(payload);
+      TopicClients clients = clients(cluster, client);
+      Operation append = clients::append;
       warmed.accept(
           ClusterWarmUp.of(cluster, limits)
               .primeAndApply(
                   WarmUpLoad.saturation(append, inFlight, deadline),
                   WarmUpLoad.closedLoop(append, deadline)));
       ClosedLoopPlan plan = new ClosedLoopPlan(inFlight, WARM_AGAIN, measured, deadline);
-      ClosedLoop.Result result = new ClosedLoop(plan, append).saturate();
-      ClusterWarmUp.requireAllNodes(cluster);
-      if (result.counts().failures() > 0 || result.committedPerSecond() == 0) {
-        throw new TrialException("appends failed, or none was committed: " + result.counts(), null);
-      }
-      return result.committedPerSecond();
+      return audited(cluster, clients, Extent.SAMPLE, () -> saturate(plan, append));
     }
+  }
+
+  private static double saturate(ClosedLoopPlan plan, Operation append)
+      throws TrialException, InterruptedException {
+    ClosedLoop.Result result = new ClosedLoop(plan, append).saturate();
+    if (result.counts().failures() > 0 || result.committedPerSecond() == 0) {
+      throw new TrialException("appends failed, or none was committed: " + result.counts(), null);
+    }
+    return result.committedPerSecond();
   }
 
   /** Rejects a cell for which there is no saturated baseline. */
