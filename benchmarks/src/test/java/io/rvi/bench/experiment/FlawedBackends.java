@@ -1,6 +1,10 @@
 package io.rvi.bench.experiment;
 
 import io.rvi.api.LogClient;
+import io.rvi.api.LogConsumer;
+import io.rvi.api.NodeId;
+import io.rvi.api.ReplicatedLog;
+import io.rvi.api.TopicDescription;
 import io.rvi.memory.BrokenBackend;
 import io.rvi.memory.Flaw;
 import io.rvi.memory.MemoryBackend;
@@ -18,11 +22,13 @@ import io.rvi.spi.Settings;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 
 /** The broken in-memory backends under names of their own, as a lab finds backends by name. */
 public final class FlawedBackends {
@@ -52,6 +58,98 @@ public final class FlawedBackends {
 
     public StoresNothing() {
       super(NAME, Flaw.ACKNOWLEDGES_WITHOUT_STORING);
+    }
+  }
+
+  /**
+   * Reports a follower as out of sync whenever the log has grown since the previous description; in
+   * topic {@link #ONCE} only the first time. Like ISR, it has no linearizable reads.
+   */
+  public static final class DropsAReplica extends Flawed {
+    public static final String NAME = "drops-a-replica";
+    public static final String ONCE = "once";
+
+    public DropsAReplica() {
+      super(NAME, Flaw.NONE);
+    }
+
+    @Override
+    public Set<Capability> capabilities() {
+      Set<Capability> all = new HashSet<>(super.capabilities());
+      all.remove(Capability.LINEARIZABLE_READS);
+      return all;
+    }
+
+    @Override
+    public LogClient connect(ClientSpec spec) throws StartException {
+      return new DroppingClient(super.connect(spec));
+    }
+  }
+
+  private static final class DroppingClient implements LogClient {
+    private final LogClient client;
+    private final Map<String, Long> ends = new HashMap<>();
+
+    DroppingClient(LogClient client) {
+      this.client = client;
+    }
+
+    @Override
+    public CompletableFuture<TopicDescription> describe(String topic) {
+      return client.describe(topic).thenApply(this::drop);
+    }
+
+    private synchronized TopicDescription drop(TopicDescription topic) {
+      TopicDescription.Partition one = topic.partitions().get(0);
+      long before = ends.getOrDefault(topic.topic(), 0L);
+      ends.put(topic.topic(), one.highWatermark());
+      if (one.highWatermark() == before
+          || (before > 0 && topic.topic().equals(DropsAReplica.ONCE))) {
+        return topic;
+      }
+      Set<NodeId> inSync = Set.copyOf(one.replicas().subList(0, one.replicas().size() - 1));
+      return new TopicDescription(
+          topic.topic(),
+          List.of(
+              new TopicDescription.Partition(
+                  0,
+                  one.leader(),
+                  one.epoch(),
+                  one.replicas(),
+                  inSync,
+                  one.highWatermark(),
+                  one.logEnd(),
+                  one.replicaStates())));
+    }
+
+    @Override
+    public CompletableFuture<Void> createTopic(String name, int partitions, int replicas) {
+      return client.createTopic(name, partitions, replicas);
+    }
+
+    @Override
+    public CompletableFuture<Void> reassign(String topic, int partition, List<NodeId> replicas) {
+      return client.reassign(topic, partition, replicas);
+    }
+
+    @Override
+    public CompletableFuture<Void> transferLeadership(String topic, int partition, NodeId leader) {
+      return client.transferLeadership(topic, partition, leader);
+    }
+
+    @Override
+    public ReplicatedLog open(String topic, int partition) {
+      return client.open(topic, partition);
+    }
+
+    @Override
+    public LogConsumer consumer(String topic) {
+      return client.consumer(topic);
+    }
+
+    @Override
+    public void close() {
+      client.close();
     }
   }
 
