@@ -17,6 +17,7 @@ import io.rvi.spi.Setting;
 import io.rvi.spi.Settings;
 import io.rvi.spi.StartException;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,7 +26,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.UnaryOperator;
 
 /** In-memory backends that declare an in-sync set, and each depart from it in one way. */
 public final class RecoveringBackends {
@@ -71,29 +71,27 @@ public final class RecoveringBackends {
 
     @Override
     public LogClient connect(ClientSpec spec) throws StartException {
-      return intercept(
-          LogClient.class,
-          super.connect(spec),
-          "open",
-          log -> intercept(ReplicatedLog.class, (ReplicatedLog) log, "append", Lagging::delay));
+      return proxy(LogClient.class, super.connect(spec));
     }
 
-    private static Object delay(Object future) {
-      return ((CompletableFuture<?>) future)
-          .thenApplyAsync(
-              same -> same, CompletableFuture.delayedExecutor(400, TimeUnit.MILLISECONDS));
-    }
-
-    private static <T> T intercept(
-        Class<T> type, T real, String name, UnaryOperator<Object> change) {
+    /** Delays what {@code append} returns, on every log that a client opens. */
+    private static <T> T proxy(Class<T> type, T real) {
+      InvocationHandler handler =
+          (proxy, method, arguments) -> {
+            Object result = method.invoke(real, arguments);
+            if (result instanceof ReplicatedLog log) {
+              return proxy(ReplicatedLog.class, log);
+            }
+            if (result instanceof CompletableFuture<?> future
+                && method.getName().equals("append")) {
+              result =
+                  future.thenApplyAsync(
+                      same -> same, CompletableFuture.delayedExecutor(400, TimeUnit.MILLISECONDS));
+            }
+            return result;
+          };
       return type.cast(
-          Proxy.newProxyInstance(
-              type.getClassLoader(),
-              new Class<?>[] {type},
-              (proxy, method, arguments) -> {
-                Object result = method.invoke(real, arguments);
-                return method.getName().equals(name) ? change.apply(result) : result;
-              }));
+          Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
     }
   }
 
