@@ -3,6 +3,7 @@ package io.rvi.bench.jmh;
 import io.rvi.bench.internal.trial.LoadAudit;
 import io.rvi.bench.stats.Mark;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,8 +25,8 @@ final class JmhAudit {
 
   /** Marks the iteration if a replica dropped out of it. */
   void endIteration() {
-    try (LoadAudit.Round ended = round) {
-      reportDropouts(ended == null ? List.of() : ended.finish());
+    try (LoadAudit.Round ended = Objects.requireNonNull(round)) {
+      reportDropouts(ended.finish());
     } catch (InterruptedException e) {
       throw interrupted(e);
     }
@@ -33,6 +34,10 @@ final class JmhAudit {
 
   /** Reads the records of all iterations back, and fails the fork unless they are there. */
   void endTrial() {
+    if (round != null) {
+      // An iteration that failed has left it open.
+      round.close();
+    }
     try {
       LoadAudit.requireRecords(audit.readBack());
     } catch (InterruptedException e) {

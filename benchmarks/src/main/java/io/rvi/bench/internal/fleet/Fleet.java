@@ -96,7 +96,7 @@ public final class Fleet implements AutoCloseable {
   /** The name under which bundles know a host; empty for this machine. */
   public static Optional<String> nameOf(Host host) {
     return current.connected.stream()
-        .filter(remote -> remote.place().host() == host)
+        .filter(remote -> remote.place().host().equals(host))
         .map(RemoteHost::name)
         .findFirst();
   }
