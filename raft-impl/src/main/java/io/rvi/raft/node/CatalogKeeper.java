@@ -5,6 +5,7 @@ import io.rvi.raft.wire.ReplicaStatus;
 import io.rvi.spi.NodeSpec;
 import io.rvi.spi.StartException;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,6 +37,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A majority of empty nodes is not enough to found a cluster: one new and one wiped node could
  * create a second catalog while the third is down.
+ *
+ * <p>A founder delays the first election until every node that responds has its replica, so that a
+ * slow node is not mistaken for a wiped one; see {@link FoundingGate}.
  */
 final class CatalogKeeper {
   private static final Logger LOG = LoggerFactory.getLogger(CatalogKeeper.class);
@@ -45,10 +49,14 @@ final class CatalogKeeper {
   /** Longer than a usual election, so that a failover causes no extra requests. */
   private static final int LEADERLESS_LOOKS_MAX = 40;
 
+  /** Bounds the wait for a node that responds but cannot reach all the others itself. */
+  private static final Duration FOUNDING_MAX = Duration.ofSeconds(30);
+
   private final NodeSpec spec;
   private final GroupRegistry registry;
   private final GroupCarrier carrier;
   private final CatalogPeers peers;
+  private final FoundingGate gate;
   private final Repairs repairs;
   private final Consumer<String> failed;
   private final ScheduledThreadPoolExecutor thread;
@@ -63,12 +71,14 @@ final class CatalogKeeper {
       NodeSpec spec,
       GroupRegistry registry,
       GroupCarrier carrier,
+      FoundingGate gate,
       Repairs repairs,
       Consumer<String> failed) {
     this.spec = spec;
     this.registry = registry;
     this.carrier = carrier;
     this.peers = new CatalogPeers(spec, carrier);
+    this.gate = gate;
     this.repairs = repairs;
     this.failed = failed;
     this.thread = RaftNode.timer(spec.id(), "catalog");
@@ -118,7 +128,7 @@ final class CatalogKeeper {
         heard.values().stream().anyMatch(held -> held.filter(CatalogKeeper::hadLeader).isPresent());
     if (!hadLeader) {
       if (heard.size() == spec.peers().size() - 1) {
-        found();
+        foundWithOthers();
       }
       return;
     }
@@ -128,6 +138,22 @@ final class CatalogKeeper {
       GroupEntry entry = GroupEntry.catalog(others());
       carrier.plan(entry);
       carrier.open(entry);
+    }
+  }
+
+  private void foundWithOthers() throws StartException, InterruptedException {
+    gate.shut();
+    try {
+      found();
+      long startNanos = System.nanoTime();
+      for (NodeId node : others()) {
+        while (System.nanoTime() - startNanos < FOUNDING_MAX.toNanos()
+            && peers.lacksReplica(node)) {
+          TimeUnit.MILLISECONDS.sleep(PERIOD_MS);
+        }
+      }
+    } finally {
+      gate.open();
     }
   }
 

@@ -77,16 +77,30 @@ final class CatalogPeers implements AutoCloseable {
    * @throws IOException when it did not answer
    */
   Optional<ReplicaStatus> ask(NodeId node) throws IOException, InterruptedException {
-    NodeLink link = link(node);
-    if (!link.groups().contains(catalog)) {
+    if (!hasReplica(node)) {
       return Optional.empty();
     }
-    RaftClientReply reply = answer(link.ask(catalog, new Query.Status(catalog.getUuid()).encode()));
+    RaftClientReply reply =
+        answer(link(node).ask(catalog, new Query.Status(catalog.getUuid()).encode()));
     ByteString content = reply.isSuccess() ? reply.getMessage().getContent() : ByteString.EMPTY;
     if (content.isEmpty()) {
       throw new IOException(node + " is closing its replica");
     }
     return Optional.of(ReplicaStatus.parse(content));
+  }
+
+  /** Whether a node responds and reports that it has no replica. */
+  boolean lacksReplica(NodeId node) {
+    try {
+      return !hasReplica(node);
+    } catch (IOException e) {
+      LOG.debug("{}: asking {} for its groups: {}", spec.id(), node, e.toString());
+      return false;
+    }
+  }
+
+  private boolean hasReplica(NodeId node) throws IOException {
+    return link(node).groups().contains(catalog);
   }
 
   /**

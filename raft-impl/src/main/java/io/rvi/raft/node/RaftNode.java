@@ -74,6 +74,7 @@ public final class RaftNode implements LogNode {
   private final ExecutorService changes;
   private final CatalogCalls catalog;
   private final OpenedGate gate = new OpenedGate();
+  private final FoundingGate founding;
   private final LeadershipChecks leadership = new LeadershipChecks();
   private final SharedHeartbeats heartbeats;
   private final CatalogKeeper catalogKeeper;
@@ -89,6 +90,7 @@ public final class RaftNode implements LogNode {
       throws IOException {
     this.spec = spec;
     this.directory = directory;
+    this.founding = new FoundingGate(Names.catalog(spec.cluster()));
     this.readers = Pools.bounded(spec.id(), "reader", READERS, READS_QUEUED_MAX);
     this.changes = Pools.bounded(spec.id(), "changes", 1, CHANGES_QUEUED_MAX);
     RaftProperties properties =
@@ -121,7 +123,7 @@ public final class RaftNode implements LogNode {
     this.catalog = new CatalogCalls(spec, server);
     this.repairs = new Repairs(spec);
     this.catalogKeeper =
-        new CatalogKeeper(spec, registry, carrier, repairs, this::failUnlessStopping);
+        new CatalogKeeper(spec, registry, carrier, founding, repairs, this::failUnlessStopping);
     this.replicaKeeper =
         new ReplicaKeeper(spec, registry, carrier, catalog, repairs, this::failUnlessStopping);
     this.voterKeeper =
@@ -196,7 +198,10 @@ public final class RaftNode implements LogNode {
     NodeServices services = new NodeServices(gate, this::currentTerm);
     GrpcConfigKeys.Server.setServicesCustomizer(
         parameters,
-        (builder, types) -> services.customize(builder, types).addService(heartbeats.service()));
+        (builder, types) ->
+            services
+                .customize(builder.intercept(founding), types)
+                .addService(heartbeats.service()));
     leadership.putInto(parameters);
     heartbeats.putInto(parameters);
     return parameters;
