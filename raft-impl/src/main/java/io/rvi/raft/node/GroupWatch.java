@@ -39,6 +39,7 @@ import org.slf4j.LoggerFactory;
  *   <li>A leader whose disk hangs keeps its leadership. When its log stands still it hands over.
  *   <li>A log without its newest file looks like a shorter one; so it is noted (see {@link
  *       NewestSegments}).
+ *   <li>A first election can time out again and again; see {@link ElectionBackoff}.
  * </ul>
  *
  * <p>The notes are written by a thread of their own: they go to the disk whose hanging the other
@@ -62,6 +63,7 @@ final class GroupWatch {
   private final Consumer<List<RaftServer.Division>> handOver;
   private final ObjLongConsumer<RaftServer.Division> note;
   private final Predicate<RaftGroupId> mayHaveLostEntries;
+  private final Consumer<List<RaftServer.Division>> backOff;
   private final long stallMaxNanos;
   private final long gapMaxNanos;
 
@@ -91,18 +93,21 @@ final class GroupWatch {
    * @param handOver hands the leadership of groups over, and waits for it no more than seconds
    * @param note notes, at a monotonic time, which file of a group's log is the newest; may hang
    * @param mayHaveLostEntries false for a replica that is open for the first time
+   * @param backOff adjusts the first-election timeout to the open groups; must not block
    */
   GroupWatch(
       NodeSpec spec,
       Supplier<List<RaftServer.Division>> open,
       Consumer<List<RaftServer.Division>> handOver,
       ObjLongConsumer<RaftServer.Division> note,
-      Predicate<RaftGroupId> mayHaveLostEntries) {
+      Predicate<RaftGroupId> mayHaveLostEntries,
+      Consumer<List<RaftServer.Division>> backOff) {
     this.spec = spec;
     this.open = open;
     this.handOver = handOver;
     this.note = note;
     this.mayHaveLostEntries = mayHaveLostEntries;
+    this.backOff = backOff;
     this.stallMaxNanos = spec.settings().get(CommonSettings.STALL_MAX).toNanos();
     this.gapMaxNanos = Math.min(TimeUnit.MILLISECONDS.toNanos(NUDGE_MAX_MS), stallMaxNanos / 2);
     this.timer = RaftNode.timer(spec.id(), "watch");
@@ -138,6 +143,7 @@ final class GroupWatch {
     try {
       long now = System.nanoTime();
       List<RaftServer.Division> groups = open.get();
+      backOff.accept(groups);
       List<RaftServer.Division> stalled = new ArrayList<>();
       for (RaftServer.Division division : groups) {
         if (isStalled(division, now)) {

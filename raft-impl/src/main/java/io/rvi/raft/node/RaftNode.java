@@ -119,7 +119,8 @@ public final class RaftNode implements LogNode {
             carrier::open,
             handOver::all,
             carrier::noteNewestSegment,
-            carrier::mayHaveLostEntries);
+            carrier::mayHaveLostEntries,
+            new ElectionBackoff(server.getProperties())::update);
     this.catalog = new CatalogCalls(spec, server);
     this.repairs = new Repairs(spec);
     this.catalogKeeper =
