@@ -5,6 +5,7 @@ import io.rvi.api.LogConsumer;
 import io.rvi.api.NodeId;
 import io.rvi.api.ReplicatedLog;
 import io.rvi.api.TopicDescription;
+import io.rvi.raft.link.NodeLink;
 import io.rvi.raft.wire.CreateTopic;
 import io.rvi.raft.wire.Names;
 import io.rvi.spi.ClientSpec;
@@ -45,6 +46,8 @@ public final class RaftLogClient implements LogClient {
     List<NodeId> nodes = spec.nodes().keySet().stream().sorted().toList();
     this.topics = new Topics(spec.cluster(), nodes, links, clock, calls);
     this.moves = new PartitionMoves(nodes, topics, links, clock);
+    // Otherwise the first request blocks its caller, and spends its deadline, loading gRPC.
+    nodes.stream().findFirst().map(links::shared).ifPresent(NodeLink::prepare);
   }
 
   /**

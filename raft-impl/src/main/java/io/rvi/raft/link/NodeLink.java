@@ -14,6 +14,7 @@ import org.apache.ratis.client.RaftClientRpc;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcFactory;
+import org.apache.ratis.grpc.client.GrpcClientRpc;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.GroupListReply;
 import org.apache.ratis.protocol.GroupListRequest;
@@ -71,6 +72,18 @@ public final class NodeLink {
     rpc.addRaftPeers(
         List.of(RaftPeer.newBuilder().setId(peer).setAddress(endpoint.toString()).build()));
     return new NodeLink(peer, clientId, rpc);
+  }
+
+  /**
+   * Builds the channel without connecting. The first channel of a process loads gRPC and Netty,
+   * which takes seconds on a busy machine.
+   */
+  public void prepare() {
+    try {
+      var unused = ((GrpcClientRpc) rpc).getProxies().getProxy(peer);
+    } catch (IOException | IllegalArgumentException e) {
+      LOG.debug("preparing the link to {}: {}", peer, e.toString()); // A request reports it again.
+    }
   }
 
   /** Whether a request on it failed. */

@@ -1,0 +1,62 @@
+package io.rvi.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rvi.api.LogClient;
+import io.rvi.api.NodeId;
+import io.rvi.spi.ClientSpec;
+import io.rvi.spi.Settings;
+import java.io.File;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import org.junit.jupiter.api.Test;
+
+/** The first client of a process, modelled by a class loader that has loaded nothing yet. */
+final class ColdClientTest {
+  private static final String CHANNEL =
+      "org.apache.ratis.thirdparty.io.grpc.internal.ManagedChannelImpl";
+
+  @Test
+  void shouldLoadGrpcBeforeTheDeadlineOfItsFirstRequestStarts() throws Exception {
+    // given
+    List<URL> classPath = new ArrayList<>();
+    for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
+      classPath.add(Path.of(entry).toUri().toURL());
+    }
+    // Left open, because gRPC's threads still load classes while they shut down.
+    ColdLoader loader = new ColdLoader(classPath);
+    Callable<?> connect =
+        (Callable<?>) loader.loadClass(Connect.class.getName()).getConstructor().newInstance();
+
+    // when
+    try (AutoCloseable client = (AutoCloseable) connect.call()) {
+      // then
+      assertThat(client).isNotNull();
+      assertThat(loader.hasLoaded(CHANNEL)).isTrue();
+    }
+  }
+
+  /** Creates a client, and sends nothing. */
+  public static final class Connect implements Callable<LogClient> {
+    @Override
+    public LogClient call() throws Exception {
+      var nodes = Map.of(new NodeId(1), NodeStartTest.freeEndpoint());
+      return new RaftBackend().connect(new ClientSpec("c", "cold", nodes, Settings.defaults()));
+    }
+  }
+
+  private static final class ColdLoader extends URLClassLoader {
+    ColdLoader(List<URL> classPath) {
+      super(classPath.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
+    }
+
+    boolean hasLoaded(String name) {
+      return findLoadedClass(name) != null;
+    }
+  }
+}
