@@ -175,13 +175,15 @@ final class Topics {
             complaint -> {
               throw new RequestFailedException(ErrorCode.INVALID_ARGUMENT, complaint);
             });
+    // Includes the catalog's commit: where that is slow, a leadership transfer is slow too.
+    long halfway = deadline - (deadline - clock.now()) / 2;
     return calls
         .untilAnswered(
             catalog,
             deadline,
             (link, leaders) -> link.write(leaders.group(), command.encode()),
             content -> created(command, content.isEmpty() ? null : Topic.parse(content)))
-        .thenCompose(topic -> awaitLeaders(topic, deadline));
+        .thenCompose(topic -> awaitLeaders(topic, halfway, deadline));
   }
 
   private static Topic created(CreateTopic command, @Nullable Topic topic) {
@@ -230,9 +232,8 @@ final class Topics {
     return Optional.empty();
   }
 
-  private CompletableFuture<Void> awaitLeaders(Topic topic, long deadline) {
+  private CompletableFuture<Void> awaitLeaders(Topic topic, long halfway, long deadline) {
     note(topic);
-    long halfway = deadline - (deadline - clock.now()) / 2;
     List<CompletableFuture<?>> led = new ArrayList<>();
     for (int partition = 0; partition < topic.partitions(); partition++) {
       NodeId preferred = topic.assignment().get(partition).get(0);
