@@ -7,14 +7,14 @@ import org.apache.ratis.protocol.exceptions.TimeoutIOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why one attempt of a request failed. Every such failure is answered by another attempt.
+ * Why one attempt of a request failed. All of these failures are retriable.
  *
- * @param what in words
- * @param silent whether the node did not answer at all
- * @param handsOver whether the node leads, and refuses requests while it hands its leadership over
+ * @param what a description for error messages
+ * @param silent whether the request timed out
+ * @param handsOver whether the leader rejected the request because it is transferring leadership
  */
 record AttemptFailure(String what, boolean silent, boolean handsOver) {
-  /** The failure of a reply that says so, or of a request without a reply. */
+  /** Classifies an unsuccessful reply, or the exception of a request that got no reply. */
   static AttemptFailure of(@Nullable RaftClientReply reply, @Nullable Throwable failure) {
     Throwable root = root(failure);
     if (root != null) {
@@ -34,7 +34,7 @@ record AttemptFailure(String what, boolean silent, boolean handsOver) {
     return new AttemptFailure("last attempt: " + newer.node() + " is now the leader", false, false);
   }
 
-  /** What lies under the wrappers of futures. */
+  /** Unwraps {@link CompletionException} and {@link ExecutionException}. */
   static @Nullable Throwable root(@Nullable Throwable failure) {
     Throwable root = failure;
     while ((root instanceof CompletionException || root instanceof ExecutionException)

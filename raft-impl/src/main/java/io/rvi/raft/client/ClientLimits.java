@@ -6,16 +6,16 @@ import io.rvi.spi.Settings;
 import java.time.Duration;
 
 /**
- * The settings that a client's parts use.
+ * The limits and timeouts that a client derives from its settings.
  *
- * @param recordBytesMax largest payload of a record
- * @param batchBytes payload bytes that a batch gathers at the most
- * @param batchRecords records that a batch gathers at the most
- * @param inFlight batches of a partition that are not settled, at the most
- * @param linger how long a record waits for others while a batch is under way
- * @param deadline how long an operation may take; a little less than asked for, so that the failure
- *     is there in time
- * @param suspicion after how long without an answer a client asks whether somebody else leads
+ * @param recordBytesMax the maximum payload of a record
+ * @param batchBytes the maximum payload of a batch, unless it holds a single larger record
+ * @param batchRecords the maximum number of records in a batch
+ * @param inFlight the maximum number of unacknowledged batches per partition
+ * @param linger how long a record waits for others while an earlier batch is in flight
+ * @param deadline the time limit of an operation; slightly below {@code request.deadline}, so that
+ *     the caller sees the failure by then
+ * @param suspicion how long the client waits for a response before it looks for a newer leader
  */
 record ClientLimits(
     int recordBytesMax,

@@ -7,7 +7,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** A client's one timer thread. Its tasks must be short. */
+/** The client's monotonic clock and its single timer thread. Scheduled tasks must be short. */
 final class Clock {
   private final ScheduledThreadPoolExecutor timer;
 
@@ -23,24 +23,21 @@ final class Clock {
     timer.setRemoveOnCancelPolicy(true);
   }
 
-  /** Nanoseconds of no particular origin. */
+  /** Monotonic time in nanoseconds. All deadlines in this package use it. */
   long now() {
     return System.nanoTime();
   }
 
-  /** Runs a task after a delay; drops it when the client is closed. */
+  /** Runs a task after a delay, unless the client has been closed by then. */
   void after(Duration delay, Runnable task) {
     try {
       var unused = timer.schedule(task, Math.max(0, delay.toNanos()), TimeUnit.NANOSECONDS);
     } catch (RejectedExecutionException e) {
-      // Closed: whoever waits for the task was told so.
+      // The client is closed, which has already failed all pending operations.
     }
   }
 
-  /**
-   * Runs a task after a delay unless a future has ended by then; drops it when the client is
-   * closed.
-   */
+  /** Like {@link #after}, but cancels the task if the future completes first. */
   void unlessEnded(CompletableFuture<?> future, Duration delay, Runnable task) {
     if (future.isDone()) {
       return;
@@ -49,17 +46,11 @@ final class Clock {
       var alarm = timer.schedule(task, Math.max(0, delay.toNanos()), TimeUnit.NANOSECONDS);
       Futures.onEnd(future, (value, error) -> alarm.cancel(false));
     } catch (RejectedExecutionException e) {
-      // Closed: whoever waits for the future was told so.
+      // The client is closed, which has already failed all pending operations.
     }
   }
 
-  /**
-   * Fails a future that has not ended at a time.
-   *
-   * @param future ended exceptionally then
-   * @param deadline from {@link #now}
-   * @param failure what it ends with
-   */
+  /** Fails a future that is still incomplete at the deadline, or at once if the clock is closed. */
   void limit(CompletableFuture<?> future, long deadline, Supplier<? extends Throwable> failure) {
     try {
       var alarm =
@@ -73,7 +64,6 @@ final class Clock {
     }
   }
 
-  /** Ends the thread. */
   void close() {
     timer.shutdownNow();
   }

@@ -19,9 +19,9 @@ import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.jspecify.annotations.Nullable;
 
-/** Describes a topic by asking every replica how it is. */
+/** Describes a topic by querying the status of every replica. */
 final class Describer {
-  /** A replica that takes longer is described as one that does not answer. */
+  /** A replica that takes longer to respond is left out of the replica states. */
   private static final Duration ANSWER_MAX = Duration.ofMillis(500);
 
   private static final Duration PAUSE = Duration.ofMillis(100);
@@ -37,12 +37,9 @@ final class Describer {
   }
 
   /**
-   * Describes a topic as its replicas say now, asking again while a partition has none that
-   * answers.
+   * Describes a topic. Retries until the deadline if no replica of some partition responds.
    *
-   * @param topic the topic
-   * @param group the group of each of its partitions
-   * @param deadline until when to ask again, by {@link Clock#now}
+   * @param group maps a partition number to its Raft group
    */
   CompletableFuture<TopicDescription> describe(
       Topic topic, IntFunction<RaftGroupId> group, long deadline) {
@@ -96,7 +93,7 @@ final class Describer {
     return answer;
   }
 
-  /** What a replica said of itself, if it answered. */
+  /** The status in a reply; empty if the request failed or the node has no such replica. */
   static Optional<ReplicaStatus> heard(@Nullable RaftClientReply reply) {
     return reply == null || !reply.isSuccess() || reply.getMessage().getContent().isEmpty()
         ? Optional.empty()

@@ -7,14 +7,14 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings the leadership of a new partition to its preferred leader, so that leaders are spread as
- * evenly as replicas. Whoever wins the first election hands over; a partition that holds records is
- * left as it is.
+ * Moves the leadership of a new partition to its preferred leader, so that leaders are spread as
+ * evenly as replicas. The winner of the first election is asked to transfer leadership, unless the
+ * partition already holds records.
  */
 final class FirstLeader {
   /**
-   * How long the preferred leader is waited for, which may still be opening its replica. Then
-   * whoever leads is left to lead: an uneven spread costs less than no topic.
+   * How long to wait for the preferred leader, which may still be opening its replica. After that
+   * the current leader stays, because an uneven spread is better than a failed topic creation.
    */
   private static final Duration PATIENCE = Duration.ofSeconds(5);
 
@@ -27,7 +27,9 @@ final class FirstLeader {
   private final Clock clock;
   private @Nullable Long giveUpNanos;
 
-  /** After {@code spreadUntilNanos} any leader will do: a transfer costs a second election. */
+  /**
+   * Accepts any leader after {@code spreadUntilNanos}, since a transfer costs a second election.
+   */
   FirstLeader(
       LeaderTracker leaders, NodeId preferred, long spreadUntilNanos, Links links, Clock clock) {
     this.leaders = leaders;
@@ -37,7 +39,7 @@ final class FirstLeader {
     this.clock = clock;
   }
 
-  /** Completes when the partition has its leader. */
+  /** Completes once the partition has the preferred leader, or another that is allowed to stay. */
   CompletableFuture<Void> settle(long deadline) {
     return leaders.find(deadline).thenCompose(leader -> settle(leader, deadline));
   }

@@ -4,17 +4,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** What the client does with futures that it does not pass on. */
+/** Attaches callbacks to futures when the caller has no use for the dependent future. */
 final class Futures {
   private Futures() {}
 
-  /** Runs an action at a future's end, on whichever thread ends it. */
+  /** Runs an action when a future completes, normally or exceptionally. */
   static <T> void onEnd(
       CompletableFuture<T> future, BiConsumer<@Nullable T, @Nullable Throwable> action) {
-    var unused = future.whenComplete(action); // The action sees the failure; nobody else needs it.
+    var unused = future.whenComplete(action); // The action handles any failure.
   }
 
-  /** Ends one future as another ends. */
+  /** Completes {@code to} with the outcome of {@code from}. */
   static <T> void forward(CompletableFuture<T> from, CompletableFuture<T> to) {
     var unused =
         from.whenComplete(

@@ -16,8 +16,8 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Questions and commands to the leader of a group, asked again until they are answered or their
- * time is up. For what may safely be done twice.
+ * Sends requests to a group's leader and retries them until they succeed or their deadline passes.
+ * The requests must be idempotent.
  */
 final class GroupCalls {
   private static final Duration PAUSE = Duration.ofMillis(10);
@@ -26,7 +26,7 @@ final class GroupCalls {
   private final Clock clock;
   private final ClientLimits limits;
 
-  /** What {@link #close} must end, each under a key of its own. */
+  /** The operations that {@link #close} must fail, each under a unique key. */
   private final Map<Object, CompletableFuture<?>> pending = new ConcurrentHashMap<>();
 
   private volatile boolean closed;
@@ -37,22 +37,20 @@ final class GroupCalls {
     this.limits = limits;
   }
 
-  /** How a call is sent. */
+  /** Sends one attempt of a request. */
   interface Attempt {
     CompletableFuture<RaftClientReply> send(NodeLink link, LeaderTracker leaders);
   }
 
-  /** When an operation that starts now must end, by {@link Clock#now}. */
+  /** The deadline of an operation that starts now, in {@link Clock#now} time. */
   long deadline() {
     return clock.now() + limits.deadline().toNanos();
   }
 
   /**
-   * Bounds an operation: it ends at its deadline, and when the client is closed.
+   * Starts an operation, and fails it if its deadline passes or the client is closed first.
    *
-   * @param what the operation, for messages
-   * @param deadline when it must end
-   * @param start starts it
+   * @param what names the operation in error messages
    */
   <T> CompletableFuture<T> bounded(
       String what, long deadline, Supplier<CompletableFuture<T>> start) {
@@ -91,12 +89,9 @@ final class GroupCalls {
   }
 
   /**
-   * Sends to the leader until it answers well.
+   * Sends a request to the current leader until a reply is accepted or the deadline passes.
    *
-   * @param leaders who leads
-   * @param deadline until when
-   * @param attempt sends once
-   * @param accept gives the answer, or null when it must be asked again
+   * @param accept parses a reply; returns null to retry, or throws a {@link LogException} to fail
    */
   <T> CompletableFuture<T> untilAnswered(
       LeaderTracker leaders,
@@ -108,7 +103,7 @@ final class GroupCalls {
     return answer;
   }
 
-  /** Ends all that is pending, and all that starts later. */
+  /** Fails all pending operations, and any that start later. */
   void close() {
     closed = true;
     pending.values().forEach(future -> future.completeExceptionally(closed("pending request")));
@@ -147,7 +142,9 @@ final class GroupCalls {
     doubtLater(call.leaders(), leader, end);
   }
 
-  /** Ends an attempt that a leader is silent about once another leads. */
+  /**
+   * Looks for a newer leader while an attempt is unanswered, and fails the attempt if there is one.
+   */
   private void doubtLater(LeaderTracker leaders, Leader asked, CompletableFuture<?> end) {
     clock.unlessEnded(
         end,

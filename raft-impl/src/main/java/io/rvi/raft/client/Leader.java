@@ -3,11 +3,9 @@ package io.rvi.raft.client;
 import io.rvi.api.NodeId;
 
 /**
- * A node that said that it leads a group and is ready.
+ * A node that reported itself as a group's leader, ready to serve requests.
  *
- * @param node where
- * @param term in which term
- * @param highWatermark its high watermark when it said so
+ * @param highWatermark its high watermark at the time of that report
  */
 record Leader(NodeId node, long term, long highWatermark) {
   boolean isSameAs(Leader other) {

@@ -17,25 +17,23 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Knows who leads a group, and finds out by asking all its replicas how they are.
+ * Caches the leader of a group, and discovers it by querying every node that may hold a replica.
  *
- * <p>Asking carries no record: so while no leader is found nothing was sent, and an append that
- * ends then is known not to be committed.
+ * <p>These queries carry no records. An append that fails before any leader is found was therefore
+ * never sent, and is known not to be committed.
  */
 final class LeaderTracker {
-  /** Time between two rounds of questions: at first, and at the most. */
+  /** The pause between rounds of queries grows in steps of this size up to {@link #ROUND_MAX}. */
   private static final Duration ROUND_MIN = Duration.ofMillis(10);
 
   private static final Duration ROUND_MAX = Duration.ofMillis(100);
 
-  /**
-   * Who has looked for longer than an election takes asks less often: dials cost processor time.
-   */
+  /** The pause once a search has outlasted a normal election. Reconnecting costs CPU time. */
   private static final Duration ROUND_LATE = Duration.ofMillis(250);
 
   private static final int ROUNDS_BEFORE_LATE = 20;
 
-  /** Rounds for which a leader that did not answer in time is not believed again. */
+  /** For this many rounds, a search ignores a leader that has just let a request time out. */
   private static final int ROUNDS_OF_DOUBT = 4;
 
   private final RaftGroupId catalog;
@@ -48,33 +46,30 @@ final class LeaderTracker {
 
   private volatile @Nullable Leader known;
 
-  // Confined to the mailbox from here on.
+  // The remaining fields are accessed only in the mailbox.
   private @Nullable Leader doubted;
   private @Nullable CompletableFuture<Leader> search;
   private long searchUntil;
   private int round;
 
-  /** When many who doubt the leader may next have somebody asked, by {@link Clock#now}. */
-  private long nextLook;
+  /** The earliest time for the next rate-limited {@link #lookForNewer(Duration, Runnable)}. */
+  private long nextQueryAt;
 
-  /** Who is told if the query that waits for its turn finds a newer leader; empty if none waits. */
-  private final List<Runnable> doubters = new ArrayList<>();
+  /** Callbacks that share the next query for a newer leader; empty if none is scheduled. */
+  private final List<Runnable> newerLeaderCallbacks = new ArrayList<>();
 
-  /** The latest term in which a leader was found; only grows. */
+  /** The highest term in which a leader was found; never decreases. */
   private long termSeen;
 
-  /** Replicas whose answer is awaited, so that a silent one is not asked again and again. */
+  /** Nodes with a search query in flight, so that queries do not pile up on a silent node. */
   private final Set<NodeId> asked = new HashSet<>();
 
   /**
-   * A tracker that knows no leader yet.
+   * Creates a tracker with no known leader.
    *
-   * @param catalog the group through which any node can be asked
-   * @param group the group whose leader it tracks
-   * @param replicas the nodes that may carry it
-   * @param links the client's connections
-   * @param clock the client's timer
-   * @param turns paces the repeated queries of all the client's trackers
+   * @param catalog the catalog's group, through which any node can be queried about other groups
+   * @param replicas the nodes that may hold a replica of {@code group}
+   * @param turns rate-limits the repeated queries of all the client's trackers
    */
   LeaderTracker(
       RaftGroupId catalog,
@@ -89,7 +84,7 @@ final class LeaderTracker {
     this.links = links;
     this.clock = clock;
     this.turns = turns;
-    this.nextLook = clock.now();
+    this.nextQueryAt = clock.now();
   }
 
   RaftGroupId group() {
@@ -105,11 +100,8 @@ final class LeaderTracker {
   }
 
   /**
-   * Finds the leader.
-   *
-   * @param deadline until when to look, by {@link Clock#now}
-   * @return the leader last known or found; fails with {@link ErrorCode#NO_LEADER} at the deadline
-   *     of the most patient caller
+   * Returns the cached leader, or searches for one. Concurrent callers share one search, which
+   * fails with {@link ErrorCode#NO_LEADER} after the latest of their deadlines.
    */
   CompletableFuture<Leader> find(long deadline) {
     Leader leader = known;
@@ -122,10 +114,9 @@ final class LeaderTracker {
   }
 
   /**
-   * Forgets a leader that failed a request.
+   * Forgets a leader that failed a request, unless another has been found since.
    *
-   * @param leader the one that failed; nothing happens when another is known meanwhile
-   * @param silent whether it did not answer at all, rather than refuse
+   * @param silent whether the request timed out, as opposed to being rejected
    */
   void lost(Leader leader, boolean silent) {
     mailbox.execute(
@@ -141,15 +132,15 @@ final class LeaderTracker {
   }
 
   /**
-   * Asks once whether somebody leads in a later term than the leader known.
+   * Queries all nodes once for a leader with a higher term than the cached one.
    *
-   * @param found run when so
+   * @param found run if there is one
    */
   void lookForNewer(Runnable found) {
     mailbox.execute(
         () -> {
-          boolean first = doubters.isEmpty();
-          doubters.add(found);
+          boolean first = newerLeaderCallbacks.isEmpty();
+          newerLeaderCallbacks.add(found);
           if (first) {
             inTurn(this::askForNewer);
           }
@@ -166,8 +157,8 @@ final class LeaderTracker {
   }
 
   private void askForNewer() {
-    List<Runnable> waiting = List.copyOf(doubters);
-    doubters.clear();
+    List<Runnable> waiting = List.copyOf(newerLeaderCallbacks);
+    newerLeaderCallbacks.clear();
     for (NodeId node : replicas) {
       Futures.onEnd(
           links.shared(node).ask(catalog, new Query.Leading(group.getUuid()).encode()),
@@ -182,22 +173,21 @@ final class LeaderTracker {
   }
 
   /**
-   * The same, unless it was asked a short while ago: for operations of which many may wait at once.
+   * Like {@link #lookForNewer(Runnable)}, but rate-limited for use by many concurrent operations.
    *
-   * @param apart time from one question to the next
-   * @param found run when this question found somebody
+   * @param apart the minimum time between queries; a call that comes sooner does nothing
    */
   void lookForNewer(Duration apart, Runnable found) {
     mailbox.execute(
         () -> {
-          if (clock.now() - nextLook >= 0) {
-            nextLook = clock.now() + apart.toNanos();
+          if (clock.now() - nextQueryAt >= 0) {
+            nextQueryAt = clock.now() + apart.toNanos();
             lookForNewer(found);
           }
         });
   }
 
-  /** The leader last known, if any. */
+  /** The cached leader, if any. */
   @Nullable Leader known() {
     return known;
   }
@@ -262,7 +252,7 @@ final class LeaderTracker {
     }
   }
 
-  /** Whether the reply made another leader known. */
+  /** Caches the leader that a reply reports, if it is acceptable. Returns whether it did. */
   private boolean heard(@Nullable RaftClientReply reply) {
     if (reply == null || !reply.isSuccess() || reply.getMessage().getContent().isEmpty()) {
       return false;

@@ -11,9 +11,9 @@ import java.util.Set;
 import org.apache.ratis.conf.RaftProperties;
 
 /**
- * A client's connections: one to each node for questions, shared by all partitions, and those that
- * each partition's appender opens to its leader for itself. So a large read or an error in one
- * partition never holds up the appends of another.
+ * The client's connections. All partitions share one connection per node for queries, reads and
+ * catalog requests. Each partition's appender opens its own connection to its leader, so a large
+ * read or an error in one partition never delays the appends of another.
  */
 final class Links {
   private final ClientSpec spec;
@@ -27,7 +27,7 @@ final class Links {
     this.properties = RatisProperties.client(spec.settings());
   }
 
-  /** The connection to a node for questions. */
+  /** The shared connection to a node. A broken one is replaced. */
   NodeLink shared(NodeId node) {
     NodeLink old;
     NodeLink link;
@@ -45,7 +45,7 @@ final class Links {
     return link;
   }
 
-  /** A new connection to a node, the caller's to {@link #drop}. */
+  /** Opens a dedicated connection, which the caller must {@link #drop}. */
   synchronized NodeLink open(NodeId node) {
     var endpoint = spec.nodes().get(node);
     if (endpoint == null) {
@@ -61,15 +61,14 @@ final class Links {
     return link;
   }
 
-  /** Ends a connection. */
   void drop(NodeLink link) {
     synchronized (this) {
       open.remove(link);
     }
-    link.close(); // Takes its time; nobody else has to wait for it.
+    link.close(); // Outside the lock, because closing can be slow.
   }
 
-  /** Ends all connections, and all opened later. */
+  /** Closes all connections. Any that is opened later is closed at once. */
   void close() {
     Set<NodeLink> rest;
     synchronized (this) {

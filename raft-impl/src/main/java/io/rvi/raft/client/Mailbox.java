@@ -8,33 +8,29 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs tasks one after the other, in the order of their arrival, on the thread that brings the
- * first of them. So what a mailbox guards needs no lock, and an append that finds nothing going on
- * is sent by its caller's own thread. Never runs a task inside another.
+ * A serial executor with no thread of its own. A thread that submits a task to an idle mailbox runs
+ * tasks in arrival order until the queue is empty. Tasks never overlap or nest, so the state that
+ * they share needs no lock, and an uncontended append is sent on its caller's thread.
  *
- * <p>When no task waits any more it runs one of its own: so what many tasks ask for alike, such as
- * to send what they have queued, is done once for all of them.
+ * <p>An idle task runs whenever the queue drains. Work that many tasks need, such as sending the
+ * records that they queued, is thus done once for all of them.
  */
 final class Mailbox implements Executor {
   private static final Logger LOG = LoggerFactory.getLogger(Mailbox.class);
 
   private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
 
-  /** Tasks in the queue, the running one included. */
+  /** The number of queued tasks, including the running one. */
   private final AtomicInteger waiting = new AtomicInteger();
 
   private final Runnable whenIdle;
 
-  /** With nothing to do when no task waits. */
+  /** Creates a mailbox with no idle task. */
   Mailbox() {
     this(() -> {});
   }
 
-  /**
-   * With a task of its own.
-   *
-   * @param whenIdle run after each task behind which no other waits
-   */
+  /** Creates a mailbox that runs {@code whenIdle} each time its queue drains. */
   Mailbox(Runnable whenIdle) {
     this.whenIdle = whenIdle;
   }
@@ -56,7 +52,7 @@ final class Mailbox implements Executor {
   private static void run(Runnable task) {
     try {
       task.run();
-    } catch (RuntimeException | Error e) { // Else nothing behind it would ever run.
+    } catch (RuntimeException | Error e) { // Otherwise no later task would ever run.
       LOG.error("a task of the client failed; report this", e);
     }
   }

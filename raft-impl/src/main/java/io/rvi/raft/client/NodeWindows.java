@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 final class NodeWindows {
   private final Map<NodeId, AtomicInteger> batches = new ConcurrentHashMap<>();
 
-  /** One partition's part of the counts. Not thread-safe, but different shares are independent. */
+  /** One partition's contribution. Not thread-safe, but different shares are independent. */
   final class Share {
     private AtomicInteger total = new AtomicInteger();
     private int own;

@@ -16,9 +16,9 @@ import java.util.function.Function;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.jspecify.annotations.Nullable;
 
-/** One partition as a client uses it; the same object for all who open it. */
+/** The client's handle to one partition, shared by all callers that open it. */
 final class Partition implements ReplicatedLog {
-  /** A partition's own state machine answers for its own group, whichever is named. */
+  /** A placeholder: a partition's state machine ignores the group id in a status query. */
   private static final UUID NO_GROUP = new UUID(0, 0);
 
   private final String topic;
@@ -61,8 +61,7 @@ final class Partition implements ReplicatedLog {
               ErrorCode.INVALID_ARGUMENT,
               name() + ": maxBytes must be 1 or more, not " + maxBytes));
     }
-    // Not what is seen while the read is under way: others may read faster for as long as they
-    // like.
+    // Captured once, because concurrent reads could otherwise keep making every reply look stale.
     long seenBefore = seen.get();
     return ask(
         "read of " + name(),
@@ -106,8 +105,8 @@ final class Partition implements ReplicatedLog {
   }
 
   /**
-   * The batch, or null when the answer comes from a replica that is behind what had been seen when
-   * the read began.
+   * Parses a reply. Returns null, to retry, if the reply is empty or its high watermark is below
+   * the one that this client had seen when the read began.
    */
   private @Nullable Batch batch(long fromOffset, long seenBefore, ByteString content) {
     if (content.isEmpty()) {

@@ -17,17 +17,17 @@ import org.apache.ratis.protocol.RaftClientReply;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client's appends to one partition: one producer of the partition's producer table.
+ * Sends a client's appends to one partition, as one producer in the partition's producer table.
  *
- * <p>Records wait in a queue until they are sent in a batch; batches stay in a window, in order of
- * their sequence numbers, until they are settled. When the leader fails, the whole window is sent
- * again, in order, to the next: the producer table stores each batch once whatever arrives twice. A
- * batch whose records have all passed their deadline is given up: its outcome is unknown, and the
- * floor sent with the batches after it keeps it from being stored behind them.
+ * <p>Records wait in a queue until they are sent in a batch. Sent batches stay in a window, in
+ * sequence order, until they complete. After a leader failure the whole window is resent in order,
+ * and the producer table discards duplicates. A batch whose records have all expired is abandoned
+ * with an unknown outcome. Each batch carries a floor, the lowest sequence number still awaited,
+ * which prevents an abandoned batch from being stored after later ones.
  *
- * <p>Everything but {@link #append} runs in the mailbox. What may be sent is sent when no task
- * waits there any more, or a batch is full: appends that come in one burst, as they do when a batch
- * ends and its callers append again, share a request instead of taking one each.
+ * <p>All mutable state is confined to the mailbox. Records are sent when the mailbox drains or a
+ * batch is full. A burst of appends, as when a batch completes and its callers append again,
+ * therefore shares one request.
  */
 final class PartitionAppender {
   private static final Duration PAUSE_STEP = Duration.ofMillis(5);
@@ -46,12 +46,12 @@ final class PartitionAppender {
   private final RecordQueue queue;
   private final ArrayDeque<SentBatch> window = new ArrayDeque<>();
 
-  /** Sequence number of the next record to be sent; {@code 0 <= nextSequence}, only grows. */
+  /** The sequence number of the next record to send; starts at 0 and never decreases. */
   private long nextSequence;
 
   private @Nullable Route route;
 
-  /** The route whose leader is handing over, while its successor is looked for. */
+  /** The route whose leader is transferring leadership, while its successor is awaited. */
   private @Nullable Route leaving;
 
   private boolean looking;
@@ -61,7 +61,7 @@ final class PartitionAppender {
   private int losses;
   private String lastFailure = "no leader was found";
 
-  /** Where batches go. */
+  /** A leader and a connection of its own, so a new route never equals a dropped one. */
   private record Route(LeaderTracker leaders, Leader leader, NodeLink link) {}
 
   PartitionAppender(
@@ -104,7 +104,7 @@ final class PartitionAppender {
     return pending.future();
   }
 
-  /** Ends all that is pending. */
+  /** Fails all pending appends and closes the connection. */
   void close() {
     mailbox.execute(
         () -> {
@@ -129,7 +129,7 @@ final class PartitionAppender {
     }
   }
 
-  /** Sends what may be sent now. */
+  /** Sends the batches that are due and fit in the window, or looks for a leader. */
   private void pump() {
     tickLater();
     Route to = route;
@@ -160,7 +160,7 @@ final class PartitionAppender {
   private @Nullable SentBatch batch(List<PendingRecord> records, long floor) {
     try {
       return new SentBatch(producer, nextSequence, floor, records);
-    } catch (OutOfMemoryError e) { // An append ends whatever happens to this process.
+    } catch (OutOfMemoryError e) { // The appends must complete even if memory runs out.
       records.forEach(
           record ->
               record.fail(
@@ -222,8 +222,8 @@ final class PartitionAppender {
   }
 
   /**
-   * Waits for the successor of a leader that hands over. Its link stays, as what it took before may
-   * still be answered.
+   * Waits for the successor of a leader that is transferring leadership. The connection stays open,
+   * because batches that the leader accepted earlier may still be acknowledged.
    */
   private void refused(Route from, AttemptFailure failure) {
     if (from.equals(route) && !from.equals(leaving)) {
@@ -240,15 +240,15 @@ final class PartitionAppender {
     if (clock.now() - until < 0) {
       from.leaders().lookForNewer(() -> mailbox.execute(() -> doubt(clock.now())));
       clock.after(PAUSE_STEP, () -> mailbox.execute(() -> awaitSuccessor(from, until)));
-    } else { // Nobody took over: it may go on leading.
+    } else { // No successor appeared, so the old leader may still lead.
       leaving = null;
       window.forEach(batch -> send(batch, from));
     }
   }
 
-  /** Leaves a route on which a batch failed; the window goes again once there is another. */
+  /** Drops a route on which a batch failed. The window is resent on the next route. */
   private void lost(Route from, AttemptFailure failure) {
-    if (!from.equals(route)) { // Each route has a link of its own.
+    if (!from.equals(route)) { // A late failure from a route that was already dropped.
       return;
     }
     lastFailure = failure.what();
@@ -338,7 +338,7 @@ final class PartitionAppender {
     ticking = true;
     PendingRecord oldest = window.isEmpty() ? queue.first() : window.getFirst().records().get(0);
     Duration left = limits.deadline().minusNanos(clock.now() - oldest.arrived());
-    // Also while nothing is sent yet: it may be in a moment, and then the leader is to be watched.
+    // Tick this often even with an empty window: a batch may be sent at any moment.
     Duration wait = left.compareTo(limits.suspicion()) < 0 ? left : limits.suspicion();
     clock.after(wait.isNegative() ? PAUSE_STEP : wait, () -> mailbox.execute(this::tick));
   }
@@ -361,7 +361,7 @@ final class PartitionAppender {
     doubt(now);
   }
 
-  /** Asks around when the leader has been silent for long: somebody else may lead by now. */
+  /** Switches to a newer leader if one is known, or looks for one if a batch is overdue. */
   private void doubt(long now) {
     Route to = route;
     if (to == null || window.isEmpty()) {

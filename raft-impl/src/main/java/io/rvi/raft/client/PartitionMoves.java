@@ -17,8 +17,9 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
 
 /**
- * Moves replicas and leadership. The wish goes into the catalog, the nodes carry it out, and this
- * looks until they have.
+ * Reassigns partitions and transfers leadership. A reassignment request is written to the catalog,
+ * and a transfer request goes to the leader. The nodes carry them out, and this class polls until
+ * they are done.
  */
 final class PartitionMoves {
   private static final Duration PAUSE = Duration.ofMillis(20);
@@ -35,21 +36,21 @@ final class PartitionMoves {
     this.clock = clock;
   }
 
-  /** Moves a partition to other nodes; completes when they are its voters and one of them leads. */
+  /** Completes when the wanted nodes are exactly the partition's voters and one of them leads. */
   CompletableFuture<Void> reassign(
       String topic, int partition, List<NodeId> wanted, long deadline) {
     String complaint = ReassignmentCheck.complaint(topic + "/" + partition, wanted, nodes);
     if (!complaint.isEmpty()) {
       throw new RequestFailedException(ErrorCode.INVALID_ARGUMENT, complaint);
     }
-    // Never 0, which stands for no wish.
-    long wish = ThreadLocalRandom.current().nextLong() | 1;
+    // Never 0, which means that a command has no request id.
+    long requestId = ThreadLocalRandom.current().nextLong() | 1;
     return topics
         .leaders(topic, partition, deadline)
         .thenCompose(
             leaders ->
                 topics
-                    .change(ChangeRow.reassign(topic, partition, wish, wanted), deadline)
+                    .change(ChangeRow.reassign(topic, partition, requestId, wanted), deadline)
                     .thenCompose(
                         found -> awaitReached(found, partition, wanted, leaders, deadline)));
   }
@@ -102,7 +103,7 @@ final class PartitionMoves {
                         }));
   }
 
-  /** Hands leadership over; completes when the node leads. */
+  /** Completes when the wanted node leads the partition. */
   CompletableFuture<Void> transferLeadership(
       String topic, int partition, NodeId wanted, long deadline) {
     return topics

@@ -3,9 +3,9 @@ package io.rvi.raft.client;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Bounds what a client holds for appends that have not ended. Safe for several threads. */
+/** Limits the memory that a client uses for incomplete appends. Thread-safe. */
 final class PendingBudget {
-  /** Appends held at the most: empty records take no payload bytes, yet some memory. */
+  /** Also limits the number of records, because even empty ones use memory. */
   static final int RECORDS_MAX = 1 << 20;
 
   private final long bytesMax;
@@ -16,7 +16,7 @@ final class PendingBudget {
     this.bytesMax = bytesMax;
   }
 
-  /** Takes room for a record; false, and nothing taken, when there is none. */
+  /** Reserves space for a record. Returns false, and reserves nothing, if there is none. */
   boolean take(int payloadBytes) {
     if (records.incrementAndGet() > RECORDS_MAX) {
       records.decrementAndGet();
@@ -30,7 +30,7 @@ final class PendingBudget {
     return true;
   }
 
-  /** Gives a record's room back. */
+  /** Releases the space that {@link #take} reserved. */
   void give(int payloadBytes) {
     bytes.addAndGet(-payloadBytes);
     records.decrementAndGet();

@@ -3,7 +3,7 @@ package io.rvi.raft.client;
 import io.rvi.api.Appended;
 import java.util.concurrent.CompletableFuture;
 
-/** One append that has not ended. */
+/** An append and its future. It is completed only in its appender's mailbox. */
 final class PendingRecord {
   private final byte[] payload;
   private final long arrived;
@@ -21,7 +21,7 @@ final class PendingRecord {
     return payload;
   }
 
-  /** When it was appended, by {@link Clock#now}. */
+  /** When {@code append} was called, in {@link Clock#now} time. */
   long arrived() {
     return arrived;
   }
@@ -34,14 +34,14 @@ final class PendingRecord {
     return ended;
   }
 
-  /** Ends it well; only once, by its appender's mailbox. */
+  /** Completes the append and releases its budget, unless it is already complete. */
   void succeed(Appended appended) {
     if (end()) {
       future.complete(appended);
     }
   }
 
-  /** Ends it badly; only once, by its appender's mailbox. */
+  /** Fails the append and releases its budget, unless it is already complete. */
   void fail(RuntimeException outcome) {
     if (end()) {
       future.completeExceptionally(outcome);

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** A client of one cluster. */
+/** The client of a Raft cluster. Thread-safe. */
 public final class RaftLogClient implements LogClient {
   private final ClientSpec spec;
   private final ClientLimits limits;
@@ -31,7 +31,7 @@ public final class RaftLogClient implements LogClient {
   private final PartitionMoves moves;
   private final Map<Place, Partition> partitions = new ConcurrentHashMap<>();
 
-  /** Set before the partitions are closed, so that one opened meanwhile is closed by its opener. */
+  /** Set before the partitions are closed, so that a concurrent {@link #open} closes its own. */
   private volatile boolean closed;
 
   private record Place(String topic, int partition) {}
@@ -51,10 +51,9 @@ public final class RaftLogClient implements LogClient {
   }
 
   /**
-   * Creates a client; dials nobody yet.
+   * Creates a client without connecting to any node.
    *
-   * @param spec whom it talks to
-   * @throws StartException when its settings contradict each other
+   * @throws StartException if the settings contradict each other
    */
   public static RaftLogClient connect(ClientSpec spec) throws StartException {
     try {

@@ -4,12 +4,12 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Records of one partition that wait to be sent, in the order of their arrival. */
+/** The unsent records of one partition, in arrival order. */
 final class RecordQueue {
   private final ClientLimits limits;
   private final ArrayDeque<PendingRecord> records = new ArrayDeque<>();
 
-  /** Payload bytes of all that wait; 0 or more. */
+  /** The total payload size of the queued records. */
   private long bytes;
 
   RecordQueue(ClientLimits limits) {
@@ -25,24 +25,24 @@ final class RecordQueue {
     bytes += record.payload().length;
   }
 
-  /** The one that waits longest; there must be one. */
+  /** The oldest record. The queue must not be empty. */
   PendingRecord first() {
     return records.getFirst();
   }
 
-  /** Takes the one that waits longest; there must be one. */
+  /** Removes the oldest record. The queue must not be empty. */
   PendingRecord takeFirst() {
     PendingRecord record = records.removeFirst();
     bytes -= record.payload().length;
     return record;
   }
 
-  /** Whether more would not fit into one batch. */
+  /** Whether the queued records reach a batch's byte or record limit. */
   boolean fillsABatch() {
     return bytes >= limits.batchBytes() || records.size() >= limits.batchRecords();
   }
 
-  /** Takes as many as a batch holds, one at least; there must be one. */
+  /** Removes as many records as fit in a batch, and at least one. The queue must not be empty. */
   List<PendingRecord> takeBatch() {
     List<PendingRecord> batch = new ArrayList<>();
     long batchBytes = 0;

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.UUID;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
-/** A batch that was sent at least once and is not settled. Its records never change. */
+/** A batch that has been sent at least once and awaits its outcome. Its records never change. */
 final class SentBatch {
   private final List<PendingRecord> records;
   private final long firstSequence;
@@ -30,12 +30,12 @@ final class SentBatch {
     return firstSequence;
   }
 
-  /** When it was sent last, by {@link Clock#now}. */
+  /** When it was last sent, in {@link Clock#now} time. */
   long sentAt() {
     return sentAt;
   }
 
-  /** Its bytes for a send now. */
+  /** Returns the encoded request with the current floor, and records the send time. */
   ByteString content(long floorNow, long now) {
     if (floorNow != floor) {
       floor = floorNow;
@@ -45,9 +45,10 @@ final class SentBatch {
     return content;
   }
 
-  /** Whether every record of it has ended. */
+  /** Whether all its records have completed. */
   boolean ended() {
-    // They need not end in their order: two threads may have taken their times in another one.
+    // Records can expire out of order, because appending threads read the clock before they
+    // enqueue.
     return records.stream().allMatch(PendingRecord::ended);
   }
 }

@@ -22,15 +22,15 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.jspecify.annotations.Nullable;
 
-/** What the catalog says of topics; the newest that was heard is kept. */
+/** Looks up, creates and changes topics in the catalog, and caches the newest version of each. */
 final class Topics {
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._-]{1,100}");
   private static final int PARTITIONS_MAX = 10_000;
 
-  /** How long a description waits for the catalog's leader before it goes by what was heard. */
+  /** How long a description waits for the catalog's leader before it uses the cached topic. */
   private static final Duration CATALOG_WAIT = Duration.ofMillis(500);
 
-  /** Repeated leader queries of all partitions together: 100 rounds a second, after a burst. */
+  /** Limits repeated leader queries to 100 rounds a second over all partitions, after a burst. */
   private static final Duration QUERY_SPACING = Duration.ofMillis(10);
 
   private static final int QUERY_BURST = 32;
@@ -60,12 +60,8 @@ final class Topics {
   }
 
   /**
-   * Finds a topic.
-   *
-   * @param name its name
-   * @param deadline until when to ask
-   * @return the topic; fails with {@link ErrorCode#UNKNOWN_TOPIC} when the catalog's leader, sure
-   *     that it leads, has none of that name
+   * Returns a topic from the cache, or from the first node that knows it. Fails with {@link
+   * ErrorCode#UNKNOWN_TOPIC} only if a linearizable read of the catalog finds no such topic.
    */
   CompletableFuture<Topic> find(String name, long deadline) {
     Topic topic = known.get(name);
@@ -73,8 +69,8 @@ final class Topics {
       return CompletableFuture.completedFuture(topic);
     }
     CompletableFuture<Topic> answer = new CompletableFuture<>();
-    // Any node that has heard of the topic will do, so that a partition can be used while the
-    // catalog has no majority; only that there is none must be asked of the leader.
+    // Any node that knows the topic will do, so partitions stay usable while the catalog has no
+    // quorum. Only the leader can say that a topic does not exist.
     for (NodeId node : nodes) {
       Futures.onEnd(
           links.shared(node).ask(catalog.group(), new Query.Lookup(name).encode()),
@@ -100,7 +96,7 @@ final class Topics {
         heard.name(), heard, (old, fresh) -> fresh.version() >= old.version() ? fresh : old);
   }
 
-  /** A topic as the catalog's leader, sure that it leads, has it now. */
+  /** Fetches a topic with a linearizable read of the catalog. */
   CompletableFuture<Topic> latest(String name, long deadline) {
     return calls
         .untilAnswered(
@@ -111,7 +107,7 @@ final class Topics {
         .thenApply(this::note);
   }
 
-  /** A topic as it is now, or as it was last heard of when the catalog has no leader to ask. */
+  /** Like {@link #latest}, but falls back to the cache if the leader does not respond promptly. */
   CompletableFuture<Topic> current(String name, long deadline) {
     return find(name, deadline)
         .thenCompose(
@@ -125,7 +121,7 @@ final class Topics {
             });
   }
 
-  /** Changes a row of the catalog; for what may be asked twice. */
+  /** Changes a row of the catalog. The command must be idempotent, because it may be retried. */
   CompletableFuture<Topic> change(ChangeRow command, long deadline) {
     return calls
         .untilAnswered(
@@ -136,7 +132,7 @@ final class Topics {
         .thenApply(this::note);
   }
 
-  /** To be answered by a leader that is sure that it leads. */
+  /** A linearizable lookup, which the leader answers only after confirming its leadership. */
   private static ByteString lookup(String name) {
     return new Query.Linearizable(new Query.Lookup(name)).encode();
   }
@@ -149,7 +145,7 @@ final class Topics {
     return Topic.parse(content);
   }
 
-  /** Finds who leads a partition. */
+  /** The leader tracker of a partition. Fails if the topic or partition does not exist. */
   CompletableFuture<LeaderTracker> leaders(String name, int partition, long deadline) {
     return find(name, deadline)
         .thenApply(
@@ -168,7 +164,7 @@ final class Topics {
             });
   }
 
-  /** Creates a topic and waits until each of its partitions has its leader. */
+  /** Creates a topic and waits until each of its partitions has a leader. */
   CompletableFuture<Void> create(CreateTopic command, long deadline) {
     complaint(command)
         .ifPresent(
@@ -250,7 +246,7 @@ final class Topics {
   private LeaderTracker tracker(Topic topic, int partition) {
     return trackers.computeIfAbsent(
         Names.partition(cluster, topic.name(), partition),
-        // Any node may come to lead it, as replicas are reassigned.
+        // Track all nodes, because a reassignment can make any of them the leader.
         group -> new LeaderTracker(catalog.group(), group, nodes, links, clock, queries));
   }
 

@@ -1,4 +1,4 @@
-/** The client: finds leaders, batches appends, retries until the deadline, and reads. */
+/** The Raft client: leader discovery, batched appends, reads, and retries up to a deadline. */
 @NullMarked
 package io.rvi.raft.client;
 
