@@ -14,7 +14,7 @@ import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
 
-/** Asks other nodes how far they have applied the logs of groups. For one thread. */
+/** Queries other nodes for the last applied index of a group. Not thread-safe. */
 final class AppliedCalls implements HandOver.Applied {
   private final NodeSpec spec;
   private final Map<NodeId, NodeLink> links = new HashMap<>();

@@ -28,9 +28,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a node asks of the catalog's leader. This node's own replica of the catalog may be behind;
- * so nothing is opened, deleted or moved but on such an answer. Waits, with a bound, and is asked
- * again by whoever needs an answer.
+ * A node's requests to the catalog's leader. The local catalog replica may be stale, so replicas
+ * are created, deleted and moved only on the basis of these responses. Each call blocks for a
+ * bounded time, and the caller retries.
  */
 final class CatalogCalls implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(CatalogCalls.class);
@@ -48,20 +48,20 @@ final class CatalogCalls implements AutoCloseable {
     this.catalog = Names.catalog(spec.cluster());
   }
 
-  /** A topic as the catalog's leader has it, sure that it leads; empty when there was no answer. */
+  /** Reads a topic linearizably; empty if it does not exist or the request failed. */
   Optional<Topic> find(String topic) {
     return answer(
         link -> link.read(catalog, new Query.Linearizable(new Query.Lookup(topic)).encode()));
   }
 
-  /** Changes a row; the topic as it is then, or empty when there was no answer. */
+  /** Changes a row and returns the resulting topic; empty if the request failed. */
   Optional<Topic> change(ChangeRow command) {
     return answer(link -> link.write(catalog, command.encode()));
   }
 
   /**
-   * Sends changes without waiting between them. Returns the topic as it is after the last, which
-   * shows whether the others took effect, or empty when the last had no answer.
+   * Pipelines several changes. Returns the topic after the last one, which also shows whether the
+   * others took effect; empty if the last request failed.
    */
   Optional<Topic> changeAll(List<ChangeRow> commands) {
     return answer(
@@ -116,7 +116,7 @@ final class CatalogCalls implements AutoCloseable {
       RaftPeerId leader = server.getDivision(catalog).getInfo().getLeaderId();
       return leader == null ? null : Names.node(leader);
     } catch (IOException e) {
-      return null; // Not open yet, or closed.
+      return null; // The local catalog replica is not open.
     }
   }
 

@@ -21,18 +21,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives this node its replica of the catalog, on a thread of its own. Every node is to be a voter
- * of it; but one whose directory was emptied has forgotten what it voted for and acknowledged, and
- * there is nothing above the catalog that would know. So a node that holds no catalog asks all
- * others:
+ * Creates or restores this node's catalog replica, on its own thread.
+ *
+ * <p>Every node should be a voter of the catalog. A wiped node, however, has forgotten its votes
+ * and acknowledgements, and no higher authority records that it was wiped. A node without a catalog
+ * replica therefore queries all the others:
  *
  * <ul>
- *   <li>all say that they hold none, or one that has never had a leader: the cluster is new, and
- *       this node is one of the first voters. An earlier life of it can have voted with nobody;
- *   <li>one says that its replica has had a leader: this node is taken for an emptied one. It opens
- *       nothing, has itself dropped from the voters, by a leader with a majority without it, and
- *       begins anew as a replica of no vote that is to be added;
- *   <li>otherwise it waits.
+ *   <li>If each has no replica, or one that is still in term 0, the cluster is new. No earlier
+ *       incarnation of this node can have voted, so it becomes a founding voter.
+ *   <li>If any replica is past term 0, this node assumes that it was wiped. It opens nothing until
+ *       the leader, with a majority of the other nodes, has removed it from the voters. It then
+ *       rejoins as a non-voter and asks to be added.
+ *   <li>Otherwise it waits.
  * </ul>
  *
  * <p>A majority of empty nodes is not enough to found a cluster: one new and one wiped node could
@@ -46,8 +47,11 @@ final class CatalogKeeper {
   private static final long PERIOD_MS = 50;
   private static final String REPAIR = "joining the catalog";
 
-  /** Longer than a usual election, so that a failover causes no extra requests. */
-  private static final int LEADERLESS_LOOKS_MAX = 40;
+  /**
+   * Polls without a leader before this node checks that it is still a voter. They outlast a normal
+   * election, so that a failover causes no extra requests.
+   */
+  private static final int LEADERLESS_POLLS_MAX = 40;
 
   /** Bounds the wait for a node that responds but cannot reach all the others itself. */
   private static final Duration FOUNDING_MAX = Duration.ofSeconds(30);
@@ -60,12 +64,12 @@ final class CatalogKeeper {
   private final Repairs repairs;
   private final Consumer<String> failed;
   private final ScheduledThreadPoolExecutor thread;
-  private int leaderlessLooks;
+  private int leaderlessPolls;
 
   /**
-   * A keeper that does nothing before {@link #start}.
+   * Creates a keeper that is idle until {@link #start}.
    *
-   * @param failed told when the catalog can't be opened
+   * @param failed receives the reason if the catalog cannot be opened
    */
   CatalogKeeper(
       NodeSpec spec,
@@ -84,7 +88,7 @@ final class CatalogKeeper {
     this.thread = RaftNode.timer(spec.id(), "catalog");
   }
 
-  /** Begins; a cluster of one node has its catalog when this returns. */
+  /** Starts polling. A single-node cluster instead has its catalog when this returns. */
   void start() throws StartException {
     if (spec.peers().size() == 1) {
       found();
@@ -161,7 +165,7 @@ final class CatalogKeeper {
     carrier.openNew(GroupEntry.catalog(spec.peers().keySet().stream().sorted().toList()));
   }
 
-  /** A term is begun by whoever is sure of a majority's votes. */
+  /** Any term above 0 counts: it means that an election has begun, so votes may have been cast. */
   private static boolean hadLeader(ReplicaStatus status) {
     return status.term() > 0;
   }
@@ -171,8 +175,9 @@ final class CatalogKeeper {
   }
 
   /**
-   * Whether a leader has, since it was asked, committed something with voters that this node is not
-   * among. What it said before that proves nothing: it may have been deposed unawares.
+   * Asks the leader to remove this node from the voters, and returns whether the removal is proven.
+   * The proof is a new commit in the same term without this node as a voter. The leader's earlier
+   * status is not enough, because it may have been deposed without knowing it.
    */
   private boolean isDropped(ReplicaStatus leader) throws IOException, InterruptedException {
     Set<NodeId> rest = new TreeSet<>(leader.voters());
@@ -199,10 +204,10 @@ final class CatalogKeeper {
     if (open.isEmpty()) {
       return false;
     }
-    leaderlessLooks = open.get().getLeaderId() == null ? leaderlessLooks + 1 : 0;
+    leaderlessPolls = open.get().getLeaderId() == null ? leaderlessPolls + 1 : 0;
     return !carrier.isVoter(entry)
         || open.get().getLifeCycleState() == LifeCycle.State.STARTING
-        || leaderlessLooks > LEADERLESS_LOOKS_MAX;
+        || leaderlessPolls > LEADERLESS_POLLS_MAX;
   }
 
   private void blocked(String obstacle) {

@@ -28,8 +28,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a node asks of the other nodes about their replicas of the catalog, whether it carries one
- * or not. Each call waits, with a bound. For one thread, but for {@link #close}.
+ * A node's requests to the other nodes about their catalog replicas. They work even if this node
+ * has no replica. Each call blocks for a bounded time. Not thread-safe, except for {@link #close}.
  */
 final class CatalogPeers implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(CatalogPeers.class);
@@ -46,7 +46,7 @@ final class CatalogPeers implements AutoCloseable {
     this.catalog = Names.catalog(spec.cluster());
   }
 
-  /** All that answered: how their replica is, or empty for one that holds none. */
+  /** The replica status of each peer that responded; empty for a peer that has no replica. */
   Map<NodeId, Optional<ReplicaStatus>> ask() throws InterruptedException {
     Map<NodeId, Optional<ReplicaStatus>> heard = new TreeMap<>();
     for (NodeId node : spec.peers().keySet()) {
@@ -62,7 +62,7 @@ final class CatalogPeers implements AutoCloseable {
     return heard;
   }
 
-  /** Who leads, of those that answered. */
+  /** The leader with the highest term among the responses. */
   static Optional<ReplicaStatus> leader(Map<NodeId, Optional<ReplicaStatus>> heard) {
     return heard.values().stream()
         .flatMap(Optional::stream)
@@ -71,10 +71,9 @@ final class CatalogPeers implements AutoCloseable {
   }
 
   /**
-   * How one's replica is.
+   * The status of one node's replica; empty if it has none.
    *
-   * @return empty when it holds none
-   * @throws IOException when it did not answer
+   * @throws IOException if the node did not respond, or its replica is not running
    */
   Optional<ReplicaStatus> ask(NodeId node) throws IOException, InterruptedException {
     if (!hasReplica(node)) {
@@ -104,12 +103,9 @@ final class CatalogPeers implements AutoCloseable {
   }
 
   /**
-   * Has a leader change the voters.
+   * Asks the leader to change the voters, provided that they are still {@code from}.
    *
-   * @param leader which
-   * @param from the voters as they were known
-   * @param to the voters wanted
-   * @return whether they are these and that is committed, as far as the leader knows
+   * @return whether the leader believes that {@code to} is the committed set of voters
    */
   boolean configure(NodeId leader, Set<NodeId> from, Set<NodeId> to) throws IOException {
     RaftClientReply reply = link(leader).configure(catalog, peers(from), peers(to));
@@ -123,7 +119,7 @@ final class CatalogPeers implements AutoCloseable {
     return nodes.stream().sorted().map(carrier::peer).toList();
   }
 
-  /** Has a leader commit an entry that holds nothing; true when it did. */
+  /** Asks the leader to commit an empty entry, and returns whether it did. */
   boolean commit(NodeId leader) throws IOException, InterruptedException {
     return answer(link(leader).write(catalog, ByteString.EMPTY)).isSuccess();
   }

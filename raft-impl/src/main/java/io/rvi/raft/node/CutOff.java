@@ -11,27 +11,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The end of a server as a kill would have it: its port closes first of all, so that nothing is
- * acknowledged any more, and only then its groups.
+ * Stops a server in a way that resembles a crash: the port closes before the groups, so nothing
+ * more is acknowledged.
  *
- * <p>When a port closes, Ratis waits up to 3 s a peer for the streams to it, and those end only
- * with the groups that feed them. So the two run side by side, and what then still waits is
- * interrupted.
+ * <p>When Ratis closes its port, it waits up to 3 s per peer for the streams to that peer, which
+ * end only when their groups close. The port is therefore closed on a separate thread, which is
+ * interrupted once the groups are closed.
  */
 final class CutOff {
   private static final Logger LOG = LoggerFactory.getLogger(CutOff.class);
   private static final Duration WAIT_MAX = Duration.ofSeconds(5);
-  private static final Duration BETWEEN_LOOKS = Duration.ofMillis(1);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(1);
 
   private CutOff() {}
 
-  /**
-   * Returns when port and server are closed.
-   *
-   * @param server what ends
-   * @param listen its port
-   * @param closeServer closes the rest of it
-   */
+  /** Closes the port at {@code listen}, then runs {@code closeServer} to close everything else. */
   static void run(RaftServer server, Endpoint listen, Runnable closeServer) {
     Thread portCloser = new Thread(() -> closePort(server), "raft-" + server.getId() + "-cut-off");
     portCloser.setDaemon(true);
@@ -57,7 +51,7 @@ final class CutOff {
   private static void awaitRefusal(Endpoint listen) {
     long startNanos = System.nanoTime();
     while (admits(listen) && System.nanoTime() - startNanos < WAIT_MAX.toNanos()) {
-      LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
+      LockSupport.parkNanos(POLL_INTERVAL.toNanos());
     }
   }
 

@@ -12,11 +12,11 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The lock on a node's data directory, against other processes and against other nodes of this one.
+ * Locks a data directory against other processes and against other nodes in this process.
  *
- * <p>POSIX drops all locks that a process has on a file as soon as the process closes any
- * descriptor of it. So the lock file of a directory that this process holds must not be opened
- * again: who holds what is known here, and asked before.
+ * <p>POSIX releases all of a process's locks on a file when the process closes any descriptor of
+ * that file. A lock file that this process holds must therefore never be opened again, so a static
+ * set of the held directories is checked first.
  */
 final class DirectoryLock implements AutoCloseable {
   private static final String NAME = "lock";
@@ -32,22 +32,16 @@ final class DirectoryLock implements AutoCloseable {
     this.file = file;
   }
 
-  /** The lock file of a directory. */
   static Path fileOf(Path root) {
     return root.resolve(NAME);
   }
 
-  /**
-   * Locks a directory, making its lock file when absent.
-   *
-   * @param root the directory, which is there
-   * @return empty when somebody holds it
-   */
+  /** Locks an existing directory, creating its lock file if needed; empty if already locked. */
   static Optional<DirectoryLock> take(Path root) throws IOException {
     return take(root, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
   }
 
-  /** The same, of a directory that has a lock file; changes nothing in it. */
+  /** Like {@link #take(Path)}, but requires the lock file to exist and modifies nothing. */
   static Optional<DirectoryLock> takeExisting(Path root) throws IOException {
     return take(root, StandardOpenOption.WRITE);
   }
@@ -69,13 +63,13 @@ final class DirectoryLock implements AutoCloseable {
     }
   }
 
-  /** Locks a file, or closes it. */
+  /** Tries to lock a file, and closes it if that fails. */
   private static boolean lock(FileChannel file) throws IOException {
     FileLock lock = null;
     try {
       lock = file.tryLock();
     } catch (OverlappingFileLockException e) {
-      // Held by something else in this process that does not ask here.
+      // Locked by other code in this process that bypasses this class.
     } finally {
       if (lock == null) {
         file.close();
@@ -87,12 +81,12 @@ final class DirectoryLock implements AutoCloseable {
   @Override
   public void close() {
     if (!file.isOpen()) {
-      return; // Somebody else may hold it by now.
+      return; // Already released, and the entry in HELD may now belong to another node.
     }
     try {
       file.close();
     } catch (IOException e) {
-      // The descriptor is gone all the same, and with it the lock.
+      // The descriptor is released even so, and the lock with it.
     } finally {
       HELD.remove(held);
     }

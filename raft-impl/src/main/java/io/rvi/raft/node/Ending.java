@@ -4,30 +4,28 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * The end of a node, which happens once. Whoever asks for it again waits until it is over, for port
- * and directory are free only then; and a halt cuts short what an orderly end waits for.
+ * Runs a node's shutdown exactly once. Later callers wait for it to finish, because only then are
+ * the port and the directory free. A halt cuts short the waits of a graceful shutdown.
  */
 final class Ending {
   private final AtomicBoolean begun = new AtomicBoolean();
   private final CountDownLatch over = new CountDownLatch(1);
   private volatile boolean hurried;
 
-  /** A node that is to run. */
   Ending() {}
 
   boolean isBegun() {
     return begun.get();
   }
 
-  /** Whether somebody wants it to end at once; asked by whatever an orderly end waits for. */
+  /** Whether a halt was requested. The waits of a graceful shutdown poll this. */
   boolean isHurried() {
     return hurried;
   }
 
   /**
-   * Returns once the node has ended, or this thread is interrupted while another one ends it.
-   *
-   * @param end ends it; run by the first call of all
+   * Shuts down gracefully. The first caller runs {@code end}; later callers wait until it has
+   * finished or they are interrupted.
    */
   void inOrder(Runnable end) {
     if (begun.compareAndSet(false, true)) {
@@ -45,7 +43,7 @@ final class Ending {
     }
   }
 
-  /** The same, in a hurry. */
+  /** Like {@link #inOrder}, but first sets {@link #isHurried}. */
   void atOnce(Runnable end) {
     hurried = true;
     inOrder(end);

@@ -11,9 +11,9 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
 
 /**
- * Closes the groups whose log can no longer be written: a leader would keep its leadership. What it
- * leads is handed over first. A full disk fails many at about the same time, so all that have
- * failed so far are ended together.
+ * Closes groups whose log can no longer be written, because Ratis would let such a replica keep
+ * leading. Leadership is transferred first. A full disk fails many groups at about the same time,
+ * so all that have failed so far are handled together.
  */
 final class FailedGroups {
   private final Function<RaftGroupId, Optional<RaftServer.Division>> divisions;
@@ -22,11 +22,11 @@ final class FailedGroups {
   private final Queue<RaftGroupId> failed = new ConcurrentLinkedQueue<>();
 
   /**
-   * None has failed yet.
+   * Creates an empty queue of failed groups.
    *
-   * @param divisions finds a group, unless it is closed
-   * @param handOver hands the leadership of groups over, and waits for it no more than seconds
-   * @param close closes groups side by side, and waits for it
+   * @param divisions looks up a group; empty if the server no longer has it
+   * @param handOver transfers the leadership of groups, blocking for a few seconds at most
+   * @param close closes groups in parallel and waits for them
    */
   FailedGroups(
       Function<RaftGroupId, Optional<RaftServer.Division>> divisions,
@@ -37,12 +37,12 @@ final class FailedGroups {
     this.close = close;
   }
 
-  /** Notes a group; returns at once. */
+  /** Queues a group without blocking. */
   void add(RaftGroupId group) {
     failed.add(group);
   }
 
-  /** Ends all noted ones. Does nothing more once it is interrupted: the node closes them then. */
+  /** Closes all queued groups. If interrupted, it leaves them to the node's shutdown. */
   void end() {
     List<RaftServer.Division> groups = new ArrayList<>();
     for (RaftGroupId next = failed.poll(); next != null; next = failed.poll()) {

@@ -8,21 +8,21 @@ import org.apache.ratis.server.DivisionInfo;
 
 /**
  * Keeps a node from opening new groups faster than they elect leaders. Otherwise the elections
- * compete for CPU time, time out and start again. It also keeps the nodes close together, so few
- * candidates ask a node that has not opened their group yet.
+ * compete for CPU time, time out and start again. It also keeps the nodes in step, so that few
+ * candidates request a vote from a node that has not opened their group yet.
  */
 final class FirstElections {
   static final int PENDING_MAX = 12;
 
-  /** Without any election for this long, the other nodes are down and waiting is of no use. */
+  /** If no election finishes in this time, the other nodes are presumed down and pacing stops. */
   private static final Duration PATIENCE = Duration.ofSeconds(2);
 
-  private static final Duration BETWEEN_LOOKS = Duration.ofMillis(10);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
   private final List<DivisionInfo> pending = new ArrayList<>();
   private boolean givenUp;
 
-  /** Notes a group that was just opened, and returns when another may be. */
+  /** Registers a newly opened group, and blocks until another may be opened. */
   void awaitRoom(DivisionInfo opened) {
     pending.add(opened);
     long startNanos = System.nanoTime();
@@ -31,7 +31,7 @@ final class FirstElections {
       if (pending.size() < PENDING_MAX) {
         return;
       }
-      LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
+      LockSupport.parkNanos(POLL_INTERVAL.toNanos());
       givenUp =
           System.nanoTime() - startNanos > PATIENCE.toNanos()
               || Thread.currentThread().isInterrupted();

@@ -35,19 +35,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Opens groups on a node's Ratis server, each with this node's own view of its peers' addresses.
+ * Opens, closes and deletes the groups on a node's Ratis server.
  *
- * <p>Ratis keeps for each peer the first address that it hears and ignores all later ones, those in
- * the log and on disk included; so the address given here, before anything is read, is the one that
- * is dialled.
+ * <p>Each group is opened with this node's own view of its peers' addresses. Ratis keeps the first
+ * address that it sees for a peer and ignores later ones, including those on disk and in the log.
+ * The configured addresses therefore win because they are supplied before anything is read.
  */
 final class GroupCarrier {
   private static final Logger LOG = LoggerFactory.getLogger(GroupCarrier.class);
 
-  /** Opening a group reads its whole log; a longer wait than this means that it hangs. */
+  /** Opening a group reads its whole log. Beyond this time it is considered hung. */
   private static final long OPEN_MAX_S = 600;
 
-  /** How long a group may take to close before it is deleted or opened anew. */
+  /** How long a group may take to close before it is deleted or reopened. */
   private static final Duration CLOSE_MAX = Duration.ofSeconds(30);
 
   private static final int DELETIONS_MAX = 3;
@@ -58,15 +58,13 @@ final class GroupCarrier {
   private final RaftServer server;
   private final NewestSegments newest;
 
-  /**
-   * The names of groups that are being opened; to ask Ratis for one waits until its log is read.
-   */
+  /** Groups being opened, by name. Looking one up in Ratis blocks until its log has been read. */
   private final Set<String> opening = ConcurrentHashMap.newKeySet();
 
-  /** Groups whose log could not be written: never opened again in this life of the node. */
+  /** Groups that failed for good. They are not reopened until the node restarts. */
   private final Set<RaftGroupId> givenUp = ConcurrentHashMap.newKeySet();
 
-  /** Groups that this life of the node created as a first voter. */
+  /** Groups that this incarnation of the node created as an initial voter. */
   private final Set<RaftGroupId> firstOpened = ConcurrentHashMap.newKeySet();
 
   GroupCarrier(NodeSpec spec, NodeDirectory directory, GroupRegistry registry, RaftServer server) {
@@ -78,8 +76,8 @@ final class GroupCarrier {
   }
 
   /**
-   * Opens every group that was created, and the catalog; finishes deletions. A partition that is
-   * only planned waits for {@link ReplicaKeeper}.
+   * Opens the catalog and every created group, and finishes interrupted deletions. Partitions that
+   * are only planned are left to {@link ReplicaKeeper}.
    */
   void openAll() throws StartException {
     registry.requireOnly(spec.peers().keySet());
@@ -93,11 +91,7 @@ final class GroupCarrier {
     directory.upgrade();
   }
 
-  /**
-   * Opens a group unless it is noted already.
-   *
-   * @param entry the group
-   */
+  /** Registers and opens a group, unless it is already registered. */
   void openNew(GroupEntry entry) throws StartException {
     if (!registry.contains(entry.name())) {
       plan(entry);
@@ -105,7 +99,7 @@ final class GroupCarrier {
     }
   }
 
-  /** Notes a group that is about to be opened for the first time; durable on return. */
+  /** Durably registers a group that is about to be opened for the first time. */
   void plan(GroupEntry entry) throws StartException {
     note(entry);
   }
@@ -119,7 +113,7 @@ final class GroupCarrier {
     entries.forEach(entry -> firstOpened.add(entry.id(spec.cluster())));
   }
 
-  /** Whether a replica may have held more of its log in an earlier life. */
+  /** Whether a replica may have had a longer log before it was last opened. */
   boolean mayHaveLostEntries(RaftGroupId group) {
     return !firstOpened.contains(group);
   }
@@ -130,7 +124,7 @@ final class GroupCarrier {
     firstOpened.remove(entry.id(spec.cluster()));
     end(entry, true);
     try {
-      deleteTree(home(entry)); // What a deletion that was cut short has left.
+      deleteTree(home(entry)); // Whatever an interrupted deletion left behind.
       newest.forget(entry.id(spec.cluster()));
       registry.remove(entry.name());
     } catch (IOException e) {
@@ -146,7 +140,7 @@ final class GroupCarrier {
           Files.deleteIfExists(path);
         }
       } catch (IOException | UncheckedIOException e) {
-        // A server that was closed while it deleted the same may not have ended yet.
+        // A server that was closed during the same deletion may still be removing files.
         if (attempt == DELETIONS_MAX) {
           throw new IOException("cannot delete " + tree + ": " + e, e);
         }
@@ -154,13 +148,13 @@ final class GroupCarrier {
     }
   }
 
-  /** Closes a group, if it is open or has ended by itself. */
+  /** Closes a group and removes it from the server, if the server has it. */
   private void end(GroupEntry entry, boolean deletes) throws StartException {
     Optional<RaftServer.Division> division = division(entry);
     if (division.isEmpty()) {
       return;
     }
-    // Ratis would close it on this thread, and may block itself on the way.
+    // Close it first: Ratis would do so on this thread, and could deadlock.
     new GroupCloser(spec.id().toString(), CLOSE_MAX).closeAll(List.of(division.get()));
     RaftGroupId id = entry.id(spec.cluster());
     GroupManagementRequest request =
@@ -173,7 +167,7 @@ final class GroupCarrier {
     return directory.groups().resolve(entry.id(spec.cluster()).getUuid().toString());
   }
 
-  /** Opens a group, again if it has ended by itself; nothing happens when it is open. */
+  /** Opens a group, or reopens one that has stopped. Does nothing if it is running. */
   void open(GroupEntry entry) throws StartException {
     if (division(entry).filter(open -> open.getInfo().isAlive()).isPresent()) {
       return;
@@ -182,8 +176,8 @@ final class GroupCarrier {
     try {
       openEnded(entry);
     } finally {
-      // When a stopping node interrupts this, Ratis goes on opening the group. Closing it now would
-      // miss the threads that it has yet to start, so that is left to the server, which waits.
+      // If a shutdown interrupts this, Ratis keeps opening the group. Closing it now would miss the
+      // threads that it has yet to start, so that is left to the server's close, which waits.
       if (!Thread.currentThread().isInterrupted()) {
         opening.remove(entry.name());
       }
@@ -212,7 +206,7 @@ final class GroupCarrier {
     discardUnfinishedRefill(entry, home);
     requireNewestSegment(entry, home);
     GroupRecovery.mendLog(entry, home);
-    int partitions = Math.max(1, registry.entries().size() - 1); // One is the catalog.
+    int partitions = Math.max(1, registry.entries().size() - 1); // Minus the catalog.
     RatisProperties.segments(
         server.getProperties(), spec.settings(), Runtime.getRuntime().maxMemory(), partitions);
     RaftGroup group = RaftGroup.valueOf(id, entry.replicas().stream().map(this::peer).toList());
@@ -267,7 +261,7 @@ final class GroupCarrier {
     }
   }
 
-  /** Tells Ratis where every node is, before it hears of addresses from logs and other nodes. */
+  /** Gives Ratis every peer's address before it can learn one from a log or another node. */
   void introduceAll() {
     server
         .getServerRpc()
@@ -278,7 +272,7 @@ final class GroupCarrier {
                 .toList());
   }
 
-  /** A node as Ratis has it, with its address as this node sees it. */
+  /** The Ratis peer for a node, with the address that this node is configured to use. */
   RaftPeer peer(NodeId node) {
     Endpoint endpoint = spec.peers().get(node);
     if (endpoint == null) {
@@ -305,7 +299,7 @@ final class GroupCarrier {
     }
   }
 
-  /** Notes how far the log of a group that is open has come; takes as long as the disk does. */
+  /** Records the newest segment of an open group. May block on the disk. */
   void noteNewestSegment(RaftServer.Division division, long nowNanos) {
     RaftGroupId id = division.getMemberId().getGroupId();
     try {
@@ -320,9 +314,7 @@ final class GroupCarrier {
     return open().stream().filter(division -> division.getInfo().isLeader()).toList();
   }
 
-  /**
-   * The groups that were opened and have ended, as they do when Ratis meets what it can't handle.
-   */
+  /** The created groups that have stopped, as a group does on an error that Ratis cannot handle. */
   List<GroupEntry> ended() {
     return created().stream()
         .filter(entry -> !opening.contains(entry.name()))
@@ -330,7 +322,7 @@ final class GroupCarrier {
         .toList();
   }
 
-  /** Whether a group was opened and has ended. */
+  /** Whether the server has a group that is no longer running. */
   boolean hasEnded(GroupEntry entry) {
     return division(entry).filter(division -> !division.getInfo().isAlive()).isPresent();
   }
@@ -354,7 +346,7 @@ final class GroupCarrier {
         .isPresent();
   }
 
-  /** The log of a group can't be written; it is not to be opened again. */
+  /** Marks a group as failed for good: its log cannot be written, or it keeps stopping. */
   void giveUp(RaftGroupId group) {
     givenUp.add(group);
   }
@@ -363,12 +355,12 @@ final class GroupCarrier {
     return givenUp.contains(entry.id(spec.cluster()));
   }
 
-  /** The groups whose directories were made. */
+  /** The groups whose directories have been created. */
   List<GroupEntry> created() {
     return registry.entries().stream().filter(GroupEntry::created).toList();
   }
 
-  /** The groups that are open. Waits for no disk. */
+  /** The running groups. Never blocks on the disk. */
   List<RaftServer.Division> open() {
     return created().stream()
         .filter(entry -> !opening.contains(entry.name()))
@@ -377,17 +369,16 @@ final class GroupCarrier {
         .toList();
   }
 
-  /** A group as this server has it, alive or ended; empty when it has it not. */
+  /** The local replica of a group, running or stopped; empty if the server does not have it. */
   Optional<RaftServer.Division> division(GroupEntry entry) {
     return division(entry.id(spec.cluster()));
   }
 
-  /** The same, by the group's id. */
   Optional<RaftServer.Division> division(RaftGroupId group) {
     try {
       return Optional.of(server.getDivision(group));
     } catch (IOException e) {
-      return Optional.empty(); // Closed meanwhile.
+      return Optional.empty(); // Not opened yet, or already removed.
     }
   }
 }

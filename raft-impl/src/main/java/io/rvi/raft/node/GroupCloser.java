@@ -13,26 +13,27 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Closes groups side by side and in bounded time, though Ratis can block itself on the way: the
- * close of a log waits, with the log's lock held, for a thread that evicts cached segments, and
- * that thread may be waiting for the lock. The groups are therefore closed in threads of ours, and
- * one that is seen in that wait is interrupted, which ends the wait and nothing else.
+ * Closes groups in parallel and in bounded time, despite a deadlock in Ratis.
+ *
+ * <p>Closing a log holds the log's lock while it waits for the cache eviction thread, which may
+ * itself be waiting for that lock. Each group is therefore closed on its own thread. A thread found
+ * in that wait is interrupted, which ends the wait and has no other effect.
  */
 final class GroupCloser {
   private static final Logger LOG = LoggerFactory.getLogger(GroupCloser.class);
-  private static final Duration BETWEEN_LOOKS = Duration.ofMillis(20);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
-  /** An honest wait for the evicting thread takes as long as one eviction. */
+  /** Without a deadlock, the wait lasts one eviction, which takes less than this. */
   private static final Duration EVICTION_MAX = Duration.ofSeconds(1);
 
   private final String name;
   private final Duration waitMax;
 
   /**
-   * A closer of one node's groups.
+   * Creates a closer.
    *
-   * @param name of the node
-   * @param waitMax after which what is not closed is left alone
+   * @param name the node's name, for thread names and log messages
+   * @param waitMax how long to wait before abandoning the groups that have not closed
    */
   GroupCloser(String name, Duration waitMax) {
     this.name = name;
@@ -40,7 +41,7 @@ final class GroupCloser {
   }
 
   /**
-   * Returns once all are closed and their {@link RoleThreads} have ended, or the wait is over.
+   * Returns once all groups are closed and their {@link RoleThreads} have exited, or on timeout.
    *
    * @param groups divisions, or a whole server
    */
@@ -64,7 +65,7 @@ final class GroupCloser {
       if (elapsedNanos > EVICTION_MAX.toNanos()) {
         closing.stream().filter(GroupCloser::waitsForEviction).forEach(this::wake);
       }
-      LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
+      LockSupport.parkNanos(POLL_INTERVAL.toNanos());
     }
   }
 
@@ -78,7 +79,7 @@ final class GroupCloser {
   }
 
   private static void endRoleThreads(Closeable closed) {
-    Thread.interrupted(); // Left over from a broken deadlock; it would make every wait spin.
+    Thread.interrupted(); // Clear the interrupt that broke a deadlock, or waits would spin.
     if (closed instanceof RaftServer.Division division) {
       RoleThreads.end(division);
     } else if (closed instanceof RaftServer server) {

@@ -9,23 +9,21 @@ import java.util.stream.Collectors;
 import org.apache.ratis.protocol.RaftGroupId;
 
 /**
- * One group that a node carries.
+ * A group's entry in the {@link GroupRegistry}.
  *
  * @param name {@code catalog}, or topic and partition as in {@code orders/0}
- * @param replicas the nodes that carry it, the preferred leader first
- * @param state how far it is
+ * @param replicas the voters that the group is first opened with; the log overrides them
  */
 record GroupEntry(String name, List<NodeId> replicas, State state) {
-  /** The name of the catalog's group. */
   static final String CATALOG = "catalog";
 
-  /** How far a group is on a node. */
+  /** The lifecycle of a group's directory on this node. */
   enum State {
-    /** Its directory may be there or not. */
+    /** The directory may or may not exist yet. */
     PLANNED,
-    /** Its directory was made, so it must be there. */
+    /** The directory was created, so its absence means data loss. */
     CREATED,
-    /** It was reassigned away: what is left of its directory is to be deleted. */
+    /** The replica was reassigned away, and what remains of its directory must be deleted. */
     LEAVING;
 
     String word() {
@@ -45,7 +43,7 @@ record GroupEntry(String name, List<NodeId> replicas, State state) {
     return new GroupEntry(name(topic, partition), replicas, State.PLANNED);
   }
 
-  /** One line of the registry. */
+  /** Parses the output of {@link #line}. */
   static GroupEntry parse(String line) {
     String[] words = line.split(" ", -1);
     if (words.length != 3) {
@@ -69,17 +67,16 @@ record GroupEntry(String name, List<NodeId> replicas, State state) {
     return Names.partition(cluster, topic(), partition());
   }
 
-  /** The name of a partition's group. */
   static String name(String topic, int partition) {
     return topic + "/" + partition;
   }
 
-  /** The topic of a partition's group. */
+  /** The topic. Not valid for the catalog. */
   String topic() {
     return name.substring(0, name.lastIndexOf('/'));
   }
 
-  /** The number of a partition's group. */
+  /** The partition number. Not valid for the catalog. */
   int partition() {
     return Integer.parseInt(name.substring(name.lastIndexOf('/') + 1));
   }
@@ -92,7 +89,7 @@ record GroupEntry(String name, List<NodeId> replicas, State state) {
     return new GroupEntry(name, replicas, next);
   }
 
-  /** Its line of the registry. */
+  /** This entry as a line of the registry file. */
   String line() {
     return state.word()
         + " "

@@ -20,14 +20,14 @@ final class GroupRecovery {
   private GroupRecovery() {}
 
   /**
-   * Before Ratis sees a log: cuts an unfinished write off it, and refuses what Ratis would take for
-   * a shorter log, since the replica would then vote without entries that it has acknowledged.
+   * Truncates a torn write before Ratis opens the log. Rejects damage that Ratis would mistake for
+   * a shorter log, because the replica would then vote without entries that it has acknowledged.
    */
   static void mendLog(GroupEntry entry, Path home) throws StartException {
     Optional<LogDamage> damage;
     Path vote = voteFile(home);
     try {
-      // Half a number is a number too: an earlier term, in which this replica could vote again.
+      // A truncated term parses as an earlier term, in which this replica could vote again.
       if (Files.exists(vote) && !MetadataFile.text(vote).endsWith("\n")) {
         throw unopened(entry, home, "vote file " + vote + " is incomplete", null);
       }
@@ -72,7 +72,7 @@ final class GroupRecovery {
         cause);
   }
 
-  /** Ratis says that a checksum is wrong; where, is for the operator to know. */
+  /** Ratis reports a bad checksum without its location, so find that for the operator. */
   private static String reason(Path home, Exception cause) {
     try {
       Optional<LogDamage> damage = LogDamage.find(home);

@@ -13,19 +13,19 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The groups that this node carries, in a small file of its own: so that a restarted node serves
- * its partitions before the catalog has a majority, and notices a group whose directory is gone.
+ * The durable list of this node's groups. It lets a restarted node serve its partitions before the
+ * catalog has a quorum, and detect that a group's directory is missing.
  *
- * <p>A group is noted as planned before its directory is made and as created after; a crash between
- * the two makes it again. One that was reassigned away is noted as leaving until nothing of it is
- * left.
+ * <p>A group is recorded as planned before its directory is created, and as created afterwards.
+ * After a crash between the two, the creation is repeated. A group that was reassigned away is
+ * recorded as leaving until all its files are deleted.
  */
 final class GroupRegistry {
   private final Path file;
 
   /**
-   * As it is on disk, by name and in the order of their making. Never changed but replaced as a
-   * whole: whoever reads it must not wait for a disk, above all {@link GroupWatch}.
+   * The file's content, by name and in creation order. The map is copied on write so that readers,
+   * above all {@link GroupWatch}, never block on the disk.
    */
   private volatile Map<String, GroupEntry> entries;
 
@@ -35,10 +35,9 @@ final class GroupRegistry {
   }
 
   /**
-   * Reads the registry.
+   * Reads the registry. A missing file counts as empty.
    *
-   * @param file where; absent means empty
-   * @throws StartException naming the file when it can't be read
+   * @throws StartException if the file cannot be read; the message names it
    */
   static GroupRegistry read(Path file) throws StartException {
     Map<String, GroupEntry> read = new LinkedHashMap<>();
@@ -64,7 +63,10 @@ final class GroupRegistry {
     }
   }
 
-  /** A version 1 file has no checksum, so damage to it can still look like a node id. */
+  /**
+   * Rejects unknown or repeated nodes. A version 1 file has no checksum, so a damaged node id can
+   * still parse.
+   */
   void requireOnly(Set<NodeId> nodes) throws StartException {
     for (GroupEntry entry : entries()) {
       List<NodeId> replicas = entry.replicas();
@@ -76,7 +78,7 @@ final class GroupRegistry {
     }
   }
 
-  /** The groups, in the order of their making. */
+  /** The groups in creation order. */
   List<GroupEntry> entries() {
     return List.copyOf(entries.values());
   }
@@ -85,12 +87,11 @@ final class GroupRegistry {
     return entries.containsKey(name);
   }
 
-  /** A group by its name, or null. */
   @Nullable GroupEntry find(String name) {
     return entries.get(name);
   }
 
-  /** Notes groups, all or none; durable on return. */
+  /** Adds or replaces entries atomically; durable on return. */
   synchronized void put(List<GroupEntry> groups) throws IOException {
     Map<String, GroupEntry> next = new LinkedHashMap<>(entries);
     groups.forEach(entry -> next.put(entry.name(), entry));
@@ -99,7 +100,7 @@ final class GroupRegistry {
     }
   }
 
-  /** Forgets a group; durable on return. */
+  /** Removes an entry; durable on return. */
   synchronized void remove(String name) throws IOException {
     Map<String, GroupEntry> next = new LinkedHashMap<>(entries);
     if (next.remove(name) != null) {

@@ -30,32 +30,32 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks after a node's groups, for what Ratis does not notice itself.
+ * Monitors a node's groups for conditions that Ratis does not handle.
  *
  * <ul>
- *   <li>A replica that comes back with less than it had (a lost tail, an emptied directory) is sent
- *       heartbeats for ever, since its leader goes by what it had; the next entry ends that. So
- *       each replica asks its leader, once after its start, for an entry that holds nothing.
- *   <li>A leader whose disk hangs keeps its leadership. When its log stands still it hands over.
- *   <li>A log without its newest file looks like a shorter one; so it is noted (see {@link
- *       NewestSegments}).
+ *   <li>A replica that restarts with a shorter log (a lost tail, a wiped directory) receives only
+ *       heartbeats, because the leader still uses its old match index. The next entry fixes that,
+ *       so each reopened replica <i>nudges</i> its leader: it asks it to append an empty entry.
+ *   <li>A leader whose disk hangs keeps leading. When its log stalls, leadership is transferred.
+ *   <li>A log that has lost its newest segment looks like a shorter log, so that segment is
+ *       recorded; see {@link NewestSegments}.
  *   <li>A first election can time out again and again; see {@link ElectionBackoff}.
  * </ul>
  *
- * <p>The notes are written by a thread of their own: they go to the disk whose hanging the other
- * thread is to tell, and that one therefore never waits for a disk.
+ * <p>Segments are recorded on a separate thread, so that the thread that detects a hung disk never
+ * blocks on it.
  */
 final class GroupWatch {
   private static final Logger LOG = LoggerFactory.getLogger(GroupWatch.class);
   private static final long PERIOD_MS = 100;
 
-  /** Nudges of a group before the watch leaves it alone; the first that arrives is enough. */
+  /** The maximum number of nudges per group. One that succeeds is enough. */
   private static final int NUDGES_MAX = 20;
 
-  /** How long a nudge may take, and so how long there may well be between two looks at a log. */
+  /** The timeout of a nudge, and so a normal gap between two stall checks. */
   private static final long NUDGE_MAX_MS = 5 * PERIOD_MS;
 
-  /** How long the end waits for a note, which takes milliseconds unless the disk hangs. */
+  /** How long {@link #close} waits for a segment to be recorded: milliseconds on a healthy disk. */
   private static final Duration NOTE_MAX = Duration.ofSeconds(1);
 
   private final NodeSpec spec;
@@ -67,13 +67,13 @@ final class GroupWatch {
   private final long stallMaxNanos;
   private final long gapMaxNanos;
 
-  /** Of the thread that looks, alone. */
+  /** Accessed only by the monitoring thread. */
   private final Map<RaftGroupId, Watched> watched = new HashMap<>();
 
   private final ScheduledThreadPoolExecutor timer;
   private final ScheduledThreadPoolExecutor notes;
 
-  /** What is known of one group. */
+  /** The monitoring state of one group. */
   private static final class Watched {
     final StallDetector stall;
     int nudges;
@@ -85,13 +85,11 @@ final class GroupWatch {
   }
 
   /**
-   * A watch that does nothing before {@link #start}.
+   * Creates a watch that is idle until {@link #start}.
    *
-   * @param spec the node
-   * @param open tells the groups that are open; must not wait for a disk, nor must what is asked of
-   *     the groups
-   * @param handOver hands the leadership of groups over, and waits for it no more than seconds
-   * @param note notes, at a monotonic time, which file of a group's log is the newest; may hang
+   * @param open supplies the running groups; neither it nor their getters may block on the disk
+   * @param handOver transfers the leadership of groups, blocking for a few seconds at most
+   * @param note records a group's newest segment, given the monotonic time; may block indefinitely
    * @param mayHaveLostEntries false for a replica that is open for the first time
    * @param backOff adjusts the first-election timeout to the open groups; must not block
    */
@@ -121,9 +119,9 @@ final class GroupWatch {
         notes.scheduleWithFixedDelay(this::note, PERIOD_MS, PERIOD_MS, TimeUnit.MILLISECONDS);
   }
 
-  /** Ends in seconds, though the disk hangs; a note that hangs is left to a daemon thread. */
+  /** Returns within seconds even if the disk hangs, leaving a blocked daemon thread behind. */
   void close() {
-    notes.shutdownNow(); // First, so that both end at the same time.
+    notes.shutdownNow(); // Interrupt it first, so that both threads stop concurrently.
     RaftNode.end(timer, spec.id() + "-watch");
     RaftNode.end(notes, spec.id() + "-notes", NOTE_MAX);
   }
@@ -150,7 +148,7 @@ final class GroupWatch {
           stalled.add(division);
         }
       }
-      if (!stalled.isEmpty()) { // A disk that hangs stalls many, and each may take its time.
+      if (!stalled.isEmpty()) { // In one call: a hung disk stalls many, and transfers are slow.
         handOver.accept(stalled);
       }
       groups.forEach(this::nudge);
@@ -167,7 +165,7 @@ final class GroupWatch {
     if (!division.getInfo().isLeader()) {
       return false;
     }
-    group.nudged = true; // A leader's log is the measure of the others.
+    group.nudged = true; // A leader needs no nudge: its log is authoritative.
     RaftLog log = division.getRaftLog();
     boolean stalled = group.stall.isStalled(log.getFlushIndex(), log.getNextIndex() - 1, now);
     if (stalled) {

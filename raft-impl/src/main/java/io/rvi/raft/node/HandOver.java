@@ -24,34 +24,37 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Hands the leadership of groups over to followers; Ratis itself does not when it is closed.
+ * Transfers the leadership of groups to followers. Ratis does not do so when it shuts down.
  *
- * <p>Ratis refuses all writes from the moment on when it is told to hand over until somebody else
- * leads or the time given for it is over. So it is told so once a follower is level, unless that
- * takes too long, and the next follower gets its turn when one does not take over.
+ * <p>Once a transfer starts, Ratis rejects all writes until there is a new leader or the transfer
+ * times out. This class therefore first waits, for a limited time, until a follower is caught up.
+ * If that follower fails to take over, the next one is tried.
  */
 final class HandOver {
   private static final Logger LOG = LoggerFactory.getLogger(HandOver.class);
 
-  /** An orderly stop waits no longer than this; the groups left over elect a leader themselves. */
+  /**
+   * The limit for {@link #all}. Groups that are not transferred by then keep their leader, or elect
+   * another once it stops.
+   */
   private static final Duration WAIT_MAX = Duration.ofSeconds(2);
 
-  /** How long writes go on while no follower is level; then the best one must do. */
-  private static final Duration LEVEL_MAX = Duration.ofSeconds(1);
+  /** How long to wait for a caught-up follower. Writes continue in the meantime. */
+  private static final Duration CATCH_UP_MAX = Duration.ofSeconds(1);
 
-  /** How long one follower may take to take over: an election that nobody stands against. */
+  /** The timeout of one transfer, which is enough for an uncontested election. */
   private static final Duration ATTEMPT_MAX = Duration.ofMillis(500);
 
-  private static final Duration BETWEEN_LOOKS = Duration.ofMillis(5);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
 
   private final RaftServer server;
   private final Supplier<? extends Applied> applied;
   private final BooleanSupplier hurried;
   private final long silenceMaxMs;
 
-  /** Asks other nodes how far they have applied the logs of groups. */
+  /** Queries other nodes for the last applied index of a group. */
   interface Applied extends AutoCloseable {
-    /** The last entry that a node has applied of a group; fails when it does not say. */
+    /** The last index that a node has applied in a group; fails if the node does not report it. */
     CompletableFuture<Long> ask(RaftPeerId node, RaftGroupId group);
 
     @Override
@@ -59,11 +62,10 @@ final class HandOver {
   }
 
   /**
-   * For the groups of a server.
+   * Creates an instance for one server's groups.
    *
-   * @param server which
-   * @param applied opened for each hand-over
-   * @param hurried whether a hand-over is to be given up now
+   * @param applied opens the connections for one call, which closes them afterwards
+   * @param hurried whether to abandon transfers now
    */
   HandOver(RaftServer server, Supplier<? extends Applied> applied, BooleanSupplier hurried) {
     this.server = server;
@@ -74,9 +76,8 @@ final class HandOver {
   }
 
   /**
-   * Hands all over at once; returns when that is done, or after seconds.
-   *
-   * @param led divisions that this server leads
+   * Transfers the given groups concurrently, each to its best follower even if none catches up.
+   * Returns when that is done, or after {@link #WAIT_MAX}.
    */
   void all(List<RaftServer.Division> led) {
     if (led.isEmpty()) {
@@ -98,34 +99,29 @@ final class HandOver {
           LOG.info("{}: leadership of {} groups was not transferred", server.getId(), left.size());
           return;
         }
-        LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
+        LockSupport.parkNanos(POLL_INTERVAL.toNanos());
       }
     }
   }
 
-  /**
-   * Hands one group to a follower that is level, or is so within a second; else leaves it alone.
-   *
-   * @param division a division that this server leads
-   * @param target the follower
-   */
-  void ifLevel(RaftServer.Division division, RaftPeerId target) {
+  /** Transfers a group to {@code target} if that follower catches up within a second. */
+  void ifCaughtUp(RaftServer.Division division, RaftPeerId target) {
     try (Applied asking = applied.get()) {
       Successors successors = new Successors(division, asking, silenceMaxMs);
       long startNanos = System.nanoTime();
       while (division.getInfo().isLeader()
-          && System.nanoTime() - startNanos < LEVEL_MAX.toNanos()
+          && System.nanoTime() - startNanos < CATCH_UP_MAX.toNanos()
           && !hurried.getAsBoolean()
           && !Thread.currentThread().isInterrupted()) {
         Optional<Successors.Candidate> candidate = successors.of(target);
         if (candidate.isEmpty()) {
           return;
         }
-        if (candidate.get().level()) {
+        if (candidate.get().caughtUp()) {
           await(to(server, division, target, ATTEMPT_MAX));
           return;
         }
-        LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
+        LockSupport.parkNanos(POLL_INTERVAL.toNanos());
       }
     }
   }
@@ -140,7 +136,7 @@ final class HandOver {
     }
   }
 
-  /** Of one group. */
+  /** The progress of one group's transfer. */
   private final class Transfer {
     private final RaftServer.Division division;
     private final Successors successors;
@@ -151,7 +147,10 @@ final class HandOver {
       this.successors = new Successors(division, asking, silenceMaxMs);
     }
 
-    /** Takes the next step if it is time for one; true when somebody else leads, or nobody can. */
+    /**
+     * Starts the next attempt if one is due. Returns true once this node no longer leads or no
+     * follower is responsive.
+     */
     boolean isOver(Duration waited) {
       if (!division.getInfo().isLeader()) {
         return true;
@@ -160,7 +159,7 @@ final class HandOver {
         return false;
       }
       Optional<Successors.Candidate> best = successors.best();
-      if (best.isPresent() && (best.get().level() || waited.compareTo(LEVEL_MAX) > 0)) {
+      if (best.isPresent() && (best.get().caughtUp() || waited.compareTo(CATCH_UP_MAX) > 0)) {
         successors.tried(best.get());
         attempt = to(server, division, best.get().id(), ATTEMPT_MAX);
       }

@@ -13,9 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings leadership back to the preferred leaders, from which failures and restarts take it: after
- * enough of them one node would lead everything. Ratis refuses the writes of a group while it is
- * handed over, so they go one after the other, and only to a replica that is level.
+ * Periodically returns leadership to the preferred leaders. Without it, failures and restarts would
+ * eventually leave one node leading everything. Ratis rejects writes during a transfer, so groups
+ * are transferred one at a time, and only to a replica that is caught up.
  */
 final class LeaderReturn {
   private static final Logger LOG = LoggerFactory.getLogger(LeaderReturn.class);
@@ -53,7 +53,7 @@ final class LeaderReturn {
         Optional<RaftServer.Division> led =
             carrier.division(entry).filter(division -> division.getInfo().isLeaderReady());
         if (preferred.isPresent() && led.isPresent()) {
-          handOver.ifLevel(led.get(), Names.peer(preferred.get()));
+          handOver.ifCaughtUp(led.get(), Names.peer(preferred.get()));
         }
       } catch (RuntimeException e) {
         LOG.info("{}: returning the leadership of {}: {}", spec.id(), entry.name(), e.toString());
@@ -61,7 +61,7 @@ final class LeaderReturn {
     }
   }
 
-  /** Another node that should lead a partition; none while it is being reassigned. */
+  /** The preferred leader; empty if it is this node or the partition is being reassigned. */
   private Optional<NodeId> preferred(GroupEntry entry) {
     Row row = entry.isCatalog() ? null : replicas.row(entry);
     return row != null && row.replicas().equals(row.target())

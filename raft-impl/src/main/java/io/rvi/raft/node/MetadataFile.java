@@ -93,7 +93,10 @@ enum MetadataFile {
     }
   }
 
-  /** Unverified. Malformed UTF-8 is replaced, so that it is reported like any other damage. */
+  /**
+   * Reads a file without verifying it. Malformed UTF-8 is replaced, so that it is later reported
+   * like any other damage.
+   */
   static String text(Path file) throws IOException {
     return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
   }

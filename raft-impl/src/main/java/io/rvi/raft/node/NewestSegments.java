@@ -14,12 +14,11 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
 
 /**
- * Notes, in a small file for each group, where the newest file of its log begins. Ratis takes a log
- * whose newest file is gone for a shorter one, and votes with it; here the note says that a file is
- * missing.
+ * Records the first index of each group's newest log segment in a small marker file. If that
+ * segment is lost, Ratis sees only a shorter log and votes with it. The marker reveals the loss.
  *
- * <p>A file that is not a second old may not be noted yet. Nor is one without committed entries,
- * which a new leader may legitimately truncate away.
+ * <p>A segment less than a second old may not be recorded yet. A segment without committed entries
+ * is never recorded, because a new leader may legitimately truncate it away.
  */
 final class NewestSegments {
   private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -27,34 +26,29 @@ final class NewestSegments {
 
   private final Path marks;
 
-  /** What became of the last look at each group; guarded by this. */
-  private final Map<RaftGroupId, Looked> looked = new HashMap<>();
+  /** The result of the last check of each group; guarded by this. */
+  private final Map<RaftGroupId, Check> lastChecks = new HashMap<>();
 
-  /** The last look: at which log index, when, and what was noted. */
-  private record Looked(long logIndex, long nanos, long noted) {}
+  /** A check's commit index and time, and the first index that the marker held afterwards. */
+  private record Check(long logIndex, long nanos, long noted) {}
 
-  /**
-   * Notes under a directory.
-   *
-   * @param marks which
-   */
+  /** Keeps the marker files in the directory {@code marks}. */
   NewestSegments(Path marks) {
     this.marks = marks;
   }
 
   /**
-   * Looks at a group that is open, unless nothing was committed since or the last look was just
-   * now. Writes to the disk, and takes as long as that does.
+   * Updates a running group's marker, unless nothing was committed since the last check or that
+   * check was less than a second ago. May block on the disk.
    *
-   * @param division the group
-   * @param home its directory
+   * @param home the group's directory
    * @param nowNanos the monotonic time
    */
   synchronized void look(RaftServer.Division division, Path home, long nowNanos)
       throws IOException {
     RaftGroupId id = division.getMemberId().getGroupId();
     long index = division.getRaftLog().getLastCommittedIndex();
-    Looked before = looked.get(id);
+    Check before = lastChecks.get(id);
     if (before != null
         && (before.logIndex() == index || nowNanos - before.nanos() < PERIOD_NANOS)) {
       return;
@@ -65,15 +59,13 @@ final class NewestSegments {
       MetadataFile.replace(file(id), newest + "\n");
       noted = newest;
     }
-    looked.put(id, new Looked(index, nowNanos, noted));
+    lastChecks.put(id, new Check(index, nowNanos, noted));
   }
 
   /**
-   * What is missing of a group's log that is not open.
+   * Checks a closed group against its marker, and reports the recorded segment if it is missing.
    *
-   * @param id the group
-   * @param home its directory
-   * @return the newest file, if it is gone
+   * @param home the group's directory
    */
   Optional<LogDamage> missing(RaftGroupId id, Path home) throws IOException {
     Path file = file(id);
@@ -90,9 +82,9 @@ final class NewestSegments {
                 "the newest segment of the log is missing"));
   }
 
-  /** A group was deleted; a look that comes later finds no file of it, and notes none. */
+  /** Removes a deleted group's marker. A later check finds no segment, so it writes no new one. */
   synchronized void forget(RaftGroupId id) throws IOException {
-    looked.remove(id);
+    lastChecks.remove(id);
     if (Files.deleteIfExists(file(id))) {
       try (FileChannel directory = FileChannel.open(marks)) {
         directory.force(true);

@@ -11,11 +11,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A node's data directory: whose it is, and that nobody else uses it.
+ * A node's data directory, locked for exclusive use and checked to belong to this node.
  *
- * <p>Holds {@code identity} (backend, cluster, node), {@code nodes} (of the cluster), {@code lock},
- * {@code groups.list} (see {@link GroupRegistry}), {@code groups} (Ratis's directory of each
- * group), {@code marks} (see {@link NewestSegments}) and {@code none}, which stays empty.
+ * <p>It holds {@code identity} (backend, cluster, node), {@code nodes} (the cluster's nodes),
+ * {@code lock}, {@code groups.list} (see {@link GroupRegistry}), {@code groups} (a Ratis directory
+ * per group), {@code marks} (see {@link NewestSegments}) and {@code none}, which stays empty.
  *
  * <p>The node list is fixed because placement is recomputed from it when the catalog is replayed.
  * With another list, a node could delete the only replica of a partition.
@@ -24,7 +24,7 @@ final class NodeDirectory implements AutoCloseable {
   private static final String IDENTITY = "identity";
   private static final String NODES = "nodes";
 
-  /** What an unused directory may hold. */
+  /** A directory that holds only these files still counts as empty. */
   private static final Set<String> IGNORED = Set.of("lock", IDENTITY + ".new", "lost+found");
 
   private final Path root;
@@ -36,13 +36,11 @@ final class NodeDirectory implements AutoCloseable {
   }
 
   /**
-   * Opens a node's directory, making it when absent.
+   * Opens a node's directory, creating it if needed.
    *
-   * @param root where
-   * @param cluster the cluster's name
-   * @param node who opens it
    * @param nodes all nodes of the cluster
-   * @throws StartException naming the directory and what is wrong with it; nothing is changed then
+   * @throws StartException if the directory is unusable; the message names it and the problem, and
+   *     existing data is left unchanged
    */
   static NodeDirectory open(Path root, String cluster, NodeId node, Set<NodeId> nodes)
       throws StartException {
@@ -70,17 +68,17 @@ final class NodeDirectory implements AutoCloseable {
     return groupsOf(root);
   }
 
-  /** Where Ratis keeps the groups of a node that need not run. */
+  /** Like {@link #groups}, without opening the directory. */
   static Path groupsOf(Path root) {
     return root.resolve("groups");
   }
 
-  /** The group list of a node that need not run. */
+  /** Like {@link #registry}, without opening the directory. */
   static Path registryOf(Path root) {
     return root.resolve("groups.list");
   }
 
-  /** The cluster of a node that need not run. */
+  /** Reads the cluster name from the identity file, without locking the directory. */
   static String clusterOf(Path root) throws IOException {
     String[] words = MetadataFile.IDENTITY.read(root.resolve(IDENTITY)).strip().split(" ", -1);
     if (words.length != 3) {
@@ -90,9 +88,9 @@ final class NodeDirectory implements AutoCloseable {
   }
 
   /**
-   * Makes sure that no node uses a directory; changes nothing in it.
+   * Checks that no running node uses a directory, without modifying it.
    *
-   * @throws IOException naming the directory when one does, or when it can't be read
+   * @throws IOException if it is in use, unreadable or not a Raft node's; the message names it
    */
   static void requireUnused(Path root) throws IOException {
     if (!Files.exists(DirectoryLock.fileOf(root))) {
@@ -106,12 +104,12 @@ final class NodeDirectory implements AutoCloseable {
         .close();
   }
 
-  /** Where {@link NewestSegments} notes how far logs have come. */
+  /** Where {@link NewestSegments} keeps its marker files. */
   Path marks() {
     return root.resolve("marks");
   }
 
-  /** A directory without groups. */
+  /** An empty directory, given to Ratis at startup so that it opens no groups by itself. */
   Path none() {
     return root.resolve("none");
   }
@@ -193,10 +191,7 @@ final class NodeDirectory implements AutoCloseable {
     MetadataFile.replace(file, mine);
   }
 
-  /**
-   * Where partitions lie follows from the catalog's log and the nodes of the cluster: with others
-   * the same log would put them elsewhere, and a node would delete what it alone has.
-   */
+  /** Records the node list on first use, and rejects any other; the class comment says why. */
   private void requireSameNodes(String nodes) throws IOException, StartException {
     Path file = root.resolve(NODES);
     if (!Files.exists(file)) {
@@ -220,7 +215,7 @@ final class NodeDirectory implements AutoCloseable {
     }
   }
 
-  /** Both files are written before the first group is created. */
+  /** Both files are written before the first group, so neither may be missing once one exists. */
   private void requireMetadata() throws IOException {
     for (Path file : List.of(root.resolve(NODES), registry())) {
       if (!Files.exists(file) && Files.isDirectory(groups()) && !contents(groups()).isEmpty()) {

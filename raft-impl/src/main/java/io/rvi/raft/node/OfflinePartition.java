@@ -20,8 +20,8 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The log of one partition in a stopped node's directory. Applies the batches as the state machine
- * does, so a batch that was logged twice shows once.
+ * Reads a partition's log from a stopped node's directory. It deduplicates batches as the state
+ * machine does, so a batch that was logged twice appears once.
  */
 public final class OfflinePartition implements OfflineLog {
   private final Iterator<SegmentFile> files;
@@ -35,12 +35,9 @@ public final class OfflinePartition implements OfflineLog {
   }
 
   /**
-   * Opens a partition.
+   * Opens a partition in a node's data directory.
    *
-   * @param dataDir the node's directory
-   * @param topic the topic's name
-   * @param partition the partition's number
-   * @throws IOException when the directory can't be read or is in use; the message names it
+   * @throws IOException if the directory is unreadable or in use; the message names it
    */
   public static OfflinePartition open(Path dataDir, String topic, int partition)
       throws IOException {
@@ -64,7 +61,7 @@ public final class OfflinePartition implements OfflineLog {
 
   @Override
   public long highWatermark() {
-    return 0; // Ratis notes none with log-metadata off; after a start it learns it from the leader.
+    return 0; // With log-metadata off, Ratis stores no commit index; the leader supplies it.
   }
 
   @Override

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 final class Pools {
   private Pools() {}
 
-  /** Daemon threads that end when idle, with a bounded queue. */
+  /** A pool with a bounded queue, whose daemon threads exit when idle. */
   static ExecutorService bounded(NodeId node, String role, int threads, int queued) {
     ThreadPoolExecutor pool =
         new ThreadPoolExecutor(

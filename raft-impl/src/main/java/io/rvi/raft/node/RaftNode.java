@@ -40,7 +40,7 @@ import org.apache.ratis.util.ExitUtils;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One server: a Ratis server with the catalog's group and a group for each of its partitions. */
+/** A node: one Ratis server that hosts the catalog's group and a group per local partition. */
 public final class RaftNode implements LogNode {
   private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
 
@@ -49,19 +49,18 @@ public final class RaftNode implements LogNode {
   /** Threads that read logs. Two, since a cold read waits for the disk. */
   private static final int READERS = 2;
 
-  /** Reads waiting for a thread; a client sends a refused one again. */
+  /** The maximum number of queued reads. Clients retry a rejected read. */
   private static final int READS_QUEUED_MAX = 4_096;
 
-  /** Group changes waiting; one for each partition that the catalog names. */
+  /** The maximum number of queued tasks that close failed groups, one per log failure. */
   private static final int CHANGES_QUEUED_MAX = 65_536;
 
-  /** How long an orderly stop waits for what is still to be written; less than its caller does. */
+  /** How long a graceful stop waits for queued log writes; less than its caller waits for it. */
   private static final Duration WRITE_MAX = Duration.ofSeconds(5);
 
-  /** How long a recurring task may take to end once it is interrupted. */
+  /** How long a periodic task may take to exit after an interrupt. */
   private static final Duration TASK_MAX = Duration.ofSeconds(5);
 
-  /** How long groups may take to close. */
   private static final Duration CLOSE_MAX = Duration.ofSeconds(30);
 
   private final NodeSpec spec;
@@ -98,9 +97,9 @@ public final class RaftNode implements LogNode {
     Map<RaftPeerId, Endpoint> peers = new HashMap<>();
     spec.peers().forEach((node, endpoint) -> peers.put(Names.peer(node), endpoint));
     this.heartbeats = new SharedHeartbeats(peers, properties, timer(spec.id(), "heartbeats"));
-    // Ratis opens every group directory that it finds while it is built, with the peer addresses
-    // stored there. It is shown an empty directory then, and the groups are opened one by one with
-    // this node's own view of its peers.
+    // While it is built, Ratis opens every group directory that it finds, with the peer addresses
+    // stored there. Give it an empty directory instead, and open the groups later with the
+    // configured addresses.
     RatisProperties.storage(properties, directory.none());
     this.server =
         RaftServer.newBuilder()
@@ -135,11 +134,10 @@ public final class RaftNode implements LogNode {
   /**
    * Starts a node.
    *
-   * @param spec who it is
-   * @throws StartException naming what is at fault; nothing is left running then
+   * @throws StartException with the cause in its message; nothing is left running
    */
   public static RaftNode start(NodeSpec spec) throws StartException {
-    ExitUtils.disableSystemExit(); // Ratis ends the process when it can't bind its port.
+    ExitUtils.disableSystemExit(); // Otherwise Ratis exits the JVM if it cannot bind its port.
     NodeDirectory directory =
         NodeDirectory.open(spec.dataDir(), spec.cluster(), spec.id(), spec.peers().keySet());
     RaftNode node;
@@ -208,7 +206,7 @@ public final class RaftNode implements LogNode {
     return parameters;
   }
 
-  /** Ratis decides on a vote, and raises the term for it, with the division's lock held. */
+  /** Reads the term under the division's lock, which Ratis holds while it decides on a vote. */
   private long currentTerm(RaftGroupId group) {
     try {
       RaftServer.Division division = server.getDivision(group);
@@ -267,7 +265,7 @@ public final class RaftNode implements LogNode {
     catalog.close();
     watch.close();
     if (!ending.isHurried()) {
-      // Appends wait for the partitions alone, and two elections at once take longer.
+      // Partitions first: appends depend only on them, and concurrent elections take longer.
       Map<Boolean, List<RaftServer.Division>> led =
           carrier.led().stream().collect(Collectors.partitioningBy(this::isCatalog));
       handOver.all(led.getOrDefault(false, List.of()));
@@ -291,7 +289,7 @@ public final class RaftNode implements LogNode {
 
   private void closeServer() {
     closer().closeAll(carrier.open());
-    // It waits without a bound for a group that is being opened, so for as long as a disk hangs.
+    // Ratis waits indefinitely for a group that is being opened, which a hung disk can block.
     closer().closeAll(List.of(server));
   }
 
@@ -308,7 +306,7 @@ public final class RaftNode implements LogNode {
     }
   }
 
-  /** A thread for one of a node's recurring tasks. */
+  /** Creates a daemon thread for one of a node's periodic tasks. */
   static ScheduledThreadPoolExecutor timer(NodeId node, String role) {
     return new ScheduledThreadPoolExecutor(
         1,
@@ -319,12 +317,11 @@ public final class RaftNode implements LogNode {
         });
   }
 
-  /** Ends such a thread, and waits until it is done with what it does, as that is interrupted. */
+  /** Interrupts a {@link #timer} and waits a bounded time for its current task to exit. */
   static void end(ScheduledThreadPoolExecutor timer, String name) {
     end(timer, name, TASK_MAX);
   }
 
-  /** The same, with another time after which it is left alone. */
   static void end(ScheduledThreadPoolExecutor timer, String name, Duration waitMax) {
     timer.shutdownNow();
     try {
@@ -365,7 +362,7 @@ public final class RaftNode implements LogNode {
     carrier.giveUp(group);
     failedGroups.add(group);
     if (group.equals(Names.catalog(spec.cluster()))) {
-      // Clients find leaders through it: what this node leads would be out of reach.
+      // Clients find leaders through the catalog, so this node's leaders would be unreachable.
       for (RaftServer.Division open : carrier.open()) {
         carrier.giveUp(open.getMemberId().getGroupId());
         failedGroups.add(open.getMemberId().getGroupId());
@@ -374,7 +371,7 @@ public final class RaftNode implements LogNode {
     change(failedGroups::end);
   }
 
-  /** This node as its state machines see it. */
+  /** The services that this node provides to its state machines. */
   private final class Host implements ReplicaHost {
     @Override
     public Executor readers() {

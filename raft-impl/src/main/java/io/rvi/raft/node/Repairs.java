@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 final class Repairs {
   private static final Logger LOG = LoggerFactory.getLogger(Repairs.class);
 
-  /** In failure detection times: long enough for an election and a few retries. */
+  /** A multiple of {@code failureDetection}, long enough for an election and a few retries. */
   private static final int OVERDUE_AFTER = 10;
 
   private static final int SHOWN_MAX = 5;
@@ -47,7 +47,7 @@ final class Repairs {
     }
   }
 
-  /** The repair made progress, or is no longer this node's job. */
+  /** Forgets a repair that made progress or is no longer this node's responsibility. */
   synchronized void clear(String repair) {
     pending.remove(repair);
   }

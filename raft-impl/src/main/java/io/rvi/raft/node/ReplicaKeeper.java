@@ -20,24 +20,25 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens and deletes this node's replicas as the catalog wants it, on a thread of its own.
+ * Creates and deletes this node's partition replicas to match the catalog, on its own thread.
  *
- * <p>What this node's replica of the catalog says prompts a look; what is done follows from what
- * the catalog's leader answers then. A node says that it is ready before it becomes a voter of a
- * group, and to have lost a replica when the catalog knows that it was ready and its directory is
- * not there. Thus:
+ * <p>The local catalog replica only triggers a check. Every action is based on a fresh response
+ * from the catalog's leader. A node reports a replica as <i>ready</i> before it becomes a voter. It
+ * reports it as <i>lost</i> if the catalog lists it as ready but the node has no record of it. This
+ * gives two guarantees:
  *
  * <ul>
- *   <li>an emptied directory never becomes a voter again by itself: its replica is lost, the group
- *       drops it from its voters, and then it begins anew as a replica that is to be added;
- *   <li>a replica is deleted only when the partition has reached a target without this node, and
- *       could not have come back meanwhile: that takes this node's word, given on this thread.
+ *   <li>A wiped replica never resumes voting on its own. It is reported as lost, removed from the
+ *       voters, and then recreated as a non-voter for the leader to add.
+ *   <li>A replica is deleted only after a reassignment away from this node has completed. The node
+ *       cannot have become a voter again in the meantime, because that requires a new ready report,
+ *       which only this thread sends.
  * </ul>
  */
 final class ReplicaKeeper {
   private static final long PERIOD_MS = 100;
 
-  /** How often in a row a group that does not run for long is opened anew before it is given up. */
+  /** How many times in a row a group that soon stops again is reopened before it is given up. */
   private static final int REOPENED_MAX = 3;
 
   private static final long LONG_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -54,26 +55,28 @@ final class ReplicaKeeper {
   private final Map<String, Topic> latest = new ConcurrentHashMap<>();
   private final Set<String> open = ConcurrentHashMap.newKeySet();
 
-  /** Of groups that had ended by themselves, by name; used on the thread alone. */
+  /**
+   * The groups that were reopened after stopping, by name. Accessed only by the keeper's thread.
+   */
   private final Map<String, Reopened> reopened = new HashMap<>();
 
   private final ScheduledThreadPoolExecutor thread;
 
-  /** Before it, what the node holds is still being opened: nothing may be deleted meanwhile. */
+  /** False while the node is still opening its existing groups, when nothing may be deleted. */
   private volatile boolean started;
 
   /**
-   * That a group was opened anew.
+   * The recent reopenings of a group.
    *
-   * @param times in a row, without having run for long in between
-   * @param atNanos when last
+   * @param times how many there were in a row, with no long run in between
+   * @param atNanos the time of the last one
    */
   private record Reopened(int times, long atNanos) {}
 
   /**
-   * A keeper that does nothing before {@link #start}.
+   * Creates a keeper that is idle until {@link #start}.
    *
-   * @param failed told when a replica can't be opened
+   * @param failed receives the reason if a replica cannot be opened or deleted
    */
   ReplicaKeeper(
       NodeSpec spec,
@@ -101,7 +104,7 @@ final class ReplicaKeeper {
     RaftNode.end(thread, spec.id() + "-groups");
   }
 
-  /** This node's replica of the catalog has applied a change. */
+  /** Called when the local catalog replica has applied a change to a topic. */
   void changed(Topic topic) {
     latest.put(topic.name(), topic);
     open.add(topic.name());
@@ -111,19 +114,19 @@ final class ReplicaKeeper {
     try {
       thread.execute(this::look);
     } catch (RejectedExecutionException e) {
-      // Closing: nothing is opened or deleted any more.
+      // The node is shutting down, so nothing more is opened or deleted.
     }
   }
 
-  /** Where a partition lies as far as this node has heard; null when it has not heard of it. */
+  /** A partition's assignment in the local catalog replica; null if it is not known there yet. */
   @Nullable Row row(GroupEntry entry) {
     Topic topic = latest.get(entry.topic());
     return topic == null ? null : topic.rows().get(entry.partition());
   }
 
   /**
-   * Whether it is a fault that a group of this node has ended. One that was dropped from the voters
-   * ends by itself, and is opened anew if it is wanted again meanwhile.
+   * Whether a stopped group should fail the node. A group that stopped because this node was
+   * removed from its voters does not, and is reopened if it is needed again.
    */
   boolean isFaultToEnd(GroupEntry entry) {
     Row row = entry.isCatalog() ? null : row(entry);
@@ -133,9 +136,7 @@ final class ReplicaKeeper {
     return carrier.isGivenUp(entry) && (row == null || row.target().contains(spec.id()));
   }
 
-  /**
-   * Whether a group that has ended is to be opened anew; gives up one that ends again and again.
-   */
+  /** Whether to reopen a stopped group. Counts the attempt, and gives up if it keeps stopping. */
   private boolean mayReopen(GroupEntry entry) {
     if (carrier.isGivenUp(entry)) {
       return false;
@@ -155,7 +156,8 @@ final class ReplicaKeeper {
   }
 
   /**
-   * Whether it has left the partition for good: the group counts its vote until it is not ready.
+   * Whether this node has left the partition for good. Its vote may count for as long as the
+   * catalog lists it as ready.
    */
   private boolean hasLeft(Row row) {
     return row.replicas().equals(row.target()) && !row.ready().contains(spec.id());
@@ -168,7 +170,7 @@ final class ReplicaKeeper {
       }
     }
     for (String name : List.copyOf(open)) {
-      open.remove(name); // First: a change that comes meanwhile is looked at again.
+      open.remove(name); // Remove it first, so that a concurrent change triggers another check.
       Topic topic = latest.get(name);
       try {
         if (topic != null && isActionDue(topic) && !keep(name)) {
@@ -183,7 +185,9 @@ final class ReplicaKeeper {
     latest.values().forEach(this::reportLost);
   }
 
-  /** A group without a leader has nobody else to report that its repair is stuck. */
+  /**
+   * Reports this node's lost replicas as blocked repairs: their groups may have no leader to do it.
+   */
   private void reportLost(Topic topic) {
     String repair = "replacing lost replicas of " + topic.name();
     if (topic.rows().stream().anyMatch(row -> row.lost().contains(spec.id()))) {
@@ -210,7 +214,7 @@ final class ReplicaKeeper {
     return false;
   }
 
-  /** Acts on what the catalog's leader says; false when it must be tried again. */
+  /** Reconciles a topic's local replicas with the catalog's leader. Returns false to be retried. */
   private boolean keep(String name) throws StartException {
     Optional<Topic> found = catalog.find(name);
     Optional<Topic> topic = found.isEmpty() ? found : announce(found.get());
@@ -233,7 +237,7 @@ final class ReplicaKeeper {
    * Takes the first two steps of {@link #beginAsVoter} for all new partitions of a topic together.
    * Planning them all first also sizes their segments for the final number of groups.
    *
-   * @return the topic as it is then; empty when the catalog did not answer
+   * @return the resulting topic; empty if the catalog did not respond
    */
   private Optional<Topic> announce(Topic topic) throws StartException {
     NodeId self = spec.id();
@@ -271,7 +275,7 @@ final class ReplicaKeeper {
       return true;
     }
     if (row.lost().contains(self)) {
-      return true; // Until the group has dropped it from its voters.
+      return true; // Wait until the group has removed this node from its voters.
     }
     if (entry == null && row.ready().contains(self)) {
       return say(ChangeRow.Kind.LOST, topic, partition, row);
@@ -288,7 +292,10 @@ final class ReplicaKeeper {
     return beginAsNewcomer(topic, partition, row, entry);
   }
 
-  /** The group's first voters: said before it is done, so that a loss is known for one. */
+  /**
+   * Opens a replica as an initial voter. It is reported as ready before it is opened, so that any
+   * later loss of it is detected.
+   */
   private boolean beginAsVoter(Topic topic, int partition, Row row, @Nullable GroupEntry known)
       throws StartException {
     GroupEntry entry = known;
@@ -303,7 +310,7 @@ final class ReplicaKeeper {
     return true;
   }
 
-  /** A replica of no vote: it gets the log, and its vote from the group's leader. */
+  /** Opens a replica as a non-voter. The leader copies the log to it and then makes it a voter. */
   private boolean beginAsNewcomer(Topic topic, int partition, Row row, @Nullable GroupEntry known)
       throws StartException {
     GroupEntry entry = known;

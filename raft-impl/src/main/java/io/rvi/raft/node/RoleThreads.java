@@ -56,7 +56,7 @@ final class RoleThreads {
     }
   }
 
-  /** Threads of shared pools inherit the thread group of their creator, so the name decides. */
+  /** Matches by name, because threads of shared pools inherit their creator's thread group. */
   private static List<Thread> of(RaftServer.Division division) {
     ThreadGroup group = division.getThreadGroup();
     Thread[] threads = new Thread[group.activeCount() + 1];

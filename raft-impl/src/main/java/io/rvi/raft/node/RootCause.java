@@ -1,10 +1,9 @@
 package io.rvi.raft.node;
 
-/** What began a chain of exceptions: Ratis wraps the fault of a disk in what it was doing then. */
+/** Finds the innermost cause of an exception. Ratis wraps disk errors in its own exceptions. */
 final class RootCause {
   private RootCause() {}
 
-  /** The last exception of a chain. */
   static Throwable of(Throwable failure) {
     Throwable root = failure;
     for (Throwable next = root.getCause(); next != null; next = root.getCause()) {

@@ -13,12 +13,13 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 
 /**
- * Who could lead a group in this node's place, and how well: for one hand-over, and one thread.
+ * Ranks a group's followers as candidates for one leadership transfer. Not thread-safe.
  *
- * <p>A follower is level when it has what was committed, and has applied what this node had
- * applied, as the hand-over began. One without the first can't be elected, while Ratis refuses all
- * writes; one without the second is elected, and serves nobody before it has caught up. A group
- * whose writes are committed always has a follower with the first.
+ * <p>A follower is <i>caught up</i> when it has reached both the commit index and the applied index
+ * that the leader had when the transfer began. A follower that lacks committed entries cannot win
+ * the election, and Ratis rejects writes while it tries. One that has not applied them wins, but
+ * serves no requests until it has. If the group has followers and commits writes, at least one
+ * follower has the committed entries.
  */
 final class Successors {
   private static final long UNKNOWN = -1;
@@ -33,21 +34,17 @@ final class Successors {
   private final Map<RaftPeerId, Long> heard = new HashMap<>();
 
   /**
-   * A follower as it is now.
+   * A snapshot of a follower's progress.
    *
-   * @param id who
-   * @param matchIndex the last entry that it is known to have
-   * @param appliedIndex the last entry that it is known to have applied
-   * @param level whether it can lead at once
+   * @param matchIndex the last index that it is known to have
+   * @param appliedIndex the last index that it is known to have applied
    */
-  record Candidate(RaftPeerId id, long matchIndex, long appliedIndex, boolean level) {}
+  record Candidate(RaftPeerId id, long matchIndex, long appliedIndex, boolean caughtUp) {}
 
   /**
-   * Of a group that this node leads.
+   * Captures the current commit and applied indexes of a group that this node leads.
    *
-   * @param division the group
-   * @param applied asks followers how far they are
-   * @param silenceMaxMs a follower that has been silent for longer can't be expected to lead
+   * @param silenceMaxMs a follower that has been silent for longer is not a candidate
    */
   Successors(RaftServer.Division division, HandOver.Applied applied, long silenceMaxMs) {
     this.division = division;
@@ -57,7 +54,7 @@ final class Successors {
     this.appliedIndex = division.getInfo().getLastAppliedIndex();
   }
 
-  /** The best one that was not tried yet, or of all once each was; empty when none is there. */
+  /** The best untried follower, starting over once all were tried; empty if none is responsive. */
   Optional<Candidate> best() {
     List<Candidate> candidates = candidates();
     if (candidates.stream().allMatch(candidate -> tried.contains(candidate.id()))) {
@@ -66,18 +63,18 @@ final class Successors {
     return candidates.stream()
         .filter(candidate -> !tried.contains(candidate.id()))
         .max(
-            Comparator.comparing(Candidate::level)
+            Comparator.comparing(Candidate::caughtUp)
                 .thenComparing(candidate -> candidate.matchIndex() >= committedIndex)
                 .thenComparingLong(Candidate::appliedIndex)
                 .thenComparingLong(Candidate::matchIndex));
   }
 
-  /** A certain follower; empty when it is not there. */
+  /** The given follower; empty if it is unknown or unresponsive. */
   Optional<Candidate> of(RaftPeerId follower) {
     return candidates().stream().filter(candidate -> candidate.id().equals(follower)).findFirst();
   }
 
-  /** It is being tried; the next best comes after it. */
+  /** Marks a follower as tried, so that {@link #best} moves on to the next. */
   void tried(Candidate candidate) {
     tried.add(candidate.id());
   }
@@ -91,11 +88,14 @@ final class Successors {
 
   private Candidate candidate(RaftPeerId id, long matchIndex) {
     long itsApplied = appliedBy(id);
-    boolean level = matchIndex >= committedIndex && itsApplied >= appliedIndex;
-    return new Candidate(id, matchIndex, itsApplied, level);
+    boolean caughtUp = matchIndex >= committedIndex && itsApplied >= appliedIndex;
+    return new Candidate(id, matchIndex, itsApplied, caughtUp);
   }
 
-  /** What it said last. It is asked until it has said enough, or a question has failed. */
+  /**
+   * The applied index that a follower last reported. It is polled until it reaches the leader's
+   * index or a query fails.
+   */
   private long appliedBy(RaftPeerId id) {
     if (heard.getOrDefault(id, UNKNOWN) < appliedIndex) {
       CompletableFuture<Long> answer =

@@ -27,24 +27,29 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
 
 /**
- * Brings the voters of the groups that this node leads to what the catalog wants, on a thread of
- * its own, one node at a time:
+ * Changes the voters of the groups that this node leads to match the catalog. It runs on its own
+ * thread and changes one voter at a time, in this order:
  *
  * <ol>
- *   <li>a node whose replica is lost is dropped;
- *   <li>a node that is new and ready is added: Ratis first brings it level;
- *   <li>if this node shall leave, it hands leadership over to one that stays;
- *   <li>whoever shall leave is dropped;
- *   <li>the catalog is told that the target is reached, and those that left delete their replicas.
+ *   <li>Remove a node whose replica is lost.
+ *   <li>Add a new node that is ready. Ratis first lets it catch up.
+ *   <li>If this node is leaving, transfer leadership to a node that stays.
+ *   <li>Remove a node that is leaving.
+ *   <li>Tell the catalog that the target is reached, so that the removed nodes delete their
+ *       replicas.
  * </ol>
  *
- * Each step follows from the voters as they are, so any leader carries on where another ended.
+ * <p>Each step is derived from the current voters, so a new leader continues where the previous one
+ * stopped.
  */
 final class VoterKeeper {
   private static final long PERIOD_MS = 100;
-  private static final long BETWEEN_LOOKS_MS = 5;
+  private static final long POLL_INTERVAL_MS = 5;
 
-  /** Ratis gives a newcomer up that makes no progress; one that does may take long. */
+  /**
+   * Ratis times out a new voter only if it makes no progress, so this bounds the wait for a slow
+   * one.
+   */
   private static final long CHANGE_MAX_MS = 10_000;
 
   private final NodeSpec spec;
@@ -148,7 +153,7 @@ final class VoterKeeper {
     } else if (!leaving.isEmpty()) {
       configure(division, term, without(voters, removable(leaving, division, voters)));
     } else if (!isReached(row)) {
-      configure(division, term, voters); // Changes nothing, but proves that they are committed.
+      configure(division, term, voters); // A no-op that proves that these voters are committed.
       tell(ChangeRow.Kind.REACHED, entry, row, List.of());
     }
   }
@@ -157,7 +162,7 @@ final class VoterKeeper {
     return new IOException("the catalog has no reachable leader");
   }
 
-  /** Whether the catalog knows that the partition lies where it shall, and nowhere else. */
+  /** Whether the catalog lists the partition's replicas on the target nodes and nowhere else. */
   private static boolean isReached(Row row) {
     return row.replicas().equals(row.target()) && row.target().containsAll(row.ready());
   }
@@ -169,14 +174,14 @@ final class VoterKeeper {
   private NodeId removable(
       Collection<NodeId> leaving, RaftServer.Division division, Set<NodeId> voters)
       throws IOException, InterruptedException {
-    Set<NodeId> level = level(division);
+    Set<NodeId> caughtUp = caughtUp(division);
     for (NodeId node : leaving) {
       Set<NodeId> rest = without(voters, node);
-      if (2 * rest.stream().filter(level::contains).count() > rest.size()) {
+      if (2 * rest.stream().filter(caughtUp::contains).count() > rest.size()) {
         return node;
       }
     }
-    throw new IOException(leaving + " remain voters because only " + level + " are caught up");
+    throw new IOException(leaving + " remain voters because only " + caughtUp + " are caught up");
   }
 
   private static Set<NodeId> without(Set<NodeId> nodes, NodeId node) {
@@ -185,8 +190,11 @@ final class VoterKeeper {
     return fewer;
   }
 
-  /** Which voters have nearly all that is committed, and were heard of after this call began. */
-  private Set<NodeId> level(RaftServer.Division division) throws InterruptedException {
+  /**
+   * This node and the followers that have nearly all committed entries and have responded since
+   * this call began.
+   */
+  private Set<NodeId> caughtUp(RaftServer.Division division) throws InterruptedException {
     long silenceMaxMs =
         RaftServerConfigKeys.Rpc.timeoutMax(division.getRaftServer().getProperties())
             .toLong(TimeUnit.MILLISECONDS);
@@ -195,16 +203,16 @@ final class VoterKeeper {
       long elapsedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
       List<FollowerProgress> followers = FollowerProgress.of(division.getInfo());
       long committed = division.getRaftLog().getLastCommittedIndex();
-      Set<NodeId> level =
+      Set<NodeId> caughtUp =
           followers.stream()
               .filter(follower -> follower.keepsUp(committed, elapsedMs))
               .map(follower -> Names.node(follower.id()))
               .collect(Collectors.toCollection(HashSet::new));
-      if (level.size() == followers.size() || elapsedMs > silenceMaxMs) {
-        level.add(spec.id());
-        return level;
+      if (caughtUp.size() == followers.size() || elapsedMs > silenceMaxMs) {
+        caughtUp.add(spec.id());
+        return caughtUp;
       }
-      TimeUnit.MILLISECONDS.sleep(BETWEEN_LOOKS_MS);
+      TimeUnit.MILLISECONDS.sleep(POLL_INTERVAL_MS);
     }
   }
 
@@ -218,9 +226,9 @@ final class VoterKeeper {
   }
 
   /**
-   * Returns once these voters are committed.
+   * Sets the voters, and returns once they are committed.
    *
-   * @param term the term in which the catalog was read
+   * @param term this group's term when the catalog was read
    */
   private void configure(RaftServer.Division division, long term, Set<NodeId> voters)
       throws IOException, ExecutionException, TimeoutException, InterruptedException {
@@ -250,11 +258,11 @@ final class VoterKeeper {
     }
   }
 
-  /** To the first of the target that is level. */
+  /** Transfers leadership to the first node of the target that is caught up. */
   private void handOver(RaftServer.Division division, List<NodeId> target) throws IOException {
     for (NodeId node : target) {
       if (!node.equals(spec.id()) && division.getInfo().isLeader()) {
-        handOver.ifLevel(division, Names.peer(node));
+        handOver.ifCaughtUp(division, Names.peer(node));
       }
     }
     if (division.getInfo().isLeader()) {

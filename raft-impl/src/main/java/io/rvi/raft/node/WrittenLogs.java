@@ -9,23 +9,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Waits until the logs of groups are written. Ratis drops, when it closes a log, what still waits
- * to be written to it; in flush class {@code none} those entries may have been acknowledged, and a
- * stop in order must not lose them.
+ * Waits for queued log writes before a graceful stop. Ratis drops them when it closes a log, but in
+ * flush class {@code none} they may already have been acknowledged.
  */
 final class WrittenLogs {
   private static final Logger LOG = LoggerFactory.getLogger(WrittenLogs.class);
-  private static final Duration BETWEEN_LOOKS = Duration.ofMillis(1);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(1);
 
   private WrittenLogs() {}
 
   /**
-   * Returns once each log is written up to what it holds now, or the wait is over, as on a disk
-   * that hangs.
+   * Returns once each log is written up to its current end, or on timeout, as with a hung disk.
    *
-   * @param groups the logs' divisions
-   * @param waitMax for all of them
-   * @param hurried whether the wait is to end now
+   * @param waitMax the timeout for all groups together
+   * @param hurried whether to stop waiting now
    */
   static void await(List<RaftServer.Division> groups, Duration waitMax, BooleanSupplier hurried) {
     List<Held> held = groups.stream().map(Held::of).toList();
@@ -36,7 +33,7 @@ final class WrittenLogs {
         LOG.warn("logs were not fully written within {}; the unwritten entries are lost", waited);
         return;
       }
-      LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
+      LockSupport.parkNanos(POLL_INTERVAL.toNanos());
     }
   }
 

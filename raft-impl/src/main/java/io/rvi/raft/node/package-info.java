@@ -1,4 +1,4 @@
-/** One server: its directory, its Ratis server and the groups that it carries. */
+/** A Raft node: its data directory, its Ratis server and the groups that it hosts. */
 @NullMarked
 package io.rvi.raft.node;
 
