@@ -43,9 +43,13 @@ final class PortInUseRunTest {
     int code = new Cli(new Context(terminal, environment, Lab.backends())).run(List.of("run"));
 
     assertThat(code).as(err.toString(UTF_8)).isEqualTo(ExitCode.RUN_INVALID);
-    assertThat(err.toString(UTF_8).lines().filter(line -> line.startsWith("[ 2/")))
-        .singleElement()
-        .satisfies(line -> assertThat(line).contains("127.0.0.1:", "in use"));
+    assertThat(
+            err.toString(UTF_8)
+                .lines()
+                .filter(line -> line.startsWith("[ 1/") || line.startsWith("[ 3/")))
+        .as("the crash trial and the load")
+        .hasSize(2)
+        .allSatisfy(line -> assertThat(line).contains("127.0.0.1:", "in use"));
     assertThat(err.toString(UTF_8)).doesNotContain("\tat ");
     assertThat(temp.resolve("work")).doesNotExist();
   }

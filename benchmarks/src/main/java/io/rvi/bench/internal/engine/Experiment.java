@@ -74,4 +74,9 @@ public interface Experiment {
 
   /** Its figures, tables, charts and raw checks. */
   ExperimentReport report();
+
+  /** Whether a step is its own and needs no warm-up, so that it runs before the loads. */
+  default boolean isEarly(Plan plan, Step step) {
+    return false;
+  }
 }

@@ -64,8 +64,7 @@ public final class StepOrder {
 
   /** Whether a step only counts failures or times their stalls. */
   public static boolean isEarly(Plan plan, Step step) {
-    return step instanceof Step.OutageStep
-        || (step instanceof Step.CellStep && Repetitions.of(plan).sharesClusters());
+    return Experiments.all().stream().anyMatch(experiment -> experiment.isEarly(plan, step));
   }
 
   /** The steps of each item in each repetition; every repetition shuffles the items again. */

@@ -247,6 +247,11 @@ public final class OutageExperiment implements Experiment {
   }
 
   @Override
+  public boolean isEarly(Plan plan, Step step) {
+    return step instanceof Step.OutageStep;
+  }
+
+  @Override
   public Optional<Task> task(Plan plan, Step step) {
     if (!(step instanceof Step.OutageStep own)) {
       return Optional.empty();

@@ -123,6 +123,8 @@ final class CrashScene {
               .describe(topic)
               .map(described -> described.partitions().get(LoadedCluster.PARTITION))
               .filter(partition -> partition.inSync().containsAll(alive()))
+              // A majority protocol lists a voter that has not yet opened its replica.
+              .filter(partition -> partition.replicaStates().size() == alive().size())
               .flatMap(TopicDescription.Partition::leader)
               .filter(alive()::contains);
       if (leader.isPresent() && loaded.keepsUp()) {

@@ -222,6 +222,12 @@ public final class ToleranceExperiment implements Experiment {
   }
 
   @Override
+  public boolean isEarly(Plan plan, Step step) {
+    // Otherwise the step has a load too.
+    return step instanceof Step.CellStep && Repetitions.of(plan).sharesClusters();
+  }
+
+  @Override
   public Optional<Task> task(Plan plan, Step step) {
     if (!(step instanceof Step.CellStep planned)) {
       return Optional.empty();
