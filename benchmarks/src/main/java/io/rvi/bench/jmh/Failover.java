@@ -28,22 +28,30 @@ import org.openjdk.jmh.annotations.Threads;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * The question: for how long are there no writes after an event, such as a kill of the leader?
+ * Measures how long writes are unavailable after an event such as a leader crash, using the same
+ * code as the {@code outage} experiment.
  *
- * <p>The code is that of the experiment {@code outage}. The trap: to report the worst latency. A
- * client's deadline cuts it off, so that an outage of ten seconds under a deadline of two reads as
- * two. The outage here lies between two acknowledgements, the last before the kill and the first
- * after it, seen by an open loop that goes on sending.
+ * <p>The outage is the longest gap between acknowledgements after the event, under an open loop
+ * that keeps sending. The maximum latency would understate it: with a client deadline of two
+ * seconds, a ten-second outage shows as two. The first iteration is a warm-up, because a JVM's
+ * first failover includes class loading.
  *
- * <p>The other trap: the first failover of a JVM loads classes that later ones have. It is the
- * warm-up.
+ * <p>Each iteration waits for the cluster to settle, sleeps for a random time, injects the event,
+ * waits for writes to resume, undoes the event and waits for the replicas to catch up. If writes do
+ * not resume, as when Raft loses one of two replicas, the fork fails. Links go through proxies,
+ * because some events cut them.
  *
- * <p>The method: each iteration waits until the cluster has settled and then for a random {@code
- * phase}, lets the event happen, waits for writes to resume, undoes it and waits again. The score
- * contains all of that; the result is the secondary {@code outage}, which is {@code timer} plus
- * {@code overhead}, and {@code back}, until response times were in their band again. Where writes
- * do not resume, as with two replicas of a majority, the fork ends with an error. Links are
- * proxies, as some events cut them.
+ * <p>The primary score is only the iteration's duration. The secondary results are:
+ *
+ * <ul>
+ *   <li>{@code outage}: the gap in acknowledgements
+ *   <li>{@code timer}: the mean time for the failure detector to fire, computed from the settings;
+ *       absent if unknown
+ *   <li>{@code overhead}: {@code outage} minus {@code timer}
+ *   <li>{@code back}: the time from the event until latency stays within twice its maximum in the
+ *       half second before the event; absent if that was not observed
+ *   <li>{@code phase}: the random sleep before the event
+ * </ul>
  *
  * <p>How to run: {@code java -jar benchmarks/target/benchmarks.jar Failover -p event=LEADER_KILL -p
  * replicas=3 -i 50}
@@ -57,14 +65,12 @@ import org.openjdk.jmh.annotations.Warmup;
 public class Failover {
   private static final double NS_PER_MS = 1e6;
 
-  /** Picks victims and phases. */
+  /** Seeds the choice of the node to fail and the sleep before each event. */
   private static final long SEED = 1;
 
   /**
-   * One event.
-   *
-   * @param under the cluster
-   * @throws Exception when it did not land, or writes do not resume
+   * Injects one event and reports its outage. Throws if the trial is invalid, for example because
+   * the event had no effect, or if writes do not resume.
    */
   @Benchmark
   public OutageFinding.Trial event(UnderLoad under) throws Exception {
@@ -91,18 +97,21 @@ public class Failover {
     return trial;
   }
 
-  /** A cluster under an open loop. */
+  /** A cluster under open-loop load, shared by all iterations of a fork. */
   @State(Scope.Benchmark)
   public static class UnderLoad {
-    /** What happens, by its name. */
+    /** The event to inject. */
     @Param("LEADER_KILL")
     public OutageEvent event = OutageEvent.LEADER_KILL;
 
-    /** Appends a second: the outage is resolved to their spacing. */
+    /** Appends per second. The interval between appends is the resolution of the outage. */
     @Param("500")
     public int ratePerSecond;
 
-    /** How long prompt survivors must fail to commit before writes count as stopped. */
+    /**
+     * How long survivors must respond promptly without committing before writes count as stopped.
+     * This is a minimum; a stop that the protocol does not predict takes longer.
+     */
     @Param("15000")
     public int resumeMaxMs;
 
@@ -110,17 +119,12 @@ public class Failover {
     private @Nullable OutageCluster session;
     private @Nullable Path history;
 
-    /**
-     * Starts cluster and load.
-     *
-     * @param params which
-     * @throws Exception when they do not start; nothing is left running
-     */
+    /** Starts the cluster and its load. On failure, nothing is left running. */
     @Setup(Level.Trial)
     public void start(ClusterParams params) throws Exception {
       lab = Lab.open(params.base());
       try {
-        // Only a name: the history's writer refuses a file that exists.
+        // Do not create the file: the history writer rejects an existing one.
         history = params.base().resolve("outage-" + UUID.randomUUID() + ".history");
         session =
             OutageCluster.start(
@@ -132,7 +136,7 @@ public class Failover {
                 history,
                 SEED);
       } catch (Exception e) {
-        // JMH tears down only what was set up.
+        // JMH skips the teardown if the setup fails.
         stop();
         throw e;
       }
@@ -145,11 +149,7 @@ public class Failover {
       return session;
     }
 
-    /**
-     * Ends load and cluster.
-     *
-     * @throws Exception when something was left behind
-     */
+    /** Stops the load and the cluster, and deletes the history. Throws if the cleanup fails. */
     @TearDown(Level.Trial)
     public void stop() throws Exception {
       try {

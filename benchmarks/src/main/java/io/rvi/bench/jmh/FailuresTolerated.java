@@ -24,21 +24,23 @@ import org.openjdk.jmh.annotations.Threads;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * Counts the crashes after which writes resume and the disk losses that records survive, with the
- * code of the {@code tolerance} experiment. A log can stop without losing anything, or continue and
- * lose records, so neither count implies the other.
+ * Measures how many replicas can crash before writes stop, and how many disks can be lost before
+ * records are lost. It uses the same code as the {@code tolerance} experiment. A log can stop
+ * without losing anything, or continue and lose records, so neither count implies the other.
  *
  * <p>Replicas are killed one by one under load, the leader first. A crash is not tolerated if the
- * survivors respond promptly and still commit nothing. A trial that contradicts the declared
- * protocol, or cannot decide, is repeated on a fresh cluster. All replicas then restart and the log
- * is read back. Finally, their directories are wiped one by one, and the remaining disks are read
- * after each.
+ * survivors respond promptly and still commit nothing. All replicas then restart and the log is
+ * read back. This is repeated on a fresh cluster if the result is inconclusive or contradicts the
+ * protocol's declared tolerance. Finally, a disk-loss trial wipes the replicas' directories one by
+ * one, and reads the remaining disks after each.
  *
  * <p>The primary score is only the trial's duration. The secondary results are:
  *
  * <ul>
  *   <li>{@code writesResumeAfter}: the crashes tolerated; absent if {@code undecided} is 1
- *   <li>{@code permanentLoss} (L) and {@code permanentLossFull} (L_full)
+ *   <li>{@code permanentLoss} (L): the disk losses survived by records that only the minimum number
+ *       of replicas hold
+ *   <li>{@code permanentLossFull} (L_full): the same for records that all replicas hold
  *   <li>{@code acked}, {@code atRisk} (acknowledged before the last kill), {@code lost} and {@code
  *       duplicated}: records, summed over repeated trials
  *   <li>{@code outage} and {@code followerOutage}: the stall after a leader and a follower crash
@@ -103,7 +105,10 @@ public class FailuresTolerated {
     @Param("200")
     public int ratePerSecond;
 
-    /** How long prompt survivors must fail to commit before writes count as stopped. */
+    /**
+     * How long survivors must respond promptly without committing before writes count as stopped.
+     * This is a minimum; a stop that the protocol does not predict takes longer.
+     */
     @Param("5000")
     public int resumeMaxMs;
 
@@ -111,7 +116,7 @@ public class FailuresTolerated {
     @Param("50")
     public int lossRecords;
 
-    /** Where raw files are kept, in one directory per fork. */
+    /** The directory that keeps the raw files, with one subdirectory per trial. */
     @Param("rvi-raw")
     public String rawDir = "";
 

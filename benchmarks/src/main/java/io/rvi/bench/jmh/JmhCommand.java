@@ -56,7 +56,7 @@ public final class JmhCommand {
   /**
    * Runs JMH and returns the exit code.
    *
-   * @throws ConfigException when the file or a variable is invalid
+   * @throws ConfigException if the configuration file or an environment variable is invalid
    */
   public int run(List<String> arguments, Map<String, String> environment) throws IOException {
     List<String> forJmh = new ArrayList<>(arguments);

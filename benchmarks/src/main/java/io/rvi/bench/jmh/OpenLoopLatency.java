@@ -41,35 +41,44 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The question: what do users wait for an append, at a rate that does not care how the log feels?
+ * Measures latency at a fixed request rate that does not drop when the log is slow.
  *
- * <p>The trap: to let JMH time the appends. A closed loop sends less while the log is slow, and so
- * leaves out just the samples that were slow (coordinated omission). Here a sender starts appends
- * on a schedule and each is timed from its intended start.
+ * <p>JMH does not time the operations, because its closed loop sends less while the log is slow and
+ * so omits the slow samples (coordinated omission). Instead, a sender starts operations on a
+ * schedule, and each is timed from its intended start.
  *
- * <p>The score is the length of the trial and means nothing. The results are the secondary ones:
- * {@code p50}, {@code p99}, {@code p99.9} of the response time over every intended append, failed
- * ones as infinite; the rate achieved; the sender's own lateness and what it took of a core; moves
- * of the leader. Each is the mean over forks, with JMH's interval for that mean: the fork is the
- * sample. A trial that misses its rate, or whose percentile falls among failed appends, throws. A
- * percentile that the operations do not carry is left out: a p99.9 takes 29,950 of them, which the
- * defaults are made for.
+ * <p>The primary score is only the trial's duration. Each secondary result is a mean over forks,
+ * with JMH's confidence interval; one fork is one sample. The main ones are:
  *
- * <p>Another trap: to take a tail for the log's. A machine that stops for milliseconds now and then
- * gives one to bare sockets and files too. {@code floor.p50} and {@code floor.p99} are theirs, at
- * the same rate, right before and right after the cell; {@code p99.ratio} is the cell's as a
- * multiple. They stand beside constant arrivals of appends, at rates that the floor keeps.
+ * <ul>
+ *   <li>{@code p50}, {@code p99} and {@code p99.9}: latency over all scheduled operations, with
+ *       failed ones counted as infinitely slow. A percentile with too few samples is omitted; p99.9
+ *       needs 29,950, which the defaults provide
+ *   <li>{@code achieved}: the actual rate
+ *   <li>{@code lateness.p99} and {@code sender.cores}: the sender's delay behind its schedule, and
+ *       its CPU usage
+ *   <li>{@code leader.moves}: leader changes, counted in epochs
+ * </ul>
  *
- * <p>{@code operation=visible} times an append until a consumer with a client of its own, which
- * follows the log and asks again 1 ms after it found nothing, has read the record; {@code read} a
- * read of one record anywhere in the log. {@code arrivals} are {@code constant}, {@code poisson} as
- * of independent users, or {@code bursts} of ten.
+ * <p>A trial throws if it misses its rate, or if a reported percentile falls among failed
+ * operations.
+ *
+ * <p>Tail latency may come from the machine rather than the log: occasional pauses of a few
+ * milliseconds also delay bare sockets and files. That baseline is therefore measured at the same
+ * rate just before and after the trial, and reported as {@code floor.p50} and {@code floor.p99}.
+ * {@code p99.ratio} is the log's p99 divided by the baseline's. These are reported only for appends
+ * with constant arrivals, one partition, one producer and no consumers, and only if the baseline
+ * sustains the rate.
+ *
+ * <p>{@code operation=visible} times an append until a consumer has read the record. The consumer
+ * has its own client, and polls again 1 ms after an empty read. {@code operation=read} times a read
+ * of one record anywhere in the log.
  *
  * <p>{@code partitions} and {@code producers} spread the appends. With {@code consumers}, {@code
- * end-to-end.p50} and {@code end-to-end.p99} time the same appends to their receipt.
+ * end-to-end.p50} and {@code end-to-end.p99} time the same appends until a consumer receives them.
  *
  * <p>How to run: {@code java -jar benchmarks/target/benchmarks.jar OpenLoopLatency -p
- * backend=isr,raft -p replicas=3 -f 3}.
+ * backend=isr,raft -p replicas=3 -f 3}
  */
 @BenchmarkMode(Mode.SingleShotTime)
 @OutputTimeUnit(TimeUnit.SECONDS)
@@ -84,15 +93,9 @@ public class OpenLoopLatency {
   private static final double P50 = 0.5;
   private static final double P99 = 0.99;
 
-  /**
-   * One trial on a fresh cluster.
-   *
-   * @param params which cluster
-   * @param shape the load
-   * @throws Exception when the trial failed
-   */
+  /** Runs one trial on a fresh cluster, and throws if it failed. */
   @Benchmark
-  @SuppressWarnings("try") // This lab makes the directory that the floors need, and removes it.
+  @SuppressWarnings("try") // The lab creates and removes the baseline's directory.
   public LoadFinding trial(ClusterParams params, Load shape) throws Exception {
     Cell cell = params.cell(false);
     try (Lab unused = Lab.open(params.base())) {
@@ -147,10 +150,10 @@ public class OpenLoopLatency {
   }
 
   /**
-   * Refuses a load that would else be shown by figures that look fast.
+   * Rejects a trial whose results would understate its latency.
    *
-   * @throws IllegalStateException when the rate was missed, or a percentile falls among appends
-   *     that failed
+   * @throws IllegalStateException if the rate was missed, a percentile falls among failed
+   *     operations, or the consumers fell behind
    */
   static void requireFigures(LoadFinding load) {
     if (load.saturated()) {
@@ -203,41 +206,44 @@ public class OpenLoopLatency {
     }
   }
 
-  /** The load. */
+  /** The parameters of the load. */
   @State(Scope.Benchmark)
   public static class Load extends LayoutParams {
-    /** Intended appends per second. At 1,000, three Raft nodes fill two cores. */
+    /** Target operations per second. At 1,000 appends, three Raft nodes saturate two cores. */
     @Param("250")
     public int ratePerSecond;
 
-    /** What is timed: append, visible or read. */
+    /** The operation to time: append, visible or read. */
     @Param("append")
     public String operation = "";
 
-    /** When operations start: constant, poisson or bursts. */
+    /** The arrival pattern: constant, poisson (like independent users) or bursts (of ten). */
     @Param("constant")
     public String arrivals = "";
 
     /**
-     * Seconds of warm-up; -1 warms until a steady state, for at most eight minutes. A fixed length
-     * is followed by an uncounted lead-in that is just as long.
+     * Seconds of warm-up; -1 warms up until a steady state, for at most eight minutes. A fixed
+     * warm-up is followed by an unmeasured lead-in of the same length.
      */
     @Param("" + JmhWarmUp.AUTOMATIC)
     public int warmUpSeconds;
 
-    /** Seconds that count; with the rate above just enough operations for a p99.9. */
+    /** Seconds of measurement. The defaults give just enough samples for a p99.9. */
     @Param("120")
     public int seconds;
 
-    /** Seconds of the floor before the cell, and of that after it; 0: no floor. */
+    /** Seconds of each baseline run, before and after the trial; 0 skips the baseline. */
     @Param("12")
     public int floorSeconds;
 
-    /** Where interval logs stay, one directory a fork. */
+    /** The directory that keeps the raw files, with one subdirectory per trial. */
     @Param("rvi-raw")
     public String rawDir = "";
 
-    /** The floor at the same rate; empty where none is wanted, stands beside it or can be had. */
+    /**
+     * Measures the baseline at the same rate. Empty if it is disabled, does not apply to this
+     * workload, or fails with an I/O error.
+     */
     Optional<LoadResult> floor(Cell cell, Path base) throws InterruptedException {
       if (floorSeconds == 0
           || !operation.equals("append")

@@ -23,7 +23,7 @@ import org.openjdk.jmh.results.Result;
 import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.util.Statistics;
 
-/** The results of one benchmark: a row per replica count, backend and other varied parameters. */
+/** The results of one benchmark, with a row for each combination of parameter values. */
 final class SummaryTable {
   private static final String MISSING = "n/a";
 
@@ -87,7 +87,7 @@ final class SummaryTable {
     }
   }
 
-  /** Whether a parameter is one of partitions, producers and consumers, and is not the default. */
+  /** Whether {@code key} is partitions, producers or consumers, and no run used its default. */
   private static boolean isSpread(String key, List<String> values) {
     return WorkloadKeys.LAYOUT.stream()
         .anyMatch(one -> one.key().equals(key) && !values.contains(one.defaultText()));
@@ -123,7 +123,10 @@ final class SummaryTable {
     }
   }
 
-  /** An undecided trial could have been the minimum, so it leaves no number. */
+  /**
+   * The fewest crashes tolerated in any trial, or "undecided" if any trial was undecided, since
+   * that trial might have had the minimum.
+   */
   private static String crashes(RunResult run) {
     Result<?> undecided = run.getSecondaryResults().get("undecided");
     return undecided != null && undecided.getScore() > 0
@@ -190,7 +193,10 @@ final class SummaryTable {
         + (seen < iterations ? " (" + seen + " of " + iterations + ")" : "");
   }
 
-  /** Marks arrive as {@code mark.MARK} for all figures, or as {@code mark.FIGURE.MARK}. */
+  /**
+   * The warning labels for a cell, such as {@code [NOT STEADY]}. They are secondary results named
+   * {@code mark.MARK} if they apply to all figures, or {@code mark.FIGURE.MARK}.
+   */
   private static String marks(RunResult run, String figure) {
     List<String> fired = new ArrayList<>();
     for (Result<?> result : run.getSecondaryResults().values()) {

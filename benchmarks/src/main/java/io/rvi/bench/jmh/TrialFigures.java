@@ -17,41 +17,29 @@ import org.openjdk.jmh.util.SingletonStatistics;
 import org.openjdk.jmh.util.Statistics;
 
 /**
- * Carries what a trial recorded into JMH's results, each with its unit, one value a fork and
- * iteration. JMH's auxiliary counters would not do: it adds their values up, and the sum of two
- * percentiles is not one.
+ * A profiler that adds a trial's own measurements to JMH's secondary results. Each has a unit and
+ * one value per measurement iteration. JMH's auxiliary counters are unsuitable because JMH sums
+ * them, and a sum of percentiles is meaningless.
  */
 public final class TrialFigures implements InternalProfiler {
   /**
-   * What the benchmark of this fork reported in this iteration; guarded by itself. It is static
-   * because JMH makes the profiler and the benchmark, and lets neither know the other; a fork is a
-   * process of its own and runs one benchmark.
+   * The values reported in the current iteration; guarded by itself. Static because JMH creates
+   * both the profiler and the benchmark, and gives neither a reference to the other. This is safe
+   * because each fork is a separate process that runs one benchmark.
    */
   private static final List<Reported> REPORTED = new ArrayList<>();
 
-  /** For JMH. */
+  /** Called reflectively by JMH. */
   public TrialFigures() {}
 
-  /**
-   * Reports a figure of the iteration under way.
-   *
-   * @param name such as {@code p99}
-   * @param value its value, finite
-   * @param unit its unit
-   */
+  /** Reports a secondary result of the current iteration. The value must be finite. */
   static void report(String name, double value, String unit) {
     synchronized (REPORTED) {
       REPORTED.add(new Reported(name, new SingletonStatistics(value), unit));
     }
   }
 
-  /**
-   * Reports a count of the iteration under way.
-   *
-   * @param name such as {@code lost}
-   * @param count 0 or more
-   * @param unit its unit
-   */
+  /** Like {@link #report}, for a non-negative count. */
   static void count(String name, long count, String unit) {
     report(name, (double) count, unit);
   }
@@ -77,8 +65,8 @@ public final class TrialFigures implements InternalProfiler {
   }
 
   /**
-   * A mean over the iterations that reported it. JMH's {@code ScalarResult} has a zero result,
-   * which JMH averages in for every iteration that did not.
+   * A result that is averaged over only the iterations that reported it. With JMH's {@code
+   * ScalarResult}, every other iteration would count as zero.
    */
   private static final class Reported extends Result<Reported> {
     private static final long serialVersionUID = 1;

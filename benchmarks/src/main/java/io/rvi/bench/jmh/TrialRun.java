@@ -12,16 +12,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.UnaryOperator;
 
-/** Runs one cell of an experiment on a fresh cluster: the code that `run` uses, no other. */
+/** Runs one cell of an experiment on a fresh cluster, using the same code as {@code rvi run}. */
 final class TrialRun {
   private final Path base;
   private final String rawDir;
 
   /**
-   * A place for trials.
+   * Creates a runner.
    *
-   * @param base where clusters keep their data
-   * @param rawDir where raw files are to stay
+   * @param base the parent of the clusters' data directories
+   * @param rawDir the directory that keeps the raw files, with one subdirectory per trial
    */
   TrialRun(Path base, String rawDir) {
     this.base = base;
@@ -29,10 +29,9 @@ final class TrialRun {
   }
 
   /**
-   * Runs a cell.
+   * Runs a cell and returns its complete results.
    *
-   * @return what it showed, with nothing missing
-   * @throws IllegalStateException when a part failed
+   * @throws IllegalStateException if any part of the trial failed
    */
   CellFinding of(Cell cell, Shape shape) throws IOException, InterruptedException, StartException {
     Step.CellStep step = new Step.CellStep(cell, 0);

@@ -3,14 +3,16 @@ package io.rvi.isr.protocol;
 import java.util.List;
 
 /**
- * The protocol decisions that earlier designs made differently, losing records as a result. Each
- * default method implements the current rule. Simulations override them to reproduce those designs.
+ * The protocol rules that earlier designs got wrong, causing data loss. Each default method
+ * implements the current rule. Simulations override them to reproduce those designs.
  */
 public interface ReplicationRules {
   /** The current rules. */
   ReplicationRules CURRENT = new ReplicationRules() {};
 
-  /** Whether a leader may serve a fetch: only if both are in the same epoch (R1, KIP-320). */
+  /**
+   * Whether a leader may serve a fetch: only if the request has the leader's epoch (R1, KIP-320).
+   */
   default boolean servesEpoch(long requestEpoch, long leaderEpoch) {
     return requestEpoch == leaderEpoch;
   }
@@ -51,7 +53,7 @@ public interface ReplicationRules {
     return batchEpoch >= lastEpoch;
   }
 
-  /** Whether a diverging fetch still acknowledges records. It does not (R2). */
+  /** Whether the offset of a diverging fetch counts as replication progress. It does not (R2). */
   default boolean divergingFetchCounts() {
     return false;
   }
@@ -82,7 +84,10 @@ public interface ReplicationRules {
     return true;
   }
 
-  /** Whether a member counts only with the storage id it qualified with. It does (R7, R10, R12). */
+  /**
+   * Whether a replica must still have the storage id with which it joined the ISR in order to count
+   * as a member. It must (R7, R10, R12).
+   */
   default boolean storageMatters() {
     return true;
   }

@@ -8,7 +8,8 @@ public sealed interface WriteOutcome {
   record Committed(int version) implements WriteOutcome {}
 
   /**
-   * The write was not applied and never will be, because the version had changed.
+   * The write was not applied and never will be, because the znode did not have the expected
+   * version or did not exist, or because a create found it already there.
    *
    * @param current the state read after the rejection, which may be stale; null if the znode does
    *     not exist

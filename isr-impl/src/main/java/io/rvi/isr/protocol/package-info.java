@@ -2,7 +2,8 @@
  * The in-sync replica (ISR) protocol as pure state machines: {@code (state, event, nowMs) ->
  * effects}. The package uses no I/O, clock, threads or randomness, so the same code runs in
  * production and in the simulator. Rules R1 to R22 are listed in {@code docs/isr-protocol.md},
- * invariants G1 to G19 in {@code docs/testing.md}.
+ * invariants G1 to G19 in {@code docs/testing.md}, and the ZooKeeper client pitfalls (Z2 and so on)
+ * in the package {@code io.rvi.isr.coordination}.
  *
  * <h2>Terms</h2>
  *
@@ -31,8 +32,8 @@
  *       {@code acknowledge}.
  * </ol>
  *
- * <p>The first turn calls {@code start} instead of handling events. The shell must leave the core
- * alone between turns, and must also guarantee the following:
+ * <p>The first turn calls {@code start} instead of handling events. The shell may query the core
+ * between turns but must not modify it. It must also guarantee the following:
  *
  * <ul>
  *   <li>{@code Append} and {@code TruncateTo} run synchronously and in order, because the core
@@ -57,11 +58,12 @@
  *       StateSeen}. {@code ConfirmState} completes only after ZooKeeper has ordered the check after
  *       all earlier writes.
  *   <li>After a turn that emits {@code Removed}, the replica is removed from the node before the
- *       next event, and later metadata creates a new one. Metadata delivered in that same turn,
- *       once {@code isRemoved} is true, is left unacknowledged so that the controller resends it.
- *   <li>A replica whose log was found on disk at startup receives {@code Restarted} first. If the
- *       controller does not announce a stored epoch in time, the shell delivers it through {@code
- *       Metadata.ofStored}.
+ *       next event, and later metadata creates a new one. If more metadata arrives in the same turn
+ *       after {@code isRemoved} became true, the shell does not acknowledge it, so the controller
+ *       resends it.
+ *   <li>A replica whose log was found on disk at startup receives {@code Restarted} first. If
+ *       ZooKeeper holds a leader epoch that the controller does not announce in time, the shell
+ *       builds the metadata itself with {@code Metadata.ofStored} and delivers it (R22).
  *   <li>After {@code Halted}, the node deregisters. Later requests get error responses.
  * </ul>
  *

@@ -12,7 +12,7 @@ import org.apache.ratis.protocol.RaftGroupId;
  * A group's entry in the {@link GroupRegistry}.
  *
  * @param name {@code catalog}, or topic and partition as in {@code orders/0}
- * @param replicas the voters that the group is first opened with; the log overrides them
+ * @param replicas the group's initial voters; a configuration in its Raft log takes precedence
  */
 record GroupEntry(String name, List<NodeId> replicas, State state) {
   static final String CATALOG = "catalog";

@@ -35,10 +35,10 @@ import org.slf4j.LoggerFactory;
  * <ul>
  *   <li>A replica that restarts with a shorter log (a lost tail, a wiped directory) receives only
  *       heartbeats, because the leader still uses its old match index. The next entry fixes that,
- *       so each reopened replica <i>nudges</i> its leader: it asks it to append an empty entry.
+ *       so each reopened replica asks its leader to append an empty entry (a <i>nudge</i>).
  *   <li>A leader whose disk hangs keeps leading. When its log stalls, leadership is transferred.
- *   <li>A log that has lost its newest segment looks like a shorter log, so that segment is
- *       recorded; see {@link NewestSegments}.
+ *   <li>A log that has lost its newest segment looks like a shorter log, so that segment's first
+ *       index is recorded in a marker file; see {@link NewestSegments}.
  *   <li>A first election can time out again and again; see {@link ElectionBackoff}.
  * </ul>
  *
@@ -52,10 +52,13 @@ final class GroupWatch {
   /** The maximum number of nudges per group. One that succeeds is enough. */
   private static final int NUDGES_MAX = 20;
 
-  /** The timeout of a nudge, and so a normal gap between two stall checks. */
+  /**
+   * The timeout of a nudge. Nudges block the monitoring thread, so a gap this long between stall
+   * checks is normal.
+   */
   private static final long NUDGE_MAX_MS = 5 * PERIOD_MS;
 
-  /** How long {@link #close} waits for a segment to be recorded: milliseconds on a healthy disk. */
+  /** How long {@link #close} waits for a marker write. A healthy disk needs milliseconds. */
   private static final Duration NOTE_MAX = Duration.ofSeconds(1);
 
   private final NodeSpec spec;

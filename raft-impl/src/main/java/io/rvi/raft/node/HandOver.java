@@ -34,8 +34,8 @@ final class HandOver {
   private static final Logger LOG = LoggerFactory.getLogger(HandOver.class);
 
   /**
-   * The limit for {@link #all}. Groups that are not transferred by then keep their leader, or elect
-   * another once it stops.
+   * The time limit of {@link #all}. A group that is not transferred by then keeps this node as its
+   * leader, and holds an election if the node stops.
    */
   private static final Duration WAIT_MAX = Duration.ofSeconds(2);
 
@@ -64,7 +64,8 @@ final class HandOver {
   /**
    * Creates an instance for one server's groups.
    *
-   * @param applied opens the connections for one call, which closes them afterwards
+   * @param applied opens connections to other nodes; each call of {@link #all} or {@link
+   *     #ifCaughtUp} opens and closes its own
    * @param hurried whether to abandon transfers now
    */
   HandOver(RaftServer server, Supplier<? extends Applied> applied, BooleanSupplier hurried) {

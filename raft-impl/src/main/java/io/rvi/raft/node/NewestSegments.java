@@ -82,7 +82,10 @@ final class NewestSegments {
                 "the newest segment of the log is missing"));
   }
 
-  /** Removes a deleted group's marker. A later check finds no segment, so it writes no new one. */
+  /**
+   * Removes a deleted group's marker. A later check cannot recreate it, because the group has no
+   * segments left.
+   */
   synchronized void forget(RaftGroupId id) throws IOException {
     lastChecks.remove(id);
     if (Files.deleteIfExists(file(id))) {
