@@ -6,6 +6,7 @@ import io.rvi.spi.NodeSpec;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,6 +56,9 @@ final class CatalogKeeper {
 
   /** Bounds the wait for a node that responds but cannot reach all the others itself. */
   private static final Duration FOUNDING_MAX = Duration.ofSeconds(30);
+
+  /** Founding needs a response from every node, so nobody else can found once a node is gone. */
+  private static final Duration SILENCE_MAX = Duration.ofSeconds(5);
 
   private final NodeSpec spec;
   private final GroupRegistry registry;
@@ -149,15 +153,35 @@ final class CatalogKeeper {
     gate.shut();
     try {
       found();
-      long startNanos = System.nanoTime();
-      for (NodeId node : others()) {
-        while (System.nanoTime() - startNanos < FOUNDING_MAX.toNanos()
-            && peers.lacksReplica(node)) {
-          TimeUnit.MILLISECONDS.sleep(PERIOD_MS);
-        }
-      }
+      awaitOtherFounders();
     } finally {
       gate.open();
+    }
+  }
+
+  /** Returns when all other nodes have their replicas, one of them is gone, or time is up. */
+  private void awaitOtherFounders() throws InterruptedException {
+    long startNanos = System.nanoTime();
+    Map<NodeId, Long> heardNanos = new HashMap<>();
+    while (System.nanoTime() - startNanos < FOUNDING_MAX.toNanos()) {
+      boolean allHaveReplicas = true;
+      for (NodeId node : others()) {
+        try {
+          allHaveReplicas &= peers.hasReplica(node);
+          heardNanos.put(node, System.nanoTime());
+        } catch (IOException e) {
+          LOG.debug("{}: asking {} for its groups: {}", spec.id(), node, e.toString());
+          allHaveReplicas = false;
+          if (System.nanoTime() - heardNanos.getOrDefault(node, startNanos)
+              > SILENCE_MAX.toNanos()) {
+            return;
+          }
+        }
+      }
+      if (allHaveReplicas) {
+        return;
+      }
+      TimeUnit.MILLISECONDS.sleep(PERIOD_MS);
     }
   }
 

@@ -88,17 +88,8 @@ final class CatalogPeers implements AutoCloseable {
     return Optional.of(ReplicaStatus.parse(content));
   }
 
-  /** Whether a node responds and reports that it has no replica. */
-  boolean lacksReplica(NodeId node) {
-    try {
-      return !hasReplica(node);
-    } catch (IOException e) {
-      LOG.debug("{}: asking {} for its groups: {}", spec.id(), node, e.toString());
-      return false;
-    }
-  }
-
-  private boolean hasReplica(NodeId node) throws IOException {
+  /** Asks a node whether it has a replica, and throws if it does not respond. */
+  boolean hasReplica(NodeId node) throws IOException {
     return link(node).groups().contains(catalog);
   }
 
