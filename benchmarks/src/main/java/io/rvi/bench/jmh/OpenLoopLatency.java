@@ -8,7 +8,6 @@ import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Workload;
 import io.rvi.bench.internal.report.EndToEnd;
 import io.rvi.bench.internal.trial.BaselineTrials;
-import io.rvi.bench.internal.trial.LoadAudit;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.load.LoadResult;
 import io.rvi.bench.load.Outcome;
@@ -103,9 +102,7 @@ public class OpenLoopLatency {
       LoadFinding load =
           Objects.requireNonNull(
               new TrialRun(params.base(), shape.rawDir).of(cell, shape.shape()).load());
-      LoadFinding.Audit audit = Objects.requireNonNull(load.audit());
-      LoadAudit.requireRecords(audit);
-      JmhAudit.reportDropouts(audit.dropouts());
+      JmhAudit.reportDropouts(Objects.requireNonNull(load.audit()).dropouts());
       requireFigures(load);
       report(load);
       if (floorBefore.isPresent()) {

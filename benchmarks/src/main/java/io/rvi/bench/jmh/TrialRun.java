@@ -2,9 +2,11 @@ package io.rvi.bench.jmh;
 
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellFinding;
+import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.internal.engine.StepRunner;
+import io.rvi.bench.internal.trial.LoadAudit;
 import io.rvi.bench.lab.Lab;
 import io.rvi.spi.StartException;
 import java.io.IOException;
@@ -42,6 +44,11 @@ final class TrialRun {
           new StepRunner(
                   lab, base, UnaryOperator.identity(), (part, name) -> directory.resolve(name))
               .run(shape, step, 1);
+      // A lost record is graver than a later failure of the trial.
+      LoadFinding load = finding.load();
+      if (load != null && load.audit() != null) {
+        LoadAudit.requireRecords(load.audit());
+      }
       if (finding.failure() != null) {
         throw new IllegalStateException(step.name() + ": " + finding.failure());
       }

@@ -32,7 +32,12 @@ final class TrialsRunTest {
 
   @Test
   void shouldLeaveTrialsThatAreJudgedAgainFromTheirRawFiles() throws Exception {
-    assertThat(run()).as(err.toString(UTF_8)).isEqualTo(ExitCode.FINE);
+    assertThat(
+            run(
+                "tolerance, outage, slow",
+                "none, leader-kill, follower-kill, leader-stop, rolling-restart"))
+        .as(err.toString(UTF_8))
+        .isEqualTo(ExitCode.FINE);
 
     Bundle bundle = Bundle.open(new BundleShelf(temp.resolve("results")).directories().get(0));
     assertThat(bundle.verify()).isEmpty();
@@ -56,6 +61,15 @@ final class TrialsRunTest {
         bundle, "raw/slow-memory-n3-none-1024/f00/slow.csv.gz");
   }
 
+  @Test
+  void shouldInvalidateARunWhoseOnlyTrialIsVoid() {
+    // No link carries a byte of the in-memory backend, so no cut takes effect.
+    assertThat(run("outage", "leader-isolated"))
+        .as(err.toString(UTF_8))
+        .isEqualTo(ExitCode.RUN_INVALID);
+    assertThat(err.toString(UTF_8)).contains("leader-isolated: FAILED: every trial is void");
+  }
+
   private static void shouldNoticeAcknowledgementsThatDoNotCarryTheFindings(
       Bundle bundle, String path) throws IOException {
     try (OutputStream raw =
@@ -67,7 +81,7 @@ final class TrialsRunTest {
         .anySatisfy(finding -> assertThat(finding).startsWith(path));
   }
 
-  private int run() {
+  private int run(String experiments, String outageEvents) {
     List<LogBackend> backends =
         ServiceLoader.load(LogBackend.class).stream().map(ServiceLoader.Provider::get).toList();
     PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream(), true, UTF_8);
@@ -77,7 +91,7 @@ final class TrialsRunTest {
             "RVI_BACKEND", "memory",
             "RVI_TOPOLOGY", "embedded",
             "RVI_REPLICAS", "3",
-            "RVI_EXPERIMENT", "tolerance, outage, slow",
+            "RVI_EXPERIMENT", experiments,
             "RVI_OUTAGE_TRIALS", "1",
             "RVI_FAILURE_DETECTION", "100ms",
             "RVI_RESUME_MAX", "5s",
@@ -85,6 +99,16 @@ final class TrialsRunTest {
             "RVI_OUTPUT", temp.resolve("results").toString(),
             "RVI_WORK", temp.resolve("work").toString());
     return new Cli(new Context(terminal, environment, backends))
-        .run(List.of("run", "-P", "slowTime=1s", "-P", "slowDelays=1ms", "-P", "linkCut=1s"));
+        .run(
+            List.of(
+                "run",
+                "-P",
+                "outageEvents=" + outageEvents,
+                "-P",
+                "slowTime=1s",
+                "-P",
+                "slowDelays=1ms",
+                "-P",
+                "linkCut=1s"));
   }
 }

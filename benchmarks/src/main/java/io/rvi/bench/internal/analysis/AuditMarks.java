@@ -34,6 +34,10 @@ public final class AuditMarks {
       warnings.add(
           new Warning(Mark.NOT_READ_BACK, count(records.unread(), records, "unreadable", load)));
     }
+    if (records.expired() > 0 && records.intact() + records.lost() == 0) {
+      warnings.add(
+          new Warning(Mark.NOT_READ_BACK, "the log had already deleted every record of " + load));
+    }
     if (!audit.dropouts().isEmpty()) {
       warnings.add(
           new Warning(

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,10 +28,14 @@ final class Acks {
   private static final int BLOCK_BYTES = 64 << 10;
   private static final int ONE_BLOCK_IN = 16;
 
+  /** A log loses its tail first, so a sample always includes this many of the latest appends. */
+  private static final int TAIL = 64;
+
   private final boolean isSample;
   private final int blockRecords;
   private final long seed;
   private final AtomicLong sent = new AtomicLong();
+  private final AtomicReferenceArray<@Nullable Skipped> tail = new AtomicReferenceArray<>(TAIL);
   private final List<long[]> chunks = new ArrayList<>();
   private int size;
   private long ended;
@@ -39,7 +44,9 @@ final class Acks {
   /** An acknowledged record, identified by the stamp in its payload. */
   record Ack(long offset, long stamp) {}
 
-  /** Tracks every append, or a seeded sample that includes the first ones. */
+  private record Skipped(int partition, long stamp, CompletableFuture<Appended> append) {}
+
+  /** Tracks every append, or a seeded sample that includes the first and the last ones. */
   Acks(boolean isSample, int recordBytes, long seed) {
     this.isSample = isSample;
     this.blockRecords =
@@ -50,9 +57,11 @@ final class Acks {
   /** Returns a future that completes like {@code append}, once its outcome is noted. */
   CompletableFuture<Appended> track(int partition, long stamp, CompletableFuture<Appended> append) {
     long number = sent.getAndIncrement();
-    return isSample && !isSampled(number / blockRecords)
-        ? append
-        : append.whenComplete((appended, error) -> add(partition, stamp, appended));
+    if (isSample && !isSampled(number / blockRecords)) {
+      tail.lazySet((int) (number % TAIL), new Skipped(partition, stamp, append));
+      return append;
+    }
+    return append.whenComplete((appended, error) -> add(partition, stamp, appended));
   }
 
   private boolean isSampled(long block) {
@@ -94,6 +103,15 @@ final class Acks {
       int at = i % CHUNK * FIELDS;
       if (chunk[at] == partition) {
         acks.add(new Ack(chunk[at + 1], chunk[at + 2]));
+      }
+    }
+    for (int i = 0; i < TAIL; i++) {
+      Skipped late = tail.get(i);
+      if (late != null
+          && late.partition() == partition
+          && late.append().isDone()
+          && !late.append().isCompletedExceptionally()) {
+        acks.add(new Ack(late.append().join().offset(), late.stamp()));
       }
     }
     acks.sort(BY_OFFSET);

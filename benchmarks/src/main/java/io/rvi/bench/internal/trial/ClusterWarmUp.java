@@ -37,7 +37,9 @@ public final class ClusterWarmUp {
           requireAllNodes(cluster);
           ReplicatedLog log = inTurn.poll();
           if (log != null) {
-            var unusedEnd = log.highWatermark(Consistency.COMMITTED);
+            var unusedRecord =
+                log.highWatermark(Consistency.COMMITTED)
+                    .thenCompose(end -> log.read(Math.max(0, end - 1), 1, Consistency.COMMITTED));
             var unusedDescription = cluster.describe(log.topic());
             inTurn.add(log);
           }

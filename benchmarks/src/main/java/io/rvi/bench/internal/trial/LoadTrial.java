@@ -191,14 +191,15 @@ public final class LoadTrial implements AutoCloseable {
       clock.parkUntil(clock.nowNs() + leadInLeftNs - WATCH_AHEAD_NS);
       watch.start();
       LoadResult round = running.await();
+      LoadWatch.End end = watch.end();
       List<String> dropouts = audited.finish();
       // A failed append always counts, whatever caused it.
       boolean counts =
           round.counts().of(Outcome.COMMITTED) < round.intended()
               || !(latencyAudit.repeats(dropouts)
-                  || watch.repeats(budget, plan.warmUp().plus(plan.measured())));
+                  || watch.repeats(end, budget, plan.warmUp().plus(plan.measured())));
       if (counts) {
-        watch.stop();
+        watch.count(end);
         rounds.add(round);
         latencyAudit.keep(dropouts);
       }

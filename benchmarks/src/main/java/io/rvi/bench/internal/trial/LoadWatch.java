@@ -105,25 +105,38 @@ final class LoadWatch {
     startNs = System.nanoTime();
   }
 
-  /** Called when a round has ended. If it is to be repeated, {@link #stop} must not follow. */
-  boolean repeats(StealBudget budget, Duration round) throws IOException {
-    boolean repeats = budget.repeats(CpuTicks.now().since(startTicks).stolenShare(), round);
+  /** The counters at the end of a round. */
+  record End(
+      long atNs, long cpuNs, CpuTicks ticks, long collectorMs, Map<String, ThreadTimes> threads) {}
+
+  /** Called as soon as a round has ended, so that the checks that follow do not count. */
+  End end() throws IOException {
+    long atNs = System.nanoTime();
+    long endCpuNs = processorNs();
+    CpuTicks endTicks = CpuTicks.now();
+    Map<String, ThreadTimes> endThreads = new LinkedHashMap<>();
+    processes.forEach((name, times) -> times.get().ifPresent(now -> endThreads.put(name, now)));
+    return new End(atNs, endCpuNs, endTicks, collectorMs(), endThreads);
+  }
+
+  /** Whether steal time requires a repeat of the round; if so, {@link #count} must not follow. */
+  boolean repeats(End end, StealBudget budget, Duration round) {
+    boolean repeats = budget.repeats(end.ticks().since(startTicks).stolenShare(), round);
     repeatedRounds += repeats ? 1 : 0;
     return repeats;
   }
 
-  /** Called when a round has ended. */
-  void stop() throws IOException {
-    measuredNs += System.nanoTime() - startNs;
-    long roundCpuNs = processorNs() - startCpuNs;
-    ticks = ticks.plus(CpuTicks.now().since(startTicks));
+  /** Adds a round to the totals. */
+  void count(End end) throws IOException {
+    measuredNs += end.atNs() - startNs;
+    long roundCpuNs = end.cpuNs() - startCpuNs;
+    ticks = ticks.plus(end.ticks().since(startTicks));
     cpuNs += roundCpuNs;
-    collectorNs += (collectorMs() - startCollectorMs) * NS_PER_MS;
+    collectorNs += (end.collectorMs() - startCollectorMs) * NS_PER_MS;
     // The sender's thread has ended by now, so only the process's total includes its time.
-    processes.forEach(
-        (name, times) ->
-            addCpuTime(
-                name, times.get().orElse(null), name.equals(JvmPauses.HARNESS) ? roundCpuNs : 0));
+    for (String name : processes.keySet()) {
+      addCpuTime(name, end.threads().get(name), name.equals(JvmPauses.HARNESS) ? roundCpuNs : 0);
+    }
     for (Map.Entry<NodeId, Long> offset : logOffsets.entrySet()) {
       NodeId node = offset.getKey();
       pauseLogs.merge(node, part(node, offset.getValue()), String::concat);

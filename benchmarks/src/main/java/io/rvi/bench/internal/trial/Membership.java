@@ -45,7 +45,7 @@ final class Membership {
 
   private record Suspicion(long logEnd, long sinceNs) {}
 
-  /** A lagging replica may stand still for less than {@code detection}. */
+  /** A replica may be silent or stand still for less than {@code detection}. */
   Membership(Duration detection) {
     this.detection = detection;
   }
@@ -71,14 +71,13 @@ final class Membership {
     } else if (earlier == null || earlier.logEnd() != logEnd) {
       // One late response, or lag while making progress, is normal on a busy machine.
       suspects.put(replica, new Suspicion(logEnd, nowNs));
-    } else if (logEnd == SILENT) {
-      dropouts.putIfAbsent(node, Sign.UNRESPONSIVE);
     } else if (nowNs - earlier.sinceNs() >= detection.toNanos()) {
-      dropouts.putIfAbsent(node, Sign.STUCK);
+      // Some clients remember one late response and omit the node from the next descriptions too.
+      dropouts.putIfAbsent(node, logEnd == SILENT ? Sign.UNRESPONSIVE : Sign.STUCK);
     }
   }
 
-  /** Whether a replica missed one description, so that the next one decides. */
+  /** Whether a replica missed the latest description, so that further ones must decide. */
   synchronized boolean awaitsResponse() {
     return dropouts.isEmpty()
         && suspects.values().stream().anyMatch(suspicion -> suspicion.logEnd() == SILENT);

@@ -41,14 +41,15 @@ final class ReplicaWatchTest {
   }
 
   @Test
-  void shouldForgiveOneMissedResponseButNotTwoInARow() {
+  void shouldForgiveASilenceShorterThanFailureDetection() {
     membership.observe(topic(BOTH, 9, SILENT), 0);
     membership.observe(topic(BOTH, 9, 9), 1);
     membership.observe(topic(BOTH, 9, SILENT), 2);
+    membership.observe(topic(BOTH, 9, SILENT), 3);
     assertThat(membership.dropouts()).isEmpty();
     assertThat(membership.awaitsResponse()).isTrue();
 
-    membership.observe(topic(BOTH, 9, SILENT), 3);
+    membership.observe(topic(BOTH, 9, SILENT), 2 + DETECTION.toNanos());
 
     assertThat(membership.dropouts()).containsExactly(entry(FOLLOWER, Sign.UNRESPONSIVE));
   }

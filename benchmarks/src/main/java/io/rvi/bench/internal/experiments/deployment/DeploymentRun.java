@@ -1,6 +1,5 @@
 package io.rvi.bench.internal.experiments.deployment;
 
-import io.rvi.api.Consistency;
 import io.rvi.api.LogClient;
 import io.rvi.api.NodeId;
 import io.rvi.bench.experiment.AckAudit;
@@ -102,8 +101,6 @@ final class DeploymentRun {
       throws StartException, TrialException, IOException, InterruptedException {
     try (LoadTrial trial = new LoadTrial(cluster, clients, cell, shape, context.seed())) {
       WarmUp warmUp = ClusterWarmUp.of(cluster, shape.warmUpLimits(), clients.partitions());
-      // The first read deoptimizes the nodes. Left to the read-back, it would slow the next load.
-      var unused = clients.partitions().get(0).read(0, 1, Consistency.COMMITTED);
       // Priming is faster without the delay.
       warmUp.prime(trial.openLoop(), trial.closedLoop());
       Heaps.collect(cluster);

@@ -212,6 +212,9 @@ public final class DetectionExperiment implements Experiment {
         String where = "detection " + level.detectionMs() + " ms of " + found.cell();
         verdict.addTrial(
             where + ", cluster " + (found.fork() + 1) + ": ", level.failure(), level.audit());
+        long voids = level.kills().stream().filter(kill -> kill.gap() == null).count();
+        verdict.addIf(
+            voids > 0, Verdict.Severity.DEGRADED, where + ": " + voids + " kills are void");
       }
     }
   }
