@@ -10,12 +10,12 @@ import java.util.Map;
 
 /**
  * Assigns the replicas of new partitions evenly. Across all topics, the replica counts of any two
- * nodes differ by at most one, and so do their preferred-leader counts, provided that this held
- * before.
+ * nodes differ by at most one, and so do their preferred-leader counts, provided that the existing
+ * topics were balanced in the same way.
  *
  * <p>Each partition greedily takes the nodes with the fewest replicas, which is enough to balance
  * replicas. Of those nodes, the one that leads the fewest partitions becomes the preferred leader.
- * That can leave a node short of leaderships, so a second pass shifts them along chains of
+ * That can leave a node short of leaderships, so a second pass shifts leaderships along chains of
  * partitions, like the augmenting paths of a bipartite matching.
  */
 final class Assignment {
@@ -94,11 +94,13 @@ final class Assignment {
   }
 
   /**
-   * Gives {@code low} one more leadership, taken through the shortest chain of partitions from a
-   * node that leads at least two more. Returns false if there is no such chain.
+   * Moves one leadership to {@code low} from a node that leads at least two more partitions than
+   * {@code low}. The move follows the shortest chain of partitions between the two nodes. Returns
+   * false if there is no such chain.
    */
   private boolean raise(NodeId low, List<List<NodeId>> partitions) {
-    // Breadth-first search. For each node reached: which partition it would give up, and to whom.
+    // Breadth-first search. For each node reached, record the partition whose leadership it would
+    // give up, and the node that would take over.
     Map<NodeId, List<NodeId>> givesUp = new LinkedHashMap<>();
     Map<NodeId, NodeId> givesTo = new LinkedHashMap<>();
     List<NodeId> frontier = new ArrayList<>(List.of(low));

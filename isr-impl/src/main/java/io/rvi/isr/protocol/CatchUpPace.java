@@ -2,17 +2,21 @@ package io.rvi.isr.protocol;
 
 /**
  * Throttles a follower that is catching up outside the ISR. No append waits for such a follower,
- * but unthrottled it would take CPU time from the replicas that appends do wait for. While
- * producers are appending, each fetch response is therefore delayed briefly, unless the follower is
- * gaining so slowly that it might never catch up.
+ * but serving it at full speed would take CPU time from the replicas that appends do wait for. The
+ * leader therefore delays each fetch response briefly. There is no delay if producers are appending
+ * little, or if the follower is gaining so slowly that it might never catch up.
  *
  * <p>Times are on the leader's clock, and amounts are in records.
  */
 final class CatchUpPace {
-  /** The delay: the clock's resolution, which is negligible on a slow link or disk. */
+  /**
+   * The delay per response. It is the clock's resolution, and negligible on a slow link or disk.
+   */
   private static final long REST_MS = 1;
 
-  /** Appends are negligible if the follower stores at least this many times as many records. */
+  /**
+   * Appends are negligible if the follower stores at least this many records per record appended.
+   */
   private static final int FEW_PART = 16;
 
   /** The record counts are halved at this interval, so that they reflect recent traffic. */
@@ -20,7 +24,8 @@ final class CatchUpPace {
 
   private static final long NEVER = -1;
 
-  // Decaying counts of records stored by the follower and appended here, as of the last fetch.
+  // Decaying counts of the records that the follower stored and that the leader appended, as of the
+  // last fetch.
   private long stored;
   private long appended;
   private long halvedMs;

@@ -7,7 +7,8 @@ package io.rvi.isr.protocol;
  * @param uncleanElection whether a replica that is not electable may lead as a last resort
  * @param metadataRetryMs how long to wait before resending unacknowledged metadata, or retrying a
  *     ZooKeeper read or write
- * @param preferredLeaderMs how often leadership is moved back to preferred leaders; 0 for never
+ * @param preferredLeaderMs how often the controller moves leadership back to preferred leaders; 0
+ *     disables this
  * @param absenceMs how long topic creation waits for a node that has gone missing
  * @param tickMs the interval between ticks
  * @param rules see {@link ReplicaConfig#rules()}

@@ -12,12 +12,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The cluster controller: creates topics, elects leaders and sends metadata to replicas. Every node
- * has one, but it is active only between {@link ControllerEvent.Won} and {@link
+ * has an instance, which is active only between {@link ControllerEvent.Won} and {@link
  * ControllerEvent.Lost}. Its effects depend only on its state, the event and the time.
  *
  * <p>The controller is level-triggered. It compares the stored state with the desired state and
- * writes the difference by compare-and-set, with at most one write in flight per partition. It
- * therefore does not depend on seeing every change, or on the order in which responses arrive.
+ * writes the difference by compare-and-set, with at most one write in flight per partition. The
+ * controller therefore does not depend on seeing every change, or on the order in which responses
+ * arrive.
  */
 public final class ControllerCore {
   private static final long INACTIVE = -1;
@@ -28,7 +29,8 @@ public final class ControllerCore {
   private final Reassignment reassignment;
   private final NextState nextState;
 
-  // The controller epoch, 0 or more while active. No cluster state below outlives the term.
+  // The controller epoch, 0 or more while active. The cached cluster state in the fields below is
+  // cleared when the term ends.
   private long epoch = INACTIVE;
   private boolean loaded;
   private final Map<String, TopicAssignment> topics = new TreeMap<>();
@@ -274,7 +276,7 @@ public final class ControllerCore {
     workAll(nowMs, out);
   }
 
-  /** The topics' assignments, with each reassigned partition at its target. */
+  /** The topics' assignments, using the target replicas for each reassigned partition. */
   private List<TopicAssignment> placed() {
     List<TopicAssignment> placed = new ArrayList<>();
     for (TopicAssignment topic : topics.values()) {

@@ -18,7 +18,10 @@ public sealed interface ControllerEffect {
    */
   record ReadAll() implements ControllerEffect {}
 
-  /** Syncs, then reads a partition's state. Completes with {@link ControllerEvent.StateRead}. */
+  /**
+   * Calls ZooKeeper's {@code sync}, then reads a partition's state. Completes with {@link
+   * ControllerEvent.StateRead}.
+   */
   record ReadState(TopicPartition partition) implements ControllerEffect {}
 
   /**
@@ -63,7 +66,10 @@ public sealed interface ControllerEffect {
   /** Gives up the controller role because a newer controller exists, and rejoins the election. */
   record Resign() implements ControllerEffect {}
 
-  /** Reports that the leader being stored was not electable: acknowledged records may be lost. */
+  /**
+   * Reports that the controller is electing a replica from outside the ISR and the eligible leader
+   * replicas. Acknowledged records may be lost.
+   */
   record UncleanElection(TopicPartition partition, PartitionState before)
       implements ControllerEffect {}
 

@@ -38,8 +38,8 @@ public sealed interface ControllerEvent {
   /**
    * The registrations were read again after their watch fired.
    *
-   * @param registrations the complete list: a missing node is dead, and a node with a higher
-   *     incarnation has registered again
+   * @param registrations the complete list: the controller treats a missing node as dead, and a
+   *     node with a higher incarnation as having registered again
    */
   record RegistrationsRead(List<Member> registrations) implements ControllerEvent {
     /** Copies the list. */
@@ -59,7 +59,7 @@ public sealed interface ControllerEvent {
   record WriteAnswered(long writeId, WriteOutcome outcome) implements ControllerEvent {}
 
   /**
-   * A node acknowledged metadata. It does so even if it rejected the metadata as stale.
+   * A node acknowledged metadata. Nodes also acknowledge metadata that they reject as stale.
    *
    * @param version the version of the partition state in that metadata
    */
@@ -84,9 +84,9 @@ public sealed interface ControllerEvent {
   }
 
   /**
-   * A node asks for a controlled shutdown. The controller moves its leaderships to other replicas
-   * where possible, then responds with {@link ControllerEffect.AnswerAdmin}. The node leaves the
-   * ISRs by asking the partitions' leaders; see {@link FetchRequest#leaving()}.
+   * A node asks for a controlled shutdown. The controller moves the node's leaderships to other
+   * replicas where possible, then responds with {@link ControllerEffect.AnswerAdmin}. The node
+   * leaves the ISRs by asking the partitions' leaders; see {@link FetchRequest#leaving()}.
    */
   record ShutdownRequested(long requestId, NodeId node, long incarnation)
       implements ControllerEvent {}
@@ -94,7 +94,7 @@ public sealed interface ControllerEvent {
   /**
    * A client asks to move a partition to other nodes. The controller responds at once with {@link
    * ControllerEffect.AnswerAdmin}, using {@code NOT_NOW} to report progress. The client repeats the
-   * request until it is done; repeats are idempotent.
+   * request until the reassignment is done. Repeating it is idempotent.
    *
    * @param requestId identifies this attempt
    * @param wish the unique id of the reassignment request, which is the same in every attempt
@@ -111,7 +111,7 @@ public sealed interface ControllerEvent {
   /**
    * A client asks to move a partition's leadership to another of its replicas. The controller
    * responds at once with {@link ControllerEffect.AnswerAdmin}, using {@code NOT_NOW} to report
-   * what the transfer is waiting for. The client repeats the request until it is done.
+   * what the transfer is waiting for. The client repeats the request until the transfer is done.
    */
   record TransferLeadership(long requestId, TopicPartition partition, NodeId leader)
       implements ControllerEvent {}

@@ -4,19 +4,20 @@ package io.rvi.isr.protocol;
  * Decides when to delete a replica whose partition was reassigned to other nodes.
  *
  * <p>A read or a message may be stale: the partition may since have moved back, with this replica
- * in the ISR. Deletion therefore has two conditions. ZooKeeper must confirm, with a check that is
- * ordered among its writes, that the state that excludes this node is still the stored one. And the
- * replica must not have learned of a later state in the meantime.
+ * in the ISR. Deletion therefore has two conditions. First, ZooKeeper must confirm that it still
+ * stores the state that excludes this node. That check is ordered with ZooKeeper's writes, so it
+ * cannot be stale. Second, the replica must not have learned of a later state in the meantime.
  *
- * <p>The replica then cannot have served under a later state. It would have had to receive that
- * state as metadata first, and it can join the ISR only by fetching after that.
+ * <p>If both conditions hold, the replica cannot have served under a later state. To lead or follow
+ * under a later state, the replica must first receive that state as metadata. Only then can it
+ * fetch and join the ISR.
  */
 final class Departure {
   private static final int NONE = -1;
 
   private final long retryMs;
-  // The version of the newest state seen if it excludes this node (else NONE), its leader epoch,
-  // and the version for which a confirmation was last requested.
+  // `seen` is the version of the newest state read, or NONE if no deletion is pending. `seenEpoch`
+  // is that state's leader epoch. `asked` is the last version that ZooKeeper was asked to confirm.
   private int seen = NONE;
   private long seenEpoch = NONE;
   private int asked = NONE;
@@ -31,8 +32,8 @@ final class Departure {
    *
    * @param known the version of the newest accepted metadata, or -1 if there is none
    * @param acceptedEpoch the latest epoch that this replica took part in. A state from an earlier
-   *     epoch is ignored even if ZooKeeper would confirm it: ZooKeeper may have been restored from
-   *     an old backup, and this replica may be the only copy left
+   *     epoch is ignored even if ZooKeeper would confirm that state, because ZooKeeper may have
+   *     been restored from an old backup, and this replica may be the only copy left
    */
   void see(VersionedState state, Replica self, int known, long acceptedEpoch) {
     boolean newer =

@@ -5,8 +5,8 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * The effects of one replica turn, grouped into three steps that must run in order. The instance is
- * reused: the shell clears it before each turn.
+ * The effects of one replica turn, grouped into three steps that must run in order. The shell
+ * reuses one instance and clears it before each turn.
  *
  * <ol>
  *   <li>{@link #persist()}, in order and BEFORE anything is sent, because messages may refer to the
@@ -47,8 +47,8 @@ public final class Effects {
   }
 
   /**
-   * Whether the shell should run another turn in a millisecond, even if no event arrives. If it
-   * does not, the delayed work happens on the next tick.
+   * Whether the shell should run another turn in a millisecond, even if no event arrives. If the
+   * shell runs no such turn, the delayed work happens on the next tick.
    */
   public boolean isTurnWanted() {
     return turnWanted;

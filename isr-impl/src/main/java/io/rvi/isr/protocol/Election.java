@@ -8,11 +8,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses a partition's leader (R10, R18). It prefers ISR members, then eligible leader replicas,
- * each in assignment order. A candidate must be registered with the storage id it qualified with.
+ * each in assignment order. A candidate must be registered with the same storage id that the
+ * partition state lists for it.
  *
  * <p>A clean election never removes anyone from the ISR, because the controller's view may be stale
- * and the elected replica may be dead or wiped. Only a running leader removes other members, so
- * they remain electable until the new leader has taken over.
+ * and the elected replica may be dead or wiped. Only a running leader removes other members. Those
+ * members therefore remain electable until the new leader has taken over.
  */
 final class Election {
   private final ClusterView cluster;
@@ -68,8 +69,8 @@ final class Election {
   }
 
   /**
-   * Moves leadership to {@code node}. Returns null unless it is an in-sync follower that has kept
-   * its storage id and is not shutting down.
+   * Moves leadership to {@code node}. Returns null unless that node is an in-sync follower that has
+   * kept its storage id and is not shutting down.
    */
   @Nullable Elected moveTo(PartitionState state, NodeId node) {
     Member member = first(state.isr(), List.of(node));
@@ -109,7 +110,10 @@ final class Election {
     return null;
   }
 
-  /** All running replicas become candidates; their log comparison finds the best one (R21). */
+  /**
+   * Elects the first live replica and lists the other live replicas as eligible. The elected
+   * replica then compares logs with them to find the most complete one (R21).
+   */
   private @Nullable Elected unclean(Collection<NodeId> replicas) {
     List<Member> live = cluster.live(replicas);
     return live.isEmpty()

@@ -10,8 +10,8 @@ final class EligibleReplicas {
   /**
    * Returns the eligible replicas to store with a new ISR. There are none if the ISR has the
    * required size. Otherwise they are the previously in-sync or eligible replicas that are not in
-   * the new ISR. These keep every committed record, because nothing commits while the ISR is too
-   * small.
+   * the new ISR. Those replicas still have every committed record, because nothing commits while
+   * the ISR is too small.
    *
    * @param required the minimum ISR size for commits
    */

@@ -6,11 +6,11 @@ import java.util.stream.IntStream;
 
 /**
  * The start offset of each leader epoch in a log, strictly increasing in both epoch and offset
- * (G17). A leader uses it to find where a follower's log diverges, and a follower to find where to
- * truncate.
+ * (G17). A leader uses the history to find where a follower's log diverges. A follower uses it to
+ * find where to truncate.
  *
- * <p>An entry is added when a leader starts its epoch, before it appends anything, and when the
- * first batch of a new epoch arrives. Mutable and not thread-safe.
+ * <p>A leader adds an entry when it starts its epoch, before it appends anything. A follower adds
+ * an entry when it appends the first batch of a new epoch. Mutable and not thread-safe.
  */
 public final class EpochHistory {
   /** Stands for the epoch of an empty log. */

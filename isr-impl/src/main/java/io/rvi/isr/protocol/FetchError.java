@@ -8,7 +8,7 @@ public enum FetchError {
   FENCED_EPOCH,
   /** The receiver does not know the follower's epoch yet. The follower retries later. */
   UNKNOWN_EPOCH,
-  /** The receiver is not the leader, or not yet. The follower retries later. */
+  /** The receiver is not the leader, or has not started leading yet. The follower retries later. */
   NOT_LEADER,
   /**
    * The leader has already seen a later fetch or incarnation of this follower, so nobody is waiting
@@ -21,12 +21,12 @@ public enum FetchError {
   SUPERSEDED,
   /**
    * The records that the follower needs, or the point where the logs diverge, are below the
-   * leader's log start. The follower discards its log and resumes at that start.
+   * leader's log start. The follower discards its log and resumes at the leader's log start.
    */
   BEHIND_LOG_START,
   /**
-   * The fetch continues an earlier one, but the leader cannot accept it as the next in sequence.
-   * The follower fetches again from its log end.
+   * The fetch is pipelined, but the leader cannot accept it as the next in sequence. The follower
+   * fetches again from its log end.
    */
   OUT_OF_ORDER
 }

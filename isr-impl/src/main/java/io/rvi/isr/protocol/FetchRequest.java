@@ -16,7 +16,7 @@ import java.util.UUID;
  * @param lastFetchedEpoch the epoch of the record before {@code fetchOffset}, or {@link
  *     EpochHistory#NO_EPOCH} for an empty log
  * @param echoedRound the latest {@link FetchResponse#round()} received from this leader in this
- *     epoch, or 0. It proves that this fetch was sent after that round began
+ *     epoch, or 0. Echoing a round proves that the follower sent this fetch after the round began
  * @param leaving whether the follower is shutting down. If so, this is its last fetch, and it asks
  *     to be removed from the ISR immediately
  * @param continuing whether this fetch is pipelined. If so, its response starts where the previous
@@ -39,8 +39,8 @@ public record FetchRequest(
     int maxBytes) {
   /**
    * The most fetches that one follower may have parked at a leader. The limit exists because all
-   * partitions share one connection between two nodes, and a node stops reading from it while
-   * thousands of requests are outstanding.
+   * partitions share one connection between two nodes, and a node stops reading from that
+   * connection while thousands of requests are outstanding.
    */
   public static final int IN_FLIGHT_MAX = 8;
 

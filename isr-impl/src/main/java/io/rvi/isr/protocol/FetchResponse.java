@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *     last epoch, with its end offset in the leader's log. The follower's records past that point
  *     are not in the leader's log. For {@link FetchError#BEHIND_LOG_START}, the leader's log start
  *     and the epoch of the record before it. Null otherwise
- * @param highWatermark the leader's high watermark from before the records were read
+ * @param highWatermark the leader's high watermark, captured before the shell read the records
  * @param round the leader's latest confirmation round; see {@link FetchRequest#echoedRound()}
  * @param batches whole, contiguous batches starting at {@code fetchOffset}
  */
@@ -34,8 +34,8 @@ public record FetchResponse(
     long round,
     List<? extends RecordBatch> batches) {
   /**
-   * Checks that records come without an error or divergence. The list is not copied, so the sender
-   * must not modify it.
+   * Checks that a response with records has no error or divergence. The batch list is not copied,
+   * so the sender must not modify it.
    */
   public FetchResponse {
     Objects.requireNonNull(topicId, "topicId");

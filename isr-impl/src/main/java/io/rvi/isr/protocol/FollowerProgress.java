@@ -4,8 +4,8 @@ import io.rvi.api.Flush;
 import java.util.ArrayDeque;
 
 /**
- * The leader's view of one follower. It is recreated in each epoch, because acknowledgements from
- * an earlier epoch no longer count, even if the leader is the same (R5).
+ * The leader's view of one follower. The leader creates a new instance in each epoch, because
+ * acknowledgements from an earlier epoch no longer count, even if the leader is the same (R5).
  */
 final class FollowerProgress {
   private static final long NOTHING = -1;
@@ -25,7 +25,7 @@ final class FollowerProgress {
   private long durableOffset = NOTHING;
   private long echoedRound;
   private boolean leaving;
-  // Parked fetches, oldest first. Each one after the first continues its predecessor.
+  // Parked fetches, oldest first. Every fetch after the first is pipelined behind the previous one.
   private final ArrayDeque<Waiting> waiting = new ArrayDeque<>(2);
   // Where the next response starts. NOTHING until a non-pipelined fetch sets it.
   private long position = NOTHING;
@@ -67,7 +67,10 @@ final class FollowerProgress {
         : incarnation < member.incarnation();
   }
 
-  /** Whether a pipelined fetch directly follows the last one and fits within the limit. */
+  /**
+   * Whether a pipelined fetch directly follows the last accepted fetch, and parking it would not
+   * exceed {@link FetchRequest#IN_FLIGHT_MAX}.
+   */
   boolean isContinuedBy(FetchRequest request) {
     return position != NOTHING
         && request.follower().equals(member)
@@ -99,8 +102,8 @@ final class FollowerProgress {
   }
 
   /**
-   * Records a diverging fetch. It acknowledges nothing (R2), and the follower's progress is unknown
-   * until its log is a prefix of the leader's again.
+   * Records a diverging fetch. Such a fetch acknowledges nothing (R2). The follower's progress is
+   * unknown until its log is a prefix of the leader's again.
    */
   void reject(FetchRequest request) {
     member = request.follower();
@@ -133,9 +136,9 @@ final class FollowerProgress {
   }
 
   /**
-   * Whether {@link CatchUpPace} would delay the response to the oldest parked fetch. Only records
-   * are delayed, never a confirmation round or the response to a leaving follower. The caller must
-   * check that no append is waiting for this follower.
+   * Whether {@link CatchUpPace} would delay the response to the oldest parked fetch. Only responses
+   * with records are delayed, and never if they start a new confirmation round or go to a leaving
+   * follower. The caller must check that no append is waiting for this follower.
    */
   boolean mayRest(long leaderEnd, long round, long nowMs) {
     Waiting oldest = waiting.peekFirst();
@@ -154,8 +157,8 @@ final class FollowerProgress {
   }
 
   /**
-   * Rewinds the position after a response ended earlier than planned. If another response has been
-   * sent since, it is too late: the follower sees the gap and fetches again.
+   * Rewinds the position after the size limit cut a response short. Does nothing if the leader has
+   * sent another response since. In that case the follower detects the gap and fetches again.
    */
   void cutShort(long requestId, long endOffset) {
     if (requestId == lastResponseId && position != NOTHING) {

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * records keep arriving, several fetches may be in flight, each continuing the previous one.
  *
  * <pre>
- *   fetching --records-----------> append, fetch more (after a lone batch, once it is flushed)
+ *   fetching --records-----------> append, fetch more (a single batch may be fsynced first)
  *            --divergence--------> truncate, restart fetching
  *            --error-------------> back off, restart fetching
  *            --timeout or gap----> restart fetching
@@ -22,7 +22,7 @@ final class FollowerState {
   private final ReplicaConfig config;
   private final NodeId leader;
   private final long epoch;
-  // Whether this epoch is durably recorded as accepted, so that it survives a restart.
+  // Whether the replica has durably stored this epoch as its accepted epoch.
   private boolean accepted;
 
   // The fetches in flight have the correlation ids [awaited, last]; awaited is NONE if there are no
@@ -33,11 +33,12 @@ final class FollowerState {
   private long awaitedSinceMs;
   private long saidDurable;
   private boolean durableGrew;
-  // Whether the last response brought a single batch and nothing else new, and all earlier records
-  // already counted. The next fetch then waits for that batch's fsync, so that one message reports
-  // both the append and the fsync.
+  // Whether the next fetch waits for the fsync of the last batch, so that one message reports both
+  // the append and the fsync. Set if pipelining is off, the last response brought a single batch
+  // and nothing else new, and the counted offset had reached the log end before that batch.
   private boolean alone;
-  // Whether a response in this turn brought records or a new round, which must be acknowledged.
+  // Whether a response in this turn brought records or a new confirmation round. The next fetch
+  // acknowledges them.
   private boolean learned;
   private long retryAtMs;
   private boolean leaving;
@@ -88,7 +89,7 @@ final class FollowerState {
     boolean ofEpoch = config.rules().servesEpoch(epoch, response.leaderEpoch());
     OffsetAndEpoch start = response.diverging();
     boolean served = ofEpoch && response.error() == FetchError.NONE && start == null;
-    // If this fetch was not served, the fetches that continue it are void too.
+    // If the leader did not serve this fetch, abandon the fetches pipelined behind it too.
     awaited = served && awaited < last ? awaited + 1 : NONE;
     awaitedSinceMs = nowMs;
     if (ofEpoch && response.error() == FetchError.BEHIND_LOG_START && start != null) {
@@ -149,9 +150,9 @@ final class FollowerState {
   }
 
   /**
-   * Ends a turn. Sends a fetch if none is in flight, unless a lone batch is still being flushed,
-   * and pipelines more if a response brought something new. If no fetch is sent, reports any
-   * progress of the durable offset instead.
+   * Ends a turn. Sends a fetch if none is in flight, unless the follower is backing off or waiting
+   * for the fsync of a single batch. Pipelines more fetches if a response brought records or a new
+   * confirmation round. If no fetch is sent, reports any advance of the durable offset instead.
    */
   void settle(Replica replica, FetchCounter fetches, long nowMs, Effects out) {
     if (saidLeaving || !accepted) {
@@ -166,7 +167,8 @@ final class FollowerState {
       fetch(replica, awaited, false, out);
       fetched++;
     }
-    // At most two per turn: one to acknowledge, and one to grow the window up to its limit.
+    // Send at most two fetches per turn: one acknowledges the response, and one deepens the
+    // pipeline up to its limit.
     while (learned && fetched < 2 && mayFetchAhead()) {
       fetch(replica, fetches.next(), true, out);
       fetched++;
@@ -216,8 +218,8 @@ final class FollowerState {
   }
 
   /**
-   * Truncates the log at the point of divergence (R2). Returns a reason to halt instead if that is
-   * below the high watermark and unclean elections are disabled (R4).
+   * Truncates the log at the point of divergence (R2). Returns a reason to halt instead if that
+   * point is below the high watermark and unclean elections are disabled (R4).
    */
   private @Nullable String cut(OffsetAndEpoch diverging, long nowMs, Effects out) {
     long point =
@@ -253,8 +255,8 @@ final class FollowerState {
   }
 
   /**
-   * Discards the log and resumes at {@code start} (R20). Returns a reason to halt instead if that
-   * would lose committed records and unclean elections are disabled.
+   * Discards the log and resumes at {@code start} (R20). Returns a reason to halt instead if
+   * discarding the log would lose committed records and unclean elections are disabled.
    */
   private @Nullable String restart(OffsetAndEpoch start, Effects out) {
     if (start.offset() < log.highWatermark() && !config.uncleanElection()) {
@@ -300,7 +302,8 @@ final class FollowerState {
     }
     log.raiseHighWatermark(Math.min(response.highWatermark(), log.logEnd()));
     if (log.isInDoubt() && response.highWatermark() <= log.logEnd()) {
-      // A new leader's high watermark trails, so the log must also reach the start of its epoch.
+      // A new leader's high watermark may be stale, so this log must also reach the start of the
+      // leader's epoch.
       boolean caughtUp = response.batches().isEmpty() || log.lastEpoch() == epoch;
       log.setInDoubt(!caughtUp);
     }

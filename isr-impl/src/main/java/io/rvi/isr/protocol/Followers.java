@@ -10,15 +10,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The leader's view of the other replicas in its epoch, keyed by node. Looking up a member succeeds
- * only if its storage id matches that of the node's latest fetch, because records acknowledged by
- * one disk need not be on another (R7).
+ * only if the member's storage id matches the one in the node's latest fetch. A node with a
+ * different storage id may lack the records that it acknowledged earlier (R7).
  */
 final class Followers {
   /**
-   * To join the ISR, a follower may lag by at most the lag limit divided by this. Without the
-   * margin, a follower near the limit would keep leaving and rejoining, at one ZooKeeper write each
-   * time. Half the limit would not be enough, because {@link LagDetector} can measure up to twice
-   * the true lag.
+   * To join the ISR, a follower may lag by at most {@code lagTimeMaxMs} divided by this value.
+   * Without the margin, a follower near the limit would keep leaving and rejoining, at one
+   * ZooKeeper write each time. Half the limit would not be enough, because {@link LagDetector} can
+   * measure up to twice the true lag.
    */
   private static final int JOINING_PART = 3;
 

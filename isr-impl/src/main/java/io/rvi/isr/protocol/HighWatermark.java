@@ -6,8 +6,9 @@ import java.util.function.ToLongFunction;
 /**
  * Computes the high watermark (R6): a record is committed once every electable replica has it.
  *
- * <p>Unlike Raft's commit index, it can advance without a record from the leader's own epoch. The
- * record is on all ISR members, not just a majority, so no electable replica lacks it.
+ * <p>Unlike Raft's commit index, the high watermark can advance without a record from the leader's
+ * own epoch. A committed record is on all ISR members, not just a majority, so no electable replica
+ * lacks it.
  */
 final class HighWatermark {
   private HighWatermark() {}

@@ -7,9 +7,9 @@ import java.util.List;
  * The leader's ISR, which it changes by compare-and-set, one proposal at a time (R9).
  *
  * <p>If the response to a proposal is lost, the leader does not read the state to learn the
- * outcome. It sends another proposal against the same version. At most one of the two can succeed,
- * and the response reveals which. Until then, {@link IsrState#maximal()} includes every ISR that
- * ZooKeeper may hold.
+ * outcome. Instead, the leader sends another proposal that expects the same version. At most one of
+ * the two proposals can succeed, and the response to the second reveals the outcome. Until then,
+ * {@link IsrState#maximal()} includes every ISR that ZooKeeper may hold.
  */
 final class InSyncSet {
   private final Member self;
@@ -24,7 +24,8 @@ final class InSyncSet {
   private long retryAtMs;
   // Whether a later epoch is stored. If so, this leader is deposed and stops proposing.
   private boolean superseded;
-  // Whether a rejection did not reveal the stored state, so that it must be read first.
+  // Whether the leader must read the stored state before it proposes again, because a rejection did
+  // not return a newer state.
   private boolean mustRead;
 
   InSyncSet(Member self, VersionedState stored, ReplicaConfig config) {
@@ -76,7 +77,7 @@ final class InSyncSet {
     out.add(new ReplicaEffect.ProposeIsr(stored.version(), proposal));
   }
 
-  /** Applies the outcome of the proposal in flight, and ignores that of any other. */
+  /** Applies the outcome of the proposal in flight. Outcomes of other proposals are ignored. */
   void answered(Nonce nonce, WriteOutcome outcome, long nowMs, Effects out) {
     boolean awaited = isInFlight() && nonce.equals(last().nonce());
     if (!awaited) {
@@ -108,7 +109,7 @@ final class InSyncSet {
     }
   }
 
-  /** Retries the read after a rejection until it returns a newer state. */
+  /** After a rejected proposal, retries reading the state until a read returns a newer version. */
   void tick(long nowMs, Effects out) {
     if (mustRead && !superseded && nowMs >= retryAtMs) {
       retryAtMs = nowMs + config.times().proposalRetryMs();

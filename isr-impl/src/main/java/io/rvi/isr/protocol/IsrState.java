@@ -6,7 +6,7 @@ import java.util.List;
 
 /**
  * The leader's view of the ISR, including changes in flight. {@link #committed()} decides whether
- * appends are accepted, and {@link #maximal()} decides when they commit.
+ * appends are accepted, and {@link #maximal()} decides when appends commit.
  *
  * <pre>
  *   Committed --propose larger--> PendingExpand --applied / rejected--> Committed
@@ -46,7 +46,8 @@ public sealed interface IsrState {
   }
 
   /**
-   * Whether appends depend on a node: it is in the maximal ISR, or the ISR is too small.
+   * Whether appends depend on a node, because the node is in the maximal ISR or the ISR is below
+   * its minimum size.
    *
    * @param required the minimum ISR size
    */
@@ -85,7 +86,10 @@ public sealed interface IsrState {
     }
   }
 
-  /** A proposal to remove members is in flight. Commits wait for them until it is confirmed. */
+  /**
+   * A proposal to remove members is in flight. Commits still wait for those members until ZooKeeper
+   * confirms the proposal.
+   */
   record PendingShrink(VersionedState stored, PartitionState proposal) implements IsrState {
     @Override
     public List<PartitionState> proposals() {

@@ -3,8 +3,9 @@ package io.rvi.isr.protocol;
 /**
  * Decides whether a follower is lagging. A follower keeps up if its log contains everything that
  * the leader had at some time within the last {@code lagTimeMaxMs}. A follower that always trails a
- * busy leader by a round trip or an fsync therefore keeps up: when it reaches an earlier log end of
- * the leader, it counts as caught up as of that earlier time.
+ * busy leader by a round trip or an fsync therefore keeps up. When the follower reaches an offset
+ * that was once the leader's log end, it counts as caught up as of the time when that log end was
+ * sampled.
  *
  * <p>All times are supplied by the caller, from the leader's monotonic clock.
  */
@@ -14,20 +15,23 @@ final class LagDetector {
 
   // The follower is known to have everything that the leader had at this time.
   private long caughtUpMs;
-  // The leader log end that the follower must reach next, and when it was sampled. The mark stays
-  // until it is reached, because a follower that trails by several observations would never reach a
-  // moving one.
+  // The leader log end that the follower must reach next, and when it was sampled. This mark stays
+  // fixed until the follower reaches it. If the mark moved with every observation, a follower that
+  // trails by several observations would never reach it.
   private long markedLeaderEnd = NOTHING;
   private long markedMs = NEVER;
 
-  /** For an ISR member that has not fetched yet. Its lag is measured from {@code graceFromMs}. */
+  /**
+   * Creates a detector for an ISR member that has not fetched yet. The member's lag is measured
+   * from {@code graceFromMs}.
+   */
   static LagDetector withGrace(long graceFromMs) {
     LagDetector detector = new LagDetector();
     detector.caughtUpMs = graceFromMs;
     return detector;
   }
 
-  /** For a follower that counts as lagging until it has caught up. */
+  /** Creates a detector for a follower that counts as lagging until it has caught up. */
   static LagDetector behind() {
     LagDetector detector = new LagDetector();
     detector.caughtUpMs = NEVER;

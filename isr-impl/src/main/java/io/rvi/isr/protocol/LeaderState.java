@@ -21,7 +21,7 @@ final class LeaderState {
   private final ReplicaLog log;
   private final ReplicaConfig config;
   private final long epoch;
-  // The log end when the epoch began. Every record acknowledged earlier lies below it.
+  // The log end when the epoch began. All records acknowledged earlier are below this offset.
   private final long epochStart;
   private final InSyncSet isr;
   private final Followers followers;
@@ -198,7 +198,7 @@ final class LeaderState {
     return followers.begin(follower);
   }
 
-  /** Where the follower's log diverges from the leader's, or null if it is a prefix. */
+  /** Where the follower's log diverges, or null if it is a prefix of the leader's log. */
   private @Nullable OffsetAndEpoch divergence(FetchRequest request) {
     if (request.lastFetchedEpoch() == EpochHistory.NO_EPOCH) {
       return request.fetchOffset() > log.logEnd()
@@ -274,7 +274,7 @@ final class LeaderState {
     lastTickMs = nowMs;
     boolean paused = sinceMs > Math.max(2 * config.tickMs(), config.times().lagTimeMaxMs() / 4);
     if (paused) {
-      // Followers could not be served while this process was paused, so that is not lag (R8).
+      // A paused leader serves no fetches, so the pause does not count as follower lag (R8).
       followers.forgive(sinceMs);
     }
     appends.expire(nowMs, out);
@@ -360,7 +360,7 @@ final class LeaderState {
     return followers.haveEchoed(isr.state(), wanted);
   }
 
-  /** Proposes a new ISR if it should change or the last outcome is unknown (R7, R8). */
+  /** Proposes an ISR if a change is due or a proposal's outcome is unknown (R7, R8). */
   private void proposeChange(long nowMs, Effects out) {
     PartitionState stored = isr.state().stored().state();
     List<Member> now = stored.isr();

@@ -11,13 +11,15 @@ import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The phase in which an elected replica compares its log with the others before it leads (R21).
+ * The phase in which an elected replica compares its log with the other replicas' logs before it
+ * leads (R21).
  *
- * <p>A restarted replica cannot tell a log that lost its tail from one that never had it. If it
- * lost committed records, its log is a strict prefix of every intact electable log, so one such log
- * is enough to expose the loss. Fetches supply the log ends. These are stable, because a follower
- * that fetches in this epoch takes no more records from earlier leaders, and truncates nothing
- * while its fetches are refused.
+ * <p>A restarted replica cannot tell from its own log whether the log has lost its tail. If the
+ * replica lost committed records, its log is a strict prefix of the log of every intact electable
+ * replica. One such replica is therefore enough to expose the loss. The other replicas report their
+ * log ends in their fetches. Those log ends do not change during the comparison: a follower that
+ * fetches in this epoch accepts no more records from earlier leaders, and does not truncate while
+ * its fetches are refused.
  *
  * <p>Nothing is stored until the outcome is known, so another restart or election simply compares
  * again.
@@ -32,10 +34,12 @@ final class LogComparison {
   private final PartitionState state;
   private final Map<NodeId, FetchRequest> fetches = new TreeMap<>();
   private final long beganMs;
-  // When enough replicas became present to accept writes. Before that, waiting blocks no write.
+  // The time at which enough replicas had fetched to meet min.insync.replicas. Until then the
+  // partition could not accept appends anyway, so waiting delays none.
   private long writableSinceMs;
 
-  // Once set, this replica never leads the epoch: a write without a response may still be applied.
+  // The replica chosen to take over. Once it is chosen, this replica never leads the epoch, because
+  // ZooKeeper may apply the handover even if the response is lost.
   private @Nullable Member successor;
   private @Nullable Nonce inFlight;
   private long attempts;
@@ -50,7 +54,10 @@ final class LogComparison {
     writableSinceMs = nowMs;
   }
 
-  /** An unclean election lists its other candidates as eligible, so those are compared too. */
+  /**
+   * Whether the elected replica must compare logs, because its log may have lost its tail or the
+   * election may have been unclean. An unclean election lists the other candidates as eligible.
+   */
   static boolean isNeeded(ReplicaLog log, ReplicaConfig config, PartitionState state) {
     boolean inDoubt = log.isInDoubt() || (config.uncleanElection() && !state.elr().isEmpty());
     return inDoubt && !config.truncation().cutsToHighWatermark();
@@ -64,7 +71,8 @@ final class LogComparison {
             && fetch.leaderEpoch() == state.leaderEpoch()
             && metadata.replicas().contains(from.node())
             && (known == null || known.follower().incarnation() <= from.incarnation());
-    // A non-electable replica may enter the ISR here, so with fsync its log must be durable first.
+    // A handover can add a non-electable replica to the ISR. With fsync enabled, that replica's log
+    // must be durable first.
     boolean flushed = config.flush() == Flush.NONE || fetch.durableOffset() == fetch.fetchOffset();
     if (current && (flushed || state.isElectable(from))) {
       if (!isWritable()) {
@@ -75,7 +83,8 @@ final class LogComparison {
   }
 
   void answered(ReplicaEvent.ProposalAnswered answer, long nowMs) {
-    // Any other outcome means that a later epoch is stored, whose metadata ends this comparison.
+    // Any other outcome means that a later epoch is stored. The metadata for that epoch will end
+    // this comparison.
     if (answer.nonce().equals(inFlight) && answer.outcome() instanceof WriteOutcome.Unknown) {
       inFlight = null;
       retryAtMs = nowMs + config.times().proposalRetryMs();
@@ -120,7 +129,10 @@ final class LogComparison {
     return metadata.live().stream().noneMatch(this::isSilent) || nowMs - beganMs >= waitMs;
   }
 
-  /** The replicas that could still confirm this log; empty once one has. */
+  /**
+   * The electable replicas that have not fetched yet. Empty once any electable replica has fetched,
+   * or if this replica's log is not suspected of having lost its tail.
+   */
   private List<NodeId> awaited() {
     boolean confirmed =
         !log.isInDoubt()
@@ -140,7 +152,8 @@ final class LogComparison {
   }
 
   /**
-   * A replica that is not electable qualifies only if it provably extends the best electable log.
+   * Whether the sender of a fetch has a more complete log than this replica. A sender that is not
+   * electable qualifies only if its log provably extends the most complete electable log.
    */
   private boolean isMoreComplete(FetchRequest fetch) {
     OffsetAndEpoch trusted =
@@ -165,8 +178,8 @@ final class LogComparison {
 
   /**
    * The state that hands leadership to {@code next}. This replica leaves the ISR, so that the
-   * controller does not move leadership straight back. It stays eligible in case the successor has
-   * lost its disk in the meantime.
+   * controller does not move leadership straight back. This replica stays eligible in case the
+   * successor has lost its disk in the meantime.
    */
   private PartitionState ledBy(Member next, Nonce nonce) {
     List<Member> isr = new ArrayList<>(state.isr());

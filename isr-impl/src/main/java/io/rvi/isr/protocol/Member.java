@@ -5,15 +5,15 @@ import java.util.Objects;
 import java.util.UUID;
 
 /**
- * The identity of a replica in an ISR: a node, with the storage id and incarnation that it had when
- * it qualified (R1, R7, R10).
+ * The identity of a replica in an ISR: a node, with the storage id and incarnation that the node
+ * had when this entry was written (R1, R7, R10).
  *
  * <p>A node that returns with another disk has a new {@code storageId} and is a different member,
  * so its earlier acknowledgements no longer count. A node that restarts on the same storage keeps
  * its {@code storageId} and gets a higher {@code incarnation}.
  *
- * @param storageId generated when the storage is formatted, and replaced when it may have lost
- *     acknowledged records (R12)
+ * @param storageId generated when the storage is formatted, and replaced when the storage may have
+ *     lost acknowledged records (R12)
  * @param incarnation the id of the ZooKeeper transaction that created the node's registration;
  *     unique, and higher for each new registration
  */

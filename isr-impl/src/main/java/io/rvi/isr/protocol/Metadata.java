@@ -11,11 +11,13 @@ import org.jspecify.annotations.Nullable;
  * acknowledgement.
  *
  * @param controllerEpoch the sender's epoch
- * @param incarnation the recipient's incarnation; any other incarnation rejects the message
+ * @param incarnation the recipient's incarnation; a node with a different incarnation rejects the
+ *     message
  * @param replicas the assigned nodes, preferred leader first; a node that is not listed stops its
  *     replica
  * @param live the registrations of the replicas that the controller sees as running and not
- *     shutting down. This is a hint that a new leader need not wait for the other ISR members
+ *     shutting down. A new leader uses the list as a hint, and does not wait for ISR members that
+ *     are missing from it
  */
 public record Metadata(
     TopicPartition partition,
@@ -50,8 +52,9 @@ public record Metadata(
       Member self) {
     PartitionState state = stored.state();
     List<NodeId> replicas = state.replicas(created);
-    // The leader may be an incarnation that this node does not know of yet. A replica enters each
-    // epoch only once, so entering it now would leave the partition without a leader.
+    // The state may name as leader a newer incarnation of this node, which the node does not know
+    // of yet. A replica enters each epoch only once. If it entered this epoch under the old
+    // incarnation, it would never lead the epoch, and the partition would have no leader.
     boolean otherIncarnation =
         state.leader().equals(self.node()) && !state.leaderMember().equals(self);
     if (otherIncarnation || !replicas.contains(self.node())) {
@@ -70,7 +73,10 @@ public record Metadata(
     return controllerEpoch != NO_CONTROLLER && controllerEpoch < epoch;
   }
 
-  /** Whether this updates metadata of the same epoch with a later version or other replicas. */
+  /**
+   * Whether this metadata supersedes {@code known}, which has the same leader epoch. It does if its
+   * version is higher, or if the version is equal and the replicas differ.
+   */
   boolean isNewerThan(Metadata known) {
     int version = known.current.version();
     return current.version() > version

@@ -66,8 +66,10 @@ final class NextState {
   }
 
   /**
-   * A leader that is cut off from the controller's node may need that very replica to reach {@code
-   * min.insync.replicas}. An in-sync follower that responds has working links to both (R22).
+   * Replaces a leader that the controller cannot reach, if the ISR is too small (R22). That leader
+   * may need the replica on the controller's node to meet {@code min.insync.replicas}. Leadership
+   * moves to an in-sync follower that responds to the controller, because such a follower has
+   * working links to both the old leader and the controller's node.
    */
   private Election.@Nullable Elected replaceUnreachable(
       PartitionControl control, PartitionState state) {

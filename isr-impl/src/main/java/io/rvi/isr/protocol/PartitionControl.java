@@ -93,7 +93,10 @@ final class PartitionControl {
     return wantedPlacement;
   }
 
-  /** Schedules the latest reassignment request's target to be stored, with recent request ids. */
+  /**
+   * Schedules a write that stores the target of the latest reassignment request, together with the
+   * ids of recent requests.
+   */
   void wantTarget(List<NodeId> target) {
     int earlier = Math.max(0, requestIds.size() - REQUEST_IDS_STORED);
     wantedPlacement = new Placement(target, List.of(), requestIds.stream().skip(earlier).toList());
@@ -125,7 +128,10 @@ final class PartitionControl {
     }
   }
 
-  /** Whether a write is in flight or has an unknown outcome, so the stored state may differ. */
+  /**
+   * Whether a write is in flight or has an unknown outcome, so that the stored state may differ
+   * from the cached one.
+   */
   boolean isUnsure() {
     return unsure || write != null;
   }
@@ -164,17 +170,20 @@ final class PartitionControl {
       if (rejected.current() != null) {
         observe(rejected.current());
       }
-      // A newer version is stored. Read it, unless it is already known.
+      // A newer version is stored. Read it, unless the controller has already seen it.
       mustRead = current == null || current.version() <= ended.expectedVersion();
     } else {
       // The outcome is unknown, unless a newer state has already been seen. The next write expects
-      // the same version, so at most one of the two can succeed.
+      // the same version, so at most one of the two writes can succeed.
       unsure = ended != null && current != null && current.version() <= ended.expectedVersion();
       retryAtMs = nowMs + retryMs;
     }
   }
 
-  /** Schedules a read after a failed election, since the leader may have changed the ISR. */
+  /**
+   * Schedules a read of the state after an election chose no leader. The cached ISR may be stale,
+   * because leaders change the ISR without the controller.
+   */
   void doubt() {
     doubted = true;
   }
@@ -226,7 +235,10 @@ final class PartitionControl {
     return sent.containsKey(node) && !silentSinceMs.containsKey(node);
   }
 
-  /** Whether a node was still silent when metadata was resent two retry intervals later. */
+  /**
+   * Whether a node had left metadata unacknowledged for at least two retry intervals when the
+   * controller last sent metadata to it.
+   */
   boolean isUnreachable(NodeId node, long retryMs) {
     Sent last = sent.get(node);
     Long sinceMs = silentSinceMs.get(node);

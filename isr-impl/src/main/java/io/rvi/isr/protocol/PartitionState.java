@@ -9,17 +9,19 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A partition's state as stored in ZooKeeper: its leader, and the replicas that have every
- * committed record. It changes only by compare-and-set on its version. The leader changes the ISR
- * and the eligible replicas within its epoch. The controller raises the epoch with every change,
- * and so does a replica that hands over leadership after a log comparison (R21).
+ * committed record. The state changes only by compare-and-set on the znode's version. The leader
+ * changes the ISR and the eligible replicas within its epoch. The controller raises the leader
+ * epoch with every change that it makes. A replica also raises the leader epoch when it hands over
+ * leadership after a log comparison (R21).
  *
  * @param topicId distinguishes the topic from a deleted one with the same name
  * @param leader always a member of {@code isr}
  * @param leaderEpoch 0 or more; never decreases
  * @param isr the in-sync replicas; never empty, and each node appears once (G15)
- * @param elr the eligible leader replicas (R18), disjoint from {@code isr}. Their removal left the
- *     ISR below {@code min.insync.replicas}, which freezes the high watermark, so they still have
- *     every committed record
+ * @param elr the eligible leader replicas (R18), disjoint from {@code isr}. Typically their removal
+ *     left the ISR below {@code min.insync.replicas}. That freezes the high watermark, so these
+ *     replicas still have every committed record. A log comparison or an unclean election can also
+ *     add entries (R21)
  * @param controllerEpoch the epoch of the last controller that changed this state
  * @param nonce identifies the write that stored this state
  * @param placement the assignment after a reassignment, or null if the partition still has the
@@ -105,8 +107,10 @@ public record PartitionState(
 
   /**
    * The ISR without the outgoing replicas if the whole target is in sync and includes the leader;
-   * otherwise the unchanged ISR. The leader removes them because it is known to be alive. A
-   * controller with a stale view could leave only a wiped replica in the ISR (schedule S8a).
+   * otherwise the unchanged ISR. The leader, rather than the controller, removes the outgoing
+   * replicas, because a leader that writes is known to be alive. A controller with a stale view
+   * could leave only a wiped replica in the ISR (simulator schedule S8a in {@code
+   * docs/testing.md}).
    */
   List<Member> withoutLeaving() {
     Placement goal = placement;

@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 
 /**
  * The appends that are waiting to commit in one epoch. They all fail when the epoch ends, because
- * their offsets may hold other records in the next one (R13).
+ * their offsets may hold other records in the next epoch (R13).
  */
 final class PendingAppends {
   // Batches that this leader appended, in offset order.

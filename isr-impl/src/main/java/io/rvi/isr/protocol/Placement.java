@@ -7,12 +7,13 @@ import java.util.List;
 /**
  * The assignment of a partition that has been reassigned. A reassignment is in progress while
  * {@code leaving} is not empty. The placement is part of the partition's state, so one
- * compare-and-set covers it together with the leader and ISR, and a new controller can resume from
- * it.
+ * compare-and-set updates the placement, the leader and the ISR together, and a new controller can
+ * resume the reassignment.
  *
  * @param target the replicas once the reassignment completes, preferred leader first; not empty and
  *     without duplicates
- * @param leaving the outgoing replicas, which still count until the whole target is in sync
+ * @param leaving the outgoing replicas, which can stay in the ISR or rejoin it until all target
+ *     replicas are in sync
  * @param wishes the ids of the latest reassignment requests, ending with the one that set this
  *     target. A new controller uses them to recognise retries of superseded requests
  */

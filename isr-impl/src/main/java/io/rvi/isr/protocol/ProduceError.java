@@ -14,13 +14,13 @@ public enum ProduceError {
   OUT_OF_ORDER_SEQUENCE(true),
   /** A newer epoch of the producer was seen. Nothing was appended by this request. */
   FENCED_PRODUCER(true),
-  /** The batch is a retry of one that is too old for its offset to be remembered. */
+  /** The batch is a retry, but the leader no longer remembers the original batch's offset. */
   DUPLICATE_FORGOTTEN(false),
-  /** The leader's epoch ended while the append was pending. It may or may not commit. */
+  /** The leader's epoch ended while the append was pending. The batch may or may not commit. */
   EPOCH_CHANGED(false),
-  /** The deadline passed while the append was pending. It may or may not commit. */
+  /** The deadline passed while the append was pending. The batch may or may not commit. */
   TIMED_OUT(false),
-  /** The replica's disk failed while the append was pending. It may or may not commit. */
+  /** The replica's disk failed while the append was pending. The batch may or may not commit. */
   STORAGE(false);
 
   private final boolean outcomeKnown;

@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
  * Tracks each producer's recent batches, so that a retry is recognised and gets its original offset
  * (R13, G13).
  *
- * <p>For each producer it keeps all batches that could still be truncated, plus as many committed
- * batches as a producer can have in flight. Truncating at or above the high watermark therefore
- * never loses the producer's sequence, and the log need not be read again.
+ * <p>For each producer, the state keeps all batches that could still be truncated, plus as many
+ * committed batches as a producer can have in flight. Truncating at or above the high watermark
+ * therefore never loses the producer's sequence, and the log need not be read again.
  *
  * <p>At startup, the state is rebuilt by calling {@link #append} for each batch in order. Mutable
  * and not thread-safe.

@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
  * Carries out partition reassignments and leadership transfers, one write at a time.
  *
  * <pre>
- *   1. Store the target. Replicas outside it are marked as leaving, but still count.
+ *   1. Store the target. Replicas outside it are marked as leaving, but may stay in the ISR.
  *      New replicas fetch the log from its start and join the ISR in the usual way.
- *   2. Once the whole target is in sync, move leadership into it if the leader is leaving.
+ *   2. Once the whole target is in sync, move leadership to a target replica if necessary.
  *   3. The leader, now in the target, removes the leaving replicas from the ISR.
  *   4. Once no leaving replica is electable, unassign them all. They then delete their logs.
  * </pre>
@@ -102,7 +102,10 @@ final class Reassignment {
     }
   }
 
-  /** Whether the stored target is settled: no new one is waiting and no write is unresolved. */
+  /**
+   * Whether the stored target is settled: no new target is waiting to be stored, and no write is in
+   * flight or has an unknown outcome.
+   */
   private static boolean isAtRest(PartitionControl control) {
     return control.wantedPlacement() == null && !control.isUnsure();
   }

@@ -15,8 +15,9 @@ import java.util.Objects;
  * @param fetchBytesMax the most bytes that a follower requests in one fetch
  * @param fetchesInFlight the most fetches that a follower keeps in flight while records are
  *     arriving, from 1 to {@link FetchRequest#IN_FLIGHT_MAX}
- * @param dedupBatchesMax how many committed batches are remembered per producer. It must cover the
- *     span from a producer's oldest unacknowledged batch to its newest batch
+ * @param dedupBatchesMax how many committed batches are remembered per producer. The value must be
+ *     at least the number of batches from a producer's oldest unacknowledged batch to its newest
+ *     batch
  * @param producersMax how many producers are remembered; the least recently active is evicted first
  * @param pendingRequestsMax the limit on pending appends and, separately, on pending reads; further
  *     requests are refused as overloaded

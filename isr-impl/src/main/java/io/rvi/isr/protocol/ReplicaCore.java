@@ -33,8 +33,8 @@ public final class ReplicaCore {
   private @Nullable String haltReason;
   private boolean removed;
 
-  // The newest accepted metadata, which never regresses (R11). It is not persisted: after a
-  // restart, the log's accepted epoch is used to reject older metadata (R19).
+  // The newest accepted metadata, which never regresses (R11). The metadata is not persisted. After
+  // a restart, the replica rejects metadata older than its accepted epoch (R19).
   private @Nullable Metadata metadata;
   private long controllerEpoch = -1;
   private boolean connected = true;
@@ -275,8 +275,8 @@ public final class ReplicaCore {
     controllerEpoch = Math.max(controllerEpoch, received.controllerEpoch());
     long epoch = received.current().state().leaderEpoch();
     if (metadata == null && epoch < log.acceptedEpoch()) {
-      // This replica accepted a later epoch before it restarted. The older epoch's leader may not
-      // know that it is deposed, and may lack records committed since (R11, R19).
+      // This replica accepted a later epoch before it restarted. The older epoch's leader may be
+      // unaware that it was deposed, and may lack records committed since (R11, R19).
       return;
     }
     if (metadata == null || epoch > epoch()) {

@@ -19,8 +19,8 @@ public sealed interface ReplicaEffect {
   sealed interface Acknowledge extends ReplicaEffect {}
 
   /**
-   * Appends a batch to the log. It must reach the page cache before the next effect runs, except
-   * that consecutive appends may be written together.
+   * Appends a batch to the log. The batch must reach the page cache before the next effect runs,
+   * except that consecutive appends may be written together.
    *
    * @param baseOffset the log end before this batch
    * @param epoch the leader epoch to store with the batch
@@ -28,17 +28,21 @@ public sealed interface ReplicaEffect {
   record Append(RecordBatch batch, long baseOffset, long epoch) implements Persist {}
 
   /**
-   * Truncates the log so that it ends at {@code offset}, durably, before the next effect runs. The
-   * stored epoch starts must be truncated only after the log's truncation is durable (R17).
+   * Truncates the log so that it ends at {@code offset}. The truncation must be durable before the
+   * next effect runs. The stored epoch starts must be truncated only after the log's truncation is
+   * durable (R17).
    */
   record TruncateTo(long offset) implements Persist {}
 
-  /** Deletes the records below {@code offset}, a batch boundary. Need not be durable. */
+  /**
+   * Deletes the records below {@code offset}, a batch boundary. The deletion need not be durable.
+   */
   record DeleteBefore(long offset) implements Persist {}
 
   /**
-   * Deletes all records and restarts the log at another offset, durably, before the next effect
-   * runs. The log must remember the epoch of the record that precedes its new start.
+   * Deletes all records and restarts the log at another offset. The change must be durable before
+   * the next effect runs. The log must remember the epoch of the record that precedes its new
+   * start.
    *
    * @param position the offset of the next record, and the epoch of the record before it
    */
@@ -65,8 +69,8 @@ public sealed interface ReplicaEffect {
    * fsync.
    *
    * @param upTo the log end at the time of the request
-   * @param generation increases with each truncation, so that an fsync started before it does not
-   *     count for records written after it
+   * @param generation increases with each truncation, so that an fsync started before a truncation
+   *     does not mark records written after the truncation as durable
    */
   record Flush(long upTo, long generation) implements Persist {}
 
@@ -89,9 +93,9 @@ public sealed interface ReplicaEffect {
 
   /**
    * Responds to a follower's fetch. The shell reads whole batches from {@code head.fetchOffset()}
-   * to {@code upToOffset} and sends them with {@code head}. It stops at {@code maxBytes}, but a
-   * larger first batch is still sent. If it stops early and pipelined fetches may follow, it must
-   * report {@link ReplicaEvent.AnswerCutShort}.
+   * to {@code upToOffset} and sends them with {@code head}. The shell stops at {@code maxBytes},
+   * but always sends the first batch, even if that batch is larger. If the shell stops early and
+   * pipelined fetches may follow, it must deliver {@link ReplicaEvent.AnswerCutShort}.
    *
    * @param head the response without its records
    * @param upToOffset exclusive; equal to the fetch offset if there is nothing to read
@@ -107,7 +111,10 @@ public sealed interface ReplicaEffect {
    */
   record ProposeIsr(int expectedVersion, PartitionState proposed) implements Send {}
 
-  /** Syncs, then reads the partition's state from ZooKeeper. Completes with {@code StateRead}. */
+  /**
+   * Calls ZooKeeper's {@code sync}, then reads the partition's state. Completes with {@code
+   * StateRead}.
+   */
   record ReadState() implements Send {}
 
   /**
@@ -145,9 +152,9 @@ public sealed interface ReplicaEffect {
 
   /**
    * Reports a truncation while unclean elections are enabled. Truncated records below the high
-   * watermark were committed and are now lost. Those above it may have been committed too: a leader
-   * that was alone in the ISR can have committed its whole log, yet recover only an older high
-   * watermark after a crash.
+   * watermark were committed and are now lost. Truncated records above the high watermark may have
+   * been committed too. For example, a leader that was alone in the ISR may have committed its
+   * whole log, but recovered an older high watermark after a crash.
    *
    * @param fromOffset the first truncated offset
    * @param toOffset the end (exclusive) of the records known to have been committed; {@code
@@ -158,12 +165,12 @@ public sealed interface ReplicaEffect {
       implements Acknowledge {}
 
   /**
-   * Deletes this replica because the partition was reassigned to other nodes. The replica handles
-   * no further events.
+   * Deletes this replica because the partition was reassigned to other nodes. From now on, the
+   * replica refuses requests and ignores all other events.
    *
    * <p>If the partition moves back, the new replica starts with an empty log and with {@code epoch}
-   * as its accepted epoch. It must not follow a leader of an earlier epoch, which would see the
-   * same storage id and assume that the deleted records are still there (R19).
+   * as its accepted epoch. The new replica must not follow a leader of an earlier epoch. Such a
+   * leader would see the same storage id and assume that the deleted records are still there (R19).
    *
    * @param epoch the epoch of the state that excluded this node, or the accepted epoch if higher
    */
@@ -171,7 +178,7 @@ public sealed interface ReplicaEffect {
 
   /**
    * Reports that the replica has halted. Its files are left untouched for an operator to inspect.
-   * The node must deregister, so that the controller moves its leaderships.
+   * The node must deregister, so that the controller moves the node's leaderships elsewhere.
    *
    * @param reason a one-line explanation
    */

@@ -5,7 +5,8 @@ import java.util.Objects;
 
 /**
  * An input to a replica's state machine. The shell assigns request ids, which must be unique among
- * the replica's pending requests. Each request gets exactly one response effect with its id (G18).
+ * the replica's pending requests. The replica emits exactly one response effect for each request,
+ * carrying that request's id (G18).
  */
 public sealed interface ReplicaEvent {
   /** Metadata for the partition has arrived. */
@@ -46,8 +47,8 @@ public sealed interface ReplicaEvent {
    *
    * @param fromOffset the first offset to read, or {@link #HIGH_WATERMARK_ONLY}
    * @param maxBytes the size limit of the response, which is passed through to the shell
-   * @param waitUntilMs until when a read at the high watermark waits for new records; not later
-   *     than {@code deadlineMs}
+   * @param waitUntilMs the time until which a read at the high watermark waits for new records; not
+   *     later than {@code deadlineMs}
    * @param deadlineMs when the read fails if it still cannot be served
    */
   record Read(
@@ -87,8 +88,9 @@ public sealed interface ReplicaEvent {
   record StateRead(VersionedState current) implements ReplicaEvent {}
 
   /**
-   * The node has read the partition's state from ZooKeeper on its own. This is how a replica learns
-   * that it was reassigned away, even if it was down at the time.
+   * The node has read the partition's state from ZooKeeper, without a request from the replica.
+   * This is how a replica learns that its partition was reassigned to other nodes, even if the node
+   * was down during the reassignment.
    *
    * @param state the state that was read, which may be stale
    */
@@ -126,7 +128,7 @@ public sealed interface ReplicaEvent {
 
   /**
    * Retention allows the oldest records to be deleted. The replica ignores the event unless it
-   * knows that all of them are committed.
+   * knows that all of those records are committed.
    *
    * @param before the proposed log start: a batch boundary, at most the durable offset
    */
@@ -142,7 +144,8 @@ public sealed interface ReplicaEvent {
   record ShutdownStarted() implements ReplicaEvent {}
 
   /**
-   * The log was found on disk at startup and may have lost its tail (R21). Precedes all metadata.
+   * The log was found on disk at startup and may have lost its tail (R21). The shell delivers this
+   * event before any metadata.
    */
   record Restarted() implements ReplicaEvent {}
 }

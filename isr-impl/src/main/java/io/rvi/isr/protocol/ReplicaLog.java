@@ -17,10 +17,11 @@ final class ReplicaLog {
   private long start;
   // The offset after the last record. Rebuilt from the log at startup.
   private long logEnd;
-  // Records below this offset survive a power loss. Not persisted: a restarted replica establishes
-  // it with its own flush.
+  // Records below this offset survive a power loss. The offset is not persisted, so a restarted
+  // replica must fsync its log to establish it.
   private long durableOffset;
-  // Decreases only after an unclean election. The checkpoint is a hint: a lower bound at startup.
+  // Decreases only after an unclean election. At startup it comes from the checkpoint, which is
+  // only a lower bound.
   private long highWatermark;
   // Increases with each truncation, which invalidates the fsyncs that started before it.
   private long flushGeneration;
@@ -29,7 +30,8 @@ final class ReplicaLog {
   private long acceptedEpoch;
   // The log end at the last flush request. No flush is in flight if this is <= durableOffset.
   private long flushAskedTo;
-  // Whether acknowledged records may be missing: from a restart until the log is confirmed (R21).
+  // Whether the log may have lost acknowledged records (R21). Set after a restart. Cleared when the
+  // replica catches up with a leader, or when a log comparison allows it to lead.
   private boolean inDoubt;
   private long checkpointed;
   private long checkpointedMs;
@@ -77,8 +79,9 @@ final class ReplicaLog {
 
   /**
    * The high watermark to checkpoint, capped at the counted offset. A follower that is catching up
-   * can learn a high watermark above its durable offset. If it checkpointed that value, recovery
-   * after a power loss would mistake the missing unflushed records for lost acknowledged ones.
+   * can learn a high watermark above its durable offset. If the follower checkpointed that value
+   * and then lost power, its unflushed records could be missing. Recovery would mistake them for
+   * acknowledged records that were lost.
    */
   long highWatermarkHint() {
     return Math.max(start, Math.min(highWatermark, counted()));
@@ -162,8 +165,8 @@ final class ReplicaLog {
 
   /**
    * Discards all records and resumes at the leader's log start. Everything below that offset was
-   * committed, since retention deletes nothing else. The caller must ensure that no committed
-   * record above it is lost, or accept the loss (R20).
+   * committed, since retention deletes only committed records. The caller must ensure that no
+   * committed record at or above that offset is lost, or accept the loss (R20).
    */
   void restartAt(OffsetAndEpoch position, Effects out) {
     start = position.offset();
@@ -198,7 +201,7 @@ final class ReplicaLog {
 
   /**
    * Ends a turn. Requests an fsync if there are unflushed records and no fsync is in flight, so
-   * that all records arriving during one fsync share the next.
+   * that all records arriving during one fsync share the next fsync.
    */
   void settle(Effects out) {
     if (config.flush() != Flush.NONE && durableOffset < logEnd && flushAskedTo <= durableOffset) {

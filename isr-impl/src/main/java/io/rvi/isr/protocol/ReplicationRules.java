@@ -3,8 +3,9 @@ package io.rvi.isr.protocol;
 import java.util.List;
 
 /**
- * The protocol rules that earlier designs got wrong, causing data loss. Each default method
- * implements the current rule. Simulations override them to reproduce those designs.
+ * The protocol rules that earlier ISR designs got wrong. Those designs could lose records. Each
+ * default method implements the current rule. Simulations override these methods to reproduce those
+ * designs.
  */
 public interface ReplicationRules {
   /** The current rules. */
@@ -59,8 +60,9 @@ public interface ReplicationRules {
   }
 
   /**
-   * Whether a follower may join the ISR (R7). It must reach the start of the epoch as well as the
-   * high watermark, because a new leader's high watermark may be stale (KAFKA-7128).
+   * Whether a follower may join the ISR (R7). The follower must reach the start of the leader's
+   * epoch as well as the high watermark, because a new leader's high watermark may be stale
+   * (KAFKA-7128).
    *
    * @param counted the follower's counted offset
    * @param highWatermark the leader's high watermark
@@ -85,8 +87,8 @@ public interface ReplicationRules {
   }
 
   /**
-   * Whether a replica must still have the storage id with which it joined the ISR in order to count
-   * as a member. It must (R7, R10, R12).
+   * Whether an ISR member loses its standing when its storage id changes. Under the current rules
+   * it does (R7, R10, R12).
    */
   default boolean storageMatters() {
     return true;

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Replicas are never rebalanced automatically, so a topic is spread over all nodes of the
  * cluster rather than only the registered ones. Otherwise a node that had just lost its session
  * would get no replicas. Creation waits up to {@link ControllerConfig#absenceMs()} for a missing
- * node, so that the topic starts with all replicas in sync, and then proceeds regardless.
+ * node, so that the topic starts with all replicas in sync, and then proceeds even if the node is
+ * still missing.
  */
 final class TopicCreation {
   private final ControllerConfig config;
@@ -24,7 +25,7 @@ final class TopicCreation {
   private final Map<NodeId, Long> missingSinceMs = new TreeMap<>();
   private final Map<Long, Pending> pending = new LinkedHashMap<>();
 
-  /** Takes all nodes of the cluster, whether registered or not. */
+  /** The {@code nodes} are all nodes of the cluster, whether registered or not. */
   TopicCreation(ControllerConfig config, Collection<NodeId> nodes) {
     this.config = config;
     this.nodes = List.copyOf(nodes);
@@ -35,7 +36,10 @@ final class TopicCreation {
   /** A topic whose creation has been confirmed. */
   record Created(long requestId, TopicAssignment assignment, List<PartitionState> states) {}
 
-  /** Updates the set of missing nodes. Must be called whenever it may have changed. */
+  /**
+   * Updates the set of missing nodes. Must be called whenever a node may have registered, gone
+   * missing or begun to shut down.
+   */
   void look(ClusterView cluster, long nowMs) {
     for (NodeId node : nodes) {
       if (cluster.stays(node)) {
@@ -47,10 +51,10 @@ final class TopicCreation {
   }
 
   /**
-   * Starts creating a topic, or responds with the reason why it cannot.
+   * Starts creating a topic, or responds with the reason why the topic cannot be created.
    *
    * @param topics the existing topics by name, as originally assigned
-   * @param placed the same topics, with each reassigned partition at its target
+   * @param placed the same topics, using the target replicas for each reassigned partition
    */
   void begin(
       ControllerEvent.CreateTopic create,
@@ -94,7 +98,7 @@ final class TopicCreation {
   /**
    * Chooses each partition's nodes. Uses the whole cluster if every partition could then accept
    * appends without the missing nodes, and otherwise only the registered nodes. Returns an empty
-   * list if too few are registered.
+   * list if too few nodes are registered.
    */
   private List<List<NodeId>> place(
       ControllerEvent.CreateTopic create, ClusterView cluster, List<TopicAssignment> placed) {
@@ -153,7 +157,8 @@ final class TopicCreation {
     if (answered.outcome() instanceof WriteOutcome.Committed) {
       return new Created(made.requestId, made.assignment, made.states);
     }
-    // The topic may exist, through another write or this one. Read it, and let the client retry.
+    // This write or another one may have created the topic. Read the cluster state again, and let
+    // the client retry.
     String detail = "whether topic " + made.assignment.topic() + " was created is not known yet";
     answer(made.requestId, AdminResult.NOT_NOW, detail, out);
     out.add(new ControllerEffect.ReadAll());

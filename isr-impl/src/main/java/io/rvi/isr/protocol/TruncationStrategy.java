@@ -5,13 +5,14 @@ package io.rvi.isr.protocol;
  *
  * <p>Comparing the epochs of both logs on each fetch finds the exact point (KIP-101, KIP-279,
  * KIP-320). Truncating to the high watermark does not. A follower's high watermark is one fetch
- * behind, so committed records can be removed. Records below it that another leader has replaced
- * are also kept. That strategy exists only to demonstrate these failures.
+ * behind, so committed records can be removed. The follower also keeps records below its high
+ * watermark even if another leader has replaced them. The high-watermark strategy exists only to
+ * demonstrate these failures.
  */
 public enum TruncationStrategy {
   /** Compares epochs on each fetch. Truncates committed records only after an unclean election. */
   LEADER_EPOCH,
-  /** Truncates to the local high watermark at startup and for each new leader. Loses records. */
+  /** Truncates to the local high watermark at startup and for each new leader. Can lose records. */
   HIGH_WATERMARK;
 
   boolean cutsToHighWatermark() {

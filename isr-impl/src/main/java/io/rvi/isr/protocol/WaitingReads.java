@@ -10,9 +10,10 @@ import java.util.function.LongPredicate;
  * The reads pending at a leader. Every accepted read passes through here, even if it can be served
  * at once.
  *
- * <p>A linearizable read belongs to a confirmation round. It is served once every other electable
- * replica has fetched again after the round began, which proves that they still followed this
- * leader at that time. Like Raft's read index, this needs no clock.
+ * <p>A linearizable read belongs to a confirmation round. The leader serves the read once every
+ * other electable replica has echoed that round in a fetch. The echoes prove that those replicas
+ * still followed this leader after the round began. Like Raft's read index, the check needs no
+ * clock.
  */
 final class WaitingReads {
   private static final long UNCONFIRMED_IS_FINE = 0;
@@ -75,8 +76,9 @@ final class WaitingReads {
   }
 
   /**
-   * Whether a read can complete: it has records, its wait is over, or it needs only an up-to-date
-   * high watermark and {@code ready} is true.
+   * Whether a read can complete. A read below the high watermark completes at once. A read at the
+   * high watermark completes when its wait is over. A read above the high watermark, or a request
+   * for the high watermark only, completes once {@code ready} is true.
    */
   private static boolean isReadable(
       ReplicaEvent.Read read, long highWatermark, boolean ready, long nowMs) {

@@ -1,6 +1,9 @@
 package io.rvi.isr.protocol;
 
-/** Issues nonces for a controller's writes. Their numbers are unique across a process's terms. */
+/**
+ * Issues nonces for a controller's writes. A process never reuses a nonce number, even in a later
+ * controller term.
+ */
 final class WriteCounter {
   private long epoch;
   private long last;

@@ -8,15 +8,15 @@ public sealed interface WriteOutcome {
   record Committed(int version) implements WriteOutcome {}
 
   /**
-   * The write was not applied and never will be, because the znode did not have the expected
-   * version or did not exist, or because a create found it already there.
+   * The write was not applied and never will be, for one of three reasons: the znode had a
+   * different version, the znode did not exist, or a znode to be created already existed.
    *
    * @param current the state read after the rejection, which may be stale; null if the znode does
    *     not exist
    */
   record Rejected(@Nullable VersionedState current) implements WriteOutcome {}
 
-  /** The response was lost. The write may have been applied, or may still be (Z2). */
+  /** The response was lost. The write may have been applied, or may yet be applied (Z2). */
   record Unknown() implements WriteOutcome {}
 
   /** A newer controller exists; nothing was written (controller writes only). */

@@ -25,42 +25,45 @@
  *
  * <ol>
  *   <li>Clear the effects and read a monotonic clock once.
- *   <li>Call {@code handle} for one event, or for a bounded number of queued events. Appends in the
- *       same turn are written together and sent to waiting followers together.
+ *   <li>Call {@code handle} for one event, or for a bounded number of queued events. The shell
+ *       writes the appends of one turn together, and sends them to waiting followers together.
  *   <li>Call {@code settle} once.
  *   <li>Execute the effects in order: all of {@code persist}, then all of {@code send}, then all of
  *       {@code acknowledge}.
  * </ol>
  *
- * <p>The first turn calls {@code start} instead of handling events. The shell may query the core
- * between turns but must not modify it. It must also guarantee the following:
+ * <p>The first turn calls {@code start} instead of handling events. Between turns, the shell may
+ * query the core but must not change the core's state. The shell must also guarantee the following:
  *
  * <ul>
  *   <li>{@code Append} and {@code TruncateTo} run synchronously and in order, because the core
- *       treats them as done once it has emitted them. When {@code send} begins, they are visible to
- *       reads and survive a process kill: they are in the page cache, not in a user-space buffer.
- *       {@code TruncateTo} is also a barrier, and is durable when it returns.
+ *       treats them as done once it has emitted them. When {@code send} begins, their changes must
+ *       be in the page cache rather than a user-space buffer, so that the changes are visible to
+ *       reads and survive a process kill. {@code TruncateTo} is also a barrier, and is durable when
+ *       it returns.
  *   <li>{@code Flush}, {@code PersistEpochStart} and {@code PersistAcceptedEpoch} may run
  *       asynchronously. Their completion events echo the values of the effect. {@code Flushed}
  *       carries the log end that was captured <em>before</em> the fsync.
  *   <li>A failed write or fsync is never retried. The rest of the turn is abandoned as described in
  *       {@link io.rvi.isr.protocol.Effects}, and the next event is {@code IoFailed} (R16).
- *   <li>Messages are delivered as they arrive, even if late or duplicated; the core fences those
- *       that are not meant for it. Messages that cannot be decoded are not delivered.
- *   <li>Every {@code ProposeIsr} eventually gets an outcome, {@code Unknown} if the result cannot
- *       be determined. {@code Rejected} carries the state that was read after the rejection.
- *   <li>{@code Tick} is delivered at least every {@code tickMs}. The core interprets a late tick as
- *       a pause of this process.
- *   <li>Once {@code Metadata} has been handled and its effects executed, the shell acknowledges its
- *       version to the controller, even if the version was not new. If the node is assigned a
- *       partition that it does not host yet, it first creates an empty log and a core for it.
+ *   <li>Messages are delivered as they arrive, even if late or duplicated; the core itself rejects
+ *       stale or misdirected messages. Messages that cannot be decoded are not delivered.
+ *   <li>Every {@code ProposeIsr} eventually gets an outcome. The outcome is {@code Unknown} if the
+ *       shell cannot determine the result. {@code Rejected} carries the state that was read after
+ *       the rejection.
+ *   <li>{@code Tick} is delivered at least every {@code tickMs}. A leader interprets a long gap
+ *       between ticks as a pause of its own process.
+ *   <li>Once {@code Metadata} has been handled and its effects executed, the shell acknowledges the
+ *       metadata's version to the controller, even if the version was not new. If the node is
+ *       assigned a partition that it does not host yet, the shell first creates an empty log and a
+ *       core for that partition.
  *   <li>A partition state that the node reads from ZooKeeper on its own is delivered as {@code
  *       StateSeen}. {@code ConfirmState} completes only after ZooKeeper has ordered the check after
  *       all earlier writes.
- *   <li>After a turn that emits {@code Removed}, the replica is removed from the node before the
- *       next event, and later metadata creates a new one. If more metadata arrives in the same turn
- *       after {@code isRemoved} became true, the shell does not acknowledge it, so the controller
- *       resends it.
+ *   <li>After a turn that emits {@code Removed}, the shell removes the replica from the node before
+ *       the next event. Later metadata for the partition creates a new replica. If more metadata
+ *       arrives in the same turn after {@code isRemoved} became true, the shell does not
+ *       acknowledge that metadata, so the controller resends it.
  *   <li>A replica whose log was found on disk at startup receives {@code Restarted} first. If
  *       ZooKeeper holds a leader epoch that the controller does not announce in time, the shell
  *       builds the metadata itself with {@code Metadata.ofStored} and delivers it (R22).
