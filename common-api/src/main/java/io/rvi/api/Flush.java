@@ -1,8 +1,8 @@
 package io.rvi.api;
 
 /**
- * When a replica's copy of a record counts toward a commit. It means the same on every backend, and
- * determines whether a power loss can destroy acknowledged records.
+ * When a replica's copy of a record counts toward a commit. The setting means the same on every
+ * backend, and determines whether a power loss can destroy acknowledged records.
  */
 public enum Flush {
   /**

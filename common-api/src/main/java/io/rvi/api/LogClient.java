@@ -5,14 +5,14 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * A client of one cluster. Each client is one producer, so its appends to a partition keep their
- * order. Closing it releases its own resources and does not affect the cluster.
+ * order. Closing the client releases the client's resources and does not affect the cluster.
  */
 public interface LogClient extends AutoCloseable {
   /**
-   * Creates a topic and spreads its partitions evenly: any two nodes differ by at most one in their
-   * number of replicas, and in their number of leaders. Repeating the call with the same counts
-   * succeeds and changes nothing. The counts are compared with those at creation, regardless of
-   * later reassignments.
+   * Creates a topic and spreads its partitions evenly: the numbers of replicas on any two nodes
+   * differ by at most one, and so do the numbers of leaders. Repeating the call with the same
+   * partition and replica counts succeeds and changes nothing. The counts are compared with those
+   * that the topic was created with, regardless of later reassignments.
    *
    * @param name 1 to 100 letters, digits, dots, underscores or hyphens
    * @param partitions 1 or more
@@ -24,8 +24,8 @@ public interface LogClient extends AutoCloseable {
 
   /**
    * Describes a topic as its leaders and reachable replicas currently report it. If the client
-   * knows of a partition but no leader responds for it, that partition is described without a
-   * leader.
+   * knows of a partition but gets no response from a leader, the description shows that partition
+   * as having no leader.
    *
    * @return a future of the description, which fails with {@link ErrorCode#UNKNOWN_TOPIC} if the
    *     topic does not exist
@@ -33,14 +33,14 @@ public interface LogClient extends AutoCloseable {
   CompletableFuture<TopicDescription> describe(String topic);
 
   /**
-   * Moves a partition to other nodes while it keeps serving. New replicas catch up and count toward
-   * commits before the outgoing ones stop counting, so the move never leaves a record on fewer
-   * replicas than before. The outgoing replicas are then deleted. The leader stays if it is in the
-   * target set; otherwise leadership is transferred gracefully.
+   * Moves a partition to other nodes while the partition keeps serving requests. New replicas catch
+   * up and count toward commits before the outgoing replicas stop counting, so the move never
+   * leaves a record on fewer replicas than before. The outgoing replicas are then deleted. The
+   * leader stays if it is in the target set; otherwise leadership is transferred gracefully.
    *
    * <p>Repeating a request changes nothing, and completes when the target is reached. A request for
-   * different nodes replaces a reassignment in progress. If it is sent before {@link #describe}
-   * shows the earlier request, either of the two may win.
+   * different nodes replaces a reassignment in progress. If the new request is sent before {@link
+   * #describe} shows the earlier reassignment, either request may determine the final replicas.
    *
    * @param replicas the target nodes, preferred leader first. They must be distinct nodes of the
    *     cluster: at least one, and at least {@code min.insync.replicas} if the backend has that

@@ -4,9 +4,10 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Reads a topic and tracks a position in each partition. Positions are kept only in this object: to
- * resume elsewhere, store {@link #position} with the results and pass it to {@link #seek}. Position
- * 0 means the earliest available record, even after older ones have been deleted.
+ * Reads a topic and tracks a position in each partition. Positions are kept only in this object. To
+ * resume in another consumer, store each {@link #position} together with your processing results,
+ * and later pass the stored position to {@link #seek}. Position 0 means the earliest available
+ * record, even after older records have been deleted.
  *
  * <p>Not thread-safe, except for {@link #close}.
  */
@@ -14,8 +15,8 @@ public interface LogConsumer extends AutoCloseable {
   /**
    * Waits for records at the current positions and advances the positions past those returned.
    *
-   * @param timeout how long to wait for records to arrive; zero checks once. A read in flight is
-   *     always awaited, which can take up to the client's request deadline.
+   * @param timeout how long to wait for records to arrive; zero checks once. The call always waits
+   *     for a read in flight, which can take up to the client's request deadline.
    * @return records of one or more partitions, in offset order within each; empty if none arrived
    *     in time
    * @throws RequestFailedException if a partition cannot be read within the client's deadline. The

@@ -7,7 +7,7 @@ package io.rvi.api;
  * contents explicitly.
  *
  * @param offset 0 or more
- * @param payload possibly empty; the receiver owns the array and may modify it
+ * @param payload possibly empty; the caller owns the array and may modify it
  */
 @SuppressWarnings("ArrayRecordComponent") // The array is handed over, never shared.
 public record LogRecord(long offset, byte[] payload) {}

@@ -24,9 +24,10 @@ public interface ReplicatedLog {
    * @param payload the record's bytes, possibly empty; copied before this method returns
    * @return a future of the committed record's offset and epoch. It fails with {@link
    *     NotCommittedException} or {@link UnknownOutcomeException}, whose code gives the reason.
-   * @implSpec Must not block on the network. At the limit on pending operations, the future fails
-   *     immediately with {@link ErrorCode#OVERLOADED}. An oversized record fails immediately with
-   *     {@link ErrorCode#RECORD_TOO_LARGE} and a message that gives its size and the limit.
+   * @implSpec Must not block on the network. If the client has reached its limit on pending
+   *     operations, the future fails immediately with {@link ErrorCode#OVERLOADED}. An oversized
+   *     record fails immediately with {@link ErrorCode#RECORD_TOO_LARGE} and a message that gives
+   *     its size and the limit.
    */
   CompletableFuture<Appended> append(byte[] payload);
 
@@ -46,7 +47,8 @@ public interface ReplicatedLog {
 
   /**
    * The offset of the first readable record, which is above 0 once retention has deleted older
-   * ones. Replicas delete independently, so a different leader may report a different offset.
+   * records. Each replica applies retention independently, so a different leader may report a
+   * different offset.
    *
    * @implSpec The default returns 0, for backends that keep every record.
    */

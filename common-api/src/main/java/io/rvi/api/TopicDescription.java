@@ -49,9 +49,9 @@ public record TopicDescription(String topic, List<Partition> partitions) {
   /**
    * The state that a replica reports about itself.
    *
-   * @param epoch the latest leader epoch (Raft: term) that it knows
-   * @param highWatermark its own high watermark, which may trail the leader's
-   * @param logEnd the offset after its last record
+   * @param epoch the latest leader epoch (Raft: term) that the replica knows
+   * @param highWatermark the replica's own high watermark, which may trail the leader's
+   * @param logEnd the offset after the replica's last record
    */
   public record ReplicaState(NodeId node, long epoch, long highWatermark, long logEnd) {}
 }

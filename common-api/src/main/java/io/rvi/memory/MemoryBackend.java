@@ -30,11 +30,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The in-memory backend. Its nodes and clients communicate through the backend object that created
- * them, so it supports only the {@code embedded} topology.
+ * them, so the backend supports only the {@code embedded} topology.
  *
  * <p>A node's records are kept in this object for as long as the node's data directory exists. A
- * token in the directory's {@code memory-disk} file identifies them. To wipe a node, delete its
- * directory.
+ * token in the directory's {@code memory-disk} file identifies those records. To wipe a node,
+ * delete its directory.
  */
 public final class MemoryBackend implements LogBackend {
   /** {@code memory.replication}. */
@@ -190,7 +190,8 @@ public final class MemoryBackend implements LogBackend {
   /**
    * Drops the records of deleted directories, and any cluster that has no directory left.
    *
-   * @param present the cluster that is about to gain a node, which is kept even if it has none left
+   * @param present the cluster that is about to gain a node. That cluster is kept even if it has no
+   *     directory left.
    */
   private void forgetWiped(String present) {
     List<MemoryDisk> wiped =

@@ -52,7 +52,10 @@ final class MemoryClient implements LogClient {
     return spec.settings().get(CommonSettings.RECORD_BYTES_MAX);
   }
 
-  /** Submits a request, or fails it if this client is closed or over its pending byte limit. */
+  /**
+   * Submits a request. The request fails if this client is closed or would exceed its limit on
+   * pending bytes.
+   */
   <T> CompletableFuture<T> submit(MemoryRequest<T> request) {
     if (closed.get()) {
       request.fail(ErrorCode.CLOSED, closedMessage());

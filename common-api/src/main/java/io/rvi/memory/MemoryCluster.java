@@ -22,19 +22,22 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One cluster: its nodes, its topics, and the requests that are waiting for a leader. Its monitor
- * guards all of that state, including partitions and disks. Futures are completed outside the lock,
- * so that their callbacks may call back in.
+ * One cluster: its nodes, its topics, and the requests that are waiting for a leader. This object's
+ * monitor guards all of that state, including partitions and disks. Futures are completed outside
+ * the lock, so that their callbacks can safely call the cluster again.
  */
 final class MemoryCluster {
   private final String name;
   private final Set<MemoryDisk> running = new HashSet<>();
   private final Map<String, List<MemoryPartition>> topics = new HashMap<>();
 
-  /** Never holds an empty queue. */
+  /** The waiting requests of each lane. The map never holds an empty queue. */
   private final Map<Lane, Deque<MemoryRequest<?>>> waiting = new LinkedHashMap<>();
 
-  /** The ring position of the next partition. It carries over to balance all topics together. */
+  /**
+   * The index, in the sorted list of nodes, of the next partition's first replica. The index is not
+   * reset between topics, so placement is balanced across all topics.
+   */
   private int nextStart;
 
   MemoryCluster(String name) {
@@ -55,7 +58,8 @@ final class MemoryCluster {
   /**
    * Takes a node out of service.
    *
-   * @param noticedAfter how long its crash goes undetected, or zero for a graceful stop
+   * @param noticedAfter how long the other nodes take to detect the crash, or zero for a graceful
+   *     stop
    */
   void stopped(MemoryDisk disk, Duration noticedAfter) {
     synchronized (this) {
@@ -87,7 +91,10 @@ final class MemoryCluster {
     return topics.values().stream().flatMap(List::stream).toList();
   }
 
-  /** Executes a request now or once it has a leader, and fails it if the deadline passes first. */
+  /**
+   * Executes a request now if possible, and otherwise queues it until the cluster can serve it. The
+   * request fails if the deadline passes first.
+   */
   <T> CompletableFuture<T> submit(MemoryRequest<T> request, Duration deadline) {
     Runnable done;
     synchronized (this) {
@@ -217,8 +224,8 @@ final class MemoryCluster {
   }
 
   /**
-   * Returns the partition if it can commit, which an administrative change requires; otherwise
-   * null.
+   * Returns the partition if its leader can commit, and null otherwise. An administrative change
+   * requires a leader that can commit.
    *
    * @throws RequestFailedException with {@link ErrorCode#UNKNOWN_TOPIC} or {@link
    *     ErrorCode#UNKNOWN_PARTITION}

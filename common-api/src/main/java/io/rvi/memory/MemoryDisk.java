@@ -18,7 +18,7 @@ final class MemoryDisk {
   /**
    * A stored record.
    *
-   * @param epoch the epoch in which it was appended
+   * @param epoch the leader epoch in which the record was appended
    * @param payload never modified
    */
   @SuppressWarnings("ArrayRecordComponent") // Shared by all replicas and copied for each reader.
@@ -50,7 +50,10 @@ final class MemoryDisk {
     return directory;
   }
 
-  /** A partition's records by offset, created on first use. Only that partition may modify them. */
+  /**
+   * A partition's records, indexed by offset. The list is created on first use, and only that
+   * partition's {@link MemoryPartition} may modify it.
+   */
   List<Entry> log(PartitionId partition) {
     return logs.computeIfAbsent(partition, absent -> new ArrayList<>());
   }

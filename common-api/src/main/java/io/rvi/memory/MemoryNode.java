@@ -6,7 +6,10 @@ import io.rvi.spi.NodeStatus;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** A node of the in-memory backend. Its disk takes part in the cluster until it is stopped. */
+/**
+ * A node of the in-memory backend. The cluster uses the node's {@link MemoryDisk} until the node is
+ * stopped.
+ */
 final class MemoryNode implements LogNode {
   private final MemoryCluster cluster;
   private final MemoryDisk disk;

@@ -40,10 +40,16 @@ final class MemoryPartition {
   /** The replicas believed to be alive: {@link #running}, plus those with an undetected crash. */
   private final Set<MemoryDisk> believed = new LinkedHashSet<>();
 
-  /** Used by {@link Replication#IN_SYNC}. Empty only before the first election. */
+  /**
+   * The in-sync set, used by {@link Replication#IN_SYNC}. It is empty only before the first
+   * election.
+   */
   private final Set<MemoryDisk> inSync = new LinkedHashSet<>();
 
-  /** A member of {@link #believed}, so it may have crashed without being detected yet. */
+  /**
+   * The leader, or null if there is none. The leader is in {@link #believed}, but may have crashed
+   * without the crash being detected yet.
+   */
   private @Nullable MemoryDisk leader;
 
   /** Incremented for each new leader; 0 before the first. */
@@ -120,7 +126,7 @@ final class MemoryPartition {
     settle();
   }
 
-  /** Called when a node stops, before the others detect it. */
+  /** Called when a node stops, before the other nodes detect the stop. */
   void halted(MemoryDisk disk) {
     running.remove(disk);
   }
@@ -132,7 +138,10 @@ final class MemoryPartition {
     }
   }
 
-  /** Elects a leader if none is believed alive, then copies its log to the running followers. */
+  /**
+   * Elects a leader if none is believed alive, then copies the leader's log to the running
+   * followers.
+   */
   private void settle() {
     if (leader == null || !believed.contains(leader)) {
       leader = electable();
@@ -190,7 +199,10 @@ final class MemoryPartition {
     return leader != null && running.contains(leader);
   }
 
-  /** Whether a running leader can commit, which also proves that it is the only leader. */
+  /**
+   * Whether the partition has a running leader that can commit. A leader that can commit is also
+   * known to be the only leader.
+   */
   boolean canCommit() {
     return isLed()
         && (replication == Replication.MAJORITY ? hasMajority() : running.containsAll(inSync));

@@ -36,9 +36,9 @@ final class MemoryRequest<T> {
   /**
    * Creates a request.
    *
-   * @param bytes its payload size, which counts toward the client's pending byte limit
+   * @param bytes the request's payload size, which counts toward the client's pending byte limit
    * @param attempt returns the result, or null if the request must wait; throws {@link
-   *     LogException} if it can never succeed
+   *     LogException} if the request can never succeed
    * @param failure creates the exception for {@link #fail}
    */
   MemoryRequest(

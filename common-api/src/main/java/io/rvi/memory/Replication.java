@@ -8,7 +8,8 @@ enum Replication {
   MAJORITY,
   /**
    * Commits need every member of the in-sync set, and only a member can be elected. A member whose
-   * crash has been detected leaves the set, unless it is the last one.
+   * crash has been detected leaves the set once the partition has a running leader, so the set
+   * never becomes empty.
    */
   IN_SYNC
 }

@@ -4,8 +4,8 @@
  * io.rvi.memory.MemoryBackend}. One lock per cluster makes every operation atomic, so no outcome is
  * ever unknown. A node keeps all its records until its directory is wiped.
  *
- * <p>It offers minimal models of the two replication rules that this project compares: a majority
- * of voters, and an in-sync set that shrinks and grows.
+ * <p>The backend offers minimal models of the two replication rules that this project compares: a
+ * majority of voters, and an in-sync set that shrinks and grows.
  */
 @NullMarked
 package io.rvi.memory;

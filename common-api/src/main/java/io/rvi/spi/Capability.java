@@ -1,6 +1,9 @@
 package io.rvi.spi;
 
-/** An optional ability of a backend. The contract suite requires only those that are declared. */
+/**
+ * An optional ability of a backend. The contract test suite requires only the capabilities that the
+ * backend declares.
+ */
 public enum Capability {
   /**
    * Supports {@link io.rvi.api.Consistency#LINEARIZABLE}. Otherwise such reads fail as unsupported.

@@ -136,7 +136,8 @@ public final class CommonSettings {
   }
 
   /**
-   * The replication window in effect on a backend that also has its own key for it.
+   * The effective replication window of a backend that accepts both {@link #REPLICATION_WINDOW} and
+   * its own key, {@code own}.
    *
    * @throws SettingException if both keys are set and disagree
    */

@@ -3,7 +3,7 @@ package io.rvi.spi;
 import io.rvi.api.Flush;
 
 /**
- * A feature that the harness assumes unless the backend lists it in {@link
+ * A feature that the harness assumes a backend has, unless the backend lists the feature in {@link
  * LogBackend#missingFeatures}.
  */
 public enum Feature {
@@ -18,8 +18,8 @@ public enum Feature {
   /** Traffic between nodes passes through the harness's links, which can cut and delay it. */
   LINK_FAULTS,
   /**
-   * Each partition has its own replicas and leader. Without this, one consensus group holds every
-   * partition on every node.
+   * Each partition has its own replicas and leader. Without this feature, one consensus group holds
+   * every partition on every node.
    */
   PLACEMENT;
 

@@ -32,7 +32,10 @@ public interface LogBackend {
     return Map.of();
   }
 
-  /** The features that the backend lacks, with the reason. Run plans skip whatever needs them. */
+  /**
+   * The features that the backend lacks, with the reason. Run plans skip any work that needs a
+   * missing feature.
+   */
   default Map<Feature, String> missingFeatures() {
     return Map.of();
   }
@@ -46,9 +49,9 @@ public interface LogBackend {
   List<Setting<?>> settings();
 
   /**
-   * The effective value of each parity item under the given settings, in a form that is comparable
-   * across backends. Override this if the backend's own keys affect an item, or to report more
-   * items.
+   * The effective value of each {@link ParityItem} under the given settings, in a form that is
+   * comparable across backends. Override this if the backend's own keys affect an item, or to
+   * report more items.
    *
    * @return the value of each item as text; a missing item is shown as not stated
    * @throws SettingException if two settings contradict each other
@@ -63,7 +66,8 @@ public interface LogBackend {
   }
 
   /**
-   * The effective value, as text by key, of each setting that the backend can derive from others.
+   * The effective values of the settings that the backend can derive from other settings. The map
+   * goes from each key to its value as text.
    *
    * @throws SettingException if two settings contradict each other
    */
@@ -75,7 +79,8 @@ public interface LogBackend {
   Set<Service> services();
 
   /**
-   * Starts a node and returns once it serves requests. It may not have reached its peers yet.
+   * Starts a node and returns once it serves requests. The node may not have connected to its peers
+   * yet.
    *
    * @throws StartException if the node cannot start. The message names the port, path, service or
    *     key at fault, and nothing is left running.
@@ -97,7 +102,7 @@ public interface LogBackend {
    * @throws RequestFailedException with {@link ErrorCode#UNSUPPORTED} if the backend lacks {@link
    *     Capability#OFFLINE_READING}, or with {@link ErrorCode#UNKNOWN_PARTITION} if the directory
    *     holds no replica of the partition
-   * @throws IOException if the directory is unreadable or in use; the message names it
+   * @throws IOException if the directory is unreadable or in use; the message names the directory
    */
   default OfflineLog readOffline(Path dataDir, String topic, int partition) throws IOException {
     throw new RequestFailedException(

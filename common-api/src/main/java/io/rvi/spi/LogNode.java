@@ -20,7 +20,7 @@ public interface LogNode extends AutoCloseable {
 
   /**
    * Simulates SIGKILL as closely as is possible within a process: flushes nothing, notifies nobody,
-   * and leaves sessions to expire. Data already in the page cache survives.
+   * and lets sessions expire instead of closing them. Data already in the page cache survives.
    *
    * @implSpec Must release ports, threads and file handles, so that the node can be restarted in
    *     this process.

@@ -8,13 +8,14 @@ import java.util.Map;
  * The configuration of a node.
  *
  * <p>A node connects only to the addresses in {@code peers}, never to one that a peer advertises.
- * This lets a harness route each pair of nodes through a separate link.
+ * This lets a harness route each pair of nodes through a separate link (a proxy that can cut and
+ * delay traffic).
  *
  * @param cluster the cluster's name: letters, digits and hyphens; nodes of different clusters do
  *     not talk to each other
  * @param listen the address to bind, for both peers and clients
- * @param peers the address at which <em>this</em> node reaches each node of the cluster; its own
- *     entry is the address at which it serves clients
+ * @param peers the address at which <em>this</em> node reaches each node of the cluster. This
+ *     node's own entry is the address at which it serves clients.
  * @param dataDir the data directory, created if absent; no other node may use it
  * @param services the connect string of each service that the backend needs
  */

@@ -11,7 +11,7 @@ import java.util.Optional;
  * committed: only those below {@link #highWatermark} are known to be committed.
  */
 public interface OfflineLog extends AutoCloseable {
-  /** The offset of the first record, which is above 0 if retention has deleted older ones. */
+  /** The offset of the first record, which is above 0 if retention has deleted older records. */
   default long startOffset() {
     return 0;
   }
@@ -38,8 +38,8 @@ public interface OfflineLog extends AutoCloseable {
    * A record as stored on disk.
    *
    * @param offset 0 or more
-   * @param epoch the leader epoch (Raft: term) in which it was written
-   * @param payload owned by the receiver
+   * @param epoch the leader epoch (Raft: term) in which the record was written
+   * @param payload the record's bytes; the caller owns the array
    */
   @SuppressWarnings("ArrayRecordComponent") // The array is handed over, never shared.
   record Entry(long offset, long epoch, byte[] payload) {}

@@ -6,8 +6,9 @@ import java.util.Map;
 
 /**
  * A property that a fair comparison of backends holds equal, or at least discloses. Every backend
- * reports it in the same form, whatever its own keys are called. For an item that corresponds to a
- * common setting, the value is the one in effect after any native keys have overridden it.
+ * reports the property in the same form, regardless of what the backend's own keys are called. For
+ * an item that corresponds to a common setting, a backend reports the effective value, which its
+ * own keys may have overridden.
  */
 public enum ParityItem {
   /** When a replica's copy counts toward a commit. */
@@ -33,7 +34,7 @@ public enum ParityItem {
   FAILURE_DETECTION(CommonSettings.FAILURE_DETECTION),
   /** How long a node's disk may hang before the node gives up leadership. */
   STALL_MAX(CommonSettings.STALL_MAX),
-  /** How often a client retries an append before it reports an unknown outcome. */
+  /** How long or how many times a client retries an append before it reports an unknown outcome. */
   RETRIES("retries", false),
   /** Which node leads a new partition. */
   LEADER_PLACEMENT("leaderPlacement", false),
@@ -47,12 +48,14 @@ public enum ParityItem {
   TRANSPORT("transport", true),
   /**
    * The most replication messages in flight to one follower. Each design has its own default, so a
-   * difference does not block a run; {@link CommonSettings#REPLICATION_WINDOW} removes it.
+   * difference does not block a run; to make the backends equal, set {@link
+   * CommonSettings#REPLICATION_WINDOW}.
    */
   REPLICATION_WINDOW("replicationWindow", true),
   /**
-   * What the backend is, followed by a colon and how it differs from the product that readers may
-   * mistake it for. Reports show the first part on their first screen.
+   * A description of the backend in the form {@code summary: differences}. The summary says what
+   * the backend is, and appears at the top of a report. The differences set the backend apart from
+   * any product that readers may mistake it for.
    */
   IMPLEMENTATION("implementation", true);
 
@@ -90,7 +93,7 @@ public enum ParityItem {
     Map<ParityItem, String> stated = new EnumMap<>(ParityItem.class);
     for (ParityItem item : List.of(values())) {
       CommonSettings.all().stream()
-          // Only the backend knows the value in effect of an inherent item.
+          // Skip inherent items, because only the backend knows their effective values.
           .filter(setting -> !item.isInherent && setting.key().equals(item.key))
           .forEach(setting -> stated.put(item, text(settings, setting)));
     }

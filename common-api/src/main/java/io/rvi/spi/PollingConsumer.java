@@ -24,14 +24,17 @@ import org.jspecify.annotations.Nullable;
 public final class PollingConsumer implements LogConsumer {
   private static final long POLL_INTERVAL_MS = 1;
 
-  /** The size limit of one read from a partition. A consumer that keeps up does not reach it. */
+  /**
+   * The size limit of one read from a partition. A consumer that keeps up with the log stays below
+   * this limit.
+   */
   private static final int READ_BYTES_MAX = 1 << 20;
 
   private final LogClient client;
   private final String topic;
   private final CompletableFuture<Void> closing = new CompletableFuture<>();
 
-  /** By partition number; null until the number of partitions is known. */
+  /** The cursors by partition number, or null until the number of partitions is known. */
   private @Nullable List<Cursor> cursors;
 
   /**
@@ -69,8 +72,8 @@ public final class PollingConsumer implements LogConsumer {
         failure = e;
       }
     }
-    // The positions have advanced past these records, so they must be returned. A persistent
-    // failure will surface in a later poll.
+    // Return the records even if another partition failed, because the positions have already
+    // advanced past them. A persistent failure will surface in a later poll.
     if (failure != null && records.isEmpty()) {
       throw failure;
     }
@@ -126,7 +129,10 @@ public final class PollingConsumer implements LogConsumer {
     return known;
   }
 
-  /** Waits until the operation completes, which its deadline guarantees, or the consumer closes. */
+  /**
+   * Waits until the operation completes or the consumer is closed. The operation's deadline bounds
+   * the wait.
+   */
   private <T> T await(CompletableFuture<T> operation) {
     try {
       CompletableFuture.anyOf(operation, closing).get();
@@ -175,7 +181,7 @@ public final class PollingConsumer implements LogConsumer {
     READ
   }
 
-  /** The position in one partition and its read in flight. */
+  /** The consumer's position in one partition, and any read in flight for that partition. */
   private final class Cursor {
     private final ReplicatedLog log;
 
@@ -219,7 +225,7 @@ public final class PollingConsumer implements LogConsumer {
         } else if (position < start) {
           throw e;
         }
-        // Otherwise the replica's high watermark trails what was already read. It will catch up.
+        // Otherwise the replica's high watermark is behind the position. A later poll retries.
       }
     }
   }

@@ -13,7 +13,10 @@ import java.util.regex.Pattern;
  * IllegalArgumentException}, and a value too large for its type throws {@link ArithmeticException}.
  */
 final class Quantities {
-  /** Together with the two-digit limit on exponents, this bounds the cost of the arithmetic. */
+  /**
+   * The maximum length of the text. Together with the two-digit limit on exponents, it bounds the
+   * cost of the arithmetic.
+   */
   private static final int LENGTH_MAX = 100;
 
   private static final Pattern QUANTITY =
@@ -22,7 +25,7 @@ final class Quantities {
 
   private static final BigInteger MICROS_PER_SECOND = BigInteger.valueOf(1_000_000);
 
-  /** In microseconds, descending. */
+  /** The time units, largest first, with factors in microseconds. */
   private static final List<Unit> TIMES =
       List.of(
           new Unit("d", "days?", "86400e6"),
@@ -33,7 +36,7 @@ final class Quantities {
           new Unit("us", "[µμ]s|micros?|microseconds?", "1"),
           new Unit("ns", "nanos?|nanoseconds?", "1e-3"));
 
-  /** In bytes, descending. */
+  /** The size units, largest first, with factors in bytes. */
   private static final List<Unit> SIZES =
       List.of(
           new Unit("TiB", "ti", "1099511627776"),
@@ -100,7 +103,10 @@ final class Quantities {
     return scaled(text, SIZES, "bytes").longValueExact();
   }
 
-  /** Rewrites a value in ms or B in the largest unit that divides it. Other text is unchanged. */
+  /**
+   * Converts a value given in ms or B to the largest unit that divides it evenly. Other text is
+   * unchanged.
+   */
   static String shortest(String written) {
     if (!written.matches("[1-9]\\d{0,30}(ms|B)")) {
       return written;

@@ -1,11 +1,13 @@
 package io.rvi.spi;
 
 /**
- * A backend's acknowledgement rule, which selects the predictions, baseline and claims that apply.
+ * A backend's rule for acknowledging an append. The harness uses the rule to choose which
+ * theoretical predictions, baseline and claims apply to the backend.
  */
 public enum ReplicationProtocol {
   /**
-   * Waits for every in-sync replica, of which there must be {@code min.insync.replicas} or more.
+   * Waits for every in-sync replica, and requires at least {@code min.insync.replicas} replicas to
+   * be in sync.
    */
   IN_SYNC_SET,
   /** Waits for a majority of the replicas. */

@@ -11,10 +11,12 @@ import java.util.regex.Pattern;
  * The definition of a configuration key.
  *
  * @param <T> the type of its values
- * @param key the key's name; native keys keep their upstream names
+ * @param key the key's name; a key taken from an upstream system, such as Kafka, keeps its upstream
+ *     name
  * @param type how values are parsed and formatted
  * @param defaultText the default value, as text
- * @param meaning a short description of what it does and what too small or too large a value costs
+ * @param meaning a short description of what the setting does, and of the cost of a value that is
+ *     too small or too large
  * @param check returns an error message for an invalid value, or an empty string for a valid one
  */
 public record Setting<T>(
@@ -140,7 +142,9 @@ public record Setting<T>(
   }
 
   /**
-   * Only the check knows the valid range, so pass it the type's largest value to get its message.
+   * Returns the error message for a value that overflows its type. Only {@code check} knows the
+   * valid range, so this method calls {@code check} with the type's largest value to obtain the
+   * message.
    */
   private String range() {
     for (String largest : LARGEST) {

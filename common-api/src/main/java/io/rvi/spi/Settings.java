@@ -29,8 +29,8 @@ public final class Settings {
    *
    * @param known the settings that may be set
    * @param given the values as text, by key
-   * @throws SettingException for an invalid value, or for an unknown key, in which case it suggests
-   *     the closest known one
+   * @throws SettingException if a value is invalid or a key is unknown. For an unknown key, the
+   *     message suggests the closest known key.
    */
   public static Settings resolve(List<Setting<?>> known, Map<String, String> given) {
     Map<String, Setting<?>> byKey = new LinkedHashMap<>();
@@ -81,7 +81,7 @@ public final class Settings {
    * Suggests the closest valid name for a mistyped one, as a suffix for an error message.
    *
    * @return for example {@code "; did you mean flush?"}; if no name is close, {@code "; known: "}
-   *     followed by all of them
+   *     followed by all valid names
    */
   public static String suggestion(String wrong, Iterable<String> names) {
     List<String> candidates = new ArrayList<>();

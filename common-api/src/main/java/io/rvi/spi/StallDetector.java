@@ -1,12 +1,13 @@
 package io.rvi.spi;
 
 /**
- * Detects work that is pending but makes no progress for too long. It has no clock or thread: the
- * caller samples the work periodically and passes in the time.
+ * Detects work that is pending but makes no progress for too long. The detector has no clock or
+ * thread: the caller samples the work periodically and passes in the time.
  *
- * <p>Time counts only between consecutive samples that show pending work and no progress, and each
- * interval is capped. A long interval means that the process was paused or the sampling thread was
- * busy, which is no evidence of a stalled disk.
+ * <p>The interval between two consecutive samples counts toward a stall only if both samples show
+ * pending work and no work completed in between. The time counted for each interval is capped,
+ * because a long interval means that the process was paused or the sampling thread was busy, which
+ * is no evidence of a stalled disk.
  */
 public final class StallDetector {
   private final long stallNanosMax;
@@ -24,9 +25,9 @@ public final class StallDetector {
   /**
    * Creates a detector.
    *
-   * @param stallNanosMax how long without progress counts as a stall, above 0
-   * @param gapNanosMax the cap on the interval between two samples, above 0. It should be less than
-   *     {@code stallNanosMax}, so that a single long interval is never a stall.
+   * @param stallNanosMax how long work may make no progress before it is stalled; must be above 0
+   * @param gapNanosMax the most time counted for one interval between samples; must be above 0. It
+   *     should be less than {@code stallNanosMax}, so that a single long interval is never a stall.
    */
   public StallDetector(long stallNanosMax, long gapNanosMax) {
     if (stallNanosMax < 1 || gapNanosMax < 1) {

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The program behind a backend, as a result bundle records it.
+ * The installed program that a backend runs, as recorded in a benchmark's result bundle.
  *
  * @param product its name and version, such as {@code Apache Kafka 4.4.0}
  * @param files the executables and jars of its server and client

@@ -13,11 +13,15 @@ public interface ServerBackend extends LogBackend {
   /** The name of the port that the addresses in {@link io.rvi.spi.ClientSpec#nodes} lead to. */
   String CLIENT_PORT = "client";
 
-  /** The name of the port for clients that bypass all links; see {@link #announcesAddresses}. */
+  /**
+   * The name of the port for clients that bypass the harness's fault-injecting links; see {@link
+   * #announcesAddresses}.
+   */
   String OBSERVER_PORT = "observer";
 
   /**
-   * Finds the program, fetching it first if the backend can. Safe to call repeatedly.
+   * Locates the program. A backend that can download the program does so if it is missing. Safe to
+   * call repeatedly.
    *
    * @throws StartException naming what is missing and how to install it
    */
@@ -34,7 +38,10 @@ public interface ServerBackend extends LogBackend {
     return true;
   }
 
-  /** Whether the product is a key-value store used as a log. Reports say so. */
+  /**
+   * Whether the product is a key-value store used as a log. Reports point this out for such a
+   * backend.
+   */
   default boolean isKeyValueStore() {
     return false;
   }

@@ -4,7 +4,7 @@ package io.rvi.spi.server;
 public record ServerId(Role role, int number) {
   /** What a server is for. */
   public enum Role {
-    /** Holds records; its number is that of its {@link io.rvi.api.NodeId}. */
+    /** Holds records. The server's number equals its {@link io.rvi.api.NodeId}. */
     NODE,
     /** Holds only metadata. */
     COORDINATOR

@@ -10,10 +10,11 @@ import java.util.Optional;
  *
  * @param files the contents of files to write before each start, at paths from the {@link
  *     ServerSite}
- * @param format run to completion first if the data directory is empty, as it is after a wipe
+ * @param format a program that initializes the data directory. The harness runs it to completion
+ *     before starting the server if the directory is empty, for example after a wipe.
  * @param server the process to measure and signal; it must not fork into the background
- * @param ready an address that accepts connections once the server has started, whether or not its
- *     peers have
+ * @param ready an address that accepts connections once the server has started, even if its peers
+ *     have not started
  */
 public record ServerLaunch(
     Map<Path, String> files, Optional<Program> format, Program server, Endpoint ready) {

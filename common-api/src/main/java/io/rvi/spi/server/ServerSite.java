@@ -8,8 +8,8 @@ import java.util.List;
 
 /**
  * What the harness provides to one server. Paths refer to the server's machine, so a backend must
- * not open them. A backend chooses its own port names; each name is assigned a port on first use
- * and keeps it for the lifetime of the cluster.
+ * not open them. A backend refers to ports by names that it chooses. The harness assigns a port
+ * number to each name on first use, and the number stays the same for the lifetime of the cluster.
  */
 public interface ServerSite {
   /** The cluster's name: letters, digits and hyphens. */
@@ -30,10 +30,13 @@ public interface ServerSite {
   /** The path for a generated file of this server, outside its data directory. */
   Path configFile(String name);
 
-  /** The address that a server binds for a port. */
+  /** The address that a server binds for the named port. */
   Endpoint listen(ServerId server, String port) throws StartException;
 
-  /** The address at which one server reaches another's port, through a link if there are links. */
+  /**
+   * The address at which {@code dialer} reaches the named port of {@code target}. If the harness
+   * uses links (proxies that can cut and delay traffic), this is the address of a link.
+   */
   Endpoint route(ServerId dialer, ServerId target, String port) throws StartException;
 
   /** The address that this node should advertise to clients. */

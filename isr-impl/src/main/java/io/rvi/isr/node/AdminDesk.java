@@ -11,11 +11,17 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Validates administrative requests and passes them to the controller if it runs on this node. */
+/**
+ * Validates administrative requests and passes them to the controller, provided that this node is
+ * the controller.
+ */
 final class AdminDesk {
   private static final Pattern TOPIC_NAME = Pattern.compile("[A-Za-z0-9._-]{1,100}");
 
-  /** A topic is created in one ZooKeeper transaction, which has no room for more partitions. */
+  /**
+   * A topic is created in one ZooKeeper transaction, and the size limit of a transaction bounds the
+   * number of partitions.
+   */
   private static final int PARTITIONS_MAX = 1_000;
 
   private final ControllerOffice office;

@@ -15,9 +15,9 @@ import io.rvi.isr.wire.WireError;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds a replica's responses and attaches their records. One turn can produce many responses
- * before the network sends any, so records are read into memory only if the connection has room for
- * them.
+ * Builds a replica's responses, including the records that they carry. One turn can produce many
+ * responses before the network sends any. To bound memory use, records are read from the log only
+ * if the connection has room to buffer them.
  */
 final class Answers {
   private final TopicPartition partition;
@@ -29,8 +29,8 @@ final class Answers {
   /**
    * Creates the response builder for one replica.
    *
-   * @param bytesMax caps the record bytes of a response, whatever the request asks for; a larger
-   *     batch is sent alone
+   * @param bytesMax the maximum record bytes in a response, even if the request asks for more. A
+   *     batch that exceeds this limit is sent in a response of its own.
    */
   Answers(
       TopicPartition partition,
@@ -46,8 +46,8 @@ final class Answers {
   }
 
   /**
-   * Responds to a fetch. If the connection has no room, the fetch is refused; the follower treats
-   * that as a lost response and retries shortly.
+   * Responds to a fetch. If the connection has no room to buffer the records, the fetch is refused.
+   * The follower treats the refusal as a lost response and retries shortly.
    *
    * @return the offset after the last record sent, or {@code answer.upToOffset()} if refused
    */

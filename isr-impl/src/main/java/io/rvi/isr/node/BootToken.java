@@ -11,7 +11,10 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A token that changes when the machine reboots, to tell a power loss from a process crash. */
+/**
+ * A token that changes when the machine reboots. The node uses it to distinguish a possible power
+ * loss from a process crash.
+ */
 final class BootToken {
   private static final Logger LOG = LoggerFactory.getLogger(BootToken.class);
   private static final Path LINUX = Path.of("/proc/sys/kernel/random/boot_id");
@@ -26,7 +29,7 @@ final class BootToken {
 
   /**
    * Reads the token from the file, or from the command's output if there is no file. On failure,
-   * returns a random token that matches no other.
+   * returns a random token, so that every crash is treated as a power loss.
    */
   static String read(Optional<Path> file, List<String> command) {
     try {

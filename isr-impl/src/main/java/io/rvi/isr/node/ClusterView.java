@@ -13,7 +13,10 @@ import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** This node's cache of the cluster state in ZooKeeper. It may be stale and makes no decisions. */
+/**
+ * This node's cache of the cluster state in ZooKeeper. The cached state may be stale. This class
+ * only stores it and makes no decisions.
+ */
 final class ClusterView {
   private static final int NONE = 0;
 
@@ -70,7 +73,7 @@ final class ClusterView {
     return known == null ? NONE : known.value();
   }
 
-  /** The node id of a partition's leader if it is alive, else 0. */
+  /** The node id of a partition's leader, or 0 if the leader is unknown or not alive. */
   int leaderId(TopicPartition partition) {
     VersionedState state = states.get(partition);
     if (state == null) {

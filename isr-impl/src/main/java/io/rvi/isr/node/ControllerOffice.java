@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 final class ControllerOffice {
   private static final Logger LOG = LoggerFactory.getLogger(ControllerOffice.class);
 
-  /** Limit on pending admin requests. Further ones are refused with {@code NOT_CONTROLLER}. */
+  /** Limit on pending admin requests. Further requests are refused with {@code NOT_CONTROLLER}. */
   private static final int REQUESTS_MAX = 10_000;
 
   private final NodeId self;
@@ -59,8 +59,8 @@ final class ControllerOffice {
   /**
    * Creates an inactive controller.
    *
-   * @param failed called when a turn throws; the turn's effects are lost, so another node must take
-   *     over
+   * @param failed called when a turn throws. The turn's effects are lost, so another node must take
+   *     over as controller.
    */
   ControllerOffice(
       NodeId self,
@@ -85,7 +85,10 @@ final class ControllerOffice {
     submit(new ControllerEvent.Lost());
   }
 
-  /** Ticks are skipped while ZooKeeper is disconnected, since each would queue more reads. */
+  /**
+   * Records whether this node is connected to ZooKeeper. The controller skips its ticks while
+   * disconnected, because each tick would queue more ZooKeeper reads.
+   */
   void session(boolean isConnected) {
     connected = isConnected;
   }
@@ -251,7 +254,7 @@ final class ControllerOffice {
                     metadata.current().version()));
     if (node.equals(self)) {
       // Use a separate task, so that an exception in a replica does not stop the controller.
-      // Metadata that the node is not ready for stays unacknowledged and is resent.
+      // If this node is not ready for the metadata, it sends no ack and the controller resends.
       parts
           .loop()
           .execute(
@@ -265,7 +268,8 @@ final class ControllerOffice {
         .request(
             node,
             new ReplicaMessage.StateRequest(List.of(metadata)),
-            // The core resends on its own timer. This longer timeout lets a late reply still count.
+            // ControllerCore resends on its own timer. The timeout is longer than that timer, so
+            // that a late reply still counts as an acknowledgement.
             10 * config.metadataRetryMs(),
             (reply, payload) -> {
               if (reply instanceof SessionMessage.Done) {

@@ -17,25 +17,31 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Detects a hung disk so that the node can leave the cluster. The event loop and the flush threads
- * may block on the disk indefinitely while ZooKeeper's client threads keep the session alive, so
- * the check runs on its own thread, which never touches the disk.
+ * may block on the disk indefinitely while ZooKeeper's client threads keep the session alive. The
+ * check therefore runs on a dedicated thread that never touches the disk.
  *
- * <p>Operations that complete after the node has left are harmless: a commit needs the whole
- * maximal ISR, which includes any new leader (R6, R10), and followers accept only the response they
- * await (R1, R3). Transferring leadership would not be enough, because the ISR would still wait for
- * this node and could elect it again.
+ * <p>A disk operation that completes after the node has left is harmless, for two reasons. First, a
+ * commit needs every member of the maximal ISR, which includes any new leader (R6, R10). Second, a
+ * follower accepts only the fetch response that it is waiting for (R1, R3).
+ *
+ * <p>Transferring leadership instead of leaving would not be enough. This node would stay in the
+ * ISR, so commits would still wait for it and the controller could elect it again.
  */
 final class DiskWatch {
   private static final Logger LOG = LoggerFactory.getLogger(DiskWatch.class);
 
-  /** Minimum number of checks per stall limit. Detection is only as precise as their period. */
+  /**
+   * Minimum number of checks within {@code storage.stall.max}. The interval between checks limits
+   * how precisely a stall is timed.
+   */
   private static final long CHECKS_MIN = 50;
 
   private static final long PERIOD_MS_MAX = 100;
 
   /**
-   * Multiplies the stall limit for fsyncs with flush {@code none}. No append waits for such an
-   * fsync, and it may have to write a whole segment to a slow but healthy disk.
+   * With flush {@code none}, an fsync may take this many times {@code storage.stall.max}. No append
+   * waits for such an fsync, and the fsync may have to write a whole segment to a slow but healthy
+   * disk.
    */
   private static final long BACKGROUND_FACTOR = 6;
 

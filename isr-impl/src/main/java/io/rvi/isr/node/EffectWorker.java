@@ -29,8 +29,8 @@ final class EffectWorker {
   private final Answers answers;
 
   /**
-   * Pending requests by id. An entry is removed only after its response is sent, so that {@link
-   * #dropAskers} still finds it if sending throws.
+   * Pending requests by request id. A request is removed only after its response is sent, so that
+   * {@link #dropAskers} still finds the request if sending throws.
    */
   private final LongObjectHashMap<Asker> askers = new LongObjectHashMap<>();
 
@@ -38,8 +38,9 @@ final class EffectWorker {
   private long flushGeneration;
 
   /**
-   * The first of a run of fetched batches that are adjacent in one buffer and not yet written. The
-   * run is appended in one call.
+   * The first batch of the current run, or null if there is no run. A run is a sequence of fetched
+   * batches that are adjacent in one buffer and not yet written. The whole run is appended to the
+   * log in one call.
    */
   private @Nullable StoredBatch runFirst;
 
@@ -63,12 +64,12 @@ final class EffectWorker {
     return log;
   }
 
-  /** The generation of the most recently requested flush. */
+  /** The generation of the latest {@link ReplicaEffect.Flush} effect that was executed. */
   long flushGeneration() {
     return flushGeneration;
   }
 
-  /** Registers a pending request and returns the id that the protocol knows it by. */
+  /** Registers a pending request and returns the request id to use in protocol events. */
   long expect(Asker asker) {
     long requestId = ++lastRequestId;
     askers.put(requestId, asker);
@@ -76,8 +77,9 @@ final class EffectWorker {
   }
 
   /**
-   * Closes the connections of all pending requests after a failed turn. It is not known which
-   * effects were lost, and closing, unlike responding, needs no buffer.
+   * Closes the connections of all pending requests after a failed turn. No responses are sent,
+   * because it is unknown which of the turn's effects were lost. Closing a connection also needs no
+   * buffer allocation, whereas responding does.
    */
   void dropAskers() {
     List<Asker> waiting = List.copyOf(askers.values());

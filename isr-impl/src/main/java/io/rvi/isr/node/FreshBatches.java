@@ -8,8 +8,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The batches that a leader has appended in the current turn, still in their network buffers.
- * Followers waiting at the log end are served from one shared copy of them, without reading the
- * file. The cache is empty between turns, so it holds no memory for slow followers.
+ * Followers waiting at the log end are served from one shared copy of these batches, without a read
+ * from the segment file. The cache is empty between turns, so it holds no memory for slow
+ * followers.
  *
  * <p>The batches are copied so that a slow follower cannot pin a much larger network buffer. {@code
  * sendfile} is not used because a concurrent truncation would change the bytes sent.
@@ -30,7 +31,8 @@ final class FreshBatches {
    * Adds a batch that was just appended.
    *
    * @param batch the batch as written, with its offset and epoch filled in
-   * @param offset its base offset, which must directly follow any earlier batch of this turn
+   * @param offset the batch's base offset, which must equal the end offset of this turn's previous
+   *     batch, if any
    */
   void add(StoredBatch batch, long offset) {
     release();

@@ -60,8 +60,9 @@ final class HostedReplica implements LogListener {
   /**
    * A queued event.
    *
-   * @param bytes the network buffer that backs the event, retained until its turn ends
-   * @param handled run when its turn ends
+   * @param bytes the network buffer that backs the event, retained until the end of the turn that
+   *     handles the event
+   * @param handled run at the end of that turn
    */
   private record Queued(ReplicaEvent event, @Nullable ByteBuf bytes, @Nullable Runnable handled) {}
 
@@ -111,8 +112,8 @@ final class HostedReplica implements LogListener {
    * Queues metadata from the controller.
    *
    * @param handled run at the end of the turn that handles the metadata. If the replica is removed
-   *     first, it never runs; the controller then resends the metadata, which can create a new
-   *     replica.
+   *     first, the callback never runs. The controller then resends the metadata, which may cause
+   *     this node to create a new replica.
    */
   void metadata(Metadata metadata, Runnable handled) {
     queue(new Queued(new ReplicaEvent.MetadataReceived(metadata), null, handled));
@@ -187,7 +188,7 @@ final class HostedReplica implements LogListener {
     submit(new ReplicaEvent.IoFailed(String.valueOf(failure.getMessage())));
   }
 
-  /** Called when the partition state of this epoch assigns the partition to other nodes. */
+  /** Called when the partition has been reassigned to other nodes as of the given leader epoch. */
   void removed(long epoch) {
     left.accept(epoch);
   }
@@ -231,7 +232,7 @@ final class HostedReplica implements LogListener {
     }
   }
 
-  /** Schedules a turn for work that waits on a short delay and cannot wait for the next tick. */
+  /** Schedules a turn in one millisecond, for delayed work that is due before the next tick. */
   @SuppressWarnings("FutureReturnValueIgnored") // The task runs unless the loop has stopped.
   private void planTurnSoon() {
     if (!soonPlanned) {
@@ -303,7 +304,10 @@ final class HostedReplica implements LogListener {
     core.settle(nowMs, effects);
   }
 
-  /** A removed replica has no next turn, so it drains its queue to answer every request. */
+  /**
+   * A removed replica has no next turn, so its last turn ignores the event limit and answers every
+   * queued request.
+   */
   private boolean isMore(int handled) {
     return !queue.isEmpty() && (handled < TURN_EVENTS_MAX || core.isRemoved());
   }

@@ -16,12 +16,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A node of the ISR backend. It is {@code FAILED} permanently once a replica halts, and temporarily
- * while its disk hangs.
+ * A node of the ISR backend. Its status becomes {@code FAILED} permanently when a replica halts,
+ * and temporarily while its disk hangs.
  *
- * <p>When a hung disk responds again, the node restarts in place, through the same recovery as
- * after a crash. It does not restart if a write or fsync has failed, because the page cache may
- * then show data that the disk lacks (R16).
+ * <p>When a hung disk responds again, the node restarts within the same process and runs the same
+ * recovery as after a crash. The node does not restart if a write or fsync has failed, because the
+ * page cache may then show data that the disk lacks (R16).
  */
 public final class IsrNode implements LogNode {
   private static final Logger LOG = LoggerFactory.getLogger(IsrNode.class);
@@ -33,14 +33,15 @@ public final class IsrNode implements LogNode {
   private final String zooKeeper;
 
   /**
-   * Read once, because a restart in place keeps the page cache. Without a boot id, a second read
-   * would return a different token and suggest a power loss.
+   * The token is read only once, because a restart within the process keeps the page cache. On a
+   * machine without a boot id, a second read would return a different token and wrongly indicate a
+   * power loss.
    */
   private final String bootToken;
 
   private final CompletableFuture<Boolean> stopped = new CompletableFuture<>();
 
-  // Guarded by this. While there is a restarter, it alone starts and stops the runtime.
+  // Guarded by this. While restarter is set, only that thread starts and stops the runtime.
   private NodeRuntime runtime;
   private @Nullable Thread restarter;
   private String outage = "";
@@ -114,7 +115,10 @@ public final class IsrNode implements LogNode {
     }
   }
 
-  /** Waits until the disk responds or the node is stopped; returns whether to start again. */
+  /**
+   * Halts the old runtime and waits until the disk responds or the node is stopped. Returns whether
+   * to start a new runtime.
+   */
   private boolean retire(NodeRuntime old) {
     old.halt();
     CompletableFuture.anyOf(old.released(), stopped).join();

@@ -69,7 +69,7 @@ final class Membership {
   }
 
   /**
-   * Registers the node in ZooKeeper, blocking until that is done.
+   * Registers the node in ZooKeeper and blocks until the registration completes.
    *
    * @return the cluster id
    */
@@ -95,7 +95,10 @@ final class Membership {
     return watch.detail();
   }
 
-  /** Asks the controller to move leadership off this node, and waits a bounded time for that. */
+  /**
+   * Asks the controller to move leadership off this node, and waits a bounded time for the
+   * transfer.
+   */
   void handOver() {
     CompletableFuture<Boolean> done = new CompletableFuture<>();
     loop.execute(
@@ -160,7 +163,10 @@ final class Membership {
     coordination.close();
   }
 
-  /** Leaves the session to expire, as a killed process would. */
+  /**
+   * Abandons the ZooKeeper session without closing it, so that it expires as it would if the
+   * process were killed.
+   */
   void abandon() {
     coordination.abandon();
   }

@@ -27,22 +27,22 @@ import org.slf4j.LoggerFactory;
 
 /**
  * One run of an {@link IsrNode}: opens its storage, joins the cluster, serves, and stops. Its
- * status goes from {@code RUNNING} to {@code STOPPED}. If a replica halts or the disk hangs, it is
- * {@code FAILED} until the node is closed.
+ * status goes from {@code RUNNING} to {@code STOPPED}. If a replica halts or the disk hangs, the
+ * status is {@code FAILED} until this runtime is stopped.
  */
 final class NodeRuntime {
   private static final Logger LOG = LoggerFactory.getLogger(IsrNode.class);
 
-  /** Two for concurrent fsyncs of different logs, one for side files. */
+  /** Allows two concurrent fsyncs of different logs, plus one write of a log's metadata files. */
   private static final int DISK_THREADS = 3;
 
-  /** Limit on closing the logs, since a disk may never respond. */
+  /** Timeout for closing the logs and similar blocking steps, since a disk may never respond. */
   static final long STOP_MS_MAX = 10_000;
 
   /** How long a stop waits for a disk that is known to hang, in case it has just recovered. */
   private static final long HUNG_STOP_MS_MAX = 1_000;
 
-  /** Limit on opening the logs. Allows for scanning segments on a slow disk after a crash. */
+  /** Timeout for opening the logs, long enough to scan segments on a slow disk after a crash. */
   private static final long OPEN_MS_MAX = 300_000;
 
   private final NodeSpec spec;
@@ -62,7 +62,10 @@ final class NodeRuntime {
   private @Nullable ScheduledFuture<?> ticks;
   private volatile NodeStatus status = new NodeStatus(NodeStatus.State.RUNNING, "");
 
-  /** {@code stalled} is called only if a hung disk is what takes this runtime out of service. */
+  /**
+   * Creates a runtime. It calls {@code stalled} when the disk hangs, unless the runtime has already
+   * failed or stopped.
+   */
   NodeRuntime(NodeSpec spec, NodeSettings settings, Disk beneath, Runnable stalled) {
     this.stalled = stalled;
     this.spec = spec;
@@ -99,7 +102,7 @@ final class NodeRuntime {
           onLoop(
               OPEN_MS_MAX,
               () -> {
-                // Assigned here, so that a stop can release it even if the wait times out.
+                // Set the field here, so that halt() releases the storage even after a timeout.
                 storage = NodeStorage.open(disk, spec, settings, bootToken, loop, pool);
                 return storage();
               });
@@ -136,7 +139,10 @@ final class NodeRuntime {
     watch.start();
   }
 
-  /** Catches failures, which would otherwise cancel the periodic task and with it all timeouts. */
+  /**
+   * Runs one tick and catches any exception. An uncaught exception would cancel the periodic task,
+   * and no timeout would fire again.
+   */
   private void tick(Membership joined) {
     try {
       joined.tick();
@@ -212,9 +218,10 @@ final class NodeRuntime {
    * event loop or the disk threads, which may be blocked indefinitely.
    *
    * <p>A disk operation that returns later is treated as a failed write (R16). The blocked turn and
-   * those already scheduled may still send responses, which is safe even under a new leader. An
-   * append or linearizable read is answered only after every electable replica has acknowledged or
-   * confirmed it, and a fetch response is valid only in its own epoch (R1, R3).
+   * any turns already scheduled may still send responses. Those responses are safe even if a new
+   * leader has been elected: an append or linearizable read is answered only after every electable
+   * replica has acknowledged or confirmed it, and a fetch response is valid only in its own epoch
+   * (R1, R3).
    */
   private void diskHangs(String reason) {
     // Record the reason first, so that errors from the failed disk cannot take its place.
@@ -340,7 +347,8 @@ final class NodeRuntime {
       ticks.cancel(false);
     }
     transport.beginClose();
-    // No interrupts: one would close the thread's file, and that close waits for the pending I/O.
+    // Do not interrupt the disk threads. An interrupt closes the file that the thread is using,
+    // and closing the file blocks until the pending I/O completes.
     pool.getQueue().clear();
     pool.shutdown();
     Thread last = thread("release", this::letGo);
@@ -356,7 +364,7 @@ final class NodeRuntime {
 
   /**
    * Closes the files once no thread uses them. The directory stays locked until then, so that a
-   * hung write of this node cannot complete after someone else has opened the directory.
+   * hung write of this node cannot complete after another node or runtime has opened the directory.
    */
   private void letGo() {
     transport.awaitEnd();

@@ -15,8 +15,8 @@ import java.util.Optional;
  * @param requestDeadline how long a request may wait on this node before it times out
  * @param stallMax how long a disk operation may take before the node leaves the cluster
  * @param recordBytesMax the maximum payload size of a record
- * @param bootToken a file whose content changes when unflushed data may have been lost; if absent,
- *     the kernel's boot id is used
+ * @param bootToken a file whose content changes when unflushed data may have been lost. If no file
+ *     is configured, the kernel's boot id is used.
  */
 public record NodeSettings(
     ReplicaConfig replica,

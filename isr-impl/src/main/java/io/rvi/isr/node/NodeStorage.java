@@ -34,25 +34,30 @@ import org.slf4j.LoggerFactory;
  * data may have been lost (R12), which is the case when:
  *
  * <ul>
- *   <li>the log of a held replica is missing,
+ *   <li>the log of a held replica (defined below) is missing,
  *   <li>a log has damage that a crash cannot explain,
- *   <li>a log has lost the record of its accepted epoch, or
+ *   <li>a log has lost its persisted accepted epoch, or
  *   <li>flush is {@code none} and the last stop may have lost the page cache.
  * </ul>
  *
- * <p>A replica is <em>held</em> from {@link #create} to {@link #remove}. Its files are made durable
- * before it is recorded as held, and deleted only after that record is removed. A crash between the
- * two steps leaves files that nobody relies on, which the next start opens like any other replica.
+ * <p>The data directory keeps a durable list of the replicas that it should contain, called the
+ * <em>held</em> replicas. {@link #create} makes a replica's files durable and then adds the replica
+ * to the list. {@link #remove} takes the replica off the list and then deletes its files. A crash
+ * partway through either method leaves the files of an unlisted replica. Nothing relies on those
+ * files, and the next start opens them like those of any other replica.
  */
 final class NodeStorage {
   private static final Logger LOG = LoggerFactory.getLogger(NodeStorage.class);
 
   static final String LOGS = StorageDirectory.LOGS;
 
-  /** Suffix, followed by a number, of a replica directory that awaits deletion. */
+  /** A replica directory that awaits deletion is renamed to end in this suffix and a number. */
   private static final String REMOVED = ".removed-";
 
-  /** Cannot match a live replica of any topic, because a replica's name ends in a UUID. */
+  /**
+   * Matches directories that await deletion. It cannot match a live replica's directory, whose name
+   * ends in a UUID.
+   */
   private static final Pattern REMOVED_NAME = Pattern.compile(".*\\.removed-(\\d{1,9})");
 
   private final Disk disk;
@@ -77,11 +82,11 @@ final class NodeStorage {
   }
 
   /**
-   * Locks the data directory and opens its logs. Blocks while it recovers them.
+   * Locks the data directory and opens its logs. Blocks until the logs are recovered.
    *
    * @param owner runs tasks on the thread that uses the logs, which must be the calling thread
    * @param pool threads that may block on the disk
-   * @throws LogFailure if the directory or a file in it is unusable; the message names it
+   * @throws LogFailure if the directory or a file in it is unusable; the message gives the path
    */
   static NodeStorage open(
       Disk disk, NodeSpec spec, NodeSettings settings, Executor owner, Executor pool)
@@ -128,7 +133,7 @@ final class NodeStorage {
       doubtful |= opened.log().recovery().epochForgotten();
     }
     if (doubtful && !found.isEmpty()) {
-      // Replace the id before repairing, so that a crash in between cannot hide the damage.
+      // Replace the storage id before the repair, so that a crash cannot hide the damage.
       directory.replaceIdentity(UUID.randomUUID());
       for (OpenedLog opened : found.values()) {
         if (opened.log().recovery().damage().isPresent()) {
@@ -138,7 +143,7 @@ final class NodeStorage {
     }
     for (OpenedLog opened : found.values()) {
       if (!opened.isReadAhead()) {
-        // Any damage found now is newer than the repair, and surfaces when the replica is hosted.
+        // Any damage found here occurred after the repair. It is reported when the replica starts.
         var unused = opened.readAhead(settings.replica());
       }
     }
@@ -147,9 +152,10 @@ final class NodeStorage {
   }
 
   /**
-   * Opens a log and verifies its tail. Recovery trusts a log after a clean stop, so if the tail
-   * turns out to be unreadable, the log is reopened. That scans the suspect data, and the damage is
-   * handled during this start rather than the next.
+   * Opens a log and verifies its tail. After a clean stop, recovery does not scan the log and so
+   * can miss damage. If the tail turns out to be unreadable, this method reopens the log, which
+   * makes recovery scan the suspect data. The damage is thus handled during this start rather than
+   * the next.
    */
   private OpenedLog openReadable(ReplicaName name) throws LogFailure {
     OpenedLog opened = openLog(name);
@@ -196,8 +202,8 @@ final class NodeStorage {
 
   /**
    * Creates the logs of new replicas, durably records them as held, and adds them to {@link
-   * #found}. Blocks. It may run in a {@link #lane}, provided that the owner thread meanwhile does
-   * nothing with this storage but take logs from {@link #found}.
+   * #found}. This method blocks on the disk, and may run in a {@link #lane}. While it runs there,
+   * the owner thread may use this storage only to take logs from {@link #found}.
    */
   void create(List<ReplicaName> names) throws LogFailure {
     Map<ReplicaName, OpenedLog> created = new HashMap<>();
@@ -213,7 +219,10 @@ final class NodeStorage {
     found.putAll(created);
   }
 
-  /** Returns a lane that runs blocking work on this storage off the owner thread. */
+  /**
+   * Returns a lane, which runs blocking tasks one at a time on the disk threads instead of the
+   * owner thread.
+   */
   DiskLane lane(Consumer<IOException> failed) {
     return new DiskLane(pool, owner, failed);
   }
@@ -226,13 +235,13 @@ final class NodeStorage {
   }
 
   /**
-   * Deletes a replica. Its directory is renamed atomically, so that a crash leaves all of it or
-   * none, and the files are then deleted in the background. A power loss may undo the rename; the
-   * replica then learns again that it was reassigned.
+   * Deletes a replica. Its directory is renamed atomically, so that a crash leaves either the whole
+   * replica or no replica. The files are then deleted in the background. If a power loss undoes the
+   * rename, the restored replica learns again that the partition was reassigned.
    *
    * @param name a replica whose log is closed
-   * @param epoch the epoch in which it was reassigned. This epoch, and the fact that the replica is
-   *     no longer held, are persisted before the rename.
+   * @param epoch the leader epoch in which the partition was reassigned. This epoch, and the fact
+   *     that the replica is no longer held, are persisted before the rename.
    */
   void remove(ReplicaName name, long epoch) throws LogFailure {
     departures.note(name.toString(), epoch);
@@ -248,7 +257,10 @@ final class NodeStorage {
     pool.execute(() -> delete(removed));
   }
 
-  /** Deletes one file per task, so as not to delay the fsyncs that share the pool. */
+  /**
+   * Deletes a renamed directory, one file per task, so that fsyncs in the same thread pool are not
+   * delayed.
+   */
   private void delete(Path removed) {
     try {
       // Persist the rename first, or a power loss could restore the replica with files missing.

@@ -20,16 +20,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An open log that may not have a replica yet. Logs are opened first because any damage in them
- * decides which storage id the node registers with.
+ * An open log that may not have a replica yet. The node opens its logs before it registers in
+ * ZooKeeper, because it must register with a new storage id if a log is damaged.
  */
 final class OpenedLog implements LogListener {
   private static final int SCAN_BYTES = 1 << 20;
 
   /**
-   * How much of the log's tail is scanned to rebuild the deduplication state. It must cover the
-   * batches that producers may still retry: this is more than a partition receives at 25 MB/s
-   * within the default request deadline, and takes under a second to read.
+   * How much of the log's tail is scanned to rebuild the deduplication state. The scan must cover
+   * every batch that a producer may still retry. 256 MiB is more than a partition receives at 25
+   * MB/s within the default request deadline, and takes under a second to read.
    */
   private static final long PRODUCER_BYTES = 256L << 20;
 
@@ -44,7 +44,7 @@ final class OpenedLog implements LogListener {
    *
    * @param powerLossPossible see {@link PartitionLog#open}
    * @param departedIn the epoch in which this node deleted an earlier replica of the partition, or
-   *     -1 if it never did
+   *     -1 if there was no earlier replica
    */
   OpenedLog(LogPlace place, boolean powerLossPossible, long departedIn) throws LogFailure {
     this.departedIn = departedIn;
@@ -80,7 +80,7 @@ final class OpenedLog implements LogListener {
 
   /**
    * Scans the log's tail in advance, so that {@link #recovered} does not block the event loop of a
-   * node that has joined the cluster. Blocks.
+   * node that has joined the cluster. This method blocks on the disk.
    *
    * @return false if the tail is damaged; the log must then be reopened to locate the damage
    * @throws LogFailure if the disk fails
@@ -101,7 +101,10 @@ final class OpenedLog implements LogListener {
     return producers != null;
   }
 
-  /** The protocol's initial state for this log. Scans the tail unless {@link #readAhead} has. */
+  /**
+   * The protocol's initial state for this log. Scans the log's tail unless {@link #readAhead} has
+   * already done so.
+   */
   RecoveredLog recovered(ReplicaConfig config) throws LogFailure {
     List<OffsetAndEpoch> fromBatches = new ArrayList<>();
     List<OffsetAndEpoch> noted = new ArrayList<>();

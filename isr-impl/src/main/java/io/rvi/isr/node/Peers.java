@@ -16,7 +16,10 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
-/** Links to the other nodes. Each connects only to the address in this node's spec. */
+/**
+ * Links to the other nodes. Each link connects only to the peer's address in {@link
+ * NodeSpec#peers}.
+ */
 final class Peers {
   /** Healthy links connect in milliseconds. The limit ends an attempt to reach a dead host. */
   private static final long CONNECT_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
@@ -52,8 +55,9 @@ final class Peers {
   }
 
   /**
-   * Sends a request. If it is lost or times out, the connection is dropped and the next request
-   * reconnects: after a network partition heals, a new connection responds sooner than the old one.
+   * Sends a request. If the request is lost or times out, the connection is dropped and the next
+   * request reconnects. Reconnecting helps because, after a network partition heals, a new
+   * connection delivers messages sooner than the old one would.
    *
    * @param lost called once, instead of {@code replied}, if no reply will come
    */
@@ -86,7 +90,7 @@ final class Peers {
         });
   }
 
-  /** Sends a one-way message, or drops it if the node is not connected. */
+  /** Sends a one-way message, or drops the message if there is no connection to the target node. */
   void tell(NodeId node, Message message) {
     Link link = links.get(node);
     Connection connection = link == null ? null : link.connection();

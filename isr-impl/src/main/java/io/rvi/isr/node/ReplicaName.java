@@ -7,14 +7,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The name of a replica and of its directory: {@code <topic>-<partition>-<topic id>}. The id gives
- * a topic that is recreated under the same name a different directory.
+ * The name of a replica and of its directory: {@code <topic>-<partition>-<topic id>}. The topic id
+ * ensures that a topic recreated under the same name uses different directories.
  */
 record ReplicaName(TopicPartition partition, UUID topicId) {
   private static final Pattern DIRECTORY =
       Pattern.compile("(.+)-(\\d{1,9})-([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})");
 
-  /** Parses a directory name. Returns empty if it is not a replica's. */
+  /** Parses a directory name. Returns empty if the name is not that of a replica directory. */
   static Optional<ReplicaName> parse(String directory) {
     Matcher matcher = DIRECTORY.matcher(directory);
     if (!matcher.matches()) {

@@ -19,8 +19,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Periodically checks this node's replicas against the state in ZooKeeper. It supplies epochs that
- * the controller has failed to deliver (R22) and reports replicas whose recovery is stuck.
+ * Periodically checks this node's replicas against the state in ZooKeeper. If the controller has
+ * failed to tell a replica about a new leader epoch, the watch builds the metadata from that state
+ * and delivers it (R22). The watch also reports replicas whose recovery is stuck.
  */
 final class ReplicaWatch {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaWatch.class);
@@ -33,7 +34,10 @@ final class ReplicaWatch {
   private long nextCheckMs = Long.MIN_VALUE;
   private Map<TopicPartition, VersionedState> previous = Map.of();
 
-  /** When each problem was first seen. Progress changes its text, which restarts the clock. */
+  /**
+   * When each problem was first seen, keyed by its description. A lagging replica's description
+   * includes its log end offset, so any progress makes it count as a new problem.
+   */
   private Map<String, Long> problems = Map.of();
 
   private volatile Set<String> stuck = Set.of();
@@ -47,7 +51,10 @@ final class ReplicaWatch {
     stuckMs = settings.requestDeadline().toMillis();
   }
 
-  /** The problems that have lasted longer than a request deadline, or "". Thread-safe. */
+  /**
+   * Describes the problems that have lasted at least one request deadline, or returns "" if there
+   * are none. Thread-safe.
+   */
   String detail() {
     Set<String> all = stuck;
     String more = all.size() > SHOWN_MAX ? "; and " + (all.size() - SHOWN_MAX) + " more" : "";
@@ -79,7 +86,11 @@ final class ReplicaWatch {
     report(nowMs);
   }
 
-  /** The controller gets one period's head start, since only it knows which nodes are stopping. */
+  /**
+   * Delivers the metadata of a leader epoch, but only if the previous check saw the same epoch. The
+   * delay lets the controller deliver its metadata first, which is preferable because only the
+   * controller knows which nodes are stopping.
+   */
   private void deliver(TopicPartition partition, VersionedState stored, Member self) {
     VersionedState before = previous.get(partition);
     TopicAssignment topic = view.topic(stored.state().topicId());

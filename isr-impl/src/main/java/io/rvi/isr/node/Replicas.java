@@ -23,12 +23,15 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The replicas hosted on this node. New logs are created off the event loop and in batches, because
- * each needs several fsyncs and a topic may have many partitions.
+ * each new log needs several fsyncs and a topic may have many partitions.
  */
 final class Replicas {
   private static final Logger LOG = LoggerFactory.getLogger(Replicas.class);
 
-  /** Kept small so that an append's fsync does not wait long when all disk threads are busy. */
+  /**
+   * The maximum number of logs created by one disk task. The limit is small so that an append's
+   * fsync does not wait long when all disk threads are busy.
+   */
   private static final int CREATION_BATCH_MAX = 16;
 
   private final NodeStorage storage;
@@ -51,7 +54,10 @@ final class Replicas {
     this.creationLane = storage.lane(e -> around.failed().accept(String.valueOf(e.getMessage())));
   }
 
-  /** Announces a new incarnation to the replicas. The first call also starts those on disk. */
+  /**
+   * Tells the replicas that this node has registered with a new incarnation. The first call also
+   * starts a replica for each log found on disk.
+   */
   void registered(Member registered) throws LogFailure {
     self = registered;
     hosted.values().forEach(replica -> replica.submit(new ReplicaEvent.Registered(registered)));
@@ -93,8 +99,9 @@ final class Replicas {
    * assigned to this node.
    *
    * @param handled run once the metadata has been applied or ignored
-   * @return false if the metadata must be resent. Either the replica has no log yet, or the
-   *     controller has seen a new incarnation of this node before the node itself has.
+   * @return false if the controller must resend the metadata. That happens if the replica has no
+   *     log yet, if this node is not registered, or if the metadata names an incarnation that this
+   *     node has not learned of yet.
    */
   boolean metadata(Metadata metadata, Runnable handled) {
     Member me = self;
@@ -102,7 +109,7 @@ final class Replicas {
       return false;
     }
     if (metadata.incarnation() < me.incarnation()) {
-      // Meant for an earlier incarnation: acknowledge and ignore it.
+      // The metadata is for an earlier incarnation of this node. Acknowledge and ignore it.
       handled.run();
       return true;
     }
@@ -168,8 +175,8 @@ final class Replicas {
   }
 
   /**
-   * Passes a state read from ZooKeeper to the partition's replica, so that it can detect that it
-   * was reassigned. The state may be stale.
+   * Passes a state read from ZooKeeper to the partition's replica, so that the replica can detect
+   * that the partition was reassigned to other nodes. The state may be stale.
    */
   void stateSeen(TopicPartition partition, VersionedState state) {
     HostedReplica replica = find(state.state().topicId(), partition.partition());
@@ -248,7 +255,8 @@ final class Replicas {
   }
 
   /**
-   * Waits for any log creation in progress. No replica owns those logs; the storage closes them.
+   * Waits for any log creation in progress. No replica owns the new logs, so {@link NodeStorage}
+   * closes them.
    */
   private void awaitCreation() throws LogFailure {
     try {

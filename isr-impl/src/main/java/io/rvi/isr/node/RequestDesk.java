@@ -25,7 +25,10 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/** Routes incoming requests to a replica or the controller, and refuses those with no recipient. */
+/**
+ * Routes incoming requests to a replica or the controller, and refuses requests that this node
+ * cannot serve.
+ */
 final class RequestDesk implements RequestHandler {
   private static final SessionMessage.Done DONE = new SessionMessage.Done();
 
@@ -171,7 +174,10 @@ final class RequestDesk implements RequestHandler {
     }
   }
 
-  /** An unknown topic may have just been created, so sync with ZooKeeper before refusing. */
+  /**
+   * Responds to a metadata request. A topic that is missing from the cache may have just been
+   * created, so the node syncs with ZooKeeper before it reports the topic as unknown.
+   */
   private void metadata(Staff on, Asker asker, String name) {
     if (view.topic(name) != null) {
       answerMetadata(asker, name);
@@ -215,7 +221,7 @@ final class RequestDesk implements RequestHandler {
                   });
     }
     if (!taken) {
-      // The controller resends the states that were accepted too, which is harmless.
+      // The controller then resends every state, even the accepted ones, which is harmless.
       refuse(asker, WireError.NOT_READY, "this node is not registered yet, or has no log yet");
     }
   }

@@ -14,16 +14,16 @@ import java.util.List;
  * @param bytes the buffer; its own position and limit are ignored
  * @param position the index of the batch's first byte
  * @param header the batch's validated header
- * @param placed whether a leader has assigned its offset and epoch
+ * @param placed whether a leader has already assigned the batch's offset and epoch
  */
 record StoredBatch(ByteBuffer bytes, int position, BatchHeader header, boolean placed)
     implements RecordBatch {
   private static final int NO_PLACE = -1;
 
   /**
-   * Parses the batches of a fetch response and verifies their checksums. This happens before the
-   * append because a corrupt response can be fetched again, whereas a failed append halts the
-   * replica.
+   * Parses the batches of a fetch response and verifies their checksums. The follower verifies the
+   * batches before it appends them, because a corrupt response can be fetched again, whereas a
+   * failed append halts the replica.
    */
   static List<StoredBatch> ofLeader(ByteBuffer bytes) throws BatchException {
     List<StoredBatch> batches = new ArrayList<>();
