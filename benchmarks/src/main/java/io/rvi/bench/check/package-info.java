@@ -6,8 +6,8 @@
  * A {@link io.rvi.bench.check.LogScan} reads a whole log, either from a running cluster or from a
  * stopped node's directory. All three record what they observe with a {@link
  * io.rvi.bench.check.HistoryWriter}. Afterwards the {@link io.rvi.bench.check.Checker} reads the
- * file with a {@link io.rvi.bench.check.HistoryReader} and reports any violations. It knows nothing
- * about a backend's internals.
+ * history file with a {@link io.rvi.bench.check.HistoryReader} and reports any violations. The
+ * checker knows nothing about a backend's internals.
  *
  * <p>All timestamps come from {@link java.lang.System#nanoTime}. The producers and readers of one
  * history run in the same JVM, so their timestamps are comparable.

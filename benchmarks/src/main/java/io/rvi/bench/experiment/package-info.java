@@ -1,6 +1,7 @@
 /**
- * Plans, findings and tables as data, and facades for the released entry points. The code that runs
- * and analyses experiments is in {@code io.rvi.bench.internal}.
+ * The data types for experiment plans, results (called findings) and tables. This package also has
+ * thin facades that keep previously released entry points working. The code that runs and analyses
+ * experiments is in {@code io.rvi.bench.internal}.
  */
 @NullMarked
 package io.rvi.bench.experiment;

@@ -25,7 +25,7 @@ import org.openjdk.jmh.annotations.Warmup;
  *
  * <p>Absolute latencies are not comparable between machines, or between a quiet and a busy hour on
  * one machine. The baseline therefore runs on the same machine, immediately before and after the
- * cluster. Both are measured with one operation in flight.
+ * cluster. The baseline and the cluster are each measured with one operation in flight.
  *
  * <p>Ignore the primary score, which is only the duration of the trial. The secondary results are
  * the cluster's {@code p50} and {@code p99}, the baseline's {@code floor.p50} and {@code
@@ -71,7 +71,7 @@ public class AgainstFloor {
   /** The durations of the warm-up and the measurements. */
   @State(Scope.Benchmark)
   public static class Length {
-    /** Warm-up time in seconds; -1 waits for a steady state, for at most eight minutes. */
+    /** Warm-up time in seconds; -1 warms up until a steady state, for at most eight minutes. */
     @Param("" + JmhWarmUp.AUTOMATIC)
     public int warmUpSeconds;
 

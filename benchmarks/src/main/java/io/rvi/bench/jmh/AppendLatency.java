@@ -24,8 +24,8 @@ import org.openjdk.jmh.annotations.Warmup;
  * measures latency under load. Use this benchmark to compare implementations with each other and
  * with the bare-socket baseline, which is also measured one operation at a time.
  *
- * <p>It runs in sample mode so that JMH reports percentiles. A failed append throws and ends the
- * fork.
+ * <p>The benchmark runs in sample mode so that JMH reports percentiles. If an append fails, the
+ * benchmark throws and the fork ends.
  *
  * <p>How to run: {@code java -jar benchmarks/target/benchmarks.jar AppendLatency -p
  * recordBytes=100}

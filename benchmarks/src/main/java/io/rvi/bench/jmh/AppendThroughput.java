@@ -42,7 +42,7 @@ import org.openjdk.jmh.annotations.Warmup;
 @Threads(1)
 @State(Scope.Benchmark)
 public class AppendThroughput extends LayoutParams {
-  /** Sizes the window, then warms up the cluster with that load until it reaches a steady state. */
+  /** Sizes the window, then warms up the cluster with a full window until a steady state. */
   @Setup(Level.Trial)
   public void warm(LogUnderTest under, Window window) {
     window.spreadDepth = Layouts.inFlight(window.depth, layout(), under.cell());
@@ -59,11 +59,15 @@ public class AppendThroughput extends LayoutParams {
   /** Limits the number of appends in flight, and records the first failure. */
   @State(Scope.Benchmark)
   public static class Window {
-    /** Timeout for an iteration's last appends; chosen to outlast a client's request deadline. */
+    /**
+     * How long to wait for an iteration's last appends. It is chosen to be longer than a client's
+     * request deadline.
+     */
     private static final int DRAIN_MAX_S = 30;
 
     /**
-     * Appends in flight per producer and partition. With several of either, the total is capped.
+     * The number of appends in flight for each pair of producer and partition. The total over all
+     * pairs is capped, but is never less than this value.
      */
     @Param("256")
     public int depth;

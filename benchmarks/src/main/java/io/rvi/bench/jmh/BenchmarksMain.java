@@ -4,7 +4,7 @@ import io.rvi.bench.cli.JmhLauncher;
 import java.io.IOException;
 import java.util.List;
 
-/** The entry point of {@code java -jar benchmarks.jar}; it does what {@code rvi jmh} does. */
+/** The entry point of {@code java -jar benchmarks.jar}, equivalent to {@code rvi jmh}. */
 public final class BenchmarksMain {
   private BenchmarksMain() {}
 

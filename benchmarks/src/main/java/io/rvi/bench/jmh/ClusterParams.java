@@ -48,8 +48,9 @@ public class ClusterParams {
   public String topology = "";
 
   /**
-   * The backend's other settings: {@code key=value}, several separated by semicolons; {@code
-   * isr:key=value} applies to one backend only. The last value of a key wins.
+   * The backend's other settings, as {@code key=value} entries separated by semicolons. An entry
+   * with a backend prefix, such as {@code isr:key=value}, applies only to that backend. If a key is
+   * repeated, its last value wins.
    */
   @Param("")
   public String settings = "";
@@ -59,8 +60,8 @@ public class ClusterParams {
   public String dataDir = "";
 
   /**
-   * A file that describes the SSH hosts, written by rvi for topology {@code hosts}. Passing a file
-   * keeps host names out of JMH's results.
+   * The file that describes the SSH hosts. rvi writes this file when the topology is {@code hosts}.
+   * Passing a file keeps host names out of JMH's results.
    */
   @Param("")
   public String hostsFile = "";
@@ -76,8 +77,8 @@ public class ClusterParams {
   }
 
   /**
-   * Throws if a host could not be connected. JMH's log ends up in the result bundle, so the message
-   * omits the host's address and ssh's output.
+   * Throws if the connection to any host failed. JMH's log ends up in the result bundle, so the
+   * message omits the host's address and ssh's output.
    */
   static void requireConnected(List<HostSpec> hosts, Set<HostSpec> failed) throws IOException {
     for (int i = 0; i < hosts.size(); i++) {

@@ -31,15 +31,15 @@ import org.openjdk.jmh.annotations.Warmup;
  * Measures how long writes are unavailable after an event such as a leader crash, using the same
  * code as the {@code outage} experiment.
  *
- * <p>The outage is the longest gap between acknowledgements after the event, under an open loop
- * that keeps sending. The maximum latency would understate it: with a client deadline of two
- * seconds, a ten-second outage shows as two. The first iteration is a warm-up, because a JVM's
- * first failover includes class loading.
+ * <p>The outage is the longest gap between acknowledgements after the event, under an open-loop
+ * load that keeps sending. The maximum latency would understate the outage: with a client deadline
+ * of two seconds, a ten-second outage would appear to last two seconds. The first iteration is a
+ * warm-up, because a JVM's first failover includes class loading.
  *
  * <p>Each iteration waits for the cluster to settle, sleeps for a random time, injects the event,
  * waits for writes to resume, undoes the event and waits for the replicas to catch up. If writes do
- * not resume, as when Raft loses one of two replicas, the fork fails. Links go through proxies,
- * because some events cut them.
+ * not resume, as when Raft loses one of two replicas, the fork fails. Network connections go
+ * through proxies, because some events cut connections.
  *
  * <p>The primary score is only the iteration's duration. The secondary results are:
  *
@@ -48,9 +48,10 @@ import org.openjdk.jmh.annotations.Warmup;
  *   <li>{@code timer}: the mean time for the failure detector to fire, computed from the settings;
  *       absent if unknown
  *   <li>{@code overhead}: {@code outage} minus {@code timer}
- *   <li>{@code back}: the time from the event until latency stays within twice its maximum in the
- *       half second before the event; absent if that was not observed
- *   <li>{@code phase}: the random sleep before the event
+ *   <li>{@code back}: the time from the event until latency stays back within a limit, which is
+ *       twice the maximum latency in the half second before the event; absent if no such recovery
+ *       was observed
+ *   <li>{@code phase}: the length of the random sleep before the event
  * </ul>
  *
  * <p>How to run: {@code java -jar benchmarks/target/benchmarks.jar Failover -p event=LEADER_KILL -p
@@ -65,7 +66,7 @@ import org.openjdk.jmh.annotations.Warmup;
 public class Failover {
   private static final double NS_PER_MS = 1e6;
 
-  /** Seeds the choice of the node to fail and the sleep before each event. */
+  /** The seed for choosing which node fails and how long to sleep before each event. */
   private static final long SEED = 1;
 
   /**
@@ -104,13 +105,17 @@ public class Failover {
     @Param("LEADER_KILL")
     public OutageEvent event = OutageEvent.LEADER_KILL;
 
-    /** Appends per second. The interval between appends is the resolution of the outage. */
+    /**
+     * Appends per second. The outage is measured no more precisely than the interval between
+     * appends.
+     */
     @Param("500")
     public int ratePerSecond;
 
     /**
-     * How long survivors must respond promptly without committing before writes count as stopped.
-     * This is a minimum; a stop that the protocol does not predict takes longer.
+     * The minimum time to wait before concluding that writes have stopped. During this time the
+     * surviving nodes must answer probes promptly but commit nothing. The wait is longer if the
+     * protocol predicts that writes should resume.
      */
     @Param("15000")
     public int resumeMaxMs;

@@ -26,24 +26,28 @@ import org.openjdk.jmh.annotations.Warmup;
 /**
  * Measures how many replicas can crash before writes stop, and how many disks can be lost before
  * records are lost. It uses the same code as the {@code tolerance} experiment. A log can stop
- * without losing anything, or continue and lose records, so neither count implies the other.
+ * accepting writes without losing records, or keep accepting writes and lose records, so neither
+ * count implies the other.
  *
  * <p>Replicas are killed one by one under load, the leader first. A crash is not tolerated if the
- * survivors respond promptly and still commit nothing. All replicas then restart and the log is
- * read back. This is repeated on a fresh cluster if the result is inconclusive or contradicts the
- * protocol's declared tolerance. Finally, a disk-loss trial wipes the replicas' directories one by
- * one, and reads the remaining disks after each.
+ * surviving nodes answer probes promptly but commit nothing. All replicas then restart and the log
+ * is read back. This crash trial is repeated on a fresh cluster if its result is inconclusive or
+ * contradicts the protocol's declared tolerance. Finally, a disk-loss trial wipes the replicas'
+ * directories one by one, and reads the remaining disks after each wipe.
  *
  * <p>The primary score is only the trial's duration. The secondary results are:
  *
  * <ul>
- *   <li>{@code writesResumeAfter}: the crashes tolerated; absent if {@code undecided} is 1
- *   <li>{@code permanentLoss} (L): the disk losses survived by records that only the minimum number
- *       of replicas hold
- *   <li>{@code permanentLossFull} (L_full): the same for records that all replicas hold
+ *   <li>{@code writesResumeAfter}: the number of crashes tolerated; absent if the trial was
+ *       inconclusive, in which case {@code undecided} is 1
+ *   <li>{@code permanentLoss} (L in reports): the number of disk losses that a record survives if
+ *       it is stored on only the minimum number of replicas
+ *   <li>{@code permanentLossFull} (L_full in reports): the number of disk losses that a record
+ *       survives if it is stored on all replicas
  *   <li>{@code acked}, {@code atRisk} (acknowledged before the last kill), {@code lost} and {@code
- *       duplicated}: records, summed over repeated trials
- *   <li>{@code outage} and {@code followerOutage}: the stall after a leader and a follower crash
+ *       duplicated}: record counts, summed over the crash trial and its repeats
+ *   <li>{@code outage} and {@code followerOutage}: how long writes stall after a leader crash and
+ *       after a follower crash, respectively
  * </ul>
  *
  * <p>How to run: {@code java -jar benchmarks/target/benchmarks.jar FailuresTolerated -p
@@ -106,17 +110,18 @@ public class FailuresTolerated {
     public int ratePerSecond;
 
     /**
-     * How long survivors must respond promptly without committing before writes count as stopped.
-     * This is a minimum; a stop that the protocol does not predict takes longer.
+     * The minimum time to wait before concluding that writes have stopped. During this time the
+     * surviving nodes must answer probes promptly but commit nothing. The wait is longer if the
+     * protocol predicts that writes should resume.
      */
     @Param("5000")
     public int resumeMaxMs;
 
-    /** Records written to each topic of the disk-loss trial; 0 skips it. */
+    /** Records written to each topic of the disk-loss trial; 0 skips that trial. */
     @Param("50")
     public int lossRecords;
 
-    /** The directory that keeps the raw files, with one subdirectory per trial. */
+    /** The directory for the raw measurement files, with one subdirectory per trial. */
     @Param("rvi-raw")
     public String rawDir = "";
 

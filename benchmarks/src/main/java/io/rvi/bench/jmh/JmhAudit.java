@@ -7,7 +7,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Audits the iterations of a fork. JMH cannot repeat an iteration, so a dropout marks the result.
+ * Checks that every replica takes part in each iteration of a fork, and that the acknowledged
+ * records are in the log afterwards. JMH cannot repeat an iteration, so if a replica drops out, the
+ * iteration's results get a warning label instead.
  */
 final class JmhAudit {
   static final String REPLICA_DROPPED = "mark.replica-dropped";
@@ -23,7 +25,7 @@ final class JmhAudit {
     round = audit.begin();
   }
 
-  /** Marks the iteration if a replica dropped out of it. */
+  /** Adds a warning label to the iteration's results if a replica dropped out. */
   void endIteration() {
     try (LoadAudit.Round ended = Objects.requireNonNull(round)) {
       reportDropouts(ended.finish());
@@ -32,10 +34,13 @@ final class JmhAudit {
     }
   }
 
-  /** Reads the records of all iterations back, and fails the fork unless they are there. */
+  /**
+   * Reads back the acknowledged records of all iterations, or a sample of them. Fails the fork if
+   * any of these records is missing, differs or cannot be read.
+   */
   void endTrial() {
     if (round != null) {
-      // An iteration that failed has left it open.
+      // A failed iteration may have left its audit round open.
       round.close();
     }
     try {
@@ -45,7 +50,10 @@ final class JmhAudit {
     }
   }
 
-  /** Marks every figure of the iteration, and names the replicas in JMH's log. */
+  /**
+   * If any replicas dropped out, adds a warning label to all results of the iteration and lists
+   * those replicas in JMH's log.
+   */
   static void reportDropouts(List<String> dropouts) {
     if (!dropouts.isEmpty()) {
       TrialFigures.count(REPLICA_DROPPED, 1, "marked");

@@ -26,8 +26,9 @@ import org.openjdk.jmh.runner.options.OptionsBuilder;
 import org.openjdk.jmh.runner.options.TimeValue;
 
 /**
- * Runs {@link AppendLatency} for one cell, in a forked JVM with its own cluster. Results are stored
- * in JMH's JSON format, so that tools for JMH can read them.
+ * Runs {@link AppendLatency} for one cell, which is one combination of backend and cluster
+ * parameters. Each forked JVM starts its own cluster. Results are stored in JMH's JSON format, so
+ * that tools for JMH can read them.
  *
  * <p>Each fork measures for only a few seconds. With a single fork, the reported error covers the
  * variation within one cluster, not between clusters. The nodes use the lab's default JVM flags and
@@ -45,8 +46,8 @@ public final class JmhCell {
    * Creates a runner with the default warm-up limit.
    *
    * @param work the directory for the clusters' data
-   * @param forks the number of JVMs to fork; 0 is for tests and runs in this JVM, with no isolation
-   *     from earlier work
+   * @param forks the number of JVMs to fork; 0, meant for tests, runs the benchmark in this JVM
+   *     without isolation from earlier work
    */
   public JmhCell(Path work, int forks) {
     this(work, forks, Duration.ofSeconds(JmhWarmUp.MAX_SECONDS));

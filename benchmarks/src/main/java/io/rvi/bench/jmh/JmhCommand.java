@@ -47,7 +47,10 @@ public final class JmhCommand {
   private final PrintStream out;
   private final PrintStream err;
 
-  /** Prints the summary and warnings to these streams. JMH itself writes to standard output. */
+  /**
+   * Creates a command that prints its summary, warnings and errors to the given streams. JMH itself
+   * writes to standard output.
+   */
   public JmhCommand(PrintStream out, PrintStream err) {
     this.out = out;
     this.err = err;
@@ -117,10 +120,10 @@ public final class JmhCommand {
     Collection<RunResult> results = new Runner(options).run();
     if (options.verbosity().orElse(VerboseMode.NORMAL) != VerboseMode.SILENT) {
       SummaryTable.lines(results).forEach(out::println);
-      // JMH's output has long since pushed the first copy off the screen.
+      // Repeat the warnings, because JMH's output has scrolled them off the screen.
       warnings.forEach(warning -> out.println("warning: " + warning));
     }
-    // JMH swallows write errors.
+    // JMH ignores errors when it writes the result file, so check that the file is not empty.
     Path result = Path.of(options.getResult().orElse(""));
     if (!results.isEmpty() && Files.isRegularFile(result) && Files.size(result) == 0) {
       return fail(MACHINE, "nothing was written to " + result + "; is the disk full?");
@@ -130,7 +133,7 @@ public final class JmhCommand {
 
   /**
    * Describes a failure in one line. JMH attaches a fork's failure as a suppressed exception, and
-   * has already logged its stack trace.
+   * has already logged that exception's stack trace.
    */
   private static String cause(Throwable e) {
     Throwable wrapped = Objects.requireNonNullElse(e.getCause(), e);

@@ -25,15 +25,16 @@ import org.openjdk.jmh.runner.options.CommandLineOptions;
 import org.openjdk.jmh.util.Optional;
 
 /**
- * JMH's options plus the parameters from an rvi configuration. Those parameters bypass {@code -p},
- * which would split a setting or a path at its commas.
+ * JMH's options plus the parameters from an rvi configuration. The configured parameters are not
+ * passed through {@code -p}, because JMH would split a setting or a path at its commas.
  */
 final class JmhOptions extends CommandLineOptions {
   private static final long serialVersionUID = 1;
   private static final String WARM_UP_MAX = "warmUpMaxSeconds";
 
   /**
-   * Accepted by {@code -p}, although it only sets other parameters and no benchmark declares it.
+   * The name of the workload file parameter. {@code -p} accepts this name although no benchmark
+   * declares it; the file only supplies values for other parameters.
    */
   private static final String WORKLOAD = WorkloadKeys.FILE.key();
 
@@ -70,7 +71,10 @@ final class JmhOptions extends CommandLineOptions {
     return all.toArray(String[]::new);
   }
 
-  /** Removes {@code -c FILE}, which JMH does not know, and returns the file if there is one. */
+  /**
+   * Removes {@code -c FILE} from the arguments, because JMH does not know that option. Returns the
+   * file, or null if the option is absent.
+   */
   static @Nullable Path removeFile(List<String> arguments) {
     Path file = null;
     for (Iterator<String> rest = arguments.iterator(); rest.hasNext(); ) {
@@ -114,8 +118,8 @@ final class JmhOptions extends CommandLineOptions {
   }
 
   /**
-   * Normalizes the values given with {@code -p}. For {@code settings}, each is appended to the
-   * configured value, so that the command line wins.
+   * Normalizes the values given with {@code -p}. For {@code settings}, each value is appended to
+   * the settings from the configuration, so that the command line takes precedence.
    */
   void rewrite(String name, UnaryOperator<String> normalize) {
     if (!explicit(name).isEmpty()) {

@@ -29,7 +29,10 @@ final class JmhWarmUp {
         : WarmUpLimits.fixed(Duration.ofSeconds(warmUpSeconds));
   }
 
-  /** Prints the curve and reports its length and outcome. */
+  /**
+   * Prints the warm-up curve. Reports how long the warm-up took and whether it reached a steady
+   * state.
+   */
   static void report(WarmUpCurve curve) {
     print(curve);
     report(curve.seconds(), curve.steady());
@@ -40,7 +43,7 @@ final class JmhWarmUp {
     TrialFigures.count(NOT_STEADY, steady ? 0 : 1, "marked");
   }
 
-  /** Writes evenly spaced windows of the curve into JMH's log. */
+  /** Writes the median latency at evenly spaced points of the warm-up to JMH's log. */
   static void print(WarmUpCurve curve) {
     List<WarmUpCurve.Window> windows = curve.windows();
     StringBuilder line =

@@ -8,15 +8,15 @@ import org.openjdk.jmh.annotations.State;
 /** Parameters for the benchmarks that can spread their load over partitions and clients. */
 @State(Scope.Benchmark)
 public class LayoutParams {
-  /** The number of partitions; appends go to them round robin. */
+  /** The number of partitions; appends are spread over them round robin. */
   @Param("1")
   public int partitions = 1;
 
-  /** The number of clients that append; they take turns. */
+  /** The number of producers; appends are spread over them round robin. */
   @Param("1")
   public int producers = 1;
 
-  /** The number of clients that read the records; they divide the partitions among them. */
+  /** The number of consumers; each one reads a share of the partitions. */
   @Param("0")
   public int consumers;
 

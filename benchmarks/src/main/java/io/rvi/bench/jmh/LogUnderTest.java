@@ -36,14 +36,14 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
-/** A fresh cluster with one initially empty topic. It lives as long as the fork. */
+/** A fresh cluster with one initially empty topic. The cluster runs until the fork ends. */
 @State(Scope.Benchmark)
 public class LogUnderTest {
   private static final String TOPIC = "jmh";
 
   /**
-   * Time limit of the automatic warm-up that precedes JMH's warm-up iterations. 0 disables it, and
-   * is the default when {@code -wi} or {@code -w} is given.
+   * Time limit of the automatic warm-up that precedes JMH's warm-up iterations. 0 disables the
+   * automatic warm-up. The default is 0 when {@code -wi} or {@code -w} is given.
    */
   @Param("" + JmhWarmUp.MAX_SECONDS)
   public int warmUpMaxSeconds;
@@ -79,7 +79,7 @@ public class LogUnderTest {
     }
   }
 
-  /** Returns the topic's clients. The first call creates the topic and connects them. */
+  /** Returns the topic's clients. The first call creates the topic and connects the clients. */
   synchronized TopicClients open(Layout layout) {
     if (clients == null) {
       Cluster started = Objects.requireNonNull(cluster, "the cluster was not started");
@@ -140,7 +140,7 @@ public class LogUnderTest {
     JmhWarmUp.print(curve);
   }
 
-  /** Starts watching JIT compilation. */
+  /** Starts monitoring JIT compilation and auditing the iteration. */
   @Setup(Level.Iteration)
   public void beginIteration() {
     Cluster started = Objects.requireNonNull(cluster);
@@ -153,8 +153,9 @@ public class LogUnderTest {
   }
 
   /**
-   * Fails if a node was lost, and reports whether the cluster was steady. When JMH's iterations are
-   * the only warm-up, their latencies are not visible here, so compilation alone decides.
+   * Throws if a node was lost. Otherwise reports any replica that dropped out, and whether the
+   * cluster was in a steady state. If the automatic warm-up is disabled, the steady state is judged
+   * by JIT compilation alone, because this class cannot see the latencies that JMH measures.
    */
   @TearDown(Level.Iteration)
   public void endIteration() {
@@ -169,7 +170,7 @@ public class LogUnderTest {
         warmUpMaxSeconds == 0 ? SteadyState.isCompilationQuiet(iterations) : curve.steady());
   }
 
-  /** Closes the clients and stops the cluster. */
+  /** Checks the acknowledged records, then closes the clients and stops the cluster. */
   @TearDown(Level.Trial)
   public void stop() {
     try {
@@ -196,7 +197,10 @@ public class LogUnderTest {
     return clients().partitions().get(0);
   }
 
-  /** A payload of {@code recordBytes} bytes. It can be reused, because appends copy it. */
+  /**
+   * A payload of {@code recordBytes} bytes. Callers can reuse the array, because each append copies
+   * it.
+   */
   byte[] payload() {
     return clients().payload();
   }

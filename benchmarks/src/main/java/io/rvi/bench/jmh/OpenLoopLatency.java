@@ -44,37 +44,39 @@ import org.slf4j.LoggerFactory;
  *
  * <p>JMH does not time the operations, because its closed loop sends less while the log is slow and
  * so omits the slow samples (coordinated omission). Instead, a sender starts operations on a
- * schedule, and each is timed from its intended start.
+ * schedule, and each operation is timed from its intended start.
  *
  * <p>The primary score is only the trial's duration. Each secondary result is a mean over forks,
- * with JMH's confidence interval; one fork is one sample. The main ones are:
+ * with JMH's confidence interval; one fork is one sample. The main secondary results are:
  *
  * <ul>
  *   <li>{@code p50}, {@code p99} and {@code p99.9}: latency over all scheduled operations, with
  *       failed ones counted as infinitely slow. A percentile with too few samples is omitted; p99.9
- *       needs 29,950, which the defaults provide
+ *       needs 29,950 samples, which the default parameters provide
  *   <li>{@code achieved}: the actual rate
  *   <li>{@code lateness.p99} and {@code sender.cores}: the sender's delay behind its schedule, and
  *       its CPU usage
- *   <li>{@code leader.moves}: leader changes, counted in epochs
+ *   <li>{@code leader.moves}: leader changes, measured as the increase in the partition's epoch
+ *       during the load
  * </ul>
  *
- * <p>A trial throws if it misses its rate, or if a reported percentile falls among failed
- * operations.
+ * <p>A trial throws if it misses its target rate, if its consumers fall behind, or if so many
+ * operations fail that a reported percentile would be infinite.
  *
  * <p>Tail latency may come from the machine rather than the log: occasional pauses of a few
- * milliseconds also delay bare sockets and files. That baseline is therefore measured at the same
- * rate just before and after the trial, and reported as {@code floor.p50} and {@code floor.p99}.
- * {@code p99.ratio} is the log's p99 divided by the baseline's. These are reported only for appends
- * with constant arrivals, one partition, one producer and no consumers, and only if the baseline
- * sustains the rate.
+ * milliseconds also delay bare sockets and files. A baseline of bare sockets and files is therefore
+ * measured at the same rate just before and after the trial, and reported as {@code floor.p50} and
+ * {@code floor.p99}. {@code p99.ratio} is the log's p99 divided by the baseline's. These three
+ * results are reported only for appends with constant arrivals, one partition, one producer and no
+ * consumers, and only if the baseline sustains the rate.
  *
  * <p>{@code operation=visible} times an append until a consumer has read the record. The consumer
  * has its own client, and polls again 1 ms after an empty read. {@code operation=read} times a read
  * of one record anywhere in the log.
  *
- * <p>{@code partitions} and {@code producers} spread the appends. With {@code consumers}, {@code
- * end-to-end.p50} and {@code end-to-end.p99} time the same appends until a consumer receives them.
+ * <p>The appends are spread over the given number of {@code partitions} and {@code producers}. If
+ * {@code consumers} is greater than 0, the results {@code end-to-end.p50} and {@code
+ * end-to-end.p99} time the same appends until a consumer receives them.
  *
  * <p>How to run: {@code java -jar benchmarks/target/benchmarks.jar OpenLoopLatency -p
  * backend=isr,raft -p replicas=3 -f 3}
@@ -149,8 +151,8 @@ public class OpenLoopLatency {
   /**
    * Rejects a trial whose results would understate its latency.
    *
-   * @throws IllegalStateException if the rate was missed, a percentile falls among failed
-   *     operations, or the consumers fell behind
+   * @throws IllegalStateException if the target rate was missed, so many operations failed that a
+   *     percentile would be infinite, or the consumers fell behind
    */
   static void requireFigures(LoadFinding load) {
     if (load.saturated()) {
@@ -206,7 +208,10 @@ public class OpenLoopLatency {
   /** The parameters of the load. */
   @State(Scope.Benchmark)
   public static class Load extends LayoutParams {
-    /** Target operations per second. At 1,000 appends, three Raft nodes saturate two cores. */
+    /**
+     * Target operations per second. At 1,000 appends per second, three Raft nodes saturate two
+     * cores.
+     */
     @Param("250")
     public int ratePerSecond;
 
@@ -219,8 +224,8 @@ public class OpenLoopLatency {
     public String arrivals = "";
 
     /**
-     * Seconds of warm-up; -1 warms up until a steady state, for at most eight minutes. A fixed
-     * warm-up is followed by an unmeasured lead-in of the same length.
+     * Seconds of warm-up; -1 warms up until a steady state, for at most eight minutes. After a
+     * warm-up of fixed length, the load runs unmeasured for the same length again.
      */
     @Param("" + JmhWarmUp.AUTOMATIC)
     public int warmUpSeconds;
@@ -233,13 +238,13 @@ public class OpenLoopLatency {
     @Param("12")
     public int floorSeconds;
 
-    /** The directory that keeps the raw files, with one subdirectory per trial. */
+    /** The directory for the raw measurement files, with one subdirectory per trial. */
     @Param("rvi-raw")
     public String rawDir = "";
 
     /**
-     * Measures the baseline at the same rate. Empty if it is disabled, does not apply to this
-     * workload, or fails with an I/O error.
+     * Measures the baseline at the target rate. Returns empty if the baseline is disabled, does not
+     * apply to this workload, or fails with an I/O error.
      */
     Optional<LoadResult> floor(Cell cell, Path base) throws InterruptedException {
       if (floorSeconds == 0

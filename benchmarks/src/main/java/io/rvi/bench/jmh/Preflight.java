@@ -149,7 +149,7 @@ final class Preflight {
     reason.ifPresent(why -> impossible(backend + " cannot run " + what + ": " + why));
   }
 
-  /** Connects once, so that an unusable host is reported before the first fork. */
+  /** Connects to each SSH host once, so that an unusable host is reported before the first fork. */
   static void checkHosts(JmhOptions options) throws IOException, StartException {
     for (String file : options.getParameter(ClusterParams.HOSTS_FILE).orElse(List.of())) {
       try (Fleet fleet = Fleet.open(HostSpec.read(Path.of(file)))) {
@@ -176,7 +176,7 @@ final class Preflight {
     }
   }
 
-  /** Locates or downloads each backend's server program up front, so that no fork has to. */
+  /** Locates or downloads each backend's server program before the first fork starts. */
   static void install(JmhOptions options) throws StartException {
     for (String name : options.getParameter("backend").orElse(List.of())) {
       if (Lab.backend(name) instanceof ServerBackend backend) {
@@ -235,7 +235,8 @@ final class Preflight {
         warnUnused(key.key());
       }
     }
-    // Warn only if the configuration set these. With -p, they target the benchmarks that have them.
+    // Warn only about values that come from the configuration. A value given with -p is meant for
+    // just the benchmarks that declare the parameter.
     for (String name : List.of("ratePerSecond", "seconds", "warmUpSeconds")) {
       if (options.getParameter(name).hasValue() && options.explicit(name).isEmpty()) {
         warnUnused(name);
@@ -265,8 +266,8 @@ final class Preflight {
   }
 
   /**
-   * Reports a combination that cannot run. With {@code -foe false} this is only a warning, because
-   * the user wants the remaining combinations to run.
+   * Reports a combination that cannot run. With {@code -foe false} the report is a warning instead
+   * of an error, because the user wants the remaining combinations to run.
    */
   private void impossible(String combination) {
     if (options.shouldFailOnError().get()) {

@@ -20,9 +20,9 @@ import org.openjdk.jmh.annotations.Warmup;
 /**
  * Measures the extra latency of a linearizable read, which must see every acknowledged append.
  *
- * <p>A leader that merely assumes it still leads would answer as fast as for a committed read, but
- * could return stale data. The ISR and Raft leaders both confirm their leadership with their
- * followers for each linearizable read. The contract test {@code
+ * <p>A leader that skipped the leadership check would answer a linearizable read as fast as a
+ * committed read, but could return stale data. The ISR and Raft leaders both confirm their
+ * leadership with their followers for each linearizable read. The contract test {@code
  * shouldNotAnswerFromThePastAtALeaderThatWasSilent} checks that a deposed leader serves no stale
  * read.
  *

@@ -24,14 +24,14 @@ import org.openjdk.jmh.annotations.Warmup;
  * "floor".
  *
  * <p>Any log that batches would beat a baseline that forwards single records. The baseline
- * therefore forwards payloads as large as the log's batches can be, and keeps as many in flight. It
- * does no per-record work, so the ratio is low for small records and shows the log's per-record
- * overhead.
+ * therefore forwards payloads as large as the log's batches can be, and keeps as many requests in
+ * flight as the log's client does. The baseline does no per-record work. For small records the
+ * ratio is therefore low, which shows the log's per-record overhead.
  *
- * <p>A log that only grows keeps touching memory that was never used before, which a virtual
- * machine allocates several times more slowly than recently freed memory. The baseline avoids this
- * by reusing its files. For a fair comparison, give the log a retention limit, as in the command
- * below.
+ * <p>A log without a retention limit keeps writing to memory that was never used before. A virtual
+ * machine allocates such memory several times more slowly than recently freed memory. The baseline
+ * avoids this cost by reusing its files. For a fair comparison, give the log a retention limit, as
+ * in the command below.
  *
  * <p>Ignore the primary score, which is only the duration of the trial. The secondary results are
  * the cluster's {@code rate} and the baseline's {@code floor.rate}, both in records per second,
@@ -77,7 +77,7 @@ public class SaturationAgainstFloor {
     @Param("512")
     public int depth;
 
-    /** Warm-up time in seconds; -1 waits for a steady state, for at most eight minutes. */
+    /** Warm-up time in seconds; -1 warms up until a steady state, for at most eight minutes. */
     @Param("" + JmhWarmUp.AUTOMATIC)
     public int warmUpSeconds;
 

@@ -19,14 +19,17 @@ import org.openjdk.jmh.runner.BenchmarkListEntry;
 
 /**
  * The benchmarks that a command line selects. JMH silently ignores a pattern that matches nothing
- * and a parameter that it does not know, so after a typo it would measure something other than what
+ * and any unknown parameter. After a typo, JMH would therefore measure something other than what
  * was requested. This class reports both mistakes.
  */
 final class Selection {
   private final List<BenchmarkListEntry> all;
   private final List<BenchmarkListEntry> selected;
 
-  /** Throws a {@link ConfigException} for a pattern that is invalid or selects nothing. */
+  /**
+   * Applies the include and exclude patterns. Throws a {@link ConfigException} if a pattern is
+   * invalid, an include pattern matches nothing, or every selected benchmark is excluded.
+   */
   Selection(JmhOptions options) throws IOException {
     try (InputStream in = Selection.class.getResourceAsStream(BenchmarkList.BENCHMARK_LIST)) {
       if (in == null) {

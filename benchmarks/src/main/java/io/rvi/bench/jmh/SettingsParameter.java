@@ -70,7 +70,8 @@ final class SettingsParameter {
     } else if (distinct.get(0).startsWith("flush=")) {
       warnings.add("-p settings: " + typed + ": not used; set it with -p flush");
     }
-    // A pass-through key, which its backend does not list, resolves only with the backend prefix.
+    // A pass-through key is not among its backend's declared settings, so it must keep the backend
+    // prefix to be recognized.
     boolean isListed = names.values().stream().noneMatch(own -> own.passesThrough(key));
     return distinct.size() == 1
             && byBackend.keySet().containsAll(selected)

@@ -38,7 +38,8 @@ final class SummaryTable {
     addParameters();
     int parameters = columns.size();
     addTrialFigures();
-    // The primary result of a trial is only its duration.
+    // Show the primary score only if no secondary result added a column. For a single-shot trial,
+    // the primary score is only the trial's duration.
     if (columns.size() == parameters) {
       addPrimary();
       addMean("records", "records");
@@ -48,7 +49,7 @@ final class SummaryTable {
     }
   }
 
-  /** One table per benchmark and mode, each after an empty line. */
+  /** Renders one table per benchmark and mode. An empty line precedes each table. */
   static List<String> lines(Collection<RunResult> results) {
     Map<String, List<RunResult>> tables =
         results.stream()
@@ -87,7 +88,10 @@ final class SummaryTable {
     }
   }
 
-  /** Whether {@code key} is partitions, producers or consumers, and no run used its default. */
+  /**
+   * Returns true if {@code key} names a layout parameter ({@code partitions}, {@code producers} or
+   * {@code consumers}) and no run used that parameter's default value.
+   */
   private static boolean isSpread(String key, List<String> values) {
     return WorkloadKeys.LAYOUT.stream()
         .anyMatch(one -> one.key().equals(key) && !values.contains(one.defaultText()));
@@ -109,7 +113,7 @@ final class SummaryTable {
     addCount("failed", "failed", Statistics::getSum);
     addMean("throughput", "rate");
     addMean("baseline", "floor.rate");
-    // A tolerance holds only if it held in every trial.
+    // A number of failures counts as tolerated only if every trial tolerated it.
     if (has("writesResumeAfter") || has("undecided")) {
       columns.add(new Column("crashes tolerated", SummaryTable::crashes));
     }
@@ -124,8 +128,8 @@ final class SummaryTable {
   }
 
   /**
-   * The fewest crashes tolerated in any trial, or "undecided" if any trial was undecided, since
-   * that trial might have had the minimum.
+   * Returns the minimum number of crashes tolerated over all trials. Returns "undecided" if any
+   * trial was inconclusive, because that trial might have tolerated fewer crashes than the others.
    */
   private static String crashes(RunResult run) {
     Result<?> undecided = run.getSecondaryResults().get("undecided");
@@ -194,8 +198,9 @@ final class SummaryTable {
   }
 
   /**
-   * The warning labels for a cell, such as {@code [NOT STEADY]}. They are secondary results named
-   * {@code mark.MARK} if they apply to all figures, or {@code mark.FIGURE.MARK}.
+   * Returns the warning labels for a table cell, such as {@code [NOT STEADY]}. Each label comes
+   * from a secondary result. A result named {@code mark.MARK} applies to all figures, and one named
+   * {@code mark.FIGURE.MARK} applies only to that figure.
    */
   private static String marks(RunResult run, String figure) {
     List<String> fired = new ArrayList<>();

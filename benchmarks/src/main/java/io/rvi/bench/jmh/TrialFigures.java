@@ -17,15 +17,16 @@ import org.openjdk.jmh.util.SingletonStatistics;
 import org.openjdk.jmh.util.Statistics;
 
 /**
- * A profiler that adds a trial's own measurements to JMH's secondary results. Each has a unit and
- * one value per measurement iteration. JMH's auxiliary counters are unsuitable because JMH sums
- * them, and a sum of percentiles is meaningless.
+ * A profiler that adds a trial's own measurements to JMH's secondary results. Each result has a
+ * unit and at most one value per measurement iteration. JMH's auxiliary counters are unsuitable
+ * because JMH sums them, and a sum of percentiles is meaningless.
  */
 public final class TrialFigures implements InternalProfiler {
   /**
-   * The values reported in the current iteration; guarded by itself. Static because JMH creates
-   * both the profiler and the benchmark, and gives neither a reference to the other. This is safe
-   * because each fork is a separate process that runs one benchmark.
+   * The values reported in the current iteration. Access is synchronized on the list. The field is
+   * static because JMH creates both the profiler and the benchmark, and gives neither a reference
+   * to the other. A static field is safe because each fork is a separate process that runs one
+   * benchmark.
    */
   private static final List<Reported> REPORTED = new ArrayList<>();
 
@@ -66,7 +67,7 @@ public final class TrialFigures implements InternalProfiler {
 
   /**
    * A result that is averaged over only the iterations that reported it. With JMH's {@code
-   * ScalarResult}, every other iteration would count as zero.
+   * ScalarResult}, an iteration that did not report the result would count as zero.
    */
   private static final class Reported extends Result<Reported> {
     private static final long serialVersionUID = 1;

@@ -23,7 +23,7 @@ final class TrialRun {
    * Creates a runner.
    *
    * @param base the parent of the clusters' data directories
-   * @param rawDir the directory that keeps the raw files, with one subdirectory per trial
+   * @param rawDir the directory for the raw measurement files, with one subdirectory per trial
    */
   TrialRun(Path base, String rawDir) {
     this.base = base;

@@ -1,10 +1,10 @@
 /**
  * Generates load and records the outcome of every operation.
  *
- * <p>All figures for latency under load come from {@link io.rvi.bench.load.OpenLoop}. It starts
- * operations on a schedule, however the system under test behaves, and times each from its intended
- * start. {@link io.rvi.bench.load.ClosedLoop} is used only for single-operation latency and maximum
- * throughput.
+ * <p>All figures for latency under load come from {@link io.rvi.bench.load.OpenLoop}. The open loop
+ * starts operations on a schedule, regardless of how the system under test behaves, and times each
+ * operation from its intended start. {@link io.rvi.bench.load.ClosedLoop} is used only for
+ * single-operation latency and maximum throughput.
  *
  * <p>The open loop records one entry per operation in an {@link io.rvi.bench.load.OperationLog}.
  * Percentiles, interval logs and outages are all computed from that log, so they describe the same

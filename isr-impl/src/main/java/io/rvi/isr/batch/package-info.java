@@ -1,7 +1,7 @@
 /**
  * The record batch format, which is the same from the client's request to every replica's disk. The
- * client builds a batch, the leader fills in its offset, epoch and timestamp, and followers copy it
- * byte for byte.
+ * client builds a batch, the leader fills in the batch's offset, epoch and timestamp, and followers
+ * copy the batch byte for byte.
  *
  * <h2>Format, version 1</h2>
  *
@@ -14,7 +14,7 @@
  * <tr><td>0</td><td>4</td><td>magic and version: {@code 52 56 42 01} ("RVB", version 1)</td><td>client</td></tr>
  * <tr><td>4</td><td>4</td><td>length of the whole batch, header included</td><td>client</td></tr>
  * <tr><td>8</td><td>8</td><td>base offset: the offset of the first record</td><td>leader</td></tr>
- * <tr><td>16</td><td>8</td><td>leader epoch in which it was appended</td><td>leader</td></tr>
+ * <tr><td>16</td><td>8</td><td>leader epoch in which the batch was appended</td><td>leader</td></tr>
  * <tr><td>24</td><td>8</td><td>leader's wall clock at the append, ms since 1970; used only for retention</td><td>leader</td></tr>
  * <tr><td>32</td><td>8</td><td>producer id</td><td>client</td></tr>
  * <tr><td>40</td><td>8</td><td>base sequence: the first record's sequence number</td><td>client</td></tr>
@@ -26,9 +26,9 @@
  *
  * <p>The body is a sequence of records, each a 4-byte payload length followed by the payload.
  *
- * <p>Together the two checksums cover every byte. The header checksum includes the body checksum,
- * which ties the offset and epoch to these records. The leader changes only the header, so the body
- * checksum that the client computed is verified along the way but never rewritten.
+ * <p>Together the two checksums cover every byte. The header checksum also covers the body
+ * checksum, and so ties the offset and epoch to the batch's records. The leader changes only the
+ * header. Nodes therefore verify the body checksum that the client computed, but never rewrite it.
  */
 @NullMarked
 package io.rvi.isr.batch;

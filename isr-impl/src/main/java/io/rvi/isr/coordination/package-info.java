@@ -7,9 +7,9 @@
  * <caption>znodes</caption>
  * <tr><th>path</th><th>kind</th><th>content</th></tr>
  * <tr><td>{@code /id}</td><td>persistent</td><td>the cluster's id, created by its first node</td></tr>
- * <tr><td>{@code /nodes/<n>}</td><td>ephemeral</td><td>storage id and clean-stop mark of a live
- * node; its czxid is the node's <em>incarnation</em></td></tr>
- * <tr><td>{@code /controller}</td><td>ephemeral</td><td>the controller's node, epoch and nonce</td>
+ * <tr><td>{@code /nodes/<n>}</td><td>ephemeral</td><td>a live node's storage id, and
+ * whether its last shutdown was clean; the znode's czxid is the node's <em>incarnation</em></td></tr>
+ * <tr><td>{@code /controller}</td><td>ephemeral</td><td>the controller's node id and epoch</td>
  * </tr>
  * <tr><td>{@code /controller_epoch}</td><td>persistent</td><td>its znode version is the controller
  * epoch, the fencing token for every write by the controller</td></tr>
@@ -20,54 +20,64 @@
  * </table>
  *
  * <p><b>Writes.</b> Every decision is a compare-and-set write. Version {@code -1}, which matches
- * any version, is never sent. A read may be stale, so it only serves as the basis for the next
- * write.
+ * any version, is never sent. A read may be stale, so its result is used only to prepare the next
+ * compare-and-set.
  *
- * <p>If the connection breaks during a write, the outcome is unknown. The write is then retried
- * with the same expected version and the same nonce, possibly in a new session. If the retry
- * succeeds, the original can no longer be applied. If it fails on the version, the stored nonce
- * shows whether the original was applied. In both cases the original is fenced.
+ * <p>If the connection breaks during a write, the outcome is unknown. The writer then retries with
+ * the same expected version and the same nonce (a value stored in the znode that identifies the
+ * write), possibly in a new session. If the retry succeeds, the original write can no longer be
+ * applied. If the retry fails with a version mismatch, the stored nonce shows whether the original
+ * write was applied. In both cases the original write cannot take effect later.
  *
  * <p><b>Watches.</b> A watch event is only a hint. One persistent recursive watch reports which
- * path changed, and that path is then read. The watch is set before the first read of a session.
- * After each reconnect everything is read again, because events are lost while the client is
- * disconnected.
+ * path changed, and the node then reads that path. The node sets the watch before the first read of
+ * a session. After each reconnect the node reads all znodes again, because events are lost while
+ * the client is disconnected.
  *
  * <p><b>Threads.</b> Callbacks on ZooKeeper's threads only pass work to the node's event loop. The
  * coordination state is confined to that loop and needs no locks. {@link
  * io.rvi.isr.coordination.Coordination#close} and {@link
- * io.rvi.isr.coordination.Coordination#abandon} block, so they must be called from another thread.
+ * io.rvi.isr.coordination.Coordination#abandon} block, so they must not be called on the event
+ * loop.
  *
- * <p><b>Client pitfalls.</b> Tests and comments cite these ids.
+ * <p><b>Client pitfalls.</b> Each item describes a pitfall of using ZooKeeper and how the node
+ * avoids it. Tests and comments refer to the pitfalls by the ids Z1 to Z23.
  *
  * <ul>
- *   <li>Z1: a disconnected client cannot see its session expire. The node suspends its authority
- *       once it has been disconnected for a sixth of the session timeout, but safety depends only
- *       on compare-and-set.
+ *   <li>Z1: a disconnected client cannot see its session expire. After being disconnected for a
+ *       sixth of the session timeout, the node assumes that its session may be lost and suspends
+ *       its authority. Safety does not depend on this timer, only on compare-and-set.
  *   <li>Z2, Z3, Z20: a write or transaction whose response is lost may have been applied, or may be
- *       applied later. A second write against the same version settles it.
- *   <li>Z4: an old session's ephemeral znode can vanish while the new session relies on it. It is
- *       replaced in one transaction.
- *   <li>Z5: an old session's znode can be mistaken for the current session's. Session id and epoch
- *       are compared.
- *   <li>Z6, Z19: a deposed or paused controller can keep acting. Every write checks its epoch;
- *       Curator's leader latch has no such fencing token.
- *   <li>Z7, Z8, Z9: watches coalesce, end with the session and miss earlier changes. After each
- *       connect the watch is set first, then everything is read.
+ *       applied later. The node determines the outcome by sending a second write with the same
+ *       expected version.
+ *   <li>Z4: an old session's ephemeral znode can vanish while the new session relies on it. The
+ *       node therefore deletes and recreates the znode in one transaction.
+ *   <li>Z5: an old session's znode can be mistaken for the current session's. The node checks both
+ *       the id of the session that owns the znode and the controller epoch stored in it.
+ *   <li>Z6, Z19: a deposed or paused controller can keep acting. Every write by a controller is
+ *       therefore conditional on the controller epoch. Curator's leader latch has no such fencing
+ *       token.
+ *   <li>Z7, Z8, Z9: a watch can merge several changes into one event, ends with its session, and
+ *       misses changes made before it was set. After each connect, the node first sets the watch
+ *       and then reads all znodes.
  *   <li>Z10: a watch per znode does not scale. Each node has one recursive watch.
- *   <li>Z11: version -1 matches any version. Negative versions are rejected.
- *   <li>Z12: a recreated znode restarts its versions. States carry the topic id.
- *   <li>Z13, Z14: sequential creates leave orphans, and the server deletes empty container znodes.
- *       Neither is used.
- *   <li>Z15: reads can be stale. A state is confirmed by a transaction that checks its version.
+ *   <li>Z11: version -1 matches any version. The node refuses to send a negative version.
+ *   <li>Z12: the version of a recreated znode starts again at 0. Each partition state includes the
+ *       topic id, which distinguishes a recreated topic from the old one.
+ *   <li>Z13, Z14: creating sequential znodes can leave orphans, and the server deletes empty
+ *       container znodes. The node uses neither kind of znode.
+ *   <li>Z15: reads can be stale. To confirm that a partition state is current, the node sends a
+ *       transaction that checks the znode's version.
  *   <li>Z16: a blocking callback stalls the client. Callbacks only enqueue work on the event loop.
  *   <li>Z17, Z21: unresolvable hosts and long-lived sessions cause disconnects. The client
  *       reconnects indefinitely.
- *   <li>Z18: the session timeout is negotiated. It is read back, and a longer one is rejected.
+ *   <li>Z18: the server may grant a different session timeout than the client requested. The node
+ *       reads the granted timeout and rejects one that is longer than requested.
  *   <li>Z22: the client sleeps up to a second before reconnecting, which can outlast a session. The
- *       sleep is shortened.
- *   <li>Z23: the client abandons a session after its timeout, although none expires while the
- *       ensemble has no quorum. A new handle resumes the session.
+ *       node shortens that sleep.
+ *   <li>Z23: the client abandons a session after the session timeout, although the servers expire
+ *       no sessions while the ensemble has no quorum. The node resumes the session with a new
+ *       ZooKeeper handle.
  * </ul>
  */
 @NullMarked

@@ -2,31 +2,34 @@
  * A replica's log on disk: segments of record batches, plus the metadata needed to recover them
  * after a crash or to detect that they were lost. {@link io.rvi.isr.log.PartitionLog} is one log,
  * {@link io.rvi.isr.log.StorageDirectory} is a node's data directory, and {@link
- * io.rvi.isr.log.LogDump} prints their contents. A <em>side file</em> is a small checksummed text
- * file; the last section gives its format.
+ * io.rvi.isr.log.LogDump} prints the contents of both. A <em>side file</em> is a small checksummed
+ * text file; the last section gives its format.
  *
  * <h2>A node's directory</h2>
  *
  * <table>
  * <caption>Files</caption>
  * <tr><th>name</th><th>what</th></tr>
- * <tr><td>{@code lock}</td><td>locked while a node uses the directory; names that node</td></tr>
+ * <tr><td>{@code lock}</td><td>locked while a node uses the directory; identifies that node</td></tr>
  * <tr><td>{@code identity}</td><td>side file, version 2: lines {@code cluster <name>}, {@code node
  * <n>}, {@code storage-id <uuid>}, {@code boot-token <text>}, then a line {@code replica <name>}
- * for each replica that may have acknowledged records under that storage id (rule R12). Version 1
- * has no replica lines. A replica is added after its log is created and before it is used, and
- * removed before its log is deleted. The token identifies the machine's most recent boot during
- * which all logs were opened and checked for lost data</td></tr>
+ * for each replica that may have acknowledged records under that storage id. The node replaces the
+ * storage id if recovery finds that such records may be lost (rule R12 in {@code
+ * docs/isr-protocol.md}). Version 1 has no replica lines. The node adds a replica's line after
+ * creating the replica's log and before using that log. It removes the line before deleting the
+ * log. The boot token identifies the most recent boot of the machine in which the node opened all
+ * logs and checked them for lost data</td></tr>
  * <tr><td>{@code clean-stop}</td><td>side file, written only after every log was closed cleanly;
  * removed at startup before any log is opened</td></tr>
  * <tr><td>{@code departed}</td><td>a directory with one side file per replica that was ever
- * reassigned away, named after the replica: a line {@code epoch <n>}. If the replica returns, it
- * follows no leader of an earlier epoch</td></tr>
+ * reassigned away, named after the replica. Each file has a line {@code epoch <n>}. If the replica
+ * is assigned to this node again, it refuses to follow a leader of an earlier epoch</td></tr>
  * <tr><td>{@code cluster-id}</td><td>side file, version 2: the id of the cluster that the node joined
- * first. Version 1, the bare id, is upgraded at the next start</td></tr>
+ * first. A version 1 file holds only the id, and the node upgrades it at the next start</td></tr>
  * <tr><td>{@code logs}</td><td>one log directory per replica, named after the replica</td></tr>
  * <tr><td>{@code logs/storage}</td><td>side file: a line {@code storage-id <uuid>}, as in {@code
- * identity}. It detects a wrong or missing volume when {@code logs} is a mount point</td></tr>
+ * identity}. When {@code logs} is a mount point, the node uses this file to detect a wrong or
+ * missing volume</td></tr>
  * </table>
  *
  * <h2>A log's directory</h2>
@@ -39,12 +42,12 @@
  * <tr><td>{@code <base offset>.index}</td><td>index of a sealed segment; can be rebuilt from the segment</td></tr>
  * <tr><td>{@code epochs}</td><td>side file, version 2: a line {@code accepted <epoch>}, the last epoch
  * in which the replica led or followed, then a line {@code <epoch> <start offset>} for each epoch of
- * the log. It can be rebuilt from the batches, except for the {@code accepted} line and epochs
+ * the log. The file can be rebuilt from the batches, except for the {@code accepted} line and epochs
  * without records</td></tr>
  * <tr><td>{@code checkpoint}</td><td>side file: lines {@code start-offset <n>} (where the first
  * segment begins; earlier segments are deleted, or about to be), {@code recovery-point <n>} (all
  * earlier records are flushed), {@code high-watermark <n>}</td></tr>
- * <tr><td>{@code *.damaged}, {@code *.torn}</td><td>set aside by a recovery, never read again</td></tr>
+ * <tr><td>{@code *.damaged}, {@code *.torn}</td><td>data that recovery set aside; never read again</td></tr>
  * </table>
  *
  * <h2>Segment header, version 1 (32 bytes, big-endian)</h2>
@@ -67,7 +70,7 @@
  * <tr><td>0</td><td>4</td><td>magic and version {@code 52 56 58 31} ("RVX1")</td></tr>
  * <tr><td>4</td><td>4</td><td>number of entries</td></tr>
  * <tr><td>8</td><td>8</td><td>base offset of the segment</td></tr>
- * <tr><td>16</td><td>8</td><td>offset after its last record</td></tr>
+ * <tr><td>16</td><td>8</td><td>offset after the segment's last record</td></tr>
  * <tr><td>24</td><td>8</td><td>length of the segment file</td></tr>
  * <tr><td>32</td><td>8</td><td>newest timestamp, ms since 1970</td></tr>
  * <tr><td>40</td><td>4</td><td>CRC32C of the entries</td></tr>
@@ -78,9 +81,9 @@
  * <h2>Side file</h2>
  *
  * <p>A side file has a line {@code <kind> <version>}, then its content, then a line {@code crc32c
- * <8 hex digits>} that covers all preceding bytes. It is replaced atomically: the new content is
- * written to a {@code .tmp} file, which is flushed and renamed over the old file, and then the
- * directory is flushed.
+ * <8 hex digits>} whose checksum covers all preceding bytes. The node replaces a side file
+ * atomically. It writes the new content to a {@code .tmp} file, flushes that file, renames it over
+ * the old file, and then flushes the directory.
  */
 @NullMarked
 package io.rvi.isr.log;

@@ -13,7 +13,7 @@
  * <tr><td>6</td><td>1</td><td>version, 1</td></tr>
  * <tr><td>7</td><td>1</td><td>message type, see {@link io.rvi.isr.wire.MessageType}</td></tr>
  * <tr><td>8</td><td>4</td><td>correlation id, chosen by the requester, repeated in the reply</td></tr>
- * <tr><td>12</td><td>4</td><td>length of the fields</td></tr>
+ * <tr><td>12</td><td>4</td><td>length of the message's fields</td></tr>
  * <tr><td>16</td><td>4</td><td>CRC32C of bytes 0 to 15 and the fields</td></tr>
  * <tr><td>20</td><td></td><td>the message's fields</td></tr>
  * <tr><td></td><td></td><td>payload: record batches, which carry checksums of their own</td></tr>
@@ -25,8 +25,9 @@
  * any order, and are matched to requests by correlation id.
  *
  * <p>All input is untrusted. Magic, version and length are checked before memory is allocated for a
- * frame, and the buffer grows with the bytes received rather than with the declared length. An
- * invalid frame is logged once and closes its connection; other connections are unaffected.
+ * frame, and the buffer grows with the bytes received rather than with the declared length. On an
+ * invalid frame, the receiver logs the error once and closes that connection; other connections are
+ * unaffected.
  *
  * <p>Each connection is confined to one event loop. A node has a single loop, so a frame goes from
  * socket to protocol to socket without a hand-off between threads.

@@ -1,7 +1,7 @@
 /**
- * The replicated state machines: the topic catalog and, for each partition, the map from offsets to
- * Raft log indexes and the producer table that deduplicates retries. The records themselves are
- * stored only in the Raft log.
+ * The replicated state machines of the topic catalog and of the partitions. A partition's state
+ * machine holds the map from offsets to Raft log indexes, and the producer table that deduplicates
+ * retries. The records themselves are stored only in the Raft log.
  */
 @NullMarked
 package io.rvi.raft.machine;

@@ -1,5 +1,6 @@
 /**
- * Disables Ratis's metrics, which nothing here reads and which would add overhead to every append.
+ * Disables Ratis's metrics. This project does not read them, and they would add overhead to every
+ * append.
  */
 @NullMarked
 package io.rvi.raft.metrics;

@@ -1,7 +1,7 @@
 /**
- * Reads Ratis's log files directly, to distinguish a torn tail from corruption before a node starts
- * and to read a stopped node's records. Also holds the marker file of a replica that is still
- * joining its group.
+ * Reads Ratis's log files directly. Before a node starts, this package distinguishes a torn write
+ * at the end of a log from corruption. It also reads the records of a stopped node, and manages the
+ * marker file that shows that a replica is still joining its group.
  */
 @NullMarked
 package io.rvi.raft.storage;

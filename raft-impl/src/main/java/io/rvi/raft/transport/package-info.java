@@ -1,6 +1,6 @@
 /**
- * Extends Ratis's gRPC transport with workarounds for its defects, heartbeats shared between
- * groups, and leadership checks for linearizable reads.
+ * Extends Ratis's gRPC transport. The extensions work around defects in that transport, share
+ * heartbeats between Raft groups, and confirm leadership for linearizable reads.
  */
 @NullMarked
 package io.rvi.raft.transport;

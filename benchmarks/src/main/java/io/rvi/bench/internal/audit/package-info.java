@@ -1,4 +1,7 @@
-/** Counts the acknowledged records that a trial's faults could have destroyed. */
+/**
+ * Checks a trial's history for lost records, and counts the records that were at risk because they
+ * were acknowledged before the last fault.
+ */
 @NullMarked
 package io.rvi.bench.internal.audit;
 

@@ -1,4 +1,4 @@
-/** The CSV writer behind every derived and exported table. */
+/** The CSV writer used for every derived and exported table. */
 @NullMarked
 package io.rvi.bench.internal.csv;
 

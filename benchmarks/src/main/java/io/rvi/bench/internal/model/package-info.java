@@ -1,5 +1,6 @@
 /**
- * The forecasts of {@code rvi predict}. Pure arithmetic; times are in seconds and rates per second.
+ * The forecasts of {@code rvi predict}. This package does only arithmetic. Times are in seconds,
+ * and rates are per second.
  */
 @NullMarked
 package io.rvi.bench.internal.model;

@@ -1,6 +1,6 @@
 /**
- * Checks a bundle's stored values against its raw files. The files are parsed independently of the
- * code that wrote them.
+ * Checks the values stored in a result bundle against the bundle's raw files. The files are parsed
+ * independently of the code that wrote them.
  */
 @NullMarked
 package io.rvi.bench.internal.raw;

@@ -1,4 +1,7 @@
-/** The parts that an experiment contributes to a report, and their assembly into documents. */
+/**
+ * The parts that an experiment contributes to a report, and the code that assembles those parts
+ * into documents.
+ */
 @NullMarked
 package io.rvi.bench.internal.report;
 

@@ -1,6 +1,7 @@
 /**
- * Remote method calls from the harness to a host's agent, sent as JSON lines. When the connection's
- * lease ends, the agent closes every object that it handed out.
+ * Remote method calls from the harness to a host's agent, sent as JSON lines. The harness renews a
+ * lease on the connection with heartbeats. When the lease ends, the agent closes every object that
+ * it returned to the harness.
  */
 @NullMarked
 package io.rvi.bench.internal.rpc;

@@ -1,11 +1,12 @@
 /**
- * Injectable faults, and the schedules that time them relative to the start of a load.
+ * Injectable faults, and schedules that say when to inject each fault, relative to the start of the
+ * load.
  *
  * <p>A {@link io.rvi.bench.lab.fault.Fault} has a name and can explain why it is unavailable on a
- * given cluster. Injecting it returns an {@link io.rvi.bench.lab.fault.Injected}, which verifies
- * that the fault took effect and later heals it. {@link io.rvi.bench.lab.fault.FaultRunner} runs a
- * schedule, and checks the cluster's health before and after. A trial is invalid if one of its
- * faults did not take effect.
+ * given cluster. Injecting a fault returns an {@link io.rvi.bench.lab.fault.Injected}, which
+ * verifies that the fault took effect and later heals the fault. {@link
+ * io.rvi.bench.lab.fault.FaultRunner} runs a schedule, and checks the cluster's health before and
+ * after. A trial is invalid if one of its faults did not take effect.
  */
 @NullMarked
 package io.rvi.bench.lab.fault;

@@ -1,6 +1,6 @@
 /**
- * Measures latency, traffic, pauses and failures with one node per zone and a topic's leaders
- * spread over the nodes.
+ * Measures latency, traffic, pauses and failures in a multi-zone deployment. Each zone has one
+ * node, and the topic's partition leaders are spread over the nodes.
  */
 @NullMarked
 package io.rvi.bench.internal.experiments.deployment;

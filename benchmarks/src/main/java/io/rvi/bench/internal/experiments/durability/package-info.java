@@ -1,4 +1,4 @@
-/** Records lost to power failures and unsafe settings. */
+/** Measures how many records are lost because of power failures and unsafe settings. */
 @NullMarked
 package io.rvi.bench.internal.experiments.durability;
 

@@ -1,4 +1,7 @@
-/** Latency against offered rate, and the highest sustained rate. */
+/**
+ * Measures latency as a function of the offered rate, and finds the highest rate that a cluster
+ * sustains.
+ */
 @NullMarked
 package io.rvi.bench.internal.experiments.rate;
 

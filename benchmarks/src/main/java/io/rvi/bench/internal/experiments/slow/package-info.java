@@ -1,4 +1,4 @@
-/** The effect of slow followers, pauses and a partitioned link. */
+/** Measures the effect of delaying, pausing or partitioning followers under load. */
 @NullMarked
 package io.rvi.bench.internal.experiments.slow;
 

@@ -1,6 +1,6 @@
 /**
- * Decides whether a cluster has recovered from a fault. A timeout alone cannot, because a busy
- * machine causes timeouts too.
+ * Decides whether a cluster has recovered from a fault. A timeout alone does not prove that
+ * recovery failed, because a busy machine causes timeouts too.
  */
 @NullMarked
 package io.rvi.bench.internal.trial.recovery;

@@ -1,4 +1,4 @@
-/** The table and derived files of fault trials. */
+/** Builds the results table and the derived data files of the fault-injection trials. */
 @NullMarked
 package io.rvi.bench.internal.experiments.faults.report;
 

@@ -1,4 +1,7 @@
-/** The {@code detection} experiment: outages and false alarms at several detection times. */
+/**
+ * The {@code detection} experiment: measures outages and false failure detections for several
+ * failure detection timeouts.
+ */
 @NullMarked
 package io.rvi.bench.internal.experiments.outage.sweep;
 
