@@ -9,12 +9,12 @@ import java.time.Duration;
  * The limits and timeouts that a client derives from its settings.
  *
  * @param recordBytesMax the maximum payload of a record
- * @param batchBytes the maximum payload of a batch, unless it holds a single larger record
+ * @param batchBytes the maximum payload of a batch, unless the batch holds a single larger record
  * @param batchRecords the maximum number of records in a batch
  * @param inFlight the maximum number of unacknowledged batches per partition
  * @param linger how long a record waits for others while an earlier batch is in flight
  * @param deadline the time limit of an operation; slightly below {@code request.deadline}, so that
- *     the caller sees the failure by then
+ *     the caller sees the failure before {@code request.deadline} expires
  * @param suspicion how long the client waits for a response before it looks for a newer leader
  */
 record ClientLimits(

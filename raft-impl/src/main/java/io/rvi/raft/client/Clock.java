@@ -33,7 +33,7 @@ final class Clock {
     try {
       var unused = timer.schedule(task, Math.max(0, delay.toNanos()), TimeUnit.NANOSECONDS);
     } catch (RejectedExecutionException e) {
-      // The client is closed, which has already failed all pending operations.
+      // The client is closed, and closing it has already failed all pending operations.
     }
   }
 
@@ -46,7 +46,7 @@ final class Clock {
       var alarm = timer.schedule(task, Math.max(0, delay.toNanos()), TimeUnit.NANOSECONDS);
       Futures.onEnd(future, (value, error) -> alarm.cancel(false));
     } catch (RejectedExecutionException e) {
-      // The client is closed, which has already failed all pending operations.
+      // The client is closed, and closing it has already failed all pending operations.
     }
   }
 

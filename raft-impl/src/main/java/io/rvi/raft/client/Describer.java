@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Describes a topic by querying the status of every replica. */
 final class Describer {
-  /** A replica that takes longer to respond is left out of the replica states. */
+  /** The timeout of a status query. The description omits the state of a slower replica. */
   private static final Duration ANSWER_MAX = Duration.ofMillis(500);
 
   private static final Duration PAUSE = Duration.ofMillis(100);

@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Moves the leadership of a new partition to its preferred leader, so that leaders are spread as
- * evenly as replicas. The winner of the first election is asked to transfer leadership, unless the
- * partition already holds records.
+ * evenly as replicas. This class asks the winner of the first election to transfer leadership,
+ * unless the partition already holds records.
  */
 final class FirstLeader {
   /**
@@ -28,7 +28,8 @@ final class FirstLeader {
   private @Nullable Long giveUpNanos;
 
   /**
-   * Accepts any leader after {@code spreadUntilNanos}, since a transfer costs a second election.
+   * Creates an instance for one partition. After {@code spreadUntilNanos} it accepts any leader,
+   * because a transfer costs a second election that might miss the deadline.
    */
   FirstLeader(
       LeaderTracker leaders, NodeId preferred, long spreadUntilNanos, Links links, Clock clock) {
@@ -39,7 +40,10 @@ final class FirstLeader {
     this.clock = clock;
   }
 
-  /** Completes once the partition has the preferred leader, or another that is allowed to stay. */
+  /**
+   * Completes once the preferred leader leads the partition. Another leader is accepted if the
+   * partition already holds records or the wait for the preferred leader has expired.
+   */
   CompletableFuture<Void> settle(long deadline) {
     return leaders.find(deadline).thenCompose(leader -> settle(leader, deadline));
   }

@@ -143,7 +143,8 @@ final class GroupCalls {
   }
 
   /**
-   * Looks for a newer leader while an attempt is unanswered, and fails the attempt if there is one.
+   * Periodically looks for a newer leader while an attempt is unanswered. Fails the attempt if a
+   * newer leader is found.
    */
   private void doubtLater(LeaderTracker leaders, Leader asked, CompletableFuture<?> end) {
     clock.unlessEnded(

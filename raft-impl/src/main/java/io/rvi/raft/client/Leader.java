@@ -5,7 +5,7 @@ import io.rvi.api.NodeId;
 /**
  * A node that reported itself as a group's leader, ready to serve requests.
  *
- * @param highWatermark its high watermark at the time of that report
+ * @param highWatermark the leader's high watermark at the time of that report
  */
 record Leader(NodeId node, long term, long highWatermark) {
   boolean isSameAs(Leader other) {

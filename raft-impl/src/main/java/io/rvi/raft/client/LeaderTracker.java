@@ -28,12 +28,15 @@ final class LeaderTracker {
 
   private static final Duration ROUND_MAX = Duration.ofMillis(100);
 
-  /** The pause once a search has outlasted a normal election. Reconnecting costs CPU time. */
+  /**
+   * The pause between rounds once a search has outlasted a normal election. It is longer because
+   * reconnecting to an unreachable node in every round costs CPU time.
+   */
   private static final Duration ROUND_LATE = Duration.ofMillis(250);
 
   private static final int ROUNDS_BEFORE_LATE = 20;
 
-  /** For this many rounds, a search ignores a leader that has just let a request time out. */
+  /** For this many rounds, a search ignores a leader to which a request has just timed out. */
   private static final int ROUNDS_OF_DOUBT = 4;
 
   private final RaftGroupId catalog;
@@ -134,7 +137,7 @@ final class LeaderTracker {
   /**
    * Queries all nodes once for a leader with a higher term than the cached one.
    *
-   * @param found run if there is one
+   * @param found runs if a newer leader is found
    */
   void lookForNewer(Runnable found) {
     mailbox.execute(
@@ -252,7 +255,10 @@ final class LeaderTracker {
     }
   }
 
-  /** Caches the leader that a reply reports, if it is acceptable. Returns whether it did. */
+  /**
+   * Caches the leader that a reply reports, and returns whether the cache changed. Ignores a leader
+   * with a stale term, and one that timed out recently; see {@link #ROUNDS_OF_DOUBT}.
+   */
   private boolean heard(@Nullable RaftClientReply reply) {
     if (reply == null || !reply.isSuccess() || reply.getMessage().getContent().isEmpty()) {
       return false;

@@ -68,7 +68,7 @@ final class Links {
     link.close(); // Outside the lock, because closing can be slow.
   }
 
-  /** Closes all connections. Any that is opened later is closed at once. */
+  /** Closes all connections. A connection that is opened later is closed at once. */
   void close() {
     Set<NodeLink> rest;
     synchronized (this) {

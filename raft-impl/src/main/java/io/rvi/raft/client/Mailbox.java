@@ -10,7 +10,8 @@ import org.slf4j.LoggerFactory;
 /**
  * A serial executor with no thread of its own. A thread that submits a task to an idle mailbox runs
  * tasks in arrival order until the queue is empty. Tasks never overlap or nest, so the state that
- * they share needs no lock, and an uncontended append is sent on its caller's thread.
+ * they share needs no lock. Because there is no thread handoff, an uncontended append is sent on
+ * its caller's thread.
  *
  * <p>An idle task runs whenever the queue drains. Work that many tasks need, such as sending the
  * records that they queued, is thus done once for all of them.

@@ -10,12 +10,15 @@ import org.jspecify.annotations.Nullable;
 final class NodeWindows {
   private final Map<NodeId, AtomicInteger> batches = new ConcurrentHashMap<>();
 
-  /** One partition's contribution. Not thread-safe, but different shares are independent. */
+  /**
+   * One partition's part of a node's count. A share is not thread-safe, but different threads may
+   * use different shares concurrently.
+   */
   final class Share {
     private AtomicInteger total = new AtomicInteger();
     private int own;
 
-    /** Replaces this partition's count. Without a leader, its batches are not in flight. */
+    /** Sets this partition's count. If {@code leader} is null, the batches count toward no node. */
     void set(@Nullable NodeId leader, int inFlight) {
       AtomicInteger next =
           leader == null

@@ -61,7 +61,8 @@ final class Partition implements ReplicatedLog {
               ErrorCode.INVALID_ARGUMENT,
               name() + ": maxBytes must be 1 or more, not " + maxBytes));
     }
-    // Captured once, because concurrent reads could otherwise keep making every reply look stale.
+    // Read the highest seen high watermark once, not on each retry. Otherwise concurrent reads
+    // could keep raising it and make every reply look stale.
     long seenBefore = seen.get();
     return ask(
         "read of " + name(),
@@ -105,8 +106,8 @@ final class Partition implements ReplicatedLog {
   }
 
   /**
-   * Parses a reply. Returns null, to retry, if the reply is empty or its high watermark is below
-   * the one that this client had seen when the read began.
+   * Parses a reply. Returns null, which causes a retry, if the reply is empty or stale. A reply is
+   * stale if its high watermark is below the one that this client had seen when the read began.
    */
   private @Nullable Batch batch(long fromOffset, long seenBefore, ByteString content) {
     if (content.isEmpty()) {

@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Records wait in a queue until they are sent in a batch. Sent batches stay in a window, in
  * sequence order, until they complete. After a leader failure the whole window is resent in order,
  * and the producer table discards duplicates. A batch whose records have all expired is abandoned
- * with an unknown outcome. Each batch carries a floor, the lowest sequence number still awaited,
- * which prevents an abandoned batch from being stored after later ones.
+ * with an unknown outcome. Each batch carries a floor: the lowest sequence number that the client
+ * still awaits. The floor prevents an abandoned batch from being stored after later ones.
  *
  * <p>All mutable state is confined to the mailbox. Records are sent when the mailbox drains or a
  * batch is full. A burst of appends, as when a batch completes and its callers append again,
@@ -51,7 +51,7 @@ final class PartitionAppender {
 
   private @Nullable Route route;
 
-  /** The route whose leader is transferring leadership, while its successor is awaited. */
+  /** The route whose leader is transferring leadership, until the wait for a new leader ends. */
   private @Nullable Route leaving;
 
   private boolean looking;
@@ -61,7 +61,7 @@ final class PartitionAppender {
   private int losses;
   private String lastFailure = "no leader was found";
 
-  /** A leader and a connection of its own, so a new route never equals a dropped one. */
+  /** A leader and a connection to it. No two routes are equal, as each opens a new connection. */
   private record Route(LeaderTracker leaders, Leader leader, NodeLink link) {}
 
   PartitionAppender(
@@ -170,7 +170,10 @@ final class PartitionAppender {
     }
   }
 
-  /** Small batches are not pipelined to a leader that other partitions already keep busy. */
+  /**
+   * Whether to send a batch now. If other partitions keep the leader busy ({@code crowded}), a
+   * partial batch waits for an empty window.
+   */
   private boolean isDue(boolean crowded) {
     return window.isEmpty()
         || queue.fillsABatch()
@@ -338,7 +341,7 @@ final class PartitionAppender {
     ticking = true;
     PendingRecord oldest = window.isEmpty() ? queue.first() : window.getFirst().records().get(0);
     Duration left = limits.deadline().minusNanos(clock.now() - oldest.arrived());
-    // Tick this often even with an empty window: a batch may be sent at any moment.
+    // Cap the wait even if the window is empty, because a batch may be sent at any moment.
     Duration wait = left.compareTo(limits.suspicion()) < 0 ? left : limits.suspicion();
     clock.after(wait.isNegative() ? PAUSE_STEP : wait, () -> mailbox.execute(this::tick));
   }

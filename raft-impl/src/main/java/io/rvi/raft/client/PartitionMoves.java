@@ -18,8 +18,8 @@ import java.util.function.Supplier;
 
 /**
  * Reassigns partitions and transfers leadership. A reassignment request is written to the catalog,
- * and a transfer request goes to the leader. The nodes carry them out, and this class polls until
- * they are done.
+ * and a transfer request goes to the leader. The nodes carry out the request, and this class polls
+ * until the change is complete.
  */
 final class PartitionMoves {
   private static final Duration PAUSE = Duration.ofMillis(20);
@@ -43,7 +43,7 @@ final class PartitionMoves {
     if (!complaint.isEmpty()) {
       throw new RequestFailedException(ErrorCode.INVALID_ARGUMENT, complaint);
     }
-    // Never 0, which means that a command has no request id.
+    // The id lets the catalog recognize a retry. Set the low bit, because 0 means "no id".
     long requestId = ThreadLocalRandom.current().nextLong() | 1;
     return topics
         .leaders(topic, partition, deadline)

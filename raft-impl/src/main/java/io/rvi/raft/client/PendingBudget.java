@@ -5,7 +5,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** Limits the memory that a client uses for incomplete appends. Thread-safe. */
 final class PendingBudget {
-  /** Also limits the number of records, because even empty ones use memory. */
+  /** The maximum number of pending records. Even an empty record uses memory. */
   static final int RECORDS_MAX = 1 << 20;
 
   private final long bytesMax;
@@ -16,7 +16,9 @@ final class PendingBudget {
     this.bytesMax = bytesMax;
   }
 
-  /** Reserves space for a record. Returns false, and reserves nothing, if there is none. */
+  /**
+   * Reserves space for a record. Returns false, and reserves nothing, if the record does not fit.
+   */
   boolean take(int payloadBytes) {
     if (records.incrementAndGet() > RECORDS_MAX) {
       records.decrementAndGet();

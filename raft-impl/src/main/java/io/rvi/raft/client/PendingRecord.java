@@ -3,7 +3,7 @@ package io.rvi.raft.client;
 import io.rvi.api.Appended;
 import java.util.concurrent.CompletableFuture;
 
-/** An append and its future. It is completed only in its appender's mailbox. */
+/** An append and its future. The future is completed only in the appender's mailbox. */
 final class PendingRecord {
   private final byte[] payload;
   private final long arrived;
@@ -34,14 +34,14 @@ final class PendingRecord {
     return ended;
   }
 
-  /** Completes the append and releases its budget, unless it is already complete. */
+  /** Completes the append and releases its budget, unless the append is already complete. */
   void succeed(Appended appended) {
     if (end()) {
       future.complete(appended);
     }
   }
 
-  /** Fails the append and releases its budget, unless it is already complete. */
+  /** Fails the append and releases its budget, unless the append is already complete. */
   void fail(RuntimeException outcome) {
     if (end()) {
       future.completeExceptionally(outcome);

@@ -31,7 +31,10 @@ public final class RaftLogClient implements LogClient {
   private final PartitionMoves moves;
   private final Map<Place, Partition> partitions = new ConcurrentHashMap<>();
 
-  /** Set before the partitions are closed, so that a concurrent {@link #open} closes its own. */
+  /**
+   * Set before {@link #close} closes the partitions. A concurrent {@link #open} that adds a
+   * partition too late for that loop sees the flag and closes the partition itself.
+   */
   private volatile boolean closed;
 
   private record Place(String topic, int partition) {}
@@ -46,7 +49,8 @@ public final class RaftLogClient implements LogClient {
     List<NodeId> nodes = spec.nodes().keySet().stream().sorted().toList();
     this.topics = new Topics(spec.cluster(), nodes, links, clock, calls);
     this.moves = new PartitionMoves(nodes, topics, links, clock);
-    // Otherwise the first request blocks its caller, and spends its deadline, loading gRPC.
+    // Load gRPC now. Otherwise the first request would block its caller and use up part of its
+    // deadline while gRPC loads.
     nodes.stream().findFirst().map(links::shared).ifPresent(NodeLink::prepare);
   }
 

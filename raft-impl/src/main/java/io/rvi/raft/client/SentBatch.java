@@ -30,7 +30,7 @@ final class SentBatch {
     return firstSequence;
   }
 
-  /** When it was last sent, in {@link Clock#now} time. */
+  /** When the batch was last sent, in {@link Clock#now} time. */
   long sentAt() {
     return sentAt;
   }

@@ -27,15 +27,21 @@ final class Topics {
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._-]{1,100}");
   private static final int PARTITIONS_MAX = 10_000;
 
-  /** How long a description waits for the catalog's leader before it uses the cached topic. */
+  /** How long a describe call waits for the catalog's leader before it uses the cached topic. */
   private static final Duration CATALOG_WAIT = Duration.ofMillis(500);
 
-  /** Limits repeated leader queries to 100 rounds a second over all partitions, after a burst. */
+  /**
+   * Limits repeated leader queries to 100 rounds a second over all partitions. The first {@link
+   * #QUERY_BURST} rounds of a burst are not delayed.
+   */
   private static final Duration QUERY_SPACING = Duration.ofMillis(10);
 
   private static final int QUERY_BURST = 32;
 
-  /** New partitions that are polled at once. Nodes open them in order, so more would not help. */
+  /**
+   * How many new partitions the client polls for a leader at once. Nodes open partitions in order,
+   * so polling more would not help.
+   */
   private static final int SETTLING_MAX = 12;
 
   private final String cluster;
@@ -121,7 +127,10 @@ final class Topics {
             });
   }
 
-  /** Changes a row of the catalog. The command must be idempotent, because it may be retried. */
+  /**
+   * Changes a partition's assignment in the catalog. The command must be idempotent, because it may
+   * be retried.
+   */
   CompletableFuture<Topic> change(ChangeRow command, long deadline) {
     return calls
         .untilAnswered(
@@ -171,7 +180,8 @@ final class Topics {
             complaint -> {
               throw new RequestFailedException(ErrorCode.INVALID_ARGUMENT, complaint);
             });
-    // Includes the catalog's commit: where that is slow, a leadership transfer is slow too.
+    // Move leaders to the preferred nodes only in the first half of the remaining time. The
+    // catalog's commit counts against that half: if the commit is slow, transfers are slow too.
     long halfway = deadline - (deadline - clock.now()) / 2;
     return calls
         .untilAnswered(

@@ -29,8 +29,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A node's requests to the catalog's leader. The local catalog replica may be stale, so replicas
- * are created, deleted and moved only on the basis of these responses. Each call blocks for a
- * bounded time, and the caller retries.
+ * are created, deleted and moved only on the basis of the leader's responses. Each call blocks for
+ * a bounded time, and the caller retries.
  */
 final class CatalogCalls implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(CatalogCalls.class);
@@ -54,14 +54,16 @@ final class CatalogCalls implements AutoCloseable {
         link -> link.read(catalog, new Query.Linearizable(new Query.Lookup(topic)).encode()));
   }
 
-  /** Changes a row and returns the resulting topic; empty if the request failed. */
+  /**
+   * Changes a partition's assignment. Returns the updated topic, or empty if the request failed.
+   */
   Optional<Topic> change(ChangeRow command) {
     return answer(link -> link.write(catalog, command.encode()));
   }
 
   /**
-   * Pipelines several changes. Returns the topic after the last one, which also shows whether the
-   * others took effect; empty if the last request failed.
+   * Pipelines several changes. Returns the topic as of the last change, or empty if the last
+   * request failed. The returned topic also shows whether the earlier changes took effect.
    */
   Optional<Topic> changeAll(List<ChangeRow> commands) {
     return answer(

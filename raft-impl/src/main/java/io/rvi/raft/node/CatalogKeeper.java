@@ -25,16 +25,18 @@ import org.slf4j.LoggerFactory;
  * Creates or restores this node's catalog replica, on its own thread.
  *
  * <p>Every node should be a voter of the catalog. A wiped node, however, has forgotten its votes
- * and acknowledgements, and no higher authority records that it was wiped. A node without a catalog
- * replica therefore queries all the others:
+ * and acknowledgements, and the catalog has no controller that could record the loss. A node
+ * without a catalog replica therefore queries all the others:
  *
  * <ul>
  *   <li>If each has no replica, or one that is still in term 0, the cluster is new. No earlier
- *       incarnation of this node can have voted, so it becomes a founding voter.
- *   <li>If any replica is past term 0, this node assumes that it was wiped. It opens nothing until
- *       the leader, with a majority of the other nodes, has removed it from the voters. It then
- *       rejoins as a non-voter and asks to be added.
- *   <li>Otherwise it waits.
+ *       incarnation of this node can have voted, so this node becomes a <i>founder</i>: one of the
+ *       catalog's initial voters.
+ *   <li>If any replica is past term 0, this node assumes that it was wiped. It does not open a
+ *       catalog replica until the leader and a majority of the other nodes have committed its
+ *       removal from the voters. This node then rejoins as a non-voter and asks the leader to make
+ *       it a voter again.
+ *   <li>Otherwise some node has not responded, and this node waits.
  * </ul>
  *
  * <p>A majority of empty nodes is not enough to found a cluster: one new and one wiped node could
@@ -49,12 +51,16 @@ final class CatalogKeeper {
   private static final String REPAIR = "joining the catalog";
 
   /**
-   * Polls without a leader before this node checks that it is still a voter. They outlast a normal
-   * election, so that a failover causes no extra requests.
+   * How many consecutive polls may find no leader before this node checks that it is still a voter.
+   * That many polls take longer than a normal election, so that a failover causes no extra
+   * requests.
    */
   private static final int LEADERLESS_POLLS_MAX = 40;
 
-  /** Bounds the wait for a node that responds but cannot reach all the others itself. */
+  /**
+   * How long a founder waits for the other nodes to create their replicas. A node that responds but
+   * cannot reach all of its own peers would otherwise delay the first election forever.
+   */
   private static final Duration FOUNDING_MAX = Duration.ofSeconds(30);
 
   /** Founding needs a response from every node, so nobody else can found once a node is gone. */
@@ -92,7 +98,7 @@ final class CatalogKeeper {
     this.thread = RaftNode.timer(spec.id(), "catalog");
   }
 
-  /** Starts polling. A single-node cluster instead has its catalog when this returns. */
+  /** Starts polling. In a single-node cluster, creates the catalog synchronously instead. */
   void start() throws StartException {
     if (spec.peers().size() == 1) {
       found();
@@ -189,7 +195,7 @@ final class CatalogKeeper {
     carrier.openNew(GroupEntry.catalog(spec.peers().keySet().stream().sorted().toList()));
   }
 
-  /** Any term above 0 counts: it means that an election has begun, so votes may have been cast. */
+  /** Treats any term above 0 as having had a leader, because votes may have been cast in it. */
   private static boolean hadLeader(ReplicaStatus status) {
     return status.term() > 0;
   }
@@ -200,8 +206,9 @@ final class CatalogKeeper {
 
   /**
    * Asks the leader to remove this node from the voters, and returns whether the removal is proven.
-   * The proof is a new commit in the same term without this node as a voter. The leader's earlier
-   * status is not enough, because it may have been deposed without knowing it.
+   * As proof, the leader must commit a new entry and then report the same term and a voter set
+   * without this node. The leader's status alone is not enough, because the leader may have been
+   * deposed without knowing it.
    */
   private boolean isDropped(ReplicaStatus leader) throws IOException, InterruptedException {
     Set<NodeId> rest = new TreeSet<>(leader.voters());
@@ -219,8 +226,9 @@ final class CatalogKeeper {
   }
 
   /**
-   * After an interrupted rejoin, the local log can list this node as a voter although the leader's
-   * does not. So only contact with a leader that treats it as a voter is proof.
+   * Whether this node may be missing from the catalog's voters. After an interrupted rejoin, the
+   * local log can list this node as a voter although the leader's log does not. The local log is
+   * therefore trusted only while this node is in contact with a leader.
    */
   private boolean mayLackVote(GroupEntry entry) {
     Optional<DivisionInfo> open =

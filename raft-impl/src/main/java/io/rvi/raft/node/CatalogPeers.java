@@ -28,8 +28,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A node's requests to the other nodes about their catalog replicas. They work even if this node
- * has no replica. Each call blocks for a bounded time. Not thread-safe, except for {@link #close}.
+ * A node's requests to the other nodes about their catalog replicas. The requests work even if this
+ * node has no catalog replica. Each call blocks for a bounded time. Not thread-safe, except for
+ * {@link #close}.
  */
 final class CatalogPeers implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(CatalogPeers.class);
@@ -94,7 +95,7 @@ final class CatalogPeers implements AutoCloseable {
   }
 
   /**
-   * Asks the leader to change the voters, provided that they are still {@code from}.
+   * Asks the leader to change the voters, provided that the current voters are still {@code from}.
    *
    * @return whether the leader believes that {@code to} is the committed set of voters
    */

@@ -14,9 +14,9 @@ import org.slf4j.LoggerFactory;
  * Stops a server in a way that resembles a crash: the port closes before the groups, so nothing
  * more is acknowledged.
  *
- * <p>When Ratis closes its port, it waits up to 3 s per peer for the streams to that peer, which
- * end only when their groups close. The port is therefore closed on a separate thread, which is
- * interrupted once the groups are closed.
+ * <p>When Ratis closes its port, it waits up to 3 s per peer for the streams to that peer to end. A
+ * stream ends only when its group closes. The port is therefore closed on a separate thread, which
+ * is interrupted once the groups are closed.
  */
 final class CutOff {
   private static final Logger LOG = LoggerFactory.getLogger(CutOff.class);

@@ -15,8 +15,8 @@ import java.util.concurrent.ConcurrentHashMap;
  * Locks a data directory against other processes and against other nodes in this process.
  *
  * <p>POSIX releases all of a process's locks on a file when the process closes any descriptor of
- * that file. A lock file that this process holds must therefore never be opened again, so a static
- * set of the held directories is checked first.
+ * that file. A lock file that this process holds must therefore never be opened a second time. This
+ * class checks a static set of the held directories before it opens a lock file.
  */
 final class DirectoryLock implements AutoCloseable {
   private static final String NAME = "lock";
@@ -86,7 +86,7 @@ final class DirectoryLock implements AutoCloseable {
     try {
       file.close();
     } catch (IOException e) {
-      // The descriptor is released even so, and the lock with it.
+      // Even a failed close releases the descriptor, and therefore the lock.
     } finally {
       HELD.remove(held);
     }

@@ -10,20 +10,26 @@ import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.util.TimeDuration;
 
 /**
- * Lengthens a node's first-election timeout while one of its candidates keeps timing out.
+ * Lengthens a node's first-election timeout while one of its replicas keeps timing out as a
+ * candidate.
  *
- * <p>The timeout is short so that a new group gets its leader quickly. Ratis also uses it as the
- * time limit of each round of votes, and starts the next round at once. If votes take longer, every
- * round fails, and the rounds add to the load that delays the votes.
+ * <p>The timeout is short so that a new group gets its leader quickly. Ratis also uses this timeout
+ * to limit each round of voting, and starts the next round as soon as one times out. If votes take
+ * longer than the timeout, every round fails, and the rounds add to the load that delays the votes.
  *
- * <p>Ratis reads the two bounds anew for each round, but not atomically. Only the upper bound is
- * changed, so that it is never seen below the lower one. Not thread-safe.
+ * <p>Ratis rereads the timeout's lower and upper bounds for each round, but not atomically. This
+ * class changes only the upper bound, so that Ratis never sees an upper bound below the lower one.
+ * Not thread-safe.
  */
 final class ElectionBackoff {
   private final RaftProperties properties;
   private final long configuredMs;
 
-  /** Twice the regular maximum, so that many rounds last as long as their requests may. */
+  /**
+   * The cap on the upper bound: twice the regular maximum election timeout. Ratis picks each
+   * round's timeout at random between the bounds, so many rounds then last long enough for their
+   * vote requests to complete or time out.
+   */
   private final long limitMs;
 
   private long currentMs;
@@ -38,7 +44,10 @@ final class ElectionBackoff {
     this.currentMs = configuredMs;
   }
 
-  /** Sets the upper bound to twice the longest current candidacy, within its limits. */
+  /**
+   * Sets the upper bound to twice the longest time that a current candidate has been campaigning.
+   * The bound stays between its configured value and {@link #limitMs}.
+   */
   void update(List<RaftServer.Division> groups) {
     long longestMs =
         groups.stream()

@@ -4,8 +4,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Runs a node's shutdown exactly once. Later callers wait for it to finish, because only then are
- * the port and the directory free. A halt cuts short the waits of a graceful shutdown.
+ * Runs a node's shutdown exactly once. Later callers wait for the shutdown to finish, because only
+ * then are the port and the directory free. A halt cuts short the waits of a graceful shutdown.
  */
 final class Ending {
   private final AtomicBoolean begun = new AtomicBoolean();
@@ -18,7 +18,7 @@ final class Ending {
     return begun.get();
   }
 
-  /** Whether a halt was requested. The waits of a graceful shutdown poll this. */
+  /** Whether a halt was requested. A graceful shutdown polls this whenever it waits. */
   boolean isHurried() {
     return hurried;
   }

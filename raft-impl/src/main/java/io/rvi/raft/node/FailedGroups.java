@@ -13,7 +13,7 @@ import org.apache.ratis.server.RaftServer;
 /**
  * Closes groups whose log can no longer be written, because Ratis would let such a replica keep
  * leading. Leadership is transferred first. A full disk fails many groups at about the same time,
- * so all that have failed so far are handled together.
+ * so this class handles all queued groups in one batch.
  */
 final class FailedGroups {
   private final Function<RaftGroupId, Optional<RaftServer.Division>> divisions;
@@ -42,7 +42,10 @@ final class FailedGroups {
     failed.add(group);
   }
 
-  /** Closes all queued groups. If interrupted, it leaves them to the node's shutdown. */
+  /**
+   * Closes all queued groups. If this thread is interrupted, the node's shutdown closes them
+   * instead.
+   */
   void end() {
     List<RaftServer.Division> groups = new ArrayList<>();
     for (RaftGroupId next = failed.poll(); next != null; next = failed.poll()) {

@@ -7,9 +7,10 @@ import java.util.concurrent.locks.LockSupport;
 import org.apache.ratis.server.DivisionInfo;
 
 /**
- * Keeps a node from opening new groups faster than they elect leaders. Otherwise the elections
- * compete for CPU time, time out and start again. It also keeps the nodes in step, so that few
- * candidates request a vote from a node that has not opened their group yet.
+ * Keeps a node from opening new groups faster than those groups elect leaders. Otherwise the
+ * elections compete for CPU time, time out and start again. Pacing also makes all nodes open their
+ * groups at about the same rate, so that few candidates request a vote from a node that has not
+ * opened their group yet.
  */
 final class FirstElections {
   static final int PENDING_MAX = 12;

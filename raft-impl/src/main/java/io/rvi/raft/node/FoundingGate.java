@@ -12,10 +12,11 @@ import org.apache.ratis.util.ProtoUtils;
 /**
  * Delays the catalog's first election by rejecting its pre-votes in term 0 while the gate is shut.
  *
- * <p>A new node that first sees the catalog after that election cannot tell that it was not wiped,
- * so it has to be removed from the voters and added again. Until then the catalog tolerates one
- * crash fewer and the node holds no partition. {@link CatalogKeeper} therefore keeps the gate shut
- * until the other nodes have their replicas. Rejecting a pre-vote is always safe. Thread-safe.
+ * <p>A new node that first sees the catalog after that election cannot tell whether it is new or
+ * was wiped. The leader then has to remove the node from the voters and add it again. Until that is
+ * done, the catalog tolerates one crash fewer and the node holds no partition. {@link
+ * CatalogKeeper} therefore keeps the gate shut until the other nodes have their replicas. Rejecting
+ * a pre-vote is always safe. Thread-safe.
  */
 final class FoundingGate implements ServerInterceptor {
   private final RaftGroupId catalog;

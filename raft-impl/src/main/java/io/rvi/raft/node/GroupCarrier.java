@@ -39,12 +39,15 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Each group is opened with this node's own view of its peers' addresses. Ratis keeps the first
  * address that it sees for a peer and ignores later ones, including those on disk and in the log.
- * The configured addresses therefore win because they are supplied before anything is read.
+ * This class supplies the configured addresses before Ratis reads any file, so they take
+ * precedence.
  */
 final class GroupCarrier {
   private static final Logger LOG = LoggerFactory.getLogger(GroupCarrier.class);
 
-  /** Opening a group reads its whole log. Beyond this time it is considered hung. */
+  /**
+   * Opening a group reads its whole log. An open that takes longer than this is considered hung.
+   */
   private static final long OPEN_MAX_S = 600;
 
   /** How long a group may take to close before it is deleted or reopened. */
@@ -58,7 +61,7 @@ final class GroupCarrier {
   private final RaftServer server;
   private final NewestSegments newest;
 
-  /** Groups being opened, by name. Looking one up in Ratis blocks until its log has been read. */
+  /** Groups being opened, by name. Looking up such a group blocks until Ratis has read its log. */
   private final Set<String> opening = ConcurrentHashMap.newKeySet();
 
   /** Groups that failed for good. They are not reopened until the node restarts. */
@@ -105,8 +108,9 @@ final class GroupCarrier {
   }
 
   /**
-   * Plans this node's replicas of a new topic, in one write. The catalog must not list the node as
-   * ready for any of them, which proves that it has never opened them.
+   * Registers this node's replicas of a new topic as planned, in one write. The caller must have
+   * checked that the catalog lists none of these replicas as ready. That proves that this node has
+   * never opened them.
    */
   void planFirstVoters(List<GroupEntry> entries) throws StartException {
     note(entries);
@@ -154,7 +158,7 @@ final class GroupCarrier {
     if (division.isEmpty()) {
       return;
     }
-    // Close it first: Ratis would do so on this thread, and could deadlock.
+    // Close the group first. Otherwise Ratis closes it on this thread, which could deadlock.
     new GroupCloser(spec.id().toString(), CLOSE_MAX).closeAll(List.of(division.get()));
     RaftGroupId id = entry.id(spec.cluster());
     GroupManagementRequest request =
@@ -176,8 +180,9 @@ final class GroupCarrier {
     try {
       openEnded(entry);
     } finally {
-      // If a shutdown interrupts this, Ratis keeps opening the group. Closing it now would miss the
-      // threads that it has yet to start, so that is left to the server's close, which waits.
+      // If a shutdown interrupts this thread, Ratis keeps opening the group. Closing the group now
+      // would miss the threads that Ratis has yet to start. The group therefore stays marked as
+      // opening, so that only the server's close, which waits for the open, closes it.
       if (!Thread.currentThread().isInterrupted()) {
         opening.remove(entry.name());
       }
@@ -261,7 +266,7 @@ final class GroupCarrier {
     }
   }
 
-  /** Gives Ratis every peer's address before it can learn one from a log or another node. */
+  /** Gives Ratis every peer's address before Ratis can learn one from a log or another node. */
   void introduceAll() {
     server
         .getServerRpc()
@@ -299,7 +304,7 @@ final class GroupCarrier {
     }
   }
 
-  /** Records the newest segment of an open group. May block on the disk. */
+  /** Updates an open group's {@link NewestSegments} marker file. May block on the disk. */
   void noteNewestSegment(RaftServer.Division division, long nowNanos) {
     RaftGroupId id = division.getMemberId().getGroupId();
     try {
@@ -314,7 +319,7 @@ final class GroupCarrier {
     return open().stream().filter(division -> division.getInfo().isLeader()).toList();
   }
 
-  /** The created groups that have stopped, as a group does on an error that Ratis cannot handle. */
+  /** The created groups that have stopped, for example on an error that Ratis cannot handle. */
   List<GroupEntry> ended() {
     return created().stream()
         .filter(entry -> !opening.contains(entry.name()))
@@ -322,17 +327,17 @@ final class GroupCarrier {
         .toList();
   }
 
-  /** Whether the server has a group that is no longer running. */
+  /** Whether the given group is still on the server but is no longer running. */
   boolean hasEnded(GroupEntry entry) {
     return division(entry).filter(division -> !division.getInfo().isAlive()).isPresent();
   }
 
   /**
-   * Whether Ratis closed a healthy replica because it is not a voter. It must be reopened: it may
-   * be added again, and an unfinished removal may need its vote.
+   * Whether Ratis closed a healthy replica because the replica is not a voter. Such a replica must
+   * be reopened: the leader may add it again, or the group may need its vote to finish removing it.
    */
   boolean endedAsNonVoter(GroupEntry entry) {
-    // Ratis does this only to candidates and leaders. A closed follower has crashed.
+    // Ratis closes a non-voter only if it is a candidate or leader. A closed follower has crashed.
     return hasEnded(entry)
         && !isGivenUp(entry)
         && !isVoter(entry)
@@ -346,7 +351,10 @@ final class GroupCarrier {
         .isPresent();
   }
 
-  /** Marks a group as failed for good: its log cannot be written, or it keeps stopping. */
+  /**
+   * Marks a group as failed for good: its log or the catalog's cannot be written, or the group
+   * keeps stopping.
+   */
   void giveUp(RaftGroupId group) {
     givenUp.add(group);
   }

@@ -15,15 +15,16 @@ import org.slf4j.LoggerFactory;
 /**
  * Closes groups in parallel and in bounded time, despite a deadlock in Ratis.
  *
- * <p>Closing a log holds the log's lock while it waits for the cache eviction thread, which may
- * itself be waiting for that lock. Each group is therefore closed on its own thread. A thread found
- * in that wait is interrupted, which ends the wait and has no other effect.
+ * <p>The thread that closes a log holds the log's lock while it waits for the cache eviction
+ * thread. The eviction thread may itself be waiting for that lock. Each group is therefore closed
+ * on its own thread. If a closing thread is stuck waiting for the eviction thread, this class
+ * interrupts it, which ends the wait and has no other effect.
  */
 final class GroupCloser {
   private static final Logger LOG = LoggerFactory.getLogger(GroupCloser.class);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
-  /** Without a deadlock, the wait lasts one eviction, which takes less than this. */
+  /** An upper bound on one cache eviction. A longer wait for the eviction thread is a deadlock. */
   private static final Duration EVICTION_MAX = Duration.ofSeconds(1);
 
   private final String name;
@@ -79,7 +80,8 @@ final class GroupCloser {
   }
 
   private static void endRoleThreads(Closeable closed) {
-    Thread.interrupted(); // Clear the interrupt that broke a deadlock, or waits would spin.
+    // Clear the interrupt that broke a deadlock, or parkNanos would not block.
+    Thread.interrupted();
     if (closed instanceof RaftServer.Division division) {
       RoleThreads.end(division);
     } else if (closed instanceof RaftServer server) {

@@ -21,7 +21,8 @@ final class GroupRecovery {
 
   /**
    * Truncates a torn write before Ratis opens the log. Rejects damage that Ratis would mistake for
-   * a shorter log, because the replica would then vote without entries that it has acknowledged.
+   * a shorter log, because the replica could then vote for a candidate that lacks entries that the
+   * replica has acknowledged.
    */
   static void mendLog(GroupEntry entry, Path home) throws StartException {
     Optional<LogDamage> damage;
@@ -72,7 +73,7 @@ final class GroupRecovery {
         cause);
   }
 
-  /** Ratis reports a bad checksum without its location, so find that for the operator. */
+  /** Locates the damage for the operator, because Ratis does not say where a bad checksum is. */
   private static String reason(Path home, Exception cause) {
     try {
       Optional<LogDamage> damage = LogDamage.find(home);
@@ -93,8 +94,8 @@ final class GroupRecovery {
   }
 
   /**
-   * Ratis counts every entry that it loads as flushed, but a killed process may have left the last
-   * ones in the page cache.
+   * Fsyncs the newest segment. Ratis treats every entry that it loads as flushed, but a killed
+   * process may have left the last entries only in the page cache.
    */
   private static void forceNewestSegment(Path home) throws IOException {
     List<SegmentFile> files = SegmentFile.of(home);

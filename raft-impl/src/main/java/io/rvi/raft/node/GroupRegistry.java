@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
  * The durable list of this node's groups. It lets a restarted node serve its partitions before the
  * catalog has a quorum, and detect that a group's directory is missing.
  *
- * <p>A group is recorded as planned before its directory is created, and as created afterwards.
- * After a crash between the two, the creation is repeated. A group that was reassigned away is
- * recorded as leaving until all its files are deleted.
+ * <p>A group is recorded as planned before its directory is created, and as created afterwards. If
+ * the node crashes between those two writes, it creates the group again after the restart. A group
+ * that was reassigned away is recorded as leaving until all its files are deleted.
  */
 final class GroupRegistry {
   private final Path file;
@@ -37,7 +37,7 @@ final class GroupRegistry {
   /**
    * Reads the registry. A missing file counts as empty.
    *
-   * @throws StartException if the file cannot be read; the message names it
+   * @throws StartException if the file cannot be read; the message names the file
    */
   static GroupRegistry read(Path file) throws StartException {
     Map<String, GroupEntry> read = new LinkedHashMap<>();
@@ -64,8 +64,8 @@ final class GroupRegistry {
   }
 
   /**
-   * Rejects unknown or repeated nodes. A version 1 file has no checksum, so a damaged node id can
-   * still parse.
+   * Rejects an entry that lists an unknown node, or the same node twice. A version 1 {@link
+   * MetadataFile} has no checksum, so a damaged node id can still parse.
    */
   void requireOnly(Set<NodeId> nodes) throws StartException {
     for (GroupEntry entry : entries()) {

@@ -34,22 +34,25 @@ import org.slf4j.LoggerFactory;
  *
  * <ul>
  *   <li>A replica that restarts with a shorter log (a lost tail, a wiped directory) receives only
- *       heartbeats, because the leader still uses its old match index. The next entry fixes that,
- *       so each reopened replica asks its leader to append an empty entry (a <i>nudge</i>).
- *   <li>A leader whose disk hangs keeps leading. When its log stalls, leadership is transferred.
- *   <li>A log that has lost its newest segment looks like a shorter log, so that segment's first
- *       index is recorded in a marker file; see {@link NewestSegments}.
+ *       heartbeats, because the leader still uses the replica's old match index. The leader
+ *       corrects the index when it sends the next entry, so each reopened replica asks the leader
+ *       to append an empty entry (a <i>nudge</i>).
+ *   <li>A leader whose disk hangs keeps leading. This class transfers leadership when the leader's
+ *       log stops flushing.
+ *   <li>A log that has lost its newest segment looks like a valid, shorter log. To detect the loss,
+ *       this class writes the newest segment's first index to a marker file; see {@link
+ *       NewestSegments}.
  *   <li>A first election can time out again and again; see {@link ElectionBackoff}.
  * </ul>
  *
- * <p>Segments are recorded on a separate thread, so that the thread that detects a hung disk never
- * blocks on it.
+ * <p>A separate thread writes the marker files, so that the monitoring thread never blocks on the
+ * hung disk that it has to detect.
  */
 final class GroupWatch {
   private static final Logger LOG = LoggerFactory.getLogger(GroupWatch.class);
   private static final long PERIOD_MS = 100;
 
-  /** The maximum number of nudges per group. One that succeeds is enough. */
+  /** The maximum number of nudges per group. Nudging stops after the first success. */
   private static final int NUDGES_MAX = 20;
 
   /**
@@ -90,9 +93,10 @@ final class GroupWatch {
   /**
    * Creates a watch that is idle until {@link #start}.
    *
-   * @param open supplies the running groups; neither it nor their getters may block on the disk
+   * @param open supplies the running groups; neither the supplier nor the groups' getters may block
+   *     on the disk
    * @param handOver transfers the leadership of groups, blocking for a few seconds at most
-   * @param note records a group's newest segment, given the monotonic time; may block indefinitely
+   * @param note updates a group's marker file, given the monotonic time; may block indefinitely
    * @param mayHaveLostEntries false for a replica that is open for the first time
    * @param backOff adjusts the first-election timeout to the open groups; must not block
    */
@@ -124,7 +128,7 @@ final class GroupWatch {
 
   /** Returns within seconds even if the disk hangs, leaving a blocked daemon thread behind. */
   void close() {
-    notes.shutdownNow(); // Interrupt it first, so that both threads stop concurrently.
+    notes.shutdownNow(); // Interrupt the marker thread first, so both threads stop concurrently.
     RaftNode.end(timer, spec.id() + "-watch");
     RaftNode.end(notes, spec.id() + "-notes", NOTE_MAX);
   }
@@ -151,7 +155,7 @@ final class GroupWatch {
           stalled.add(division);
         }
       }
-      if (!stalled.isEmpty()) { // In one call: a hung disk stalls many, and transfers are slow.
+      if (!stalled.isEmpty()) { // Batch the slow transfers: a hung disk stalls many groups.
         handOver.accept(stalled);
       }
       groups.forEach(this::nudge);

@@ -24,7 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Transfers the leadership of groups to followers. Ratis does not do so when it shuts down.
+ * Transfers the leadership of groups to followers. Ratis itself does not transfer leadership when
+ * it shuts down.
  *
  * <p>Once a transfer starts, Ratis rejects all writes until there is a new leader or the transfer
  * times out. This class therefore first waits, for a limited time, until a follower is caught up.
@@ -35,14 +36,14 @@ final class HandOver {
 
   /**
    * The time limit of {@link #all}. A group that is not transferred by then keeps this node as its
-   * leader, and holds an election if the node stops.
+   * leader. If this node then stops, the group holds a normal election.
    */
   private static final Duration WAIT_MAX = Duration.ofSeconds(2);
 
   /** How long to wait for a caught-up follower. Writes continue in the meantime. */
   private static final Duration CATCH_UP_MAX = Duration.ofSeconds(1);
 
-  /** The timeout of one transfer, which is enough for an uncontested election. */
+  /** The timeout of one transfer attempt. It is long enough for an uncontested election. */
   private static final Duration ATTEMPT_MAX = Duration.ofMillis(500);
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
@@ -65,7 +66,7 @@ final class HandOver {
    * Creates an instance for one server's groups.
    *
    * @param applied opens connections to other nodes; each call of {@link #all} or {@link
-   *     #ifCaughtUp} opens and closes its own
+   *     #ifCaughtUp} opens and closes its own connections
    * @param hurried whether to abandon transfers now
    */
   HandOver(RaftServer server, Supplier<? extends Applied> applied, BooleanSupplier hurried) {
@@ -77,8 +78,9 @@ final class HandOver {
   }
 
   /**
-   * Transfers the given groups concurrently, each to its best follower even if none catches up.
-   * Returns when that is done, or after {@link #WAIT_MAX}.
+   * Transfers the leadership of the given groups concurrently. Each group goes to its best
+   * follower, even if no follower catches up in time. Returns when all transfers have ended, or
+   * after {@link #WAIT_MAX}.
    */
   void all(List<RaftServer.Division> led) {
     if (led.isEmpty()) {
@@ -105,7 +107,9 @@ final class HandOver {
     }
   }
 
-  /** Transfers a group to {@code target} if that follower catches up within a second. */
+  /**
+   * Transfers a group's leadership to {@code target} if that follower catches up within a second.
+   */
   void ifCaughtUp(RaftServer.Division division, RaftPeerId target) {
     try (Applied asking = applied.get()) {
       Successors successors = new Successors(division, asking, silenceMaxMs);

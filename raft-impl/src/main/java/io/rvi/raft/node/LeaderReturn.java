@@ -13,7 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Periodically returns leadership to the preferred leaders. Without it, failures and restarts would
+ * Periodically returns leadership to the preferred leaders. Otherwise failures and restarts would
  * eventually leave one node leading everything. Ratis rejects writes during a transfer, so groups
  * are transferred one at a time, and only to a replica that is caught up.
  */

@@ -13,10 +13,11 @@ import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 
 /**
- * The small text files that a node keeps beside Ratis's own.
+ * The small text files that a node keeps beside Ratis's files.
  *
- * <p>Version 2 starts with a line that holds the version and the CRC-32C of the rest. Version 1 has
- * no such line. A damaged header is not a valid line of content, so it cannot pass as version 1.
+ * <p>A file in format version 2 starts with a header line that holds the version and the CRC-32C of
+ * the remaining content. A version 1 file has no header. A damaged header is not a valid line of
+ * content, so a damaged version 2 file cannot be mistaken for version 1.
  */
 enum MetadataFile {
   IDENTITY("raft .+ n\\d+"),
@@ -26,7 +27,7 @@ enum MetadataFile {
 
   private final Pattern line;
 
-  /** A file that cannot be trusted. The message names it and the remedy. */
+  /** A file that cannot be trusted. The message names the file and the remedy. */
   static final class DamagedException extends IOException {
     private static final long serialVersionUID = 1;
 
@@ -94,8 +95,8 @@ enum MetadataFile {
   }
 
   /**
-   * Reads a file without verifying it. Malformed UTF-8 is replaced, so that it is later reported
-   * like any other damage.
+   * Reads a file without verifying it. Malformed UTF-8 decodes to replacement characters instead of
+   * throwing, so that verification reports it like any other damage.
    */
   static String text(Path file) throws IOException {
     return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);

@@ -15,10 +15,12 @@ import org.apache.ratis.server.RaftServer;
 
 /**
  * Records the first index of each group's newest log segment in a small marker file. If that
- * segment is lost, Ratis sees only a shorter log and votes with it. The marker reveals the loss.
+ * segment is lost, Ratis sees a valid, shorter log, and the replica would vote as if it had never
+ * held the lost entries. The marker reveals the loss.
  *
- * <p>A segment less than a second old may not be recorded yet. A segment without committed entries
- * is never recorded, because a new leader may legitimately truncate it away.
+ * <p>The marker is updated at most once a second, so it can lag behind the log. It never names a
+ * segment without committed entries, because a new leader may legitimately truncate such a segment
+ * away.
  */
 final class NewestSegments {
   private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -29,7 +31,7 @@ final class NewestSegments {
   /** The result of the last check of each group; guarded by this. */
   private final Map<RaftGroupId, Check> lastChecks = new HashMap<>();
 
-  /** A check's commit index and time, and the first index that the marker held afterwards. */
+  /** The commit index and the time at a check, and the index in the marker file after it. */
   private record Check(long logIndex, long nanos, long noted) {}
 
   /** Keeps the marker files in the directory {@code marks}. */
@@ -63,7 +65,7 @@ final class NewestSegments {
   }
 
   /**
-   * Checks a closed group against its marker, and reports the recorded segment if it is missing.
+   * Reports damage if a closed group's log ends before the segment that its marker names.
    *
    * @param home the group's directory
    */
@@ -83,8 +85,8 @@ final class NewestSegments {
   }
 
   /**
-   * Removes a deleted group's marker. A later check cannot recreate it, because the group has no
-   * segments left.
+   * Removes a deleted group's marker. A later check cannot recreate the marker, because the group
+   * has no segments left.
    */
   synchronized void forget(RaftGroupId id) throws IOException {
     lastChecks.remove(id);

@@ -17,8 +17,9 @@ import java.util.stream.Stream;
  * {@code lock}, {@code groups.list} (see {@link GroupRegistry}), {@code groups} (a Ratis directory
  * per group), {@code marks} (see {@link NewestSegments}) and {@code none}, which stays empty.
  *
- * <p>The node list is fixed because placement is recomputed from it when the catalog is replayed.
- * With another list, a node could delete the only replica of a partition.
+ * <p>The node list is fixed because a node recomputes replica placement from the list when it
+ * replays the catalog's log. With a different list, a node could delete the only replica of a
+ * partition.
  */
 final class NodeDirectory implements AutoCloseable {
   private static final String IDENTITY = "identity";
@@ -39,8 +40,8 @@ final class NodeDirectory implements AutoCloseable {
    * Opens a node's directory, creating it if needed.
    *
    * @param nodes all nodes of the cluster
-   * @throws StartException if the directory is unusable; the message names it and the problem, and
-   *     existing data is left unchanged
+   * @throws StartException if the directory is unusable; the message names the directory and the
+   *     problem, and existing data is left unchanged
    */
   static NodeDirectory open(Path root, String cluster, NodeId node, Set<NodeId> nodes)
       throws StartException {
@@ -88,9 +89,10 @@ final class NodeDirectory implements AutoCloseable {
   }
 
   /**
-   * Checks that no running node uses a directory, without modifying it.
+   * Checks that no running node uses a directory. Does not modify the directory.
    *
-   * @throws IOException if it is in use, unreadable or not a Raft node's; the message names it
+   * @throws IOException if the directory is in use, unreadable or not a Raft node's; the message
+   *     names the directory
    */
   static void requireUnused(Path root) throws IOException {
     if (!Files.exists(DirectoryLock.fileOf(root))) {
@@ -124,7 +126,10 @@ final class NodeDirectory implements AutoCloseable {
     lock.close();
   }
 
-  /** Adds checksums to version 1 files. Call it only once their content has proved usable. */
+  /**
+   * Adds checksums to version 1 files. Call this only after the node has opened its groups from
+   * those files, so that damaged content never gets a valid checksum.
+   */
   void upgrade() throws StartException {
     try {
       MetadataFile.IDENTITY.upgrade(root.resolve(IDENTITY));
@@ -157,7 +162,8 @@ final class NodeDirectory implements AutoCloseable {
   private void identify(String mine) throws IOException, StartException {
     Path file = root.resolve(IDENTITY);
     if (Files.exists(file)) {
-      // A foreign directory must not be called damaged: the remedy for damage is to empty it.
+      // Never report another backend's directory as damaged: that error tells the operator to empty
+      // the directory.
       boolean ours = Files.exists(root.resolve(NODES)) || MetadataFile.text(file).contains("raft ");
       String found = ours ? MetadataFile.IDENTITY.read(file) : "";
       if (!found.equals(mine)) {
@@ -191,7 +197,10 @@ final class NodeDirectory implements AutoCloseable {
     MetadataFile.replace(file, mine);
   }
 
-  /** Records the node list on first use, and rejects any other; the class comment says why. */
+  /**
+   * Records the node list on first use, and afterwards rejects a different list. The class comment
+   * explains why.
+   */
   private void requireSameNodes(String nodes) throws IOException, StartException {
     Path file = root.resolve(NODES);
     if (!Files.exists(file)) {
@@ -215,7 +224,10 @@ final class NodeDirectory implements AutoCloseable {
     }
   }
 
-  /** Both files are written before the first group, so neither may be missing once one exists. */
+  /**
+   * Requires the node list and the group registry if any group directory exists. A node writes both
+   * files before it creates its first group.
+   */
   private void requireMetadata() throws IOException {
     for (Path file : List.of(root.resolve(NODES), registry())) {
       if (!Files.exists(file) && Files.isDirectory(groups()) && !contents(groups()).isEmpty()) {

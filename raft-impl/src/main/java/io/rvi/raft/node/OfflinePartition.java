@@ -37,7 +37,7 @@ public final class OfflinePartition implements OfflineLog {
   /**
    * Opens a partition in a node's data directory.
    *
-   * @throws IOException if the directory is unreadable or in use; the message names it
+   * @throws IOException if the directory is unreadable or in use; the message names the directory
    */
   public static OfflinePartition open(Path dataDir, String topic, int partition)
       throws IOException {
@@ -61,7 +61,9 @@ public final class OfflinePartition implements OfflineLog {
 
   @Override
   public long highWatermark() {
-    return 0; // With log-metadata off, Ratis stores no commit index; the leader supplies it.
+    // Ratis's log metadata is disabled, so the commit index is not stored on disk. A running
+    // replica learns the commit index from the leader.
+    return 0;
   }
 
   @Override

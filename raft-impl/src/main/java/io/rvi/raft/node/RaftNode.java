@@ -46,7 +46,7 @@ public final class RaftNode implements LogNode {
 
   private static final NodeStatus RUNNING = new NodeStatus(NodeStatus.State.RUNNING, "");
 
-  /** Threads that read logs. Two, since a cold read waits for the disk. */
+  /** The number of log reader threads. There are two because a cold read blocks on the disk. */
   private static final int READERS = 2;
 
   /** The maximum number of queued reads. Clients retry a rejected read. */
@@ -55,7 +55,7 @@ public final class RaftNode implements LogNode {
   /** The maximum number of queued tasks that close failed groups, one per log failure. */
   private static final int CHANGES_QUEUED_MAX = 65_536;
 
-  /** How long a graceful stop waits for queued log writes; less than its caller waits for it. */
+  /** How long a graceful stop waits for queued log writes; below its caller's stop timeout. */
   private static final Duration WRITE_MAX = Duration.ofSeconds(5);
 
   /** How long a periodic task may take to exit after an interrupt. */
@@ -97,9 +97,9 @@ public final class RaftNode implements LogNode {
     Map<RaftPeerId, Endpoint> peers = new HashMap<>();
     spec.peers().forEach((node, endpoint) -> peers.put(Names.peer(node), endpoint));
     this.heartbeats = new SharedHeartbeats(peers, properties, timer(spec.id(), "heartbeats"));
-    // While it is built, Ratis opens every group directory that it finds, with the peer addresses
-    // stored there. Give it an empty directory instead, and open the groups later with the
-    // configured addresses.
+    // While building the server, Ratis opens every group directory that it finds, with the peer
+    // addresses stored there. Give Ratis an empty directory instead, and open the groups later with
+    // the configured addresses.
     RatisProperties.storage(properties, directory.none());
     this.server =
         RaftServer.newBuilder()
@@ -265,7 +265,8 @@ public final class RaftNode implements LogNode {
     catalog.close();
     watch.close();
     if (!ending.isHurried()) {
-      // Partitions first: appends depend only on them, and concurrent elections take longer.
+      // Transfer the partitions before the catalog: appends depend only on partition leaders, and a
+      // concurrent catalog election would slow the partitions' elections.
       Map<Boolean, List<RaftServer.Division>> led =
           carrier.led().stream().collect(Collectors.partitioningBy(this::isCatalog));
       handOver.all(led.getOrDefault(false, List.of()));
@@ -289,7 +290,7 @@ public final class RaftNode implements LogNode {
 
   private void closeServer() {
     closer().closeAll(carrier.open());
-    // Ratis waits indefinitely for a group that is being opened, which a hung disk can block.
+    // Bound this close too: Ratis waits forever for a group whose open hangs on the disk.
     closer().closeAll(List.of(server));
   }
 
@@ -306,7 +307,7 @@ public final class RaftNode implements LogNode {
     }
   }
 
-  /** Creates a daemon thread for one of a node's periodic tasks. */
+  /** Creates a daemon-thread executor for one of a node's periodic tasks. */
   static ScheduledThreadPoolExecutor timer(NodeId node, String role) {
     return new ScheduledThreadPoolExecutor(
         1,

@@ -10,11 +10,17 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The unfinished voter changes of a node. Overdue ones appear in its status. Thread-safe. */
+/**
+ * Tracks a node's <i>repairs</i>: the voter changes that it has not finished. Overdue repairs
+ * appear in the node's status. Thread-safe.
+ */
 final class Repairs {
   private static final Logger LOG = LoggerFactory.getLogger(Repairs.class);
 
-  /** A multiple of {@code failureDetection}, long enough for an election and a few retries. */
+  /**
+   * A repair is overdue after this many {@code failureDetection} periods. That leaves time for an
+   * election and a few retries.
+   */
   private static final int OVERDUE_AFTER = 10;
 
   private static final int SHOWN_MAX = 5;
@@ -31,7 +37,10 @@ final class Repairs {
         OVERDUE_AFTER * spec.settings().get(CommonSettings.FAILURE_DETECTION).toNanos();
   }
 
-  /** Records an attempt that did not finish the repair, and warns once when it becomes overdue. */
+  /**
+   * Records an attempt that did not finish the repair, and warns once when the repair becomes
+   * overdue.
+   */
   void blocked(String repair, String obstacle, long nowNanos) {
     boolean warn;
     synchronized (this) {

@@ -23,9 +23,10 @@ import org.jspecify.annotations.Nullable;
  * Creates and deletes this node's partition replicas to match the catalog, on its own thread.
  *
  * <p>The local catalog replica only triggers a check. Every action is based on a fresh response
- * from the catalog's leader. A node reports a replica as <i>ready</i> before it becomes a voter. It
- * reports it as <i>lost</i> if the catalog lists it as ready but the node has no record of it. This
- * gives two guarantees:
+ * from the catalog's leader. A node reports a replica to the catalog as <i>ready</i> before the
+ * replica becomes a voter. The node reports a replica as <i>lost</i> if the catalog lists the
+ * replica as ready but the node's {@link GroupRegistry} has no entry for it. These reports give two
+ * guarantees:
  *
  * <ul>
  *   <li>A wiped replica never resumes voting on its own. It is reported as lost, removed from the
@@ -38,12 +39,18 @@ import org.jspecify.annotations.Nullable;
 final class ReplicaKeeper {
   private static final long PERIOD_MS = 100;
 
-  /** How many times in a row a group that soon stops again is reopened before it is given up. */
+  /**
+   * How many times in a row the keeper reopens a group before it gives up. The count resets when
+   * the last reopening is more than {@link #LONG_NANOS} ago.
+   */
   private static final int REOPENED_MAX = 3;
 
   private static final long LONG_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-  /** Each reply holds the whole topic, and all must arrive within one call's timeout. */
+  /**
+   * The maximum number of pipelined catalog changes. Each reply holds the whole topic, and all
+   * replies must arrive within one call's timeout.
+   */
   private static final int CHANGES_IN_FLIGHT = 32;
 
   private final NodeSpec spec;
@@ -62,14 +69,15 @@ final class ReplicaKeeper {
 
   private final ScheduledThreadPoolExecutor thread;
 
-  /** False while the node is still opening its existing groups, when nothing may be deleted. */
+  /** False while the node is still opening its existing groups. No replica may be deleted then. */
   private volatile boolean started;
 
   /**
    * The recent reopenings of a group.
    *
-   * @param times how many there were in a row, with no long run in between
-   * @param atNanos the time of the last one
+   * @param times the number of consecutive reopenings, each within {@link #LONG_NANOS} of the
+   *     previous one
+   * @param atNanos the time of the last reopening
    */
   private record Reopened(int times, long atNanos) {}
 
@@ -126,7 +134,8 @@ final class ReplicaKeeper {
 
   /**
    * Whether a stopped group should fail the node. A group that stopped because this node was
-   * removed from its voters does not, and is reopened if it is needed again.
+   * removed from its voters does not fail the node. The keeper reopens such a group if it is needed
+   * again.
    */
   boolean isFaultToEnd(GroupEntry entry) {
     Row row = entry.isCatalog() ? null : row(entry);
@@ -136,7 +145,10 @@ final class ReplicaKeeper {
     return carrier.isGivenUp(entry) && (row == null || row.target().contains(spec.id()));
   }
 
-  /** Whether to reopen a stopped group. Counts the attempt, and gives up if it keeps stopping. */
+  /**
+   * Whether to reopen a stopped group. Counts the attempt, and gives up if the group keeps
+   * stopping.
+   */
   private boolean mayReopen(GroupEntry entry) {
     if (carrier.isGivenUp(entry)) {
       return false;
@@ -156,8 +168,8 @@ final class ReplicaKeeper {
   }
 
   /**
-   * Whether this node has left the partition for good. Its vote may count for as long as the
-   * catalog lists it as ready.
+   * Whether this node has left the partition for good. The group may count this node's vote for as
+   * long as the catalog lists the node as ready.
    */
   private boolean hasLeft(Row row) {
     return row.replicas().equals(row.target()) && !row.ready().contains(spec.id());
@@ -170,7 +182,7 @@ final class ReplicaKeeper {
       }
     }
     for (String name : List.copyOf(open)) {
-      open.remove(name); // Remove it first, so that a concurrent change triggers another check.
+      open.remove(name); // Remove before checking, so a concurrent change triggers a new check.
       Topic topic = latest.get(name);
       try {
         if (topic != null && isActionDue(topic) && !keep(name)) {
@@ -178,7 +190,7 @@ final class ReplicaKeeper {
         }
       } catch (StartException e) {
         failed.accept(String.valueOf(e.getMessage()));
-      } catch (RuntimeException e) { // Uncaught, it would silently cancel this periodic task.
+      } catch (RuntimeException e) { // An uncaught exception would silently cancel this task.
         failed.accept("can't maintain the replicas of " + name + ": " + e + "; restart the node");
       }
     }
@@ -186,7 +198,8 @@ final class ReplicaKeeper {
   }
 
   /**
-   * Reports this node's lost replicas as blocked repairs: their groups may have no leader to do it.
+   * Reports this node's lost replicas as blocked repairs. A group's leader reports blocked repairs
+   * too, but a group that has lost a replica may have no leader.
    */
   private void reportLost(Topic topic) {
     String repair = "replacing lost replicas of " + topic.name();
@@ -214,7 +227,10 @@ final class ReplicaKeeper {
     return false;
   }
 
-  /** Reconciles a topic's local replicas with the catalog's leader. Returns false to be retried. */
+  /**
+   * Reconciles a topic's local replicas with the catalog's leader. Returns false if the caller must
+   * retry.
+   */
   private boolean keep(String name) throws StartException {
     Optional<Topic> found = catalog.find(name);
     Optional<Topic> topic = found.isEmpty() ? found : announce(found.get());
@@ -234,8 +250,9 @@ final class ReplicaKeeper {
   }
 
   /**
-   * Takes the first two steps of {@link #beginAsVoter} for all new partitions of a topic together.
-   * Planning them all first also sizes their segments for the final number of groups.
+   * Registers all of this node's new replicas of a topic as planned, and reports them as ready.
+   * This batches the first two steps of {@link #beginAsVoter}. Registering every replica before
+   * opening any also means that segment sizes are computed from the final number of groups.
    *
    * @return the resulting topic; empty if the catalog did not respond
    */
@@ -293,8 +310,8 @@ final class ReplicaKeeper {
   }
 
   /**
-   * Opens a replica as an initial voter. It is reported as ready before it is opened, so that any
-   * later loss of it is detected.
+   * Opens a replica as an initial voter. The node reports the replica as ready before opening it,
+   * so that any later loss of the replica is detected.
    */
   private boolean beginAsVoter(Topic topic, int partition, Row row, @Nullable GroupEntry known)
       throws StartException {

@@ -12,24 +12,28 @@ import org.slf4j.LoggerFactory;
 /**
  * Ends the follower, candidate and leader threads that survive the close of a division.
  *
- * <p>Ratis changes roles under the division's lock but closes without it. A change that overlaps
- * the close starts the new role's thread after the close has stopped the old one. Follower and
- * leader threads never check whether their division is closed, but they exit when interrupted.
+ * <p>Ratis changes roles under the division's lock but closes without it. A role change that
+ * overlaps the close can start the new role's thread after the close has stopped the old role's
+ * thread. Follower and leader threads never check whether their division is closed, but they exit
+ * when interrupted.
  */
 final class RoleThreads {
   private static final Logger LOG = LoggerFactory.getLogger(RoleThreads.class);
 
-  /** A leader that steps down can hold the division's lock for half of this. */
+  /** Twice the time for which a leader that steps down can hold the division's lock. */
   private static final Duration WAIT_MAX = Duration.ofSeconds(10);
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(2);
 
   private RoleThreads() {}
 
-  /** Waits until the division is closed, by whichever thread, and has no thread left. */
+  /**
+   * Waits until some thread has closed the division, then interrupts the division's remaining
+   * threads until they exit. Gives up after {@link #WAIT_MAX}.
+   */
   static void end(RaftServer.Division division) {
     long startNanos = System.nanoTime();
-    // Interrupting earlier could cut short the close itself, which a role thread may be running.
+    // Interrupt only after the close has finished, because a role thread may be running it.
     while (division.getInfo().getLifeCycleState() != LifeCycle.State.CLOSED
         || interruptAny(division)) {
       if (System.nanoTime() - startNanos > WAIT_MAX.toNanos()) {
@@ -45,8 +49,9 @@ final class RoleThreads {
   }
 
   /**
-   * With the lock held no role change is in progress, and a closed division refuses the requests
-   * that would begin one. So once no thread is found, none can be started.
+   * Interrupts the division's threads, and returns whether there were any. No role change is in
+   * progress while this method holds the division's lock, and a closed division refuses the
+   * requests that would begin one. So once this method finds no thread, no new thread can start.
    */
   private static boolean interruptAny(RaftServer.Division division) {
     synchronized (division) {
@@ -56,7 +61,10 @@ final class RoleThreads {
     }
   }
 
-  /** Matches by name, because threads of shared pools inherit their creator's thread group. */
+  /**
+   * The division's own threads. They are matched by name, because threads of shared pools inherit
+   * their creator's thread group.
+   */
   private static List<Thread> of(RaftServer.Division division) {
     ThreadGroup group = division.getThreadGroup();
     Thread[] threads = new Thread[group.activeCount() + 1];

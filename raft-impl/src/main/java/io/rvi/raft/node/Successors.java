@@ -17,9 +17,9 @@ import org.apache.ratis.server.RaftServer;
  *
  * <p>A follower is <i>caught up</i> when it has reached both the commit index and the applied index
  * that the leader had when the transfer began. A follower that lacks committed entries cannot win
- * the election, and Ratis rejects writes while it tries. One that has not applied them wins, but
- * serves no requests until it has. If the group has followers and commits writes, at least one
- * follower has the committed entries.
+ * the election, and Ratis rejects writes while that follower campaigns. A follower that has the
+ * entries but has not applied them can win, but serves no requests until it has applied them. If
+ * the group has followers and commits writes, at least one follower has the committed entries.
  */
 final class Successors {
   private static final long UNKNOWN = -1;
@@ -36,8 +36,8 @@ final class Successors {
   /**
    * A snapshot of a follower's progress.
    *
-   * @param matchIndex the last index that it is known to have
-   * @param appliedIndex the last index that it is known to have applied
+   * @param matchIndex the last index that the follower is known to have
+   * @param appliedIndex the last index that the follower is known to have applied
    */
   record Candidate(RaftPeerId id, long matchIndex, long appliedIndex, boolean caughtUp) {}
 
@@ -54,7 +54,10 @@ final class Successors {
     this.appliedIndex = division.getInfo().getLastAppliedIndex();
   }
 
-  /** The best untried follower, starting over once all were tried; empty if none is responsive. */
+  /**
+   * The best follower that has not been tried; empty if no follower is responsive. Once all have
+   * been tried, all become eligible again.
+   */
   Optional<Candidate> best() {
     List<Candidate> candidates = candidates();
     if (candidates.stream().allMatch(candidate -> tried.contains(candidate.id()))) {
@@ -93,8 +96,8 @@ final class Successors {
   }
 
   /**
-   * The applied index that a follower last reported. It is polled until it reaches the leader's
-   * index or a query fails.
+   * The applied index that a follower last reported. This method queries the follower again until
+   * the follower reaches {@link #appliedIndex} or a query fails.
    */
   private long appliedBy(RaftPeerId id) {
     if (heard.getOrDefault(id, UNKNOWN) < appliedIndex) {

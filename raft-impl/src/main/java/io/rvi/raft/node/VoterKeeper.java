@@ -32,11 +32,12 @@ import org.apache.ratis.server.RaftServerConfigKeys;
  *
  * <ol>
  *   <li>Remove a node whose replica is lost.
- *   <li>Add a new node that is ready. Ratis first lets it catch up.
+ *   <li>Add a new node that is ready. Ratis waits for the node to catch up before it becomes a
+ *       voter.
  *   <li>If this node is leaving, transfer leadership to a node that stays.
  *   <li>Remove a node that is leaving.
- *   <li>Tell the catalog that the target is reached, so that the removed nodes delete their
- *       replicas.
+ *   <li>Tell the catalog that the voters match the target assignment, so that the removed nodes
+ *       delete their replicas.
  * </ol>
  *
  * <p>Each step is derived from the current voters, so a new leader continues where the previous one
@@ -47,8 +48,8 @@ final class VoterKeeper {
   private static final long POLL_INTERVAL_MS = 5;
 
   /**
-   * Ratis times out a new voter only if it makes no progress, so this bounds the wait for a slow
-   * one.
+   * How long to wait for a voter change. Ratis gives up on a new voter only if the voter makes no
+   * progress, so a slow voter could otherwise block this thread indefinitely.
    */
   private static final long CHANGE_MAX_MS = 10_000;
 
@@ -153,7 +154,7 @@ final class VoterKeeper {
     } else if (!leaving.isEmpty()) {
       configure(division, term, without(voters, removable(leaving, division, voters)));
     } else if (!isReached(row)) {
-      configure(division, term, voters); // A no-op that proves that these voters are committed.
+      configure(division, term, voters); // This no-op change proves the voter set is committed.
       tell(ChangeRow.Kind.REACHED, entry, row, List.of());
     }
   }
@@ -168,8 +169,9 @@ final class VoterKeeper {
   }
 
   /**
-   * The first leaving node without which a majority is still caught up. Removing any other could
-   * leave the change uncommitted and the group unable to elect a leader.
+   * The first leaving node that is safe to remove: a majority of the remaining voters must be
+   * caught up. Without such a majority, a removal could leave the change uncommitted and the group
+   * unable to elect a leader.
    */
   private NodeId removable(
       Collection<NodeId> leaving, RaftServer.Division division, Set<NodeId> voters)
@@ -226,14 +228,15 @@ final class VoterKeeper {
   }
 
   /**
-   * Sets the voters, and returns once they are committed.
+   * Sets the voters, and returns once the new configuration is committed.
    *
    * @param term this group's term when the catalog was read
    */
   private void configure(RaftServer.Division division, long term, Set<NodeId> voters)
       throws IOException, ExecutionException, TimeoutException, InterruptedException {
-    // Ratis confirms unchanged voters without a quorum. A deposed leader would then report its
-    // outdated voters to the catalog, and nodes would delete or recreate replicas that still vote.
+    // Confirm leadership first, because Ratis acknowledges an unchanged voter set without
+    // contacting a quorum. A deposed leader would otherwise report its outdated voters to the
+    // catalog, and nodes would delete or recreate replicas that still vote.
     if (!leadership.ask(division).get(CHANGE_MAX_MS, TimeUnit.MILLISECONDS)
         || division.getInfo().getCurrentTerm() != term) {
       throw new IOException("no majority confirms this node as the leader");
@@ -258,7 +261,7 @@ final class VoterKeeper {
     }
   }
 
-  /** Transfers leadership to the first node of the target that is caught up. */
+  /** Transfers leadership to the first caught-up node in the target assignment. */
   private void handOver(RaftServer.Division division, List<NodeId> target) throws IOException {
     for (NodeId node : target) {
       if (!node.equals(spec.id()) && division.getInfo().isLeader()) {

@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Waits for queued log writes before a graceful stop. Ratis drops them when it closes a log, but in
- * flush class {@code none} they may already have been acknowledged.
+ * Waits for queued log writes before a graceful stop. Ratis drops queued writes when it closes a
+ * log, but in flush class {@code none} those entries may already have been acknowledged.
  */
 final class WrittenLogs {
   private static final Logger LOG = LoggerFactory.getLogger(WrittenLogs.class);
@@ -19,7 +19,8 @@ final class WrittenLogs {
   private WrittenLogs() {}
 
   /**
-   * Returns once each log is written up to its current end, or on timeout, as with a hung disk.
+   * Returns once each log is written up to its current end, or when the timeout expires, for
+   * example because a disk hangs.
    *
    * @param waitMax the timeout for all groups together
    * @param hurried whether to stop waiting now
