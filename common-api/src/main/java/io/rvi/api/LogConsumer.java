@@ -19,9 +19,10 @@ public interface LogConsumer extends AutoCloseable {
    *     for a read in flight, which can take up to the client's request deadline.
    * @return records of one or more partitions, in offset order within each; empty if none arrived
    *     in time
-   * @throws RequestFailedException if a partition cannot be read within the client's deadline. The
-   *     code is {@link ErrorCode#OFFSET_OUT_OF_RANGE} if records were deleted before they were
-   *     read; seek to {@link ReplicatedLog#startOffset} to skip them.
+   * @throws RequestFailedException if a partition cannot be read within the client's deadline and
+   *     no other partition returned records. The code is {@link ErrorCode#OFFSET_OUT_OF_RANGE} if
+   *     records were deleted before they were read; seek to {@link ReplicatedLog#startOffset} to
+   *     skip them.
    */
   List<ConsumedRecord> poll(Duration timeout);
 
@@ -29,8 +30,9 @@ public interface LogConsumer extends AutoCloseable {
    * Sets the position in a partition.
    *
    * @param partition 0 or more
-   * @param offset the next offset to return, 0 or more; if it is outside the readable range, the
-   *     next poll fails with {@link ErrorCode#OFFSET_OUT_OF_RANGE}
+   * @param offset the next offset to return, or 0 for the earliest available record. If a positive
+   *     offset is outside the readable range, {@link #poll} fails with {@link
+   *     ErrorCode#OFFSET_OUT_OF_RANGE} once no other partition has records to return.
    */
   void seek(int partition, long offset);
 

@@ -7,9 +7,9 @@ import java.util.Map;
 /**
  * The configuration of a node.
  *
- * <p>A node connects only to the addresses in {@code peers}, never to one that a peer advertises.
- * This lets a harness route each pair of nodes through a separate link (a proxy that can cut and
- * delay traffic).
+ * <p>A node reaches other nodes only at the addresses in {@code peers}, never at one that a peer
+ * advertises. This lets a harness route each pair of nodes through a separate link (a proxy that
+ * can cut and delay traffic).
  *
  * @param cluster the cluster's name: letters, digits and hyphens; nodes of different clusters do
  *     not talk to each other

@@ -54,7 +54,7 @@ public final class EpochHistory {
 
   /**
    * Records that an epoch starts at an offset, removing any later entries that contradict it. An
-   * epoch that is already known keeps its earlier start.
+   * epoch that is already known keeps the lower of its two start offsets.
    */
   public void assign(long epoch, long startOffset) {
     if (epoch < 0 || startOffset < 0) {

@@ -9,9 +9,10 @@ import java.util.List;
  * appends are accepted, and {@link #maximal()} decides when appends commit.
  *
  * <pre>
- *   Committed --propose larger--> PendingExpand --applied / rejected--> Committed
- *       |-----propose smaller---> PendingShrink --applied / rejected--> Committed
- *   Pending*  --response lost---> Unresolved --a later proposal completes--> Committed
+ *   Committed --propose larger--> PendingExpand --applied--> Committed
+ *       |-----propose smaller---> PendingShrink --applied--> Committed
+ *   Pending*  --response lost, or rejected--> Unresolved --a later proposal applies--> Committed
+ *   any --a rejection, read or metadata shows a newer state of this epoch--> Committed
  * </pre>
  */
 public sealed interface IsrState {
@@ -46,8 +47,8 @@ public sealed interface IsrState {
   }
 
   /**
-   * Whether appends depend on a node, because the node is in the maximal ISR or the ISR is below
-   * its minimum size.
+   * Whether appends may be waiting for a node to catch up. True for a member of the maximal ISR,
+   * and for every node while the committed ISR is below its minimum size.
    *
    * @param required the minimum ISR size
    */
@@ -101,7 +102,8 @@ public sealed interface IsrState {
    * The outcome of at least one proposal is unknown (R9).
    *
    * @param stored the state before any of the proposals
-   * @param proposals all proposals that may have been applied; never empty
+   * @param proposals the proposals that may have been applied, keeping only the latest of those
+   *     with the same members; never empty
    * @param inFlight whether the last proposal is still awaiting its response
    */
   record Unresolved(VersionedState stored, List<PartitionState> proposals, boolean inFlight)

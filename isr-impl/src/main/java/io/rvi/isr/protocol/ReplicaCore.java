@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *   Offline --metadata: this incarnation leads-------> Leader (comparing logs, starting, serving)
  *   Follower, Leader --metadata of a later epoch-----> Follower, Leader or Offline
  *   Leader --the node registers again----------------> Offline
- *   any --storage failure, or committed data at risk-> Halted
+ *   any but Removed --storage failure, or committed data at risk--> Halted
  *   any but Halted --reassigned to other nodes-------> Removed
  * </pre>
  */
