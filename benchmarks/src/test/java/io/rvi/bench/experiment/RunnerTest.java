@@ -128,7 +128,7 @@ class RunnerTest {
 
   @Test
   void shouldFindWhatALogLosesInACrash() throws Exception {
-    // given a log whose replicas lose their last three records at each of three kills
+    // given a log whose replicas lose their last three records at each of four kills
     Cell cell = memory(FlawedBackends.LosesTheTail.NAME, 3, "in-sync");
     Plan plan = Plan.of("test", 3, 1, SHORT, List.of(cell), null);
 
@@ -137,7 +137,7 @@ class RunnerTest {
 
     // then
     CrashFinding crash = Objects.requireNonNull(of(findings, cell).crash());
-    assertThat(crash.audit().lost()).isBetween(3L, 9L);
+    assertThat(crash.audit().lost()).isBetween(3L, 12L);
     DecisionTable.Row row = row(DecisionTables.of(plan, findings), cell);
     assertThat(row.faults().lost()).isEqualTo(crash.audit().lost());
     assertThat(row.faults().lostShareMax95()).isNull();
