@@ -147,7 +147,7 @@ final class LatencyRunTest {
 
     assertThat(found).hasSize(2);
     WarmUpCurve curve = Objects.requireNonNull(found.get(0).load()).warmUp();
-    Path stored = directory.resolve(found.get(0).cell()).resolve("warm-up.json");
+    Path stored = directory.resolve(cell("memory", 2, settings).name()).resolve("warm-up.json");
     assertThat(RunJson.read(Files.readString(stored), WarmUpCurve.class).byStage())
         .isEqualTo(curve);
     for (CellFinding finding : found) {
