@@ -192,11 +192,14 @@ public final class LossTrial {
     try (LogClient reader = patientClient(name)) {
       ReplicatedLog log = reader.open(LEAST, 0);
       Retried end = new Retried(() -> log.highWatermark(Clusters.strongestRead(cluster)));
-      int needed =
-          Replication.of(cell) == Replication.MAJORITY ? cell.replicas() / 2 + 1 : cell.replicas();
+      // An in-sync set needs a replica that acknowledged, and a quorum needs a majority.
+      boolean isLeftBehind = losses == 0 && replicas.size() < cell.replicas();
+      boolean mayStop =
+          Replication.of(cell) == Replication.MAJORITY
+              ? replicas.size() <= cell.replicas() / 2
+              : isLeftBehind;
       Recovery recovery =
-          new RecoveryWatch(cluster, LEAST, window)
-              .await(end::hasSucceeded, replicas.size() < needed, Set.of());
+          new RecoveryWatch(cluster, LEAST, window).await(end::hasSucceeded, mayStop, Set.of());
       if (recovery == Recovery.UNDECIDED) {
         throw new TrialException("after the disk losses, " + RecoveryWatch.TOO_SLOW, null);
       }
