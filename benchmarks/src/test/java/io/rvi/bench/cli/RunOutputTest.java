@@ -70,7 +70,7 @@ final class RunOutputTest {
             "machines",
             "co-located",
             "disk losses",
-            "leader stall");
+            "failover");
     assertThat(summary.get(1)).contains("1.00 ms [l]", "10.0 ms [l]", "12345");
     assertThat(summary.subList(summary.indexOf("") + 1, summary.size()))
         .hasSize(5)

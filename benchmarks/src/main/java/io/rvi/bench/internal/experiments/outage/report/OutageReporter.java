@@ -147,7 +147,7 @@ public final class OutageReporter implements ExperimentReport {
     switch (view) {
       case SHOW -> c.show("outage", row -> row.faults().outage()).number().dropOrder(1);
       case SUMMARY -> {
-        c.show("leader stall", row -> leader.apply(row).get(0).shortText()).number();
+        c.show("failover", row -> leader.apply(row).get(0).shortText()).number();
         if (book.matching("outage", "follower-kill").findAny().isPresent()) {
           c.show(
                   "follower stall",
@@ -156,7 +156,9 @@ public final class OutageReporter implements ExperimentReport {
                           .findFirst()
                           .map(CitedFigure::shortText)
                           .orElse(null))
-              .number();
+              .number()
+              // A run has printed it already, with its failure results.
+              .dropOrder(5);
         }
       }
       case REPORT -> {

@@ -95,7 +95,7 @@ public final class ToleranceReporter implements ExperimentReport {
     List<String> notes = new ArrayList<>();
     notes.add(
         "Crashes and disk losses: the number tolerated (in parentheses: theory only)."
-            + " Stalls: after a crash, on cold JVMs.");
+            + " Failover: a leader kill on cold JVMs.");
     List<ColocatedColumns.Row> colocated = ColocatedColumns.rows(run);
     if (!colocated.isEmpty()) {
       notes.add(
