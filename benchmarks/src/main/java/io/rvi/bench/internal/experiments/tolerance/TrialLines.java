@@ -37,7 +37,6 @@ final class TrialLines {
     }
     if (loss != null) {
       clauses.add("disk losses tolerated: " + survived(loss, loss.permanentLoss()));
-      clauses.add(survived(loss, loss.permanentLossFull()) + " once fully replicated");
     }
     if (failure != null) {
       clauses.add("FAILED: " + failure);

@@ -2,6 +2,7 @@ package io.rvi.bench.internal.experiments.tolerance.report;
 
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.DecisionTable;
+import io.rvi.bench.experiment.Replication;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.document.Section;
 import io.rvi.bench.internal.experiments.tolerance.Colocation;
@@ -28,16 +29,26 @@ final class EarlyTable {
       return List.of();
     }
     List<String> notes = new ArrayList<>();
-    notes.add("Crashes and disk losses: the number tolerated (in parentheses: theory only).");
     notes.add(
-        "Stalls: the longest gap in writes after a crash, on cold JVMs; - where writes stop.");
+        "Crashes and disk losses: the number tolerated in the worst case (in parentheses: theory only).");
+    notes.add(
+        "Stalls: the longest gap in writes after a crash, on cold JVMs; they depend on failureDetection.");
+    notes.add("Records lost: in the crash trials. -: does not apply, or writes stop.");
+    if (rows.stream()
+        .anyMatch(
+            row ->
+                row.cell().declaresProtocol()
+                    && Replication.of(row.cell()) == Replication.IN_SYNC_SET)) {
+      notes.add("min.insync.replicas is 1 unless the cell's name has it, as in -m2.");
+    }
     Columns<Row> c = new Columns<>();
     c.show("cell", row -> row.cell().name());
     c.show("replicas", row -> row.cell().replicas()).number();
     c.show("crashes", row -> DecisionColumns.measuredOrTheory(row.faults().writesResume()))
         .number();
     if (!Colocation.findings(run).isEmpty()) {
-      notes.add("Co-located: crashes tolerated if the replicas' machines also run ZooKeeper.");
+      notes.add(
+          "Crashes assume that ZooKeeper has machines of its own; co-located, it runs on the replicas'.");
       c.show(
               "co-located",
               row ->
@@ -56,7 +67,10 @@ final class EarlyTable {
                     .map(CitedFigure::shortText)
                     .orElse(null))
         .number();
-    c.show("leader stall", row -> row.faults().outage()).number();
+    c.show(
+            "leader stall",
+            row -> row.faults().outage().value() == null ? null : row.faults().outage())
+        .number();
     c.show("records lost", row -> row.faults().lost() + " of " + row.faults().acked())
         .number()
         .dropOrder(2);
