@@ -14,6 +14,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 
@@ -52,12 +53,19 @@ final class BitFlips {
     journal.note("flipped bit " + bit + " of " + record + " at " + target.location());
     lastFailure = "";
 
-    Polls.until(node + " to report the damage to " + record, () -> provoke(node, log, target));
+    // Raft replaces the replica within seconds, which also clears its status and may return its
+    // leadership. A slow poll sees only that the damage is gone.
+    Callable<Boolean> replaced =
+        () -> !Segments.isFlipped(target.location(), bytes(target.payload()), bit);
+    Polls.until(
+        node + " to report the damage to " + record,
+        () -> provoke(node, log, target) || replaced.call());
     journal.note(node + " reports " + cluster.status(node));
     Polls.until(
         "another leader than " + node + " to serve " + record,
         () ->
-            cluster.leader(Layout.TOPIC, partition).filter(now -> !now.equals(node)).isPresent()
+            (cluster.leader(Layout.TOPIC, partition).filter(now -> !now.equals(node)).isPresent()
+                    || replaced.call())
                 && serves(log, target));
     journal.note("read " + record + " intact after " + node + " handed over");
     // The repair would hide a partition that only serves once the damaged node is gone.

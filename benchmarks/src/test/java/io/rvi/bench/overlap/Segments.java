@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -98,14 +99,20 @@ final class Segments {
       file.seek((long) location.position() + index);
       file.write(payload[index] ^ mask);
     }
-    byte[] stored =
-        Arrays.copyOfRange(
-            Files.readAllBytes(location.file()),
-            location.position(),
-            location.position() + payload.length);
-    stored[index] = (byte) (stored[index] ^ mask);
-    assertThat(stored)
-        .as("the record at %s with its bit flipped back", location)
-        .isEqualTo(payload);
+    assertThat(isFlipped(location, payload, bit)).as("the bit is flipped at %s", location).isTrue();
+  }
+
+  /** Whether the file still holds the payload, changed in just that bit. */
+  static boolean isFlipped(Location location, byte[] payload, int bit) throws IOException {
+    byte[] flipped = payload.clone();
+    flipped[bit / Byte.SIZE] ^= (byte) (1 << (bit % Byte.SIZE));
+    try {
+      byte[] stored = Files.readAllBytes(location.file());
+      int end = location.position() + flipped.length;
+      return end <= stored.length
+          && Arrays.equals(stored, location.position(), end, flipped, 0, flipped.length);
+    } catch (NoSuchFileException deleted) {
+      return false;
+    }
   }
 }
