@@ -6,6 +6,7 @@ import io.rvi.raft.config.RaftParity;
 import io.rvi.raft.config.RaftSettings;
 import io.rvi.raft.node.OfflinePartition;
 import io.rvi.raft.node.RaftNode;
+import io.rvi.raft.tuning.RatisInternals;
 import io.rvi.spi.Capability;
 import io.rvi.spi.ClientSpec;
 import io.rvi.spi.LogBackend;
@@ -93,6 +94,7 @@ public final class RaftBackend implements LogBackend {
 
   @Override
   public LogNode startNode(NodeSpec spec) throws StartException {
+    RatisInternals.require();
     if (spec.dataDir().toAbsolutePath().toString().contains(",")) {
       throw new StartException(
           StartException.Kind.CONFIGURATION,
@@ -104,6 +106,7 @@ public final class RaftBackend implements LogBackend {
 
   @Override
   public LogClient connect(ClientSpec spec) throws StartException {
+    RatisInternals.require();
     return RaftLogClient.connect(spec);
   }
 

@@ -34,6 +34,7 @@ final class UpstreamDefaults {
           Map.entry("flush", "group, none"),
           Map.entry("raft.appender.eager", "false"),
           Map.entry("raft.appender.shared", "false"),
+          Map.entry("raft.log.background.fsync", "true"),
           Map.entry("raft.raft.server.log.segment.size.max", "32MiB"),
           Map.entry("raft.raft.server.rpc.timeout.min", "150ms"),
           Map.entry("raft.raft.server.rpc.timeout.max", "300ms"),

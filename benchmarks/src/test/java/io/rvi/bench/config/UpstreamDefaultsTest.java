@@ -59,7 +59,8 @@ final class UpstreamDefaultsTest {
     assertThat(config.grid().flushes()).containsExactly(Flush.GROUP, Flush.NONE);
     assertThat(config.settingsOf("raft").given())
         .containsEntry("appender.eager", "false")
-        .containsEntry("appender.shared", "false");
+        .containsEntry("appender.shared", "false")
+        .containsEntry("log.background.fsync", "true");
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.rvi.raft.client;
 
 import io.rvi.api.NodeId;
+import io.rvi.raft.config.RaftSettings;
 import io.rvi.raft.config.RatisProperties;
 import io.rvi.raft.link.NodeLink;
 import io.rvi.spi.ClientSpec;
@@ -45,8 +46,16 @@ final class Links {
     return link;
   }
 
-  /** Opens a dedicated connection, which the caller must {@link #drop}. */
-  synchronized NodeLink open(NodeId node) {
+  /** Opens a connection for one partition's appends, which the caller must {@link #drop}. */
+  NodeLink forAppends(NodeId node) {
+    NodeLink link = open(node);
+    if (spec.settings().get(RaftSettings.EAGER_APPENDER)) {
+      link.completeDirectly();
+    }
+    return link;
+  }
+
+  private synchronized NodeLink open(NodeId node) {
     var endpoint = spec.nodes().get(node);
     if (endpoint == null) {
       throw new IllegalStateException(

@@ -292,8 +292,7 @@ final class PartitionAppender {
                 tracker ->
                     tracker
                         .find(clock.now() + limits.deadline().toNanos())
-                        .thenApply(
-                            leader -> new Route(tracker, leader, links.open(leader.node())))),
+                        .thenApply(to -> new Route(tracker, to, links.forAppends(to.node())))),
         (found, failure) -> mailbox.execute(() -> looked(found, failure)));
   }
 

@@ -1,6 +1,7 @@
 package io.rvi.raft.config;
 
 import io.rvi.api.Flush;
+import io.rvi.raft.tuning.RatisInternals;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Endpoint;
 import io.rvi.spi.ParityItem;
@@ -38,7 +39,11 @@ public final class RaftParity {
       stated.put(ParityItem.FLUSH, "group, forced after " + entries + " entries");
     }
     if (settings.get(CommonSettings.FLUSH) == Flush.NONE) {
-      stated.put(ParityItem.UNAWAITED_FSYNC, "queued after each write");
+      stated.put(
+          ParityItem.UNAWAITED_FSYNC,
+          settings.get(RaftSettings.BACKGROUND_FSYNC)
+              ? "queued after each write"
+              : "left to the system until a segment is full");
     }
     stated.put(ParityItem.FAILURE_DETECTION, detection(settings, nodes));
     stated.put(ParityItem.RETRIES, "until request.deadline");
@@ -59,13 +64,21 @@ public final class RaftParity {
 
   /** The changes on the measured path; docs/raft.md lists all of them. */
   private static String implementation(Settings settings) {
-    return "Ratis 3.3.0, modified by rvi: its own client with batching, retries and deduplication; an appender that "
+    return "Ratis "
+        + RatisInternals.VERSION
+        + ", modified by rvi: its own client with batching, retries and deduplication; an appender that "
         + (settings.get(RaftSettings.EAGER_APPENDER)
             ? "sends without Ratis's minimum wait and "
             : "")
         + "resets its backoff when a follower responds; a fence between appends and votes; a flush"
         + " check before acknowledgements; its own leadership check for linearizable reads; no"
         + " metrics"
+        + (settings.get(RaftSettings.EAGER_APPENDER)
+            ? "; routine appends and replies handled without thread handoffs"
+            : "")
+        + (settings.get(RaftSettings.BACKGROUND_FSYNC)
+            ? ""
+            : "; no fsync per write under flush none")
         + (settings.get(RaftSettings.SHARED_APPENDER)
             ? "; with many partitions, shared heartbeats, paced retries and slower polls of a full stream"
             : "")

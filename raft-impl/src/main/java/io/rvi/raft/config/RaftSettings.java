@@ -1,6 +1,7 @@
 package io.rvi.raft.config;
 
 import io.rvi.raft.transport.PacedGrpc;
+import io.rvi.raft.tuning.UnsyncedWrites;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingType;
@@ -90,18 +91,25 @@ public final class RaftSettings {
           "raft.grpc.server.leader.outstanding.appends.max",
           "8",
           "Maximum messages in flight per follower; replicationWindow also sets it.");
-  static final Setting<Boolean> EAGER_APPENDER =
+
+  /** Whether appends take the shortcuts of this backend, in nodes and clients. */
+  public static final Setting<Boolean> EAGER_APPENDER =
       flag(
           PacedGrpc.EAGER_KEY,
           "true",
-          "Whether a message skips wait-time.min when no entries are in flight. Not a Ratis key;"
-              + " false restores Ratis's pacing.");
+          "Whether appends skip thread handoffs, and wait-time.min when no entries are in flight."
+              + " Not a Ratis key.");
+
+  static final Setting<Boolean> BACKGROUND_FSYNC =
+      flag(
+          UnsyncedWrites.KEEP_KEY,
+          "false",
+          "Whether flush=none queues an fsync after each write. Not a Ratis key.");
   static final Setting<Boolean> SHARED_APPENDER =
       flag(
           PacedGrpc.SHARED_KEY,
           "true",
-          "Whether many groups share heartbeats and pace their retries. Not a Ratis key; false"
-              + " restores Ratis's behaviour.");
+          "Whether many groups share heartbeats and pace their retries. Not a Ratis key.");
 
   /** Keys passed on as they are. */
   private static final List<Setting<?>> PLAIN =
@@ -174,6 +182,7 @@ public final class RaftSettings {
               "How long Ratis caches replies. Deduplication does not depend on it."),
           EAGER_APPENDER,
           SHARED_APPENDER,
+          BACKGROUND_FSYNC,
           flag(
               "raft.grpc.server.heartbeat.channel",
               "true",

@@ -1,6 +1,7 @@
 package io.rvi.raft.link;
 
 import io.rvi.api.NodeId;
+import io.rvi.raft.tuning.DirectReplies;
 import io.rvi.raft.wire.Names;
 import io.rvi.spi.Endpoint;
 import java.io.IOException;
@@ -81,6 +82,18 @@ public final class NodeLink {
   public void prepare() {
     try {
       var unused = ((GrpcClientRpc) rpc).getProxies().getProxy(peer);
+    } catch (IOException | IllegalArgumentException e) {
+      LOG.debug("preparing the link to {}: {}", peer, e.toString()); // A request reports it again.
+    }
+  }
+
+  /**
+   * Completes successful requests on the network thread, so their callbacks must not block. Call it
+   * before the first request.
+   */
+  public void completeDirectly() {
+    try {
+      DirectReplies.fromServer((GrpcClientRpc) rpc, peer);
     } catch (IOException | IllegalArgumentException e) {
       LOG.debug("preparing the link to {}: {}", peer, e.toString()); // A request reports it again.
     }

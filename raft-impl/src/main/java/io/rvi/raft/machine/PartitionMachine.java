@@ -1,5 +1,6 @@
 package io.rvi.raft.machine;
 
+import io.rvi.raft.tuning.UnsyncedWrites;
 import io.rvi.raft.wire.AppendRequest;
 import io.rvi.raft.wire.Query;
 import io.rvi.raft.wire.ReadReply;
@@ -11,9 +12,13 @@ import java.util.concurrent.RejectedExecutionException;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientRequest;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state machine of a partition: gives the records of applied batches their offsets.
@@ -29,6 +34,7 @@ public final class PartitionMachine extends BaseStateMachine {
   private final RecordReader reader = new RecordReader(records.index());
   private final UnappliedRecords unapplied = new UnappliedRecords();
   private final Doubts doubts = new Doubts();
+  private volatile @Nullable UnsyncedWrites unsynced;
 
   /**
    * An empty partition.
@@ -37,6 +43,21 @@ public final class PartitionMachine extends BaseStateMachine {
    */
   public PartitionMachine(ReplicaHost host) {
     this.host = host;
+  }
+
+  @Override
+  public void initialize(RaftServer server, RaftGroupId group, RaftStorage storage)
+      throws IOException {
+    super.initialize(server, group, storage);
+    unsynced = UnsyncedWrites.applyTo(server.getProperties()) ? new UnsyncedWrites() : null;
+  }
+
+  @Override
+  public CompletableFuture<Void> flush(long index) {
+    UnsyncedWrites writes = unsynced;
+    return writes == null
+        ? super.flush(index)
+        : writes.beforeFlush(getServer().join(), getGroupId(), this);
   }
 
   @Override

@@ -20,6 +20,9 @@ import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
@@ -33,12 +36,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The server as its gRPC services see it: appends, votes and election requests pass through the
- * replica's {@link AppendFence}, and all other calls are forwarded unchanged.
+ * replica's {@link AppendFence}, and all other calls are forwarded.
  */
 final class FencedServer implements InvocationHandler {
   private final RaftServer server;
   private final ReplicaChecks checks;
   private final long timeoutNanos;
+  private final boolean isEager;
 
   /** By instance, because the appends of a closed replica may never complete. */
   private final Map<RaftServer.Division, Guards> guards = new WeakHashMap<>();
@@ -48,6 +52,7 @@ final class FencedServer implements InvocationHandler {
   FencedServer(RaftServer server, ReplicaChecks checks) {
     this.server = server;
     this.checks = checks;
+    this.isEager = PacedGrpc.isEager(server.getProperties());
     this.timeoutNanos =
         RaftServerConfigKeys.Rpc.requestTimeout(server.getProperties())
             .toLong(TimeUnit.NANOSECONDS);
@@ -64,12 +69,25 @@ final class FencedServer implements InvocationHandler {
     try {
       return switch (method.getName()) {
         case "appendEntriesAsync" -> append((AppendEntriesRequestProto) arguments[0]);
+        case "submitClientRequestAsync" -> submit((RaftClientRequest) arguments[0]);
         case "requestVote" -> vote((RequestVoteRequestProto) arguments[0]);
         case "startLeaderElection" -> campaign((StartLeaderElectionRequestProto) arguments[0]);
         default -> method.invoke(server, arguments);
       };
     } catch (InvocationTargetException e) {
       throw e.getTargetException();
+    }
+  }
+
+  /** Ratis would pass the request to a pool, and block this thread until the pool has taken it. */
+  private CompletableFuture<RaftClientReply> submit(RaftClientRequest request) {
+    try {
+      return isEager
+          ? ((RaftClientAsynchronousProtocol) server.getDivision(request.getRaftGroupId()))
+              .submitClientRequestAsync(request)
+          : server.submitClientRequestAsync(request);
+    } catch (IOException | RuntimeException e) {
+      return CompletableFuture.failedFuture(e);
     }
   }
 

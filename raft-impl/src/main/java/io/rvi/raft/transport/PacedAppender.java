@@ -1,5 +1,6 @@
 package io.rvi.raft.transport;
 
+import io.rvi.raft.tuning.DirectReplies;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -9,15 +10,13 @@ import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
-import org.apache.ratis.protocol.ClientId;
-import org.apache.ratis.protocol.RaftGroupMemberId;
-import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
+import org.apache.ratis.util.AwaitForSignal;
 import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.TimeDuration;
 import org.apache.ratis.util.TimeoutExecutor;
@@ -70,6 +69,7 @@ final class PacedAppender extends GrpcLogAppender {
   private final AtomicBoolean reportedLess = new AtomicBoolean();
 
   private final PeerSilence silence;
+  private final AwaitForSignal signal = new KeptSignal(this);
 
   /** The match index at the last shared round. Used only on that timer's thread, like the count. */
   private long lastMatch = -1;
@@ -90,7 +90,7 @@ final class PacedAppender extends GrpcLogAppender {
     super(server, new HeardReplies(state, checks), follower);
     this.checks = checks;
     this.replicas = replicas;
-    this.isEager = server.getRaftServer().getProperties().getBoolean(PacedGrpc.EAGER_KEY, true);
+    this.isEager = PacedGrpc.isEager(server.getRaftServer().getProperties());
     this.silence = silence;
     this.shared = shared;
     this.lastSent = follower.getLastRpcSendTime();
@@ -110,6 +110,9 @@ final class PacedAppender extends GrpcLogAppender {
   @Override
   public void run() throws IOException {
     try {
+      if (isEager) {
+        DirectReplies.fromFollower(getServerRpc(), getFollowerId());
+      }
       super.run();
     } catch (IOException | RuntimeException | Error e) {
       if (e instanceof RaftLogIOException unreadable && isRunning()) {
@@ -120,7 +123,7 @@ final class PacedAppender extends GrpcLogAppender {
       }
       LoggerFactory.getLogger(PacedAppender.class)
           .warn("{} failed; stepping down: {}", this, e.toString());
-      stepDown();
+      StepDown.request(getServer());
     }
   }
 
@@ -173,13 +176,18 @@ final class PacedAppender extends GrpcLogAppender {
         && !followerIsVoter();
   }
 
+  /**
+   * When Ratis gives up on a new voter, it also drops every appender that it has restarted, and
+   * those voters receive nothing until the next election. Another restart is no cure: Ratis would
+   * then add no voter while this follower is down.
+   */
   @Override
   public CompletableFuture<LifeCycle.State> stopAsync() {
     boolean stillNeeded = isRunning() && followerIsVoter();
     CompletableFuture<LifeCycle.State> end = super.stopAsync();
     unregister();
     if (stillNeeded) {
-      stepDown();
+      StepDown.request(getServer());
     }
     return end;
   }
@@ -188,29 +196,6 @@ final class PacedAppender extends GrpcLogAppender {
     checks.rounds(this).ended(this);
     if (shared != null) {
       shared.remove(this);
-    }
-  }
-
-  /**
-   * When Ratis gives up on a new voter, it also drops every appender that it has restarted, and
-   * those voters receive nothing until the next election. Another restart is no cure: Ratis would
-   * then add no voter while this follower is down.
-   */
-  private void stepDown() {
-    RaftGroupMemberId leader = getServer().getMemberId();
-    TransferLeadershipRequest request =
-        new TransferLeadershipRequest(
-            ClientId.randomId(),
-            leader.getPeerId(),
-            leader.getGroupId(),
-            0,
-            null,
-            getServer().properties().maxRpcTimeoutMs());
-    try {
-      var unused = getServer().getRaftServer().transferLeadershipAsync(request);
-    } catch (IOException e) {
-      LoggerFactory.getLogger(PacedAppender.class)
-          .warn("{}: can't step down: {}", leader, e.toString());
     }
   }
 
@@ -256,7 +241,7 @@ final class PacedAppender extends GrpcLogAppender {
     silence.heard();
     if (reply.getResult() != AppendResult.SUCCESS) {
       inStep = false;
-      notifyLogAppender();
+      signal.signal();
     } else if (isRunning()) {
       reportedLess.set(false);
       getFollower().updateLastRpcResponseTime();
@@ -270,6 +255,27 @@ final class PacedAppender extends GrpcLogAppender {
     inStep = success;
     if (success) {
       reportedLess.set(false);
+    }
+  }
+
+  @Override
+  public AwaitForSignal getEventAwaitForSignal() {
+    return signal;
+  }
+
+  /** Ratis also calls this after each reply and commit, when there is usually nothing to send. */
+  @Override
+  public void notifyLogAppender() {
+    if (!isEager || triggered || !inStep || mayHaveEntries()) {
+      signal.signal();
+    }
+  }
+
+  private boolean mayHaveEntries() {
+    try {
+      return hasAppendEntries();
+    } catch (IllegalStateException closed) {
+      return true;
     }
   }
 

@@ -1,10 +1,14 @@
 package io.rvi.raft.transport;
 
+import io.rvi.raft.tuning.DirectReplies;
+import io.rvi.raft.tuning.DirectRequests;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.ratis.conf.Parameters;
+import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.GrpcFactory;
 import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -20,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * follower. Ratis makes an instance by the name of this class.
  */
 public final class PacedGrpc implements RpcType {
-  /** The property that, when false, makes appenders wait between messages as Ratis's own do. */
+  /** The property that, when false, keeps Ratis's waits and thread handoffs on the append path. */
   public static final String EAGER_KEY = "appender.eager";
 
   /** The property that, when false, makes each group send its own heartbeats and retries. */
@@ -35,6 +39,10 @@ public final class PacedGrpc implements RpcType {
   /** For Ratis. */
   public PacedGrpc() {}
 
+  static boolean isEager(RaftProperties properties) {
+    return properties.getBoolean(EAGER_KEY, true);
+  }
+
   @Override
   public String name() {
     return PacedGrpc.class.getName();
@@ -48,6 +56,7 @@ public final class PacedGrpc implements RpcType {
   private static final class Factory extends GrpcFactory {
     private final LeadershipChecks checks;
     private final ReplicaChecks replicas;
+    private final GrpcServices.Customizer services;
     private final @Nullable SharedHeartbeats heartbeats;
     private final Map<RaftPeerId, PeerSilence> peers = new ConcurrentHashMap<>();
 
@@ -58,6 +67,10 @@ public final class PacedGrpc implements RpcType {
           Objects.requireNonNullElse(
               parameters.get(ReplicaChecks.class.getName(), ReplicaChecks.class),
               new ReplicaChecks() {});
+      this.services =
+          Objects.requireNonNullElse(
+              GrpcConfigKeys.Server.servicesCustomizer(parameters),
+              GrpcServices.Customizer.getDefaultInstance());
       this.heartbeats = SharedHeartbeats.of(parameters);
     }
 
@@ -67,7 +80,21 @@ public final class PacedGrpc implements RpcType {
       if (heartbeats != null) {
         heartbeats.deliverTo(fenced);
       }
-      return CheckedCampaigns.around(super.newRaftServerRpc(fenced.proxy()), server, replicas);
+      GrpcServices transport =
+          isEager(server.getProperties())
+              ? withoutHandoffs(fenced.proxy())
+              : super.newRaftServerRpc(fenced.proxy());
+      return CheckedCampaigns.around(transport, server, replicas);
+    }
+
+    private GrpcServices withoutHandoffs(RaftServer server) {
+      Parameters parameters = new Parameters();
+      GrpcConfigKeys.Server.setServicesCustomizer(
+          parameters,
+          (builder, types) -> DirectRequests.install(services.customize(builder, types), server));
+      GrpcServices transport = new GrpcFactory(parameters).newRaftServerRpc(server);
+      DirectReplies.toClients(transport);
+      return transport;
     }
 
     /**

@@ -73,7 +73,7 @@ final class PeerHeartbeats {
     for (PacedAppender appender : appenders) {
       AppendEntriesRequestProto request = appender.sharedHeartbeat();
       if (request == null || appender.hasAppendEntries()) {
-        appender.notifyLogAppender(); // Ratis can miss a signal, and an idle appender sleeps long.
+        appender.getEventAwaitForSignal().signal(); // An idle appender sleeps long.
       }
       if (request != null) {
         senders.add(appender);

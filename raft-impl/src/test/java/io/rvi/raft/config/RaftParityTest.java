@@ -14,7 +14,14 @@ final class RaftParityTest {
 
   @Test
   void shouldStateTheFsyncThatNobodyWaitsForWhereThereIsOne() {
-    assertThat(stated("none")).containsEntry(ParityItem.UNAWAITED_FSYNC, "queued after each write");
+    Settings stock =
+        Settings.resolve(
+            RaftSettings.all(), Map.of("flush", "none", "log.background.fsync", "true"));
+
+    assertThat(RaftParity.effective(stock))
+        .containsEntry(ParityItem.UNAWAITED_FSYNC, "queued after each write");
+    assertThat(stated("none"))
+        .containsEntry(ParityItem.UNAWAITED_FSYNC, "left to the system until a segment is full");
     assertThat(stated("group")).doesNotContainKey(ParityItem.UNAWAITED_FSYNC);
   }
 

@@ -1,0 +1,36 @@
+package io.rvi.raft.transport;
+
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.util.AwaitForSignal;
+
+/**
+ * Wakes one thread, and keeps a signal that arrives before the thread waits. Ratis's own loses that
+ * signal, and relies on the next one.
+ */
+final class KeptSignal extends AwaitForSignal {
+  private final Semaphore signals = new Semaphore(0);
+
+  KeptSignal(Object name) {
+    super(name);
+  }
+
+  @Override
+  public void await() throws InterruptedException {
+    signals.acquire();
+    signals.drainPermits();
+  }
+
+  @Override
+  public boolean await(long time, TimeUnit unit) throws InterruptedException {
+    boolean signalled = time > 0 && signals.tryAcquire(time, unit);
+    return signals.drainPermits() > 0 || signalled;
+  }
+
+  @Override
+  public void signal() {
+    if (signals.availablePermits() == 0) {
+      signals.release();
+    }
+  }
+}

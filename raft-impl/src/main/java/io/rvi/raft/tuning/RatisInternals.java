@@ -1,0 +1,111 @@
+package io.rvi.raft.tuning;
+
+import io.rvi.spi.StartException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.reflect.Method;
+import java.net.URL;
+import java.util.Collections;
+import java.util.Objects;
+import java.util.Properties;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.atomic.AtomicReference;
+import org.apache.ratis.grpc.client.GrpcClientProtocolClient;
+import org.apache.ratis.grpc.server.GrpcServicesImpl;
+import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLog;
+import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLogOutputStream;
+import org.apache.ratis.thirdparty.io.grpc.stub.AbstractStub;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The private members of Ratis that this package uses. Another release could keep their names and
+ * change their meaning, so only the release that they were checked against is accepted.
+ */
+public final class RatisInternals {
+  /** The only release of Ratis that the backend runs on. */
+  public static final String VERSION = "3.3.0";
+
+  private static final String LOG_PACKAGE = SegmentedRaftLog.class.getPackageName();
+
+  private static volatile @Nullable RatisInternals loaded;
+
+  final Member<Object> logWorker;
+  final Member<Object> segmentStream;
+  final Member<Object> segmentChannel;
+  final Member<Boolean> forced;
+  final Member<?> pendingFlush;
+  final Method flushBuffer;
+  final Member<ExecutorService> replyPool;
+  final Member<?> peerStub;
+  final Member<?> clientStub;
+
+  private RatisInternals() throws ReflectiveOperationException {
+    Class<?> worker = Class.forName(LOG_PACKAGE + ".SegmentedRaftLogWorker");
+    Class<?> channel = Class.forName(LOG_PACKAGE + ".BufferedWriteChannel");
+    Class<?> peer =
+        Class.forName(GrpcServicesImpl.class.getPackageName() + ".GrpcServerProtocolClient");
+    logWorker = new Member<>(SegmentedRaftLog.class, "fileLogWorker", Object.class);
+    segmentStream = new Member<>(worker, "out", Object.class);
+    segmentChannel = new Member<>(SegmentedRaftLogOutputStream.class, "out", Object.class);
+    forced = new Member<>(channel, "forced", boolean.class);
+    pendingFlush = new Member<>(channel, "flushFuture", AtomicReference.class);
+    flushBuffer = channel.getDeclaredMethod("flushBuffer");
+    flushBuffer.setAccessible(true);
+    replyPool = new Member<>(GrpcServicesImpl.class, "executor", ExecutorService.class);
+    peerStub = new Member<>(peer, "asyncStub", AbstractStub.class);
+    clientStub = new Member<>(GrpcClientProtocolClient.class, "asyncStub", AbstractStub.class);
+  }
+
+  /**
+   * Checks the Ratis on the class path.
+   *
+   * @throws StartException if it is another release, or lacks a member
+   */
+  public static void require() throws StartException {
+    if (loaded != null) {
+      return;
+    }
+    try {
+      requireVersion();
+      loaded = new RatisInternals();
+    } catch (IOException | ReflectiveOperationException | LinkageError e) {
+      throw refusal("has been changed (" + e + ")", e);
+    }
+  }
+
+  static RatisInternals get() {
+    try {
+      require();
+    } catch (StartException e) {
+      throw new IllegalStateException(e.getMessage(), e);
+    }
+    return Objects.requireNonNull(loaded);
+  }
+
+  /** Each Ratis jar has this file. Unlike a manifest, it survives shading. */
+  private static void requireVersion() throws IOException, StartException {
+    ClassLoader loader = RatisInternals.class.getClassLoader();
+    for (URL file : Collections.list(loader.getResources("ratis-version.properties"))) {
+      Properties properties = new Properties();
+      try (InputStream in = file.openStream()) {
+        properties.load(in);
+      }
+      String version = properties.getProperty("version");
+      if (!VERSION.equals(version)) {
+        throw refusal("is " + version + " according to " + file, null);
+      }
+    }
+  }
+
+  private static StartException refusal(String found, @Nullable Throwable cause) {
+    return new StartException(
+        StartException.Kind.CONFIGURATION,
+        "the raft backend depends on the internals of Ratis "
+            + VERSION
+            + ", for example to keep flush=none free of fsyncs, but the Ratis on the class path "
+            + found
+            + "; use the unmodified org.apache.ratis artifacts of version "
+            + VERSION,
+        cause);
+  }
+}

@@ -1,0 +1,93 @@
+package io.rvi.raft.tuning;
+
+import java.io.IOException;
+import java.lang.reflect.InvocationTargetException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
+import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.statemachine.StateMachine;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Removes the fsync that Ratis's {@code unsafe-flush} queues after every write to one replica's
+ * log. A segment is still synced when it closes, and the term and vote are not affected.
+ *
+ * <p>Ratis's log writer calls its state machine just before each flush. There the write buffer is
+ * handed to the operating system and the segment is marked as synced, so that Ratis finds nothing
+ * to do. Ratis then attaches a callback to the segment's flush future, which takes the mark back.
+ * All of it happens on the writer's thread, which alone uses this object.
+ */
+public final class UnsyncedWrites {
+  /** The property that, when true, keeps Ratis's fsync. */
+  public static final String KEEP_KEY = "log.background.fsync";
+
+  private static final CompletableFuture<Void> DONE = CompletableFuture.completedFuture(null);
+
+  private final RatisInternals ratis = RatisInternals.get();
+  private @Nullable Object writer;
+
+  /** The flush future of a segment that was only marked as synced. */
+  private final class Unsynced extends CompletableFuture<@Nullable Void> {
+    private final Object segment;
+
+    Unsynced(Object segment) {
+      this.segment = segment;
+      complete(null);
+    }
+
+    @Override
+    public CompletableFuture<@Nullable Void> whenComplete(
+        BiConsumer<? super @Nullable Void, ? super @Nullable Throwable> action) {
+      ratis.forced.set(segment, false);
+      return super.whenComplete(action);
+    }
+  }
+
+  /** Whether a server with these properties should do without the fsync. */
+  public static boolean applyTo(RaftProperties properties) {
+    return RaftServerConfigKeys.Log.unsafeFlushEnabled(properties)
+        && !properties.getBoolean(KEEP_KEY, false);
+  }
+
+  /** To be called from {@code machine}'s {@code flush}, which returns the result. */
+  public CompletableFuture<Void> beforeFlush(
+      RaftServer server, RaftGroupId group, StateMachine machine) {
+    if (writer == null) {
+      writer = findWriter(server, group, machine);
+    }
+    return writer == null ? DONE : write(ratis.segmentChannel.get(ratis.segmentStream.get(writer)));
+  }
+
+  /** Null if the replica is being removed; Ratis then syncs its last writes as usual. */
+  private @Nullable Object findWriter(RaftServer server, RaftGroupId group, StateMachine machine) {
+    try {
+      RaftServer.Division replica = server.getDivision(group);
+      return machine.equals(replica.getStateMachine())
+          ? ratis.logWorker.get(replica.getRaftLog())
+          : null;
+    } catch (IOException removed) {
+      return null;
+    }
+  }
+
+  private CompletableFuture<Void> write(Object segment) {
+    try {
+      ratis.flushBuffer.invoke(segment);
+    } catch (InvocationTargetException e) {
+      return CompletableFuture.failedFuture(e.getTargetException()); // Ratis fails the log.
+    } catch (IllegalAccessException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+    @SuppressWarnings("unchecked") // It holds a future without a value.
+    var pending = (AtomicReference<Object>) ratis.pendingFlush.get(segment);
+    if (!(pending.get() instanceof Unsynced)) {
+      pending.set(new Unsynced(segment));
+    }
+    ratis.forced.set(segment, true);
+    return DONE;
+  }
+}

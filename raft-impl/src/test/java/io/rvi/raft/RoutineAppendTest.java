@@ -1,0 +1,62 @@
+package io.rvi.raft;
+
+import static io.rvi.raft.ScriptedGroup.entries;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rvi.raft.tuning.DirectRequests;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import org.apache.ratis.proto.RaftProtos.RaftClientRequestProto;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.statemachine.impl.BaseStateMachine;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Which appends a real follower may handle on its network thread. */
+final class RoutineAppendTest {
+  @TempDir private Path root;
+
+  /** Holds up Ratis's log writer. */
+  private static final class Disk extends BaseStateMachine {
+    volatile CompletableFuture<Void> flush = CompletableFuture.completedFuture(null);
+
+    @Override
+    public CompletableFuture<Void> flush(long index) {
+      return flush;
+    }
+  }
+
+  @Test
+  void shouldAdmitOnlyAppendsForWhichRatisNeedNotWait() throws Exception {
+    Disk disk = new Disk();
+    try (ScriptedGroup group = new ScriptedGroup(root)) {
+      RaftServer.Division follower = group.start(1, disk, 1, 2, 3);
+      assertThat(isRoutine(follower, 0, 0, 1)).as("the leader's first message").isFalse();
+      assertThat(group.send(1, entries(1, 0, 0, 2)).get()).isEqualTo(1);
+
+      assertThat(isRoutine(follower, 1, 2, 3)).as("the next entry").isTrue();
+      assertThat(isRoutine(follower, 1, 2, 2)).as("a heartbeat").isTrue();
+      assertThat(isRoutine(follower, 2, 2, 3)).as("a later term").isFalse();
+      assertThat(isRoutine(follower, 1, 1, 3)).as("an overlap").isFalse();
+      assertThat(isRoutine(follower, 1, 2, 1_000)).as("many entries").isFalse();
+      assertThat(DirectRequests.isRoutine(follower, RaftClientRequestProto.getDefaultInstance()))
+          .as("a client's append")
+          .isFalse();
+
+      disk.flush = new CompletableFuture<>();
+      try {
+        var unused = group.send(1, entries(1, 1, 2, 3));
+        Waits.await("one unwritten entry", () -> follower.getRaftLog().getNextIndex() == 3);
+        unused = group.send(1, entries(1, 1, 3, 50));
+        Waits.await("a backlog", () -> follower.getRaftLog().getNextIndex() == 50);
+        assertThat(isRoutine(follower, 1, 50, 51)).as("behind a stalled disk").isFalse();
+      } finally {
+        disk.flush.complete(null);
+      }
+    }
+  }
+
+  private static boolean isRoutine(RaftServer.Division follower, long term, long first, long end) {
+    return DirectRequests.isRoutine(follower, entries(term, 1, first, end).build());
+  }
+}

@@ -1,0 +1,20 @@
+package io.rvi.raft.transport;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+/** A signal that arrives before its thread waits. */
+final class KeptSignalTest {
+  @Test
+  void shouldEndTheNextWaitAndNoOther() throws Exception {
+    KeptSignal signal = new KeptSignal("appender");
+
+    signal.signal();
+    signal.signal();
+
+    assertThat(signal.await(1, TimeUnit.MINUTES)).isTrue();
+    assertThat(signal.await(1, TimeUnit.MILLISECONDS)).isFalse();
+  }
+}

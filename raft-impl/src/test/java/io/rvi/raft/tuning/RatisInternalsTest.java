@@ -1,0 +1,62 @@
+package io.rvi.raft.tuning;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.rvi.raft.RaftBackend;
+import java.io.File;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The backend's refusal of a Ratis whose internals it does not know. */
+final class RatisInternalsTest {
+  @TempDir private Path changes;
+
+  @Test
+  void shouldRefuseAnotherRelease() throws Exception {
+    Files.writeString(changes.resolve("ratis-version.properties"), "version=3.4.0");
+
+    assertRefusal("is 3.4.0 according to");
+  }
+
+  @Test
+  void shouldRefuseAChangedLogWriter() throws Exception {
+    Path source =
+        Files.writeString(
+            changes.resolve("BufferedWriteChannel.java"),
+            "package org.apache.ratis.server.raftlog.segmented; class BufferedWriteChannel {}");
+    ToolProvider.getSystemJavaCompiler()
+        .run(null, null, null, "-proc:none", "-d", changes.toString(), source.toString());
+
+    assertRefusal("NoSuchFieldException: forced");
+  }
+
+  /** Loads the backend anew, with the changes first on the class path. */
+  private void assertRefusal(String finding) throws Exception {
+    List<URL> path = new ArrayList<>(List.of(changes.toUri().toURL()));
+    for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
+      path.add(Path.of(entry).toUri().toURL());
+    }
+    try (URLClassLoader loader =
+        new URLClassLoader(path.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
+      Object backend = loader.loadClass(RaftBackend.class.getName()).getConstructor().newInstance();
+      for (String start : List.of("startNode", "connect")) {
+        var method =
+            Stream.of(backend.getClass().getMethods())
+                .filter(one -> one.getName().equals(start))
+                .findAny()
+                .orElseThrow();
+        assertThatThrownBy(() -> method.invoke(backend, new Object[1]))
+            .cause()
+            .hasMessageContainingAll(finding, "use the unmodified", RatisInternals.VERSION);
+      }
+    }
+  }
+}
