@@ -11,6 +11,8 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which appends a real follower may handle on its network thread. */
 final class RoutineAppendTest {
@@ -39,7 +41,13 @@ final class RoutineAppendTest {
       assertThat(isRoutine(follower, 2, 2, 3)).as("a later term").isFalse();
       assertThat(isRoutine(follower, 1, 1, 3)).as("an overlap").isFalse();
       assertThat(isRoutine(follower, 1, 2, 1_000)).as("many entries").isFalse();
-      assertThat(DirectRequests.isRoutine(follower, RaftClientRequestProto.getDefaultInstance()))
+      assertThat(
+              new DirectRequests(follower.getRaftServer(), fenced -> true)
+                  .isRoutine(follower, entries(1, 1, 2, 3).build()))
+          .as("during a vote")
+          .isFalse();
+      assertThat(
+              requests(follower).isRoutine(follower, RaftClientRequestProto.getDefaultInstance()))
           .as("a client's append")
           .isFalse();
 
@@ -56,7 +64,25 @@ final class RoutineAppendTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({"raft.server.log.queue.byte-limit, 4MiB", "raft.server.log.queue.element-limit, 6"})
+  void shouldAdmitNoMoreEntriesThanAreSureToFitInTheQueue(String key, String limit)
+      throws Exception {
+    try (ScriptedGroup group = new ScriptedGroup(root)) {
+      group.set(key, limit);
+      RaftServer.Division follower = group.start(1, 1, 2, 3);
+      assertThat(group.send(1, entries(1, 0, 0, 1)).get()).isZero();
+
+      assertThat(isRoutine(follower, 1, 1, 2)).isTrue();
+      assertThat(isRoutine(follower, 1, 1, 4)).isFalse();
+    }
+  }
+
+  private static DirectRequests requests(RaftServer.Division replica) {
+    return new DirectRequests(replica.getRaftServer(), fenced -> false);
+  }
+
   private static boolean isRoutine(RaftServer.Division follower, long term, long first, long end) {
-    return DirectRequests.isRoutine(follower, entries(term, 1, first, end).build());
+    return requests(follower).isRoutine(follower, entries(term, 1, first, end).build());
   }
 }

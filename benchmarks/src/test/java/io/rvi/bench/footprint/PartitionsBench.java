@@ -3,6 +3,7 @@ package io.rvi.bench.footprint;
 import io.rvi.api.LogClient;
 import io.rvi.api.NodeId;
 import io.rvi.api.ReplicatedLog;
+import io.rvi.api.TopicDescription;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.Lab;
@@ -115,8 +116,17 @@ final class PartitionsBench {
   private void throughput(int partitions) throws Exception {
     warmUp();
     double one = medianThroughput(create("one", 1));
-    double many = medianThroughput(create("many", partitions));
+    List<ReplicatedLog> topic = create("many", partitions);
+    long epochs = sumOfEpochs("many");
+    double many = medianThroughput(topic);
+    print("%d elections under load", sumOfEpochs("many") - epochs);
     print("%d partitions keep %.0f%% of one partition's throughput", partitions, 100 * many / one);
+  }
+
+  private long sumOfEpochs(String topic) throws Exception {
+    return client.describe(topic).get().partitions().stream()
+        .mapToLong(TopicDescription.Partition::epoch)
+        .sum();
   }
 
   private double medianThroughput(List<ReplicatedLog> topic) throws Exception {

@@ -78,7 +78,7 @@ public final class RaftParity {
             : "")
         + (settings.get(RaftSettings.BACKGROUND_FSYNC)
             ? ""
-            : "; no fsync per write under flush none")
+            : "; under flush none, appends wait for an fsync only when a segment closes")
         + (settings.get(RaftSettings.SHARED_APPENDER)
             ? "; with many partitions, shared heartbeats, paced retries and slower polls of a full stream"
             : "")

@@ -83,9 +83,22 @@ public final class PartitionMachine extends BaseStateMachine {
     Query query = Query.parse(request.getContent());
     GroupView view = new GroupView(getServer().join(), getGroupId());
     if (query instanceof Query.Linearizable linearizable) {
-      return view.ifLeading(host, () -> answer(view, linearizable.query()));
+      return view.ifLeading(host, () -> answerConfirmed(view, linearizable.query()));
     }
     return answer(view, query);
+  }
+
+  /** A network thread confirms leadership, and a status may have to read the log. */
+  private CompletableFuture<Message> answerConfirmed(GroupView view, Query query) {
+    try {
+      return query instanceof Query.Read
+          ? answer(view, query)
+          : CompletableFuture.completedFuture(query)
+              .thenComposeAsync(confirmed -> answer(view, confirmed), host.readers())
+              .exceptionally(rejected -> Message.EMPTY);
+    } catch (RejectedExecutionException e) {
+      return CompletableFuture.completedFuture(Message.EMPTY);
+    }
   }
 
   private CompletableFuture<Message> answer(GroupView view, Query query) {

@@ -70,6 +70,10 @@ final class AppendFence {
     }
   }
 
+  boolean isLocked() {
+    return delivery.isLocked();
+  }
+
   /** Runs a call that may raise the term, with no append in flight. */
   <T> T exclusively(CheckedSupplier<T, IOException> call) throws IOException {
     lock();

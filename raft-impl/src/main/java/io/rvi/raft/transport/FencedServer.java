@@ -194,6 +194,12 @@ final class FencedServer implements InvocationHandler {
     return guards(replica).fence().exclusively(() -> server.startLeaderElection(request));
   }
 
+  /** Whether an append to this replica would have to wait for its fence. */
+  synchronized boolean isFenced(RaftServer.Division replica) {
+    Guards own = guards.get(replica);
+    return own != null && own.fence().isLocked();
+  }
+
   private RaftServer.Division replica(RaftRpcRequestProto request) throws IOException {
     return server.getDivision(ProtoUtils.toRaftGroupId(request.getRaftGroupId()));
   }

@@ -82,16 +82,15 @@ public final class PacedGrpc implements RpcType {
       }
       GrpcServices transport =
           isEager(server.getProperties())
-              ? withoutHandoffs(fenced.proxy())
+              ? withoutHandoffs(fenced.proxy(), new DirectRequests(server, fenced::isFenced))
               : super.newRaftServerRpc(fenced.proxy());
       return CheckedCampaigns.around(transport, server, replicas);
     }
 
-    private GrpcServices withoutHandoffs(RaftServer server) {
+    private GrpcServices withoutHandoffs(RaftServer server, DirectRequests requests) {
       Parameters parameters = new Parameters();
       GrpcConfigKeys.Server.setServicesCustomizer(
-          parameters,
-          (builder, types) -> DirectRequests.install(services.customize(builder, types), server));
+          parameters, (builder, types) -> requests.install(services.customize(builder, types)));
       GrpcServices transport = new GrpcFactory(parameters).newRaftServerRpc(server);
       DirectReplies.toClients(transport);
       return transport;

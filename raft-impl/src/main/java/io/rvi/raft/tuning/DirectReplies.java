@@ -36,7 +36,7 @@ public final class DirectReplies {
     pool.shutdown();
   }
 
-  /** Applies to the streams that a leader opens to this follower from now on. */
+  /** Applies to the streams of entries that a leader opens to this follower from now on. */
   public static void fromFollower(GrpcServicesImpl leader, RaftPeerId follower) throws IOException {
     PeerProxyMap<?> peers = leader.getProxies();
     intercept(RatisInternals.get().peerStub, peers.getProxy(follower));

@@ -1,11 +1,14 @@
 package io.rvi.raft.tuning;
 
 import java.io.IOException;
+import java.util.function.Predicate;
+import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftClientRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
@@ -21,24 +24,39 @@ import org.slf4j.LoggerFactory;
 /**
  * Handles routine appends on the network thread that received them.
  *
- * <p>That thread serves many connections, so it must not wait. Ratis waits when a message changes a
- * replica's term or role, when entries overlap the log, and when the log writer's queue is full.
- * Such messages, and all other requests, go to a pool. A slow disk thus moves its own appends off
- * the network thread.
+ * <p>That thread serves many connections, so it must not wait. An append waits if it changes a
+ * replica's term or role, overlaps the log, arrives during a vote, or fills the log writer's queue.
+ * Such appends, and all other requests, go to a pool. A slow disk thus moves its own appends off
+ * the network thread. The check takes no lock, so an append that races with a vote or a failed
+ * write can still wait for that one disk operation.
  */
 public final class DirectRequests implements ServerInterceptor {
-  /** Unwritten entries, those of the message included. Far below the limit of the queue. */
   private static final int BACKLOG_MAX = 16;
 
-  private final RaftServer server;
+  /** What a segment roll adds to the log writer's queue. */
+  private static final int ROLL_TASKS = 2;
 
-  private DirectRequests(RaftServer server) {
+  private final RaftServer server;
+  private final Predicate<RaftServer.Division> isFenced;
+
+  /** Unwritten entries, those of the message included, that are sure to fit in the queue. */
+  private final long backlogMax;
+
+  /** {@code isFenced} tells, without waiting, whether a vote or append holds up a replica. */
+  public DirectRequests(RaftServer server, Predicate<RaftServer.Division> isFenced) {
     this.server = server;
+    this.isFenced = isFenced;
+    RaftProperties properties = server.getProperties();
+    long largestEntries =
+        RaftServerConfigKeys.Log.queueByteLimit(properties).getSize()
+            / RaftServerConfigKeys.Log.Appender.bufferByteLimit(properties).getSize();
+    long tasks = RaftServerConfigKeys.Log.queueElementLimit(properties);
+    this.backlogMax = Math.min(BACKLOG_MAX, Math.min(largestEntries, tasks / (1 + ROLL_TASKS)));
   }
 
   /** Must come after all other interceptors, so that their listeners run on the same thread. */
-  public static NettyServerBuilder install(NettyServerBuilder builder, RaftServer server) {
-    return builder.directExecutor().intercept(new DirectRequests(server));
+  public NettyServerBuilder install(NettyServerBuilder builder) {
+    return builder.directExecutor().intercept(this);
   }
 
   @Override
@@ -69,15 +87,15 @@ public final class DirectRequests implements ServerInterceptor {
   }
 
   /** Whether a replica can take this append without waiting. */
-  public static boolean isRoutine(RaftServer.Division replica, Object append) {
+  public boolean isRoutine(RaftServer.Division replica, Object append) {
     DivisionInfo info = replica.getInfo();
-    if (info.getLifeCycleState() != LifeCycle.State.RUNNING) {
+    if (info.getLifeCycleState() != LifeCycle.State.RUNNING || isFenced.test(replica)) {
       return false;
     }
     try {
       RaftLog log = replica.getRaftLog();
       long next = log.getNextIndex();
-      long room = BACKLOG_MAX - (next - 1 - log.getFlushIndex());
+      long room = backlogMax - (next - 1 - log.getFlushIndex());
       if (append instanceof AppendEntriesRequestProto request) {
         return info.isFollower()
             && info.getCurrentTerm() == request.getLeaderTerm()
@@ -85,7 +103,10 @@ public final class DirectRequests implements ServerInterceptor {
             && request.getEntriesCount() < room
             && (request.getEntriesCount() == 0 || request.getEntries(0).getIndex() == next);
       }
-      return info.isLeaderReady() && room > 0;
+      // A leader that has been removed sleeps with its lock held.
+      return info.isLeaderReady()
+          && room > 0
+          && replica.getRaftConf().getPeer(replica.getId()) != null;
     } catch (IllegalStateException closed) {
       return false;
     }

@@ -82,7 +82,9 @@ public final class RatisInternals {
     return Objects.requireNonNull(loaded);
   }
 
-  /** Each Ratis jar has this file. Unlike a manifest, it survives shading. */
+  /**
+   * Each Ratis jar has this file. Shading usually keeps it; otherwise only the members are checked.
+   */
   private static void requireVersion() throws IOException, StartException {
     ClassLoader loader = RatisInternals.class.getClassLoader();
     for (URL file : Collections.list(loader.getResources("ratis-version.properties"))) {
