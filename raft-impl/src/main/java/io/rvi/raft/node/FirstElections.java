@@ -13,29 +13,41 @@ import org.apache.ratis.server.DivisionInfo;
  * opened their group yet.
  */
 final class FirstElections {
-  static final int PENDING_MAX = 12;
+  private static final int FIRST_WINDOW = 3;
 
-  /** If no election finishes in this time, the other nodes are presumed down and pacing stops. */
+  /**
+   * If no group settles in this time, the window doubles. The other nodes may be down, but they may
+   * also be slow, and opening all groups at once would then start more elections than can finish.
+   */
   private static final Duration PATIENCE = Duration.ofSeconds(2);
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
   private final List<DivisionInfo> pending = new ArrayList<>();
-  private boolean givenUp;
+  private int window = FIRST_WINDOW;
 
   /** Registers a newly opened group, and blocks until another may be opened. */
   void awaitRoom(DivisionInfo opened) {
     pending.add(opened);
     long startNanos = System.nanoTime();
-    while (!givenUp) {
-      pending.removeIf(group -> group.getLeaderId() != null);
-      if (pending.size() < PENDING_MAX) {
+    while (!Thread.currentThread().isInterrupted()) {
+      if (pending.removeIf(FirstElections::hasSettled)) {
+        window = Math.max(FIRST_WINDOW, window - 1);
+        startNanos = System.nanoTime();
+      }
+      if (pending.size() < window) {
+        return;
+      }
+      if (System.nanoTime() - startNanos > PATIENCE.toNanos()) {
+        window *= 2;
         return;
       }
       LockSupport.parkNanos(POLL_INTERVAL.toNanos());
-      givenUp =
-          System.nanoTime() - startNanos > PATIENCE.toNanos()
-              || Thread.currentThread().isInterrupted();
     }
+  }
+
+  /** Most of an election's work follows the vote: the leader opens its streams and commits. */
+  private static boolean hasSettled(DivisionInfo group) {
+    return !group.isAlive() || (group.getLeaderId() != null && group.getLastAppliedIndex() >= 0);
   }
 }
