@@ -46,7 +46,7 @@ final class WorkloadFile {
           new Unsupported("payloadFile", "", PAYLOAD),
           new Unsupported("useRandomizedPayloads", "true|false", PAYLOAD),
           new Unsupported("randomBytesRatio", "1(\\.0*)?", PAYLOAD),
-          new Unsupported("randomizedPayloadPoolSize", "0|1", "all records share one payload"),
+          new Unsupported("randomizedPayloadPoolSize", "0", "no two records share a payload"),
           new Unsupported(
               "keyDistributor", "NO_KEY", "records have no keys, and go to the partitions in turn"),
           new Unsupported("consumerBacklogSizeGB", "0", BACKLOG),

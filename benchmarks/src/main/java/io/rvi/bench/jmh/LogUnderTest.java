@@ -196,12 +196,4 @@ public class LogUnderTest {
   ReplicatedLog log() {
     return clients().partitions().get(0);
   }
-
-  /**
-   * A payload of {@code recordBytes} bytes. Callers can reuse the array, because each append copies
-   * it.
-   */
-  byte[] payload() {
-    return clients().payload();
-  }
 }

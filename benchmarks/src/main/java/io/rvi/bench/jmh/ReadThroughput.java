@@ -86,7 +86,7 @@ public class ReadThroughput {
         if (inFlight.size() == FILL_DEPTH) {
           inFlight.remove().join();
         }
-        inFlight.add(log.append(under.payload()));
+        inFlight.add(log.append(under.clients().stamped(i)));
       }
       inFlight.forEach(CompletableFuture::join);
       under.warm(index -> log.read(index % filled, readBytes, Consistency.COMMITTED), 1);

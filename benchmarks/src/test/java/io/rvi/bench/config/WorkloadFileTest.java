@@ -84,7 +84,7 @@ final class WorkloadFileTest {
   @CsvSource({
     "payloadFile, payload/1k.data, random bytes",
     "randomBytesRatio, 0.5, random bytes",
-    "randomizedPayloadPoolSize, 100, one payload",
+    "randomizedPayloadPoolSize, 100, no two records",
     "keyDistributor, RANDOM_NANO, no keys",
     "consumerBacklogSizeGB, 10, no backlog",
     "backlogDrainRatio, 0.9, no backlog",

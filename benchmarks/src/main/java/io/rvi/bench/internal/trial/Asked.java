@@ -30,11 +30,10 @@ record Asked(Operation operation, Runnable end) implements Operation, AutoClosea
   static Asked of(Workload.Kind kind, Cluster cluster, TopicClients clients)
       throws StartException, TrialException, InterruptedException {
     ReplicatedLog log = clients.partitions().get(0);
-    byte[] payload = clients.payload();
     return switch (kind) {
       case APPEND -> new Asked(clients::append, () -> {});
       case VISIBLE -> visible(cluster, log, clients);
-      case READ -> reads(log, payload);
+      case READ -> reads(log, clients);
     };
   }
 
@@ -57,10 +56,10 @@ record Asked(Operation operation, Runnable end) implements Operation, AutoClosea
     }
   }
 
-  private static Asked reads(ReplicatedLog log, byte[] payload)
+  private static Asked reads(ReplicatedLog log, TopicClients clients)
       throws TrialException, InterruptedException {
     for (long i = records(log); i < FILLED; i++) {
-      var unused = Waiting.result(log.append(payload), PATIENCE, "filling the log");
+      var unused = Waiting.result(log.append(clients.stamped(i)), PATIENCE, "filling the log");
     }
     long records = records(log);
     SplittableRandom random = new SplittableRandom(records);

@@ -59,7 +59,7 @@ public final class LoadAudit {
     this.cell = cell;
     this.extent = extent;
     this.seed = seed;
-    this.acks = new Acks(extent == Extent.SAMPLE, clients.payload().length, seed);
+    this.acks = new Acks(extent == Extent.SAMPLE, clients.stamped(0).length, seed);
   }
 
   /** Tracks appends and watches the replicas until the round is closed. */

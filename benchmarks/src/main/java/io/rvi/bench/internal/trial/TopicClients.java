@@ -5,6 +5,7 @@ import io.rvi.api.LogClient;
 import io.rvi.api.ReplicatedLog;
 import io.rvi.bench.experiment.TrialException;
 import io.rvi.bench.experiment.Workload.Layout;
+import io.rvi.bench.internal.payload.Payloads;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.spi.StartException;
 import java.math.BigInteger;
@@ -12,7 +13,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
@@ -25,12 +25,7 @@ public final class TopicClients implements AutoCloseable {
   private final Cluster cluster;
   private final LogClient first;
   private final Layout layout;
-  private final byte[] payload;
-
-  /** A log copies a payload before it returns, so stamping one needs no copy of its own. */
-  @SuppressWarnings("ThreadLocalUsage") // Each topic has its own payload.
-  private final ThreadLocal<byte[]> buffer;
-
+  private final Payloads payloads;
   private final List<LogClient> connected = new ArrayList<>();
 
   /** By producer, then by partition. */
@@ -58,9 +53,7 @@ public final class TopicClients implements AutoCloseable {
     this.cluster = cluster;
     this.first = first;
     this.layout = layout;
-    this.payload = new byte[recordBytes];
-    new SplittableRandom(seed).nextBytes(payload);
-    this.buffer = ThreadLocal.withInitial(payload::clone);
+    this.payloads = new Payloads(recordBytes, seed);
     for (int i = 0; i < layout.producers(); i++) {
       LogClient producer = i == 0 ? first : connect(topic + "-producer-" + i);
       logs.add(
@@ -125,14 +118,8 @@ public final class TopicClients implements AutoCloseable {
   }
 
   /** The record with this stamp, valid until the calling thread's next call. */
-  byte[] stamped(long stamp) {
-    byte[] record = buffer.get();
-    long rest = stamp;
-    for (int i = Math.min(Long.BYTES, record.length) - 1; i >= 0; i--) {
-      record[i] = (byte) rest;
-      rest >>>= Byte.SIZE;
-    }
-    return record;
+  public byte[] stamped(long stamp) {
+    return payloads.stamped(stamp);
   }
 
   /** Notes the acknowledgements of the appends that follow; null stops that. */
@@ -154,11 +141,6 @@ public final class TopicClients implements AutoCloseable {
   /** The topic's name. */
   public String topic() {
     return partitions().get(0).topic();
-  }
-
-  /** The payload of every record before it is stamped, which must not be changed. */
-  public byte[] payload() {
-    return payload;
   }
 
   Layout layout() {

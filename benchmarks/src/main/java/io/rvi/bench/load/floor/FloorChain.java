@@ -3,6 +3,7 @@ package io.rvi.bench.load.floor;
 import io.rvi.api.Flush;
 import io.rvi.bench.internal.host.Child;
 import io.rvi.bench.internal.host.Place;
+import io.rvi.bench.internal.payload.Payloads;
 import io.rvi.spi.Endpoint;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -21,6 +22,8 @@ final class FloorChain implements AutoCloseable {
 
   private static final int IDLE_POLLS_MAX = 100;
 
+  private static final long PAYLOAD_SEED = 1;
+
   /** A node allocates next to nothing. Its one loop reaches C2 within 1,500 records. */
   private static final List<String> JVM_FLAGS =
       List.of(
@@ -32,6 +35,7 @@ final class FloorChain implements AutoCloseable {
 
   // The followers, then the leader.
   private final List<Child> processes = new ArrayList<>();
+  private final Payloads payloads;
   private final ByteBuffer record;
   private final ByteBuffer answer = ByteBuffer.allocateDirect(Long.BYTES);
   private final FloorSocket client;
@@ -41,6 +45,8 @@ final class FloorChain implements AutoCloseable {
   private FloorChain(
       FloorSpec spec, List<Place> places, String leaderRole, RunningFloor.Route route)
       throws IOException {
+    // Like a backend's records, so that a file system that compresses favours neither.
+    this.payloads = new Payloads(spec.recordBytes(), PAYLOAD_SEED);
     this.record = ByteBuffer.allocateDirect(spec.recordBytes());
     try {
       this.client = launch(spec, places, leaderRole, route);
@@ -140,7 +146,7 @@ final class FloorChain implements AutoCloseable {
 
   /** Sends the next payload; one thread sends. */
   void send() throws IOException {
-    client.write(record.clear().putLong(0, sent++));
+    client.write(record.clear().put(0, payloads.stamped(sent++)));
   }
 
   /** Waits for the answer to the oldest payload without one; one thread receives. */

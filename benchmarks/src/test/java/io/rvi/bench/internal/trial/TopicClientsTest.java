@@ -2,8 +2,11 @@ package io.rvi.bench.internal.trial;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rvi.api.Batch;
+import io.rvi.api.Consistency;
 import io.rvi.api.Flush;
 import io.rvi.api.LogClient;
+import io.rvi.api.LogRecord;
 import io.rvi.api.NodeId;
 import io.rvi.api.TopicDescription.Partition;
 import io.rvi.bench.experiment.Cell;
@@ -13,11 +16,13 @@ import io.rvi.bench.internal.analysis.Layouts;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
+import java.io.ByteArrayOutputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -73,6 +78,24 @@ final class TopicClientsTest {
       IntStream.range(0, 8).forEach(i -> clients.append(i).exceptionally(error -> null).join());
 
       assertThat(describe()).extracting(Partition::highWatermark).containsExactly(1L, 1L, 1L, 1L);
+    }
+  }
+
+  @Test
+  void shouldAppendRecordsThatDoNotCompressAsABatch() throws Exception {
+    Topics.create(client, "t", 1, 3);
+    try (TopicClients clients = new TopicClients(cluster, client, "t", Layout.SINGLE, 1_024, 1)) {
+      IntStream.range(0, 63).forEach(index -> clients.append(index).join());
+
+      Batch batch = clients.partitions().get(0).read(0, 1 << 20, Consistency.COMMITTED).join();
+      ByteArrayOutputStream compressed = new ByteArrayOutputStream();
+      try (GZIPOutputStream gzip = new GZIPOutputStream(compressed)) {
+        for (LogRecord record : batch.records()) {
+          gzip.write(record.payload());
+        }
+      }
+
+      assertThat(compressed.size()).isGreaterThan(63 * 1_024 * 99 / 100);
     }
   }
 

@@ -11,6 +11,7 @@ import io.rvi.bench.experiment.SlowPlan;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.TrialException;
 import io.rvi.bench.internal.analysis.SlowLevels;
+import io.rvi.bench.internal.payload.Payloads;
 import io.rvi.bench.internal.trial.CellSettings;
 import io.rvi.bench.internal.trial.ClusterWarmUp;
 import io.rvi.bench.internal.trial.LoadTrial;
@@ -144,8 +145,8 @@ public final class SlowRun {
     Topics.create(client, TOPIC, cell.replicas());
     Topics.createBeside(cluster, client, LoadTrial.TOPIC, cell.replicas(), TOPIC);
     ReplicatedLog log = client.open(LoadTrial.TOPIC, 0);
-    byte[] payload = new byte[cell.recordBytes()];
-    Operation append = index -> log.append(payload);
+    Payloads payloads = new Payloads(cell.recordBytes(), context.seed());
+    Operation append = index -> log.append(payloads.stamped(index));
     Duration deadline = CellSettings.deadline(cell);
     WarmUpLoad paced =
         WarmUpLoad.openLoop(append, new Arrivals.Constant(plan.ratePerSecond()), deadline);
