@@ -28,6 +28,8 @@ public enum ParityItem {
   PENDING_BYTES(CommonSettings.PENDING_BYTES),
   /** The maximum size of a record. */
   RECORD_BYTES_MAX(CommonSettings.RECORD_BYTES_MAX),
+  /** Who compresses records and with which codec, or {@code none}. */
+  COMPRESSION("compression", false),
   /** The time limit of a client operation. */
   REQUEST_DEADLINE(CommonSettings.REQUEST_DEADLINE),
   /** The mean time from a crash to its detection, taking all settings into account. */
@@ -84,13 +86,14 @@ public enum ParityItem {
   }
 
   /**
-   * The items that follow directly from the common settings, as a starting point for {@link
-   * LogBackend#effective(Settings)}.
+   * The items that follow directly from the common settings, and no compression, as a starting
+   * point for {@link LogBackend#effective(Settings)}.
    *
    * @return a mutable map of each item's value as text
    */
   public static Map<ParityItem, String> ofCommon(Settings settings) {
     Map<ParityItem, String> stated = new EnumMap<>(ParityItem.class);
+    stated.put(COMPRESSION, "none");
     for (ParityItem item : List.of(values())) {
       CommonSettings.all().stream()
           // Skip inherent items, because only the backend knows their effective values.

@@ -5,12 +5,14 @@ import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.internal.backend.BackendPath;
 import io.rvi.bench.internal.backend.EffectiveSettings;
 import io.rvi.bench.internal.backend.Support;
+import io.rvi.bench.internal.backend.SyncLimit;
 import io.rvi.bench.lab.JvmSpec;
 import io.rvi.bench.lab.Topology;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Feature;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.ParityItem;
+import io.rvi.spi.Service;
 import io.rvi.spi.SettingException;
 import io.rvi.spi.Settings;
 import java.util.ArrayList;
@@ -108,7 +110,22 @@ public record ParitySheet(List<Row> rows) {
                   : "proxied in outage, slow and fault trials";
       rows.add(new Row("peerLinks", values(statements, links), true));
     }
+    if (statements.stream().anyMatch(Statement::needsZooKeeper)) {
+      rows.add(new Row(SyncLimit.KEY, values(statements, one -> syncLimit(config, one)), true));
+    }
     return new ParitySheet(rows);
+  }
+
+  private static String syncLimit(RunConfig config, Statement one) {
+    if (!one.needsZooKeeper()) {
+      return "needs no ensemble";
+    }
+    if (!config.ownsZooKeeper()) {
+      return "that of the external ensemble";
+    }
+    Settings settings = config.settingsOf(one.backend().name());
+    int tickMs = EffectiveSettings.services(settings.given()).tickMs();
+    return SyncLimit.ticks(settings, tickMs) * tickMs + "ms";
   }
 
   private static boolean runs(RunConfig config, Support support) {
@@ -185,6 +202,10 @@ public record ParitySheet(List<Row> rows) {
       return items.getOrDefault(item, NOT_STATED);
     }
 
+    boolean needsZooKeeper() {
+      return backend.services().contains(Service.ZOOKEEPER);
+    }
+
     boolean has(Cell.Trait trait) {
       return Support.traits(backend).contains(trait);
     }
@@ -224,6 +245,8 @@ public record ParitySheet(List<Row> rows) {
     }
     Map<ParityItem, String> joined = new TreeMap<>();
     texts.forEach((item, values) -> joined.put(item, String.join(" or ", values)));
+    // A backend that was written before this item existed must still pass the gate.
+    joined.putIfAbsent(ParityItem.COMPRESSION, "none");
     return joined;
   }
 

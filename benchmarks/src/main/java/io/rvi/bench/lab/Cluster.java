@@ -104,7 +104,8 @@ public final class Cluster implements AutoCloseable {
     BooleanSupplier serviceRuns = () -> zooKeeper != null && zooKeeper.isWhollyRunning();
     if (backend.services().contains(Service.ZOOKEEPER)) {
       ZooKeeperEnsemble ensemble =
-          ZooKeeperEnsemble.create(name, spec.services(), placement, addresses, launcher, links);
+          ZooKeeperEnsemble.create(
+              name, spec.services(), settings, placement, addresses, launcher, links);
       zooKeeper = ensemble;
       for (int id = 1; id <= ensemble.servers(); id++) {
         directories.create(Party.zooKeeper(id));

@@ -1,6 +1,8 @@
 package io.rvi.bench.lab;
 
 import io.rvi.api.NodeId;
+import io.rvi.bench.internal.backend.SyncLimit;
+import io.rvi.spi.Settings;
 import io.rvi.spi.StartException;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,6 +43,7 @@ public final class ZooKeeperEnsemble {
    *
    * @param cluster the cluster's name
    * @param spec what to start
+   * @param settings those of the cluster, whose failure detection the ensemble follows
    * @param placement where servers run
    * @param addresses where their addresses come from
    * @param launcher what starts them
@@ -49,6 +52,7 @@ public final class ZooKeeperEnsemble {
   static ZooKeeperEnsemble create(
       String cluster,
       ServiceSpec spec,
+      Settings settings,
       Placement placement,
       Addresses addresses,
       Launcher launcher,
@@ -57,8 +61,10 @@ public final class ZooKeeperEnsemble {
     if (spec.external().isPresent()) {
       return new ZooKeeperEnsemble(cluster, List.of(), spec.external().get(), placement);
     }
+    int syncLimit = SyncLimit.ticks(settings, spec.tickMs());
     List<ZooKeeperSpec> servers =
-        ZooKeeperSpec.ensemble(spec.zooKeeperServers(), spec.tickMs(), placement, addresses);
+        ZooKeeperSpec.ensemble(
+            spec.zooKeeperServers(), spec.tickMs(), syncLimit, placement, addresses);
     ZooKeeperEnsemble ensemble = new ZooKeeperEnsemble(cluster, servers, null, placement);
     for (ZooKeeperSpec server : servers) {
       Party party = Party.zooKeeper(server.id());

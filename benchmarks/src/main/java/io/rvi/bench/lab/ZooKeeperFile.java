@@ -3,6 +3,7 @@ package io.rvi.bench.lab;
 import io.rvi.spi.Endpoint;
 import java.nio.file.Path;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A ZooKeeper server's spec as the JSON file that its process reads.
@@ -13,10 +14,17 @@ import java.util.List;
  *     single server
  * @param election host:port of each member in elections, in the same order
  * @param tickMs the tick
+ * @param syncLimit the ticks that it waits for a silent member; null in a user's file
  * @param dataDir its directory
  */
 record ZooKeeperFile(
-    int id, String client, List<String> quorum, List<String> election, int tickMs, String dataDir) {
+    int id,
+    String client,
+    List<String> quorum,
+    List<String> election,
+    int tickMs,
+    @Nullable Integer syncLimit,
+    String dataDir) {
 
   static ZooKeeperFile of(ZooKeeperSpec spec) {
     return new ZooKeeperFile(
@@ -25,6 +33,7 @@ record ZooKeeperFile(
         spec.members().stream().map(member -> member.quorum().toString()).toList(),
         spec.members().stream().map(member -> member.election().toString()).toList(),
         spec.tickMs(),
+        spec.syncLimit(),
         spec.dataDir().toString());
   }
 
@@ -45,6 +54,9 @@ record ZooKeeperFile(
                     new ZooKeeperSpec.Member(
                         Endpoint.parse(quorum.get(i)), Endpoint.parse(election.get(i))))
             .toList();
-    return new ZooKeeperSpec(id, Endpoint.parse(client), members, tickMs, Path.of(dataDir));
+    Endpoint address = Endpoint.parse(client);
+    return syncLimit == null
+        ? new ZooKeeperSpec(id, address, members, tickMs, Path.of(dataDir))
+        : new ZooKeeperSpec(id, address, members, tickMs, syncLimit, Path.of(dataDir));
   }
 }

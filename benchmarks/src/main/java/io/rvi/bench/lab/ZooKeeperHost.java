@@ -19,11 +19,6 @@ final class ZooKeeperHost implements AutoCloseable {
   /** What a member may take to join and load its leader's state, whatever the tick. */
   private static final int INIT_LIMIT_MS = 20_000;
 
-  /**
-   * How far a member may fall behind before it is dropped; short, as a pause is one of our faults.
-   */
-  private static final int SYNC_LIMIT_MS = 2_000;
-
   private final ZooKeeperServerEmbedded server;
   private final Endpoint client;
   private volatile boolean running = true;
@@ -100,8 +95,9 @@ final class ZooKeeperHost implements AutoCloseable {
     properties.setProperty("tickTime", Integer.toString(tickMs));
     properties.setProperty("minSessionTimeout", Integer.toString(tickMs));
     properties.setProperty("maxSessionTimeout", Integer.toString(tickMs * SESSION_TICKS_MAX));
-    properties.setProperty("initLimit", Integer.toString(Math.max(5, INIT_LIMIT_MS / tickMs)));
-    properties.setProperty("syncLimit", Integer.toString(Math.max(2, SYNC_LIMIT_MS / tickMs)));
+    int initLimit = Math.max(Math.max(5, spec.syncLimit()), INIT_LIMIT_MS / tickMs);
+    properties.setProperty("initLimit", Integer.toString(initLimit));
+    properties.setProperty("syncLimit", Integer.toString(spec.syncLimit()));
     // On loopback all connections come from one address; ZooKeeper's limit per address is off.
     properties.setProperty("maxClientCnxns", "0");
     properties.setProperty("admin.enableServer", "false");

@@ -1,5 +1,6 @@
 package io.rvi.bench.lab;
 
+import io.rvi.bench.internal.backend.SyncLimit;
 import io.rvi.spi.Endpoint;
 import io.rvi.spi.StartException;
 import java.nio.file.Path;
@@ -13,11 +14,20 @@ import java.util.List;
  * @param client where it serves clients
  * @param members all servers of the ensemble, in the order of their ids
  * @param tickMs its tick
+ * @param syncLimit the ticks that it waits for a silent member
  * @param dataDir its directory
  */
-record ZooKeeperSpec(int id, Endpoint client, List<Member> members, int tickMs, Path dataDir) {
+record ZooKeeperSpec(
+    int id, Endpoint client, List<Member> members, int tickMs, int syncLimit, Path dataDir) {
+  private static final int UNMANAGED_SYNC_LIMIT_MS = 2_000;
+
   ZooKeeperSpec {
     members = List.copyOf(members);
+  }
+
+  /** A server that a user starts, which knows no cluster's {@code failureDetection}. */
+  ZooKeeperSpec(int id, Endpoint client, List<Member> members, int tickMs, Path dataDir) {
+    this(id, client, members, tickMs, SyncLimit.ticks(UNMANAGED_SYNC_LIMIT_MS, tickMs), dataDir);
   }
 
   /**
@@ -25,11 +35,13 @@ record ZooKeeperSpec(int id, Endpoint client, List<Member> members, int tickMs, 
    *
    * @param servers how many; a single one has no members to agree with
    * @param tickMs the tick of each
+   * @param syncLimit the ticks that each waits for a silent member
    * @param placement where each has a directory of its own, not created here
    * @param addresses where their addresses come from
    */
   static List<ZooKeeperSpec> ensemble(
-      int servers, int tickMs, Placement placement, Addresses addresses) throws StartException {
+      int servers, int tickMs, int syncLimit, Placement placement, Addresses addresses)
+      throws StartException {
     List<Member> members = new ArrayList<>();
     for (int id = 1; servers > 1 && id <= servers; id++) {
       Party party = Party.zooKeeper(id);
@@ -43,6 +55,7 @@ record ZooKeeperSpec(int id, Endpoint client, List<Member> members, int tickMs, 
               addresses.take(Party.zooKeeper(id)),
               members,
               tickMs,
+              syncLimit,
               placement.path(Party.zooKeeper(id), "zk" + id)));
     }
     return ensemble;

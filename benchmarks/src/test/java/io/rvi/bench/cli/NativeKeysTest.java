@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Keys that pass through to Kafka are checked against its own definitions before a run. */
 final class NativeKeysTest {
@@ -41,6 +42,16 @@ final class NativeKeysTest {
     String config = shell.run(ExitCode.FINE, "config", "-c", file, "--json");
 
     assertThat(Json.parse(config).toString()).contains("a \\\"b\\\" \\\\ #c");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"kafka.producer.compression.type=lz4", "kafka.compression.type=zstd"})
+  void shouldCompareACompressingKafkaOnlyIfThatIsAllowed(String property) {
+    shell.run(ExitCode.FINE, "plan", "-Pbackend=kafka", "-P" + property);
+    shell.run(ExitCode.FINE, "plan", "-Pbackend=isr,kafka", "-P" + property, "-Pallow=compression");
+    shell.run(ExitCode.CONFIGURATION, "plan", "-Pbackend=isr,kafka", "-P" + property);
+
+    assertThat(shell.errors()).contains("parity: backends differ in compression (isr none, kafka ");
   }
 
   @Test

@@ -177,6 +177,22 @@ final class ReferencePlanTest {
 
   @ParameterizedTest
   @CsvSource({
+    "seed=1, 600ms",
+    "failureDetection=3s, 3000ms",
+    "failureDetection=200ms, 500ms",
+    "isr.zookeeper.tick=250ms, 500ms",
+    "isr.zookeeper.tick=400ms, 800ms",
+    "zookeeper=localhost:1, that of the external ensemble"
+  })
+  void shouldShowTheSyncLimitOfTheEnsembleThatIsrNeeds(String property, String limit) {
+    assertThat(ParitySheet.of(config(property), Lab.backends()).rows())
+        .contains(
+            new ParitySheet.Row(
+                "zooKeeperSyncLimit", Map.of("isr", limit, "raft", "needs no ensemble"), true));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
     "raft.inFlight=2, inFlight",
     "kafka.linger=5ms, linger",
     "zookeeper.failureDetection=1200ms, failureDetection"

@@ -97,11 +97,12 @@ class LabTest {
   }
 
   @Test
-  void shouldRunAnEnsembleOfThreeZooKeeperServers() throws Exception {
+  void shouldRunAnEnsembleOfThreeZooKeeperServersThatFollowsFailureDetection() throws Exception {
     try (Lab lab = Lab.open(base)) {
       Cluster cluster =
           lab.start(
               ClusterSpec.of("stub", 1, Topology.PROCESSES)
+                  .withSettings(Map.of("failureDetection", "1500ms"))
                   .withServices(ServiceSpec.DEFAULT.withServers(3)));
 
       String connect = ask(cluster, N1, "services");
@@ -109,6 +110,14 @@ class LabTest {
       assertThat(connect.split(",")).hasSize(3);
       try (ZooKeeperProbe probe = ZooKeeperProbe.connect(connect)) {
         assertThat(probe.children("/")).contains("zookeeper");
+      }
+      // Each server writes the configuration that it runs with into its directory.
+      try (Stream<Path> files = Files.walk(base)) {
+        assertThat(files.filter(file -> file.toString().endsWith(".properties")))
+            .hasSize(3)
+            .allSatisfy(
+                file ->
+                    assertThat(Files.readAllLines(file)).contains("tickTime=100", "syncLimit=15"));
       }
     }
     assertThat(remains()).isEmpty();

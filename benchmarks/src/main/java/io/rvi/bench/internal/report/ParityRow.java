@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.report;
 
+import io.rvi.bench.internal.backend.SyncLimit;
 import io.rvi.spi.ParityItem;
 import java.util.Collections;
 import java.util.Comparator;
@@ -76,6 +77,7 @@ public record ParityRow(
   boolean isProductsLimit() {
     return !isEqual
         && isInherent
+        && !key.equals(SyncLimit.KEY)
         && Stream.of(ParityItem.values())
             .noneMatch(item -> item.isInherent() && item.key().equals(key));
   }

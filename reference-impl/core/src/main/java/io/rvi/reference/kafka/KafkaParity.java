@@ -46,6 +46,7 @@ final class KafkaParity {
       stated.put(ParityItem.LINGER, ms + "ms, also when idle");
     }
     stated.put(ParityItem.FAILURE_DETECTION, detection(settings));
+    stated.put(ParityItem.COMPRESSION, compression(settings));
     stated.put(ParityItem.STALL_MAX, "no limit");
     stated.put(ParityItem.RETRIES, "until request.deadline");
     stated.put(
@@ -75,6 +76,20 @@ final class KafkaParity {
     return mean
         + "ms"
         + (evicted > 0 && evicted < mean ? " but " + evicted + "ms for followers" : "");
+  }
+
+  /** rvi's topics have no settings of their own, so the brokers' codec is also the topic's. */
+  private static String compression(Settings settings) {
+    Map<String, String> given = KafkaSettings.nativeKeys(settings);
+    String sent = given.getOrDefault("producer.compression.type", "none").trim();
+    String topic = given.getOrDefault("compression.type", "producer").trim();
+    String stored =
+        switch (topic) {
+          case "producer" -> sent;
+          case "uncompressed" -> "none";
+          default -> topic;
+        };
+    return sent.equals(stored) ? sent : sent + " from the producer and " + stored + " in the log";
   }
 
   private static String overrides(Settings settings, String keys) {

@@ -133,6 +133,21 @@ final class KafkaConfigurationTest {
         .containsEntry(key, value);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "none, producer, none",
+    "none, uncompressed, none",
+    "lz4, producer, lz4",
+    "lz4, uncompressed, lz4 from the producer and none in the log",
+    "none, zstd, none from the producer and zstd in the log"
+  })
+  void shouldStateTheCompressionInEffect(String producer, String brokers, String stated) {
+    Settings given =
+        settings(Map.of("producer.compression.type", producer, "compression.type", brokers));
+
+    assertThat(KafkaParity.effective(given)).containsEntry(ParityItem.COMPRESSION, stated);
+  }
+
   @Test
   void shouldHaveABufferForEveryBatchOfTheLargestTopic() {
     Map<String, String> producer = KafkaSettings.producer(settings(Map.of("batchBytes", "16MiB")));
