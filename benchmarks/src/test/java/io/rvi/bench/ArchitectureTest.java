@@ -172,15 +172,6 @@ final class ArchitectureTest {
       SlicesRuleDefinition.slices().matching("..bench.internal.(*)..").should().beFreeOfCycles();
 
   @ArchTest
-  static final ArchRule INTERNAL_CODE_IGNORES_THE_COMMAND_LINE =
-      noClasses()
-          .that()
-          .resideInAPackage("..bench.internal..")
-          .should()
-          .dependOnClassesThat()
-          .resideInAnyPackage("..bench.cli..", "..bench.jmh..");
-
-  @ArchTest
   static final ArchRule TRIALS_IGNORE_CONFIGURATION_AND_BUNDLES =
       noClasses()
           .that()

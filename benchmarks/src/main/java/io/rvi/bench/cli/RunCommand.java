@@ -1,8 +1,8 @@
 package io.rvi.bench.cli;
 
 import io.rvi.bench.config.RunConfig;
-import io.rvi.bench.internal.engine.HostKeys;
 import io.rvi.bench.internal.fleet.Fleet;
+import io.rvi.bench.internal.input.HostKeys;
 import io.rvi.bench.internal.input.UserPaths;
 import io.rvi.spi.StartException;
 import java.io.IOException;

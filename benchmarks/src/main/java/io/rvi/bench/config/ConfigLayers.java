@@ -2,14 +2,14 @@ package io.rvi.bench.config;
 
 import io.rvi.bench.config.Origin.Kind;
 import io.rvi.bench.internal.backend.BackendPath;
-import io.rvi.bench.internal.engine.HostKeys;
-import io.rvi.bench.internal.engine.WorkloadKeys;
 import io.rvi.bench.internal.input.GivenValues;
 import io.rvi.bench.internal.input.GivenValues.Sourced;
+import io.rvi.bench.internal.input.HostKeys;
 import io.rvi.bench.internal.input.Input;
 import io.rvi.bench.internal.input.KeyNames;
 import io.rvi.bench.internal.input.Problems;
 import io.rvi.bench.internal.input.UserPaths;
+import io.rvi.bench.internal.input.WorkloadKeys;
 import io.rvi.bench.internal.input.YamlNode;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.LogBackend;

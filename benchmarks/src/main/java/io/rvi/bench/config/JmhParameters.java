@@ -1,8 +1,8 @@
 package io.rvi.bench.config;
 
-import io.rvi.bench.internal.engine.HostKeys;
-import io.rvi.bench.internal.engine.WorkloadKeys;
+import io.rvi.bench.internal.input.HostKeys;
 import io.rvi.bench.internal.input.Problems;
+import io.rvi.bench.internal.input.WorkloadKeys;
 import io.rvi.bench.internal.ssh.HostSpec;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.Setting;

@@ -1,12 +1,13 @@
 package io.rvi.bench.config;
 
 import io.rvi.bench.internal.backend.BackendPath;
-import io.rvi.bench.internal.backend.Support;
+import io.rvi.bench.internal.cell.Support;
 import io.rvi.bench.internal.engine.Experiments;
-import io.rvi.bench.internal.engine.HostKeys;
-import io.rvi.bench.internal.engine.KeyChecks;
-import io.rvi.bench.internal.engine.WorkloadKeys;
+import io.rvi.bench.internal.engine.HostLimits;
+import io.rvi.bench.internal.input.HostKeys;
+import io.rvi.bench.internal.input.KeyChecks;
 import io.rvi.bench.internal.input.Problems;
+import io.rvi.bench.internal.input.WorkloadKeys;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.lab.fault.FaultSchedule;
 import io.rvi.spi.CommonSettings;
@@ -79,7 +80,7 @@ public final class RunConfigReader {
     checkCombinations(layers, config, problems);
     ParitySheet.of(config, given).refuseUnless(config.allowed());
     if (config.topology() == Topology.HOSTS) {
-      HostKeys.check(config, hosts);
+      HostLimits.check(config, hosts);
     }
     layers.workloadNotes().forEach(notes);
     for (String name : layers.backends()) {

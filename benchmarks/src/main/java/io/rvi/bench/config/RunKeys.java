@@ -2,10 +2,10 @@ package io.rvi.bench.config;
 
 import io.rvi.api.Flush;
 import io.rvi.bench.internal.engine.Experiments;
-import io.rvi.bench.internal.engine.HostKeys;
-import io.rvi.bench.internal.engine.KeyChecks;
-import io.rvi.bench.internal.engine.WorkloadKeys;
+import io.rvi.bench.internal.input.HostKeys;
+import io.rvi.bench.internal.input.KeyChecks;
 import io.rvi.bench.internal.input.UserPaths;
+import io.rvi.bench.internal.input.WorkloadKeys;
 import io.rvi.bench.lab.Topology;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Endpoint;

@@ -1,8 +1,8 @@
 package io.rvi.bench.config;
 
-import io.rvi.bench.internal.engine.KeyChecks;
 import io.rvi.bench.internal.input.GivenValues;
 import io.rvi.bench.internal.input.Input;
+import io.rvi.bench.internal.input.KeyChecks;
 import io.rvi.bench.internal.input.KeyNames;
 import io.rvi.bench.internal.input.Problems;
 import io.rvi.bench.internal.model.QuorumKeys;

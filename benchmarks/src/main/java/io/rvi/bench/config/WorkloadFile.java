@@ -1,9 +1,9 @@
 package io.rvi.bench.config;
 
-import io.rvi.bench.internal.engine.WorkloadKeys;
 import io.rvi.bench.internal.input.GivenValues.Sourced;
 import io.rvi.bench.internal.input.Input;
 import io.rvi.bench.internal.input.Problems;
+import io.rvi.bench.internal.input.WorkloadKeys;
 import io.rvi.bench.internal.input.YamlNode;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingException;

@@ -1,6 +1,6 @@
 package io.rvi.bench.experiment;
 
-import io.rvi.bench.internal.backend.EffectiveSettings;
+import io.rvi.bench.internal.cell.LabZooKeeper;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.spi.CommonSettings;
 import java.util.Map;
@@ -17,6 +17,6 @@ public final class CellCluster {
         CommonSettings.FLUSH.key(), CommonSettings.FLUSH.type().writer().apply(cell.flush()));
     return ClusterSpec.of(cell.backend(), cell.replicas(), cell.topology())
         .withSettings(settings)
-        .withServices(EffectiveSettings.services(cell.settings()));
+        .withServices(LabZooKeeper.services(cell.settings()));
   }
 }

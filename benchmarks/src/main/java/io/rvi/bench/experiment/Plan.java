@@ -1,13 +1,10 @@
 package io.rvi.bench.experiment;
 
-import io.rvi.bench.internal.analysis.CellFilter;
-import io.rvi.bench.internal.analysis.Layouts;
-import io.rvi.bench.internal.analysis.Loads;
 import io.rvi.bench.internal.analysis.Predictions;
 import io.rvi.bench.internal.analysis.Repetitions;
-import io.rvi.bench.internal.engine.Experiments;
+import io.rvi.bench.internal.engine.Circumstances;
+import io.rvi.bench.internal.engine.Planner;
 import io.rvi.bench.internal.engine.StepOrder;
-import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.Calibration;
 import java.util.ArrayList;
 import java.util.List;
@@ -127,7 +124,8 @@ public record Plan(
       Shape shape,
       List<Cell> cells,
       @Nullable OutagePlan outages) {
-    return ofAll(name, seed, repetitions, shape, cells, new Trials(outages, null, null, null));
+    return Planner.plan(
+        name, seed, repetitions, shape, cells, new Trials(outages, null, null, null));
   }
 
   /**
@@ -158,53 +156,12 @@ public record Plan(
   /** Plans a run with all that a run can have. */
   public static Plan ofAll(
       String name, long seed, int repetitions, Shape shape, List<Cell> cells, Trials trials) {
-    if (repetitions < 1) {
-      throw new IllegalArgumentException("repetitions are 1 or more, not " + repetitions);
-    }
-    Plan plan =
-        new Plan(
-            name,
-            seed,
-            repetitions,
-            shape,
-            cells,
-            trials.outages(),
-            trials.durability(),
-            trials.slow(),
-            trials.rate(),
-            trials.load(),
-            List.of(),
-            List.of(),
-            List.of());
-    return plan.with(
-        StepOrder.of(plan), Experiments.predictions(plan), List.of(), RULES, List.of());
+    return Planner.plan(name, seed, repetitions, shape, cells, trials);
   }
 
   /** What all figures of the run are measured under, each a phrase. */
   public List<String> circumstances() {
-    boolean inOneJvm =
-        CellFilter.cells(this).anyMatch(cell -> cell.topology() == Topology.EMBEDDED);
-    String delay = shape.linkDelay();
-    boolean onHosts = CellFilter.isOnHosts(this);
-    String links = onHosts ? "links over the hosts' network" : "links over loopback";
-    List<String> phrases =
-        new ArrayList<>(
-            inOneJvm
-                ? List.of("all nodes in one JVM")
-                : List.of(
-                    onHosts
-                        ? "one host per node"
-                        : "all nodes on one host, its processors and its disk",
-                    delay == null
-                        ? links
-                        : links + ", delayed by " + delay + " each way under load"));
-    if (!Layouts.isSingle(shape)
-        && (Loads.hasLoad(shape)
-            || rate != null
-            || extras.stream().anyMatch(trial -> trial.experiment().equals("deployment")))) {
-      phrases.add("latency and throughput with " + Layouts.inWords(Layouts.of(shape)));
-    }
-    return List.copyOf(phrases);
+    return Circumstances.of(this);
   }
 
   /** The same plan, with what theory expects of each cell's latency on this machine. */

@@ -2,7 +2,7 @@ package io.rvi.bench.jmh;
 
 import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.internal.analysis.CrashCounts;
-import io.rvi.bench.internal.engine.WorkloadKeys;
+import io.rvi.bench.internal.input.WorkloadKeys;
 import io.rvi.bench.internal.report.EndToEnd;
 import io.rvi.bench.report.TextTable;
 import java.util.ArrayList;

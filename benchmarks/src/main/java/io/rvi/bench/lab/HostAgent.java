@@ -1,13 +1,13 @@
 package io.rvi.bench.lab;
 
-import io.rvi.bench.internal.fleet.LocalSurvey;
-import io.rvi.bench.internal.fleet.Survey;
 import io.rvi.bench.internal.host.Firewall;
 import io.rvi.bench.internal.host.Host;
 import io.rvi.bench.internal.host.LocalHost;
 import io.rvi.bench.internal.rpc.Callee;
 import io.rvi.bench.internal.rpc.Wire;
 import io.rvi.bench.internal.ssh.SshSession;
+import io.rvi.bench.internal.survey.LocalSurvey;
+import io.rvi.bench.internal.survey.Survey;
 import io.rvi.spi.StartException;
 import java.io.BufferedOutputStream;
 import java.io.BufferedReader;

@@ -1,8 +1,8 @@
 package io.rvi.bench.report;
 
 import io.rvi.bench.internal.engine.RunReport;
-import io.rvi.bench.internal.engine.WorkloadKeys;
 import io.rvi.bench.internal.experiments.latency.report.ForkLatencies;
+import io.rvi.bench.internal.input.WorkloadKeys;
 import io.rvi.bench.internal.report.FigureBook;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;

@@ -5,6 +5,7 @@ import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.engine.RunReport;
+import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.BundleWriter;
 import io.rvi.bench.result.CitedFigure;
@@ -53,7 +54,7 @@ public record Derived(
    * @throws BundleException when one cannot be written
    */
   public void write(BundleWriter writer) throws BundleException {
-    writer.add(Section.DERIVED, "decision-table.json", RunJson.write(table));
+    writer.add(Section.DERIVED, "decision-table.json", RunFiles.write(table));
     FigureFiles.write(figures, writer);
     FigureFiles.writeCurves(curves, writer);
     for (Map.Entry<String, String> file : tables.entrySet()) {

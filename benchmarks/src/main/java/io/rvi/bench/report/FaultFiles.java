@@ -5,6 +5,7 @@ import io.rvi.bench.campaign.FaultStep;
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.experiments.faults.report.FaultsReporter;
+import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.lab.fault.FaultSchedule;
 import io.rvi.bench.result.Json;
 import java.util.List;
@@ -40,7 +41,7 @@ public final class FaultFiles {
 
   /** The trials of a run as JSON, written before the first begins. */
   public static String plan(List<FaultStep> steps) {
-    return RunJson.write(new Planned(steps.stream().map(PlannedTrial::of).toList()));
+    return RunFiles.write(new Planned(steps.stream().map(PlannedTrial::of).toList()));
   }
 
   /**
@@ -49,7 +50,7 @@ public final class FaultFiles {
    * @param findings in the order of the plan
    */
   public static String json(List<FaultFinding> findings) {
-    return RunJson.write(new FaultsReporter.Judged(findings));
+    return RunFiles.write(new FaultsReporter.Judged(findings));
   }
 
   /**
@@ -59,9 +60,9 @@ public final class FaultFiles {
    */
   public static String withTable(DecisionTable table, List<FaultFinding> findings) {
     if (findings.isEmpty()) {
-      return RunJson.write(table);
+      return RunFiles.write(table);
     }
-    ObjectNode root = (ObjectNode) Json.parse(RunJson.write(table));
+    ObjectNode root = (ObjectNode) Json.parse(RunFiles.write(table));
     root.set("faults", Json.parse(json(findings)).path("trials"));
     return Json.text(root);
   }

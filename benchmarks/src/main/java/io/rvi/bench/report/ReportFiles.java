@@ -21,13 +21,13 @@ import java.util.Map;
  */
 public final class ReportFiles {
   /** The page. */
-  public static final String HTML = "report.html";
+  public static final String HTML = ReportDocument.HTML;
 
   /** The report as Markdown. */
-  public static final String MARKDOWN = "report.md";
+  public static final String MARKDOWN = ReportDocument.MARKDOWN;
 
   /** The draft of a decision record. */
-  public static final String DECISION_RECORD = "decision-record.md";
+  public static final String DECISION_RECORD = ReportDocument.DECISION_RECORD;
 
   private static final String CLAIMS_PATH = "derived/" + DerivedTables.CLAIMS;
 

@@ -1,6 +1,5 @@
 package io.rvi.bench.result;
 
-import io.rvi.bench.internal.analysis.Layouts;
 import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -307,10 +306,14 @@ public final class FigureBasis {
 
   private String workload() {
     JsonNode layout = plan.at("/shape/workload/layout");
-    return Layouts.inWords(
-        layout.path("partitions").asInt(1),
-        layout.path("producers").asInt(1),
-        layout.path("consumers").asInt(0));
+    int partitions = layout.path("partitions").asInt(1);
+    int producers = layout.path("producers").asInt(1);
+    int consumers = layout.path("consumers").asInt(0);
+    return partitions == 1 && producers == 1 && consumers == 0
+        ? ""
+        : count(partitions, "partition")
+            + (", " + count(producers, "producer"))
+            + (consumers == 0 ? "" : ", " + count(consumers, "consumer"));
   }
 
   private String rate(String part) {

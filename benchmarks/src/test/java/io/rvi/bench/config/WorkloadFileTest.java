@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rvi.bench.experiment.Workload.Layout;
-import io.rvi.bench.internal.engine.WorkloadKeys;
+import io.rvi.bench.internal.input.WorkloadKeys;
 import io.rvi.bench.lab.Lab;
 import java.io.IOException;
 import java.nio.file.Files;

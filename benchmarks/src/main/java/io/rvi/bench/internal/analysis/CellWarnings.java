@@ -5,6 +5,8 @@ import io.rvi.bench.experiment.CellFinding;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.marks.ConditionMarks;
+import io.rvi.bench.internal.marks.Warning;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;

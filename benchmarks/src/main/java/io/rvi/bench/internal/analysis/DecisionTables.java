@@ -12,6 +12,7 @@ import io.rvi.bench.experiment.LossFinding;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Tables;
+import io.rvi.bench.internal.marks.Warning;
 import io.rvi.bench.stats.Bootstrap;
 import io.rvi.bench.stats.Interval;
 import io.rvi.bench.stats.ZeroEvents;

@@ -32,17 +32,12 @@ public final class Layouts {
 
   /** Such as {@code 12 partitions, 2 producers, 1 consumer}; empty for the default layout. */
   public static String inWords(Layout layout) {
-    return inWords(layout.partitions(), layout.producers(), layout.consumers());
-  }
-
-  /** The same from stored numbers. */
-  public static String inWords(int partitions, int producers, int consumers) {
-    if (partitions == 1 && producers == 1 && consumers == 0) {
+    if (layout.equals(Layout.SINGLE)) {
       return "";
     }
-    return count(partitions, "partition")
-        + (", " + count(producers, "producer"))
-        + (consumers == 0 ? "" : ", " + count(consumers, "consumer"));
+    return count(layout.partitions(), "partition")
+        + (", " + count(layout.producers(), "producer"))
+        + (layout.consumers() == 0 ? "" : ", " + count(layout.consumers(), "consumer"));
   }
 
   private static String count(int number, String noun) {

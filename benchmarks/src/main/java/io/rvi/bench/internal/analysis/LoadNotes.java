@@ -7,8 +7,8 @@ import io.rvi.bench.experiment.LoadConditions;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
-import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.Workload;
+import io.rvi.bench.internal.marks.ConditionMarks;
 import io.rvi.bench.load.warmup.WarmUpCurve;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -101,7 +101,7 @@ public final class LoadNotes {
             ? "Each replica count, repetition and crash trial has its own cluster."
             : "Each repetition measures all replica counts of a backend on one cluster, in interleaved"
                 + " rounds. Crash trials use separate clusters.");
-    if (plan.steps().stream().anyMatch(LoadNotes::hasSeveralFlushClasses)) {
+    if (new SharedClusters(plan).mixFlushClasses()) {
       notes.add(
           "Flush classes follow each other in alternating order, each on new nodes in the same"
               + " JVMs and with its own warm-up.");
@@ -111,11 +111,6 @@ public final class LoadNotes {
           "A backend that keeps every topic on every node gets a cluster for each replica count instead.");
     }
     return notes;
-  }
-
-  private static boolean hasSeveralFlushClasses(Step step) {
-    return step instanceof Step.LoadStep load
-        && load.cells().stream().map(Cell::flush).distinct().count() > 1;
   }
 
   /** The length and outcome of the warm-ups for latency, in one line. */

@@ -3,7 +3,7 @@ package io.rvi.bench.internal.analysis;
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.report.RunJson;
+import io.rvi.bench.internal.stored.RunFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,7 +53,7 @@ public record RunData(
   public <T> Optional<T> read(String file, Class<T> type) {
     try {
       return has(file)
-          ? Optional.of(RunJson.read(Files.readString(path(file)), type))
+          ? Optional.of(RunFiles.read(Files.readString(path(file)), type))
           : Optional.empty();
     } catch (IOException e) {
       throw new IllegalArgumentException(file + ": cannot be read: " + e.getMessage(), e);

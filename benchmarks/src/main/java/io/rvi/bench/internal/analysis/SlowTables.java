@@ -12,6 +12,7 @@ import io.rvi.bench.experiment.SlowLevel;
 import io.rvi.bench.experiment.SlowPlan;
 import io.rvi.bench.experiment.SlowTable;
 import io.rvi.bench.experiment.SlowTable.Row;
+import io.rvi.bench.internal.cell.SlowLevels;
 import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
 import java.util.List;

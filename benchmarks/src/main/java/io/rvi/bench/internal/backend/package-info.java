@@ -1,7 +1,4 @@
-/**
- * Loads backends from outside the class path, and determines each backend's effective settings and
- * unsupported features.
- */
+/** Loads backends from outside the class path. */
 @NullMarked
 package io.rvi.bench.internal.backend;
 

@@ -40,6 +40,11 @@ public interface Experiment {
     return false;
   }
 
+  /** False if its trials need every node on the harness's own machine. */
+  default boolean runsOnHosts() {
+    return true;
+  }
+
   /** Its configuration keys. */
   List<Setting<?>> keys();
 

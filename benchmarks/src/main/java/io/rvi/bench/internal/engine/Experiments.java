@@ -4,6 +4,7 @@ import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Prediction;
 import io.rvi.bench.internal.analysis.CellFilter;
+import io.rvi.bench.internal.input.KeyChecks;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingType;
 import java.util.List;

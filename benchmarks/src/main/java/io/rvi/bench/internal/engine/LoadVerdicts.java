@@ -1,9 +1,9 @@
 package io.rvi.bench.internal.engine;
 
 import io.rvi.bench.experiment.LoadFinding;
-import io.rvi.bench.internal.analysis.ConditionMarks;
-import io.rvi.bench.internal.analysis.Warning;
 import io.rvi.bench.internal.engine.Verdict.Severity;
+import io.rvi.bench.internal.marks.ConditionMarks;
+import io.rvi.bench.internal.marks.Warning;
 import java.util.List;
 
 /** Turns the audits of loads into reasons of a verdict. */

@@ -9,8 +9,9 @@ import io.rvi.bench.experiment.LoadScope;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Workload;
-import io.rvi.bench.internal.backend.EffectiveSettings;
-import io.rvi.bench.internal.backend.Support;
+import io.rvi.bench.internal.cell.LabZooKeeper;
+import io.rvi.bench.internal.cell.Support;
+import io.rvi.bench.internal.input.WorkloadKeys;
 import io.rvi.bench.lab.Lab;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Feature;
@@ -148,7 +149,7 @@ public final class PlanDraft {
     }
     if (cell.declaration().zooKeeper()
         && !config.ownsZooKeeper()
-        && !settings.containsKey(EffectiveSettings.TICK)) {
+        && !settings.containsKey(LabZooKeeper.TICK)) {
       note(
           cell.backend()
               + ".zookeeper.tick is not set: failure detection will differ from the recorded value"
@@ -201,7 +202,7 @@ public final class PlanDraft {
   private PlannedRun finish() {
     LoadScope loaded = scope == null ? null : scope.apply(grid()).orElse(null);
     Plan plan =
-        Plan.ofAll(
+        Planner.plan(
                 config.preset().label(),
                 config.seed(),
                 config.repetitions(),

@@ -4,11 +4,11 @@ import io.rvi.bench.config.ConfigFile;
 import io.rvi.bench.config.ParitySheet;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.internal.backend.BackendPath;
-import io.rvi.bench.internal.backend.EffectiveSettings;
-import io.rvi.bench.internal.fleet.FleetRecord;
+import io.rvi.bench.internal.input.EffectiveSettings;
+import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.internal.survey.FleetRecord;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.load.Calibration;
-import io.rvi.bench.report.RunJson;
 import io.rvi.bench.result.BundleWriter;
 import io.rvi.bench.result.Environment;
 import io.rvi.bench.result.Json;
@@ -70,9 +70,9 @@ public final class RunInputs {
     ObjectNode jvm = environment.putObject("nodeJvm");
     jvm.put("heapMiB", PlannedRun.jvm(config).heapMiB());
     jvm.put("flags", String.join(" ", PlannedRun.jvm(config).flags()));
-    environment.set("calibration", Json.parse(RunJson.write(calibration)));
+    environment.set("calibration", Json.parse(RunFiles.write(calibration)));
     if (hosts != null) {
-      environment.set("hosts", Json.parse(RunJson.write(hosts)));
+      environment.set("hosts", Json.parse(RunFiles.write(hosts)));
     }
     writer.add(Section.ENV, "environment.json", Json.text(environment));
   }

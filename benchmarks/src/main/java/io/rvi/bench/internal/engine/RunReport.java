@@ -11,10 +11,10 @@ import io.rvi.bench.internal.report.DecisionView;
 import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.report.ReportData;
 import io.rvi.bench.internal.report.ReportDocument;
+import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.report.Conditions;
 import io.rvi.bench.report.Derived;
 import io.rvi.bench.report.DerivedTables;
-import io.rvi.bench.report.RunJson;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.BundleWriter;
@@ -41,8 +41,8 @@ public final class RunReport {
 
   /** The report of a bundle that has findings. */
   public static RunReport of(Bundle bundle) throws BundleException {
-    Plan plan = RunJson.plan(bundle.read(RunJson.PLAN_PATH));
-    Findings findings = RunJson.findings(bundle.read(RunJson.FINDINGS_PATH));
+    Plan plan = RunFiles.plan(bundle.read(RunFiles.PLAN));
+    Findings findings = RunFiles.read(bundle.read(RunFiles.FINDINGS), Findings.class);
     return new RunReport(new RunData(plan, findings, bundle.directory()));
   }
 
@@ -84,7 +84,7 @@ public final class RunReport {
   public Map<String, String> files() {
     Map<String, String> files = new TreeMap<>();
     reports.forEach(report -> files.putAll(report.files(run)));
-    files.put(DerivedTables.CLAIMS, RunJson.write(ClaimJudge.of(run)));
+    files.put(DerivedTables.CLAIMS, RunFiles.write(ClaimJudge.of(run)));
     return files;
   }
 
@@ -103,7 +103,7 @@ public final class RunReport {
         Conditions.of(standing, read(Conditions.CONFIG_PATH), read(Conditions.ENV_PATH));
     ReportData data =
         ReportData.of(
-            derived, conditions, read(RunJson.PLAN_PATH), read(Conditions.PARITY_PATH), tables());
+            derived, conditions, read(RunFiles.PLAN), read(Conditions.PARITY_PATH), tables());
     if (run.has(ReportData.BACKENDS_PATH)) {
       data = data.withBackends(read(ReportData.BACKENDS_PATH));
     }
@@ -137,7 +137,7 @@ public final class RunReport {
 
   /** What {@code run --json} prints after {@link #write}. */
   public String json() {
-    ObjectNode root = (ObjectNode) Json.parse(RunJson.write(run.table()));
+    ObjectNode root = (ObjectNode) Json.parse(RunFiles.write(run.table()));
     reports.forEach(report -> report.addJson(run, root));
     return Json.text(root);
   }

@@ -8,7 +8,7 @@ import io.rvi.bench.experiment.Step;
 import io.rvi.bench.internal.analysis.Floors;
 import io.rvi.bench.internal.analysis.Layouts;
 import io.rvi.bench.internal.analysis.Repetitions;
-import io.rvi.bench.lab.Topology;
+import io.rvi.bench.internal.analysis.SharedClusters;
 import io.rvi.bench.load.floor.FloorSpec;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -26,8 +26,6 @@ import java.util.function.BiFunction;
  * cells that share them, so that a drift of the machine meets both.
  */
 public final class StepOrder {
-  /** From these rules on, flush classes share JVMs and baselines follow {@code repetitions}. */
-  private static final int SHARED_JVMS_RULES = 5;
 
   /** From these rules on, failures are measured before the loads, whose warm-ups take minutes. */
   private static final int FAILURES_FIRST_RULES = 6;
@@ -35,16 +33,16 @@ public final class StepOrder {
   private final int rules;
   private final Random random;
   private final Repetitions repetitions;
+  private final SharedClusters sharing;
 
   private StepOrder(Plan plan) {
     this.rules = plan.rules();
     this.random = new Random(plan.seed());
     this.repetitions = Repetitions.of(plan);
+    this.sharing = new SharedClusters(plan);
   }
 
-  /**
-   * The grid's steps, then each experiment's. Stored plans are replanned: keep the draws stable.
-   */
+  /** The grid's steps, then each experiment's. A seed must keep giving the same order. */
   public static List<Step> of(Plan plan) {
     StepOrder order = new StepOrder(plan);
     List<Step> steps =
@@ -88,14 +86,14 @@ public final class StepOrder {
       List<Step> crashes = new ArrayList<>();
       for (Cell cell : shuffled(cells)) {
         if (repetitions.loads(cell, fork)) {
-          clusters.computeIfAbsent(clusterOf(cell), absent -> new ArrayList<>()).add(cell);
+          clusters.computeIfAbsent(sharing.clusterOf(cell), absent -> new ArrayList<>()).add(cell);
           Arrays.stream(Replication.values()).map(Group.of(cell)::floor).forEach(floors::add);
         }
         if (repetitions.crashes(cell, fork)) {
           crashes.add(new Step.CellStep(cell, fork));
         }
       }
-      if (rules >= SHARED_JVMS_RULES && !repetitions.hasBaselines(fork)) {
+      if (rules >= SharedClusters.SHARED_JVMS_RULES && !repetitions.hasBaselines(fork)) {
         floors.clear();
       }
       addFloors(floors, fork, steps);
@@ -108,33 +106,7 @@ public final class StepOrder {
     return steps;
   }
 
-  /**
-   * Equal for cells that can share a cluster. Several partitions cannot: they would spread over the
-   * nodes of the widest cell, and the idle ones of other cells would take CPU time. Nor can a
-   * backend that puts every topic on every node.
-   */
-  private Cell clusterOf(Cell cell) {
-    if (Layouts.of(repetitions.shape()).partitions() > 1 || cell.has(Cell.Trait.NO_PLACEMENT)) {
-      return cell;
-    }
-    return new Cell(
-        cell.backend(),
-        1,
-        renewsNodes(cell) ? Flush.NONE : cell.flush(),
-        cell.recordBytes(),
-        cell.topology(),
-        cell.settings(),
-        false);
-  }
-
-  /** Whether flush classes follow each other in the same JVMs. */
-  private boolean renewsNodes(Cell cell) {
-    return rules >= SHARED_JVMS_RULES
-        && cell.topology() != Topology.EMBEDDED
-        && !cell.has(Cell.Trait.EXTERNAL);
-  }
-
-  /** The order of plans without rounds. Stored plans are replanned, so it must not change. */
+  /** The order of plans without rounds. {@code RunJson.plan} relies on it. */
   private List<Step> onOwnClusters(List<Cell> cells) {
     Map<Group, List<Cell>> groups = new LinkedHashMap<>();
     for (Cell cell : cells) {

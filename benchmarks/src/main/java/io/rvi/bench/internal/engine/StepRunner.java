@@ -53,7 +53,14 @@ public final class StepRunner {
 
   /** Runs one repetition of one cell, without baselines. */
   public CellFinding run(Shape shape, Step.CellStep step, long seed) throws InterruptedException {
-    Plan plan = Plan.of(step.name(), seed, step.fork() + 1, shape, List.of(step.cell()), null);
+    Plan plan =
+        Planner.plan(
+            step.name(),
+            seed,
+            step.fork() + 1,
+            shape,
+            List.of(step.cell()),
+            new Plan.Trials(null, null, null, null));
     run(plan, 1, Task.of(plan, step));
     return found.cells.get(0);
   }

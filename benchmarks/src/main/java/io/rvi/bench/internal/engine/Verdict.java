@@ -7,7 +7,7 @@ import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.internal.analysis.CellWarnings;
 import io.rvi.bench.internal.analysis.RunData;
-import io.rvi.bench.internal.analysis.Warning;
+import io.rvi.bench.internal.marks.Warning;
 import io.rvi.bench.load.Outcome;
 import io.rvi.bench.result.Validity;
 import io.rvi.bench.stats.Mark;

@@ -1,4 +1,4 @@
-/** Parses user input: YAML, key names and paths. */
+/** Parses user input: YAML, shared keys, paths, and the settings that follow from them. */
 @NullMarked
 package io.rvi.bench.internal.input;
 

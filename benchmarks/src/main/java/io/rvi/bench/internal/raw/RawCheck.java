@@ -8,10 +8,10 @@ import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.internal.analysis.Layouts;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.audit.Audits;
+import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.load.LoadResult;
 import io.rvi.bench.load.Outcome;
 import io.rvi.bench.load.Percentile;
-import io.rvi.bench.report.RunJson;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -82,7 +82,7 @@ public final class RawCheck {
 
   /** Checks a stored audit against the checker's verdict on its history. */
   public void audit(String path, AckAudit stored) {
-    String complaint = "the checker's verdict on it is not that of " + RunJson.FINDINGS_PATH;
+    String complaint = "the checker's verdict on it is not that of " + RunFiles.FINDINGS;
     file(path, file -> expect(isSame(AckAudit.of(Checker.check(file)), stored), complaint));
     AckAudit.LastFault fault = stored.lastFault();
     if (fault != null) {
@@ -110,19 +110,18 @@ public final class RawCheck {
       if (one.samples() != times.intended()
           || one.atLeast() != isAmongFailed
           || (!isAmongFailed && one.valueNs() != times.valueNs(one.quantile()))) {
-        return List.of(
-            "quantile " + one.quantile() + " of " + RunJson.FINDINGS_PATH + " is not this");
+        return List.of("quantile " + one.quantile() + " of " + RunFiles.FINDINGS + " is not this");
       }
     }
     if (load.slowest() != null && !load.slowest().equals(times.slowest().stored())) {
-      return List.of("the slowest times in " + RunJson.FINDINGS_PATH + " do not match");
+      return List.of("the slowest times in " + RunFiles.FINDINGS + " do not match");
     }
     if (run.plan().marksFigures() && load.unsteady() == times.isSteady()) {
-      return List.of("the drift recorded in " + RunJson.FINDINGS_PATH + " does not match");
+      return List.of("the drift recorded in " + RunFiles.FINDINGS + " does not match");
     }
     return expect(
         latenessMatches(times, load, percentiles),
-        "the sender's lateness of " + RunJson.FINDINGS_PATH + " is not this");
+        "the sender's lateness of " + RunFiles.FINDINGS + " is not this");
   }
 
   /** Checks the end-to-end figures of a load with an uncounted lead-in of this length. */
@@ -141,7 +140,7 @@ public final class RawCheck {
     String path = name + Layouts.END_TO_END_FILE;
     LoadFinding received = load.endToEnd();
     if ((received != null) != (Layouts.of(run.plan().shape()).consumers() > 0)) {
-      complain(path, "the consumers of " + RunJson.PLAN_PATH + " do not match the findings");
+      complain(path, "the consumers of " + RunFiles.PLAN + " do not match the findings");
     } else if (received != null && received.counts().total() != load.counts().total()) {
       complain(path, "does not account for every append");
     } else if (received != null) {
@@ -178,7 +177,7 @@ public final class RawCheck {
     String text = Files.readString(log, StandardCharsets.ISO_8859_1);
     return expect(
         JvmPauses.of(stored.process(), text).equals(stored),
-        "pauses of " + RunJson.FINDINGS_PATH + " are not these");
+        "pauses of " + RunFiles.FINDINGS + " are not these");
   }
 
   private List<String> receipts(OperationTimes times, LoadFinding received) {

@@ -9,10 +9,10 @@ import io.rvi.bench.experiment.Prediction;
 import io.rvi.bench.internal.analysis.DecisionTables;
 import io.rvi.bench.internal.document.Section;
 import io.rvi.bench.internal.document.Sentence;
+import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.report.Conditions;
 import io.rvi.bench.report.Derived;
 import io.rvi.bench.report.DerivedTables;
-import io.rvi.bench.report.RunJson;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.Json;
 import io.rvi.spi.ReplicationProtocol;
@@ -57,7 +57,7 @@ public record ReportData(
   /** From a bundle's derived data and the texts of its plan and parity files. */
   public static ReportData of(
       Derived derived, Conditions conditions, String plan, String parity, List<Section> tables) {
-    Plan planned = RunJson.plan(plan);
+    Plan planned = RunFiles.plan(plan);
     String claims = derived.tables().get(DerivedTables.CLAIMS);
     return new ReportData(
         derived.table(),
@@ -65,12 +65,8 @@ public record ReportData(
             Stream.concat(derived.figures().stream(), derived.curves().stream()).toList()),
         conditions,
         Json.parse(parity).properties().stream().map(ParityRow::of).toList(),
-        Json.parse(plan)
-            .path("predictions")
-            .valueStream()
-            .map(node -> RunJson.read(node.toString(), Prediction.class))
-            .toList(),
-        claims == null ? List.of() : RunJson.read(claims, Claims.class).claims(),
+        planned.predictions(),
+        claims == null ? List.of() : RunFiles.read(claims, Claims.class).claims(),
         tables,
         planned.marksFigures(),
         Stream.concat(planned.cells().stream(), DecisionTables.tabled(planned).stream())

@@ -13,7 +13,6 @@ import io.rvi.bench.internal.document.MarkdownRenderer;
 import io.rvi.bench.internal.document.Section;
 import io.rvi.bench.internal.document.Sentence;
 import io.rvi.bench.report.Conditions;
-import io.rvi.bench.report.ReportFiles;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,6 +24,10 @@ import java.util.stream.Collectors;
 
 /** Assembles the report from the parts that experiments contribute. */
 public final class ReportDocument {
+  public static final String HTML = "report.html";
+  public static final String MARKDOWN = "report.md";
+  public static final String DECISION_RECORD = "decision-record.md";
+
   private static final int OPTIONS_MAX = 6;
 
   /** The arguments of a stored command that select its backends. */
@@ -61,9 +64,9 @@ public final class ReportDocument {
     Document document =
         new Document(title, firstScreen(), body, data.backends(), data.book().ids());
     Map<String, String> files = new LinkedHashMap<>();
-    files.put(ReportFiles.HTML, HtmlRenderer.render(document));
-    files.put(ReportFiles.MARKDOWN, MarkdownRenderer.render(document));
-    files.put(ReportFiles.DECISION_RECORD, DecisionRecord.markdown(data, outline.findings()));
+    files.put(HTML, HtmlRenderer.render(document));
+    files.put(MARKDOWN, MarkdownRenderer.render(document));
+    files.put(DECISION_RECORD, DecisionRecord.markdown(data, outline.findings()));
     for (Chart chart : outline.charts()) {
       files.put(chart.path() + ".svg", chart.svg());
       files.put(chart.path() + ".csv", chart.csv());

@@ -1,6 +1,7 @@
 package io.rvi.bench.internal.report;
 
 import io.rvi.bench.experiment.DecisionTable.Row;
+import io.rvi.bench.experiment.Workload;
 import io.rvi.bench.internal.analysis.Layouts;
 import io.rvi.bench.internal.document.Chart;
 import io.rvi.bench.internal.document.Plot;
@@ -24,7 +25,9 @@ public record Setup(ReportData data) {
 
   /** Such as {@code 12 partitions, 2 producers}; empty for one of each and no consumer. */
   public String workload() {
-    return Layouts.inWords(number("partitions", 1), number("producers", 1), number("consumers", 0));
+    return Layouts.inWords(
+        new Workload.Layout(
+            number("partitions", 1), number("producers", 1), number("consumers", 0)));
   }
 
   private int number(String key, int absent) {

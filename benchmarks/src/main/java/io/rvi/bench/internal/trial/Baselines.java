@@ -7,7 +7,7 @@ import io.rvi.bench.experiment.SlowPlan;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.internal.analysis.Floors;
 import io.rvi.bench.internal.analysis.Loads;
-import io.rvi.bench.internal.analysis.SlowLevels;
+import io.rvi.bench.internal.cell.SlowLevels;
 import io.rvi.bench.internal.fleet.Fleet;
 import io.rvi.bench.internal.host.Child;
 import io.rvi.bench.internal.host.LocalHost;

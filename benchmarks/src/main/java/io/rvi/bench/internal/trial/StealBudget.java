@@ -2,7 +2,7 @@ package io.rvi.bench.internal.trial;
 
 import io.rvi.bench.experiment.CellFinding;
 import io.rvi.bench.experiment.Shape;
-import io.rvi.bench.internal.analysis.ConditionMarks;
+import io.rvi.bench.internal.marks.ConditionMarks;
 import io.rvi.bench.stats.Mark;
 import io.rvi.bench.stats.SampleSize;
 import java.time.Duration;

@@ -5,9 +5,9 @@ import io.rvi.bench.experiment.CellCluster;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.RawFiles;
 import io.rvi.bench.experiment.Step;
+import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.Lab;
-import io.rvi.bench.report.RunJson;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -44,7 +44,7 @@ public record TrialContext(
   /** Writes a trial's finding to the bundle as JSON. */
   public void store(Plan.Extra trial, Record finding) {
     try {
-      Files.writeString(file(trial, trial.experiment() + ".json"), RunJson.write(finding));
+      Files.writeString(file(trial, trial.experiment() + ".json"), RunFiles.write(finding));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -13,23 +13,23 @@ import io.rvi.bench.experiment.Tables;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.Experiments;
-import io.rvi.bench.internal.engine.KeyChecks;
 import io.rvi.bench.internal.engine.LoadVerdicts;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.internal.engine.Verdict;
 import io.rvi.bench.internal.engine.Verdict.Severity;
-import io.rvi.bench.internal.engine.WorkloadKeys;
 import io.rvi.bench.internal.experiments.deployment.DeploymentPlan.Event;
 import io.rvi.bench.internal.experiments.deployment.report.Deployed;
 import io.rvi.bench.internal.experiments.deployment.report.DeploymentReporter;
+import io.rvi.bench.internal.input.KeyChecks;
+import io.rvi.bench.internal.input.WorkloadKeys;
 import io.rvi.bench.internal.report.ExperimentReport;
+import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.trial.CellSettings;
 import io.rvi.bench.internal.trial.Clusters;
 import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.lab.Topology;
-import io.rvi.bench.report.RunJson;
 import io.rvi.bench.stats.Mark;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Feature;
@@ -84,6 +84,12 @@ public final class DeploymentExperiment implements Experiment {
   @Override
   public String summary() {
     return "one node per zone, spread leaders";
+  }
+
+  /** It models a network, which real hosts already have. */
+  @Override
+  public boolean runsOnHosts() {
+    return false;
   }
 
   @Override
@@ -155,7 +161,7 @@ public final class DeploymentExperiment implements Experiment {
     RunConfig config = draft.config();
     DeploymentPlan plan = parameters(draft);
     Shape shape = draft.shape(config.load().duration());
-    draft.parameters(RunJson.write(plan));
+    draft.parameters(RunFiles.write(plan));
     List<Cell> cells = cells(draft);
     Random order = new Random(config.seed());
     for (int fork = 0; fork < config.repetitions(); fork++) {

@@ -14,15 +14,15 @@ import io.rvi.bench.experiment.Replication;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.internal.analysis.RunData;
-import io.rvi.bench.internal.backend.Support;
+import io.rvi.bench.internal.cell.Support;
 import io.rvi.bench.internal.engine.Experiment;
-import io.rvi.bench.internal.engine.KeyChecks;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.StepOrder;
 import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.internal.engine.Verdict;
 import io.rvi.bench.internal.engine.Verdict.Severity;
 import io.rvi.bench.internal.experiments.durability.report.DurabilityReporter;
+import io.rvi.bench.internal.input.KeyChecks;
 import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.trial.CellSettings;
 import io.rvi.bench.internal.trial.Estimates;
@@ -99,6 +99,12 @@ public final class DurabilityExperiment implements Experiment {
   @Override
   public String summary() {
     return "power loss; needs root";
+  }
+
+  /** Power losses need loop devices on the harness's machine. */
+  @Override
+  public boolean runsOnHosts() {
+    return false;
   }
 
   @Override

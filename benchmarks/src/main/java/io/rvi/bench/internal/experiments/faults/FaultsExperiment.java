@@ -11,13 +11,13 @@ import io.rvi.bench.experiment.CellCluster;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.engine.Experiment;
-import io.rvi.bench.internal.engine.KeyChecks;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.internal.engine.Verdict;
 import io.rvi.bench.internal.engine.Verdict.Severity;
 import io.rvi.bench.internal.experiments.faults.report.FaultsReporter;
+import io.rvi.bench.internal.input.KeyChecks;
 import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.bench.internal.trial.TrialContext;
@@ -52,6 +52,12 @@ public final class FaultsExperiment implements Experiment {
   @Override
   public String summary() {
     return "a fault schedule";
+  }
+
+  /** Disk faults need loop devices on the harness's machine. */
+  @Override
+  public boolean runsOnHosts() {
+    return false;
   }
 
   @Override

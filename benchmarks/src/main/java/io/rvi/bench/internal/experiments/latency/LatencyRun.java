@@ -10,9 +10,10 @@ import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.TrialException;
 import io.rvi.bench.experiment.Workload;
-import io.rvi.bench.internal.analysis.AuditMarks;
 import io.rvi.bench.internal.analysis.Layouts;
 import io.rvi.bench.internal.analysis.Loads;
+import io.rvi.bench.internal.marks.AuditMarks;
+import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.trial.ClusterWarmUp;
 import io.rvi.bench.internal.trial.Clusters;
 import io.rvi.bench.internal.trial.LoadTrial;
@@ -34,7 +35,6 @@ import io.rvi.bench.lab.link.Delay;
 import io.rvi.bench.load.warmup.WarmUp;
 import io.rvi.bench.load.warmup.WarmUpCurve;
 import io.rvi.bench.load.warmup.WarmUpLoad;
-import io.rvi.bench.report.RunJson;
 import io.rvi.spi.Capability;
 import io.rvi.spi.StartException;
 import java.io.IOException;
@@ -250,7 +250,7 @@ final class LatencyRun {
       return curve;
     }
     Step place = new Step.CellStep(topics.get(0).cell, step.fork());
-    Files.writeString(context.raw().file(place, name), RunJson.write(curve));
+    Files.writeString(context.raw().file(place, name), RunFiles.write(curve));
     return curve.byStage();
   }
 

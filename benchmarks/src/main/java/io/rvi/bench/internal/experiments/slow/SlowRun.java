@@ -10,7 +10,7 @@ import io.rvi.bench.experiment.SlowLevel;
 import io.rvi.bench.experiment.SlowPlan;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.TrialException;
-import io.rvi.bench.internal.analysis.SlowLevels;
+import io.rvi.bench.internal.cell.SlowLevels;
 import io.rvi.bench.internal.trial.CellSettings;
 import io.rvi.bench.internal.trial.ClusterWarmUp;
 import io.rvi.bench.internal.trial.LoadTrial;

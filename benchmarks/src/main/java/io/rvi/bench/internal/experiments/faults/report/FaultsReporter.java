@@ -13,9 +13,9 @@ import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.report.Outline;
 import io.rvi.bench.internal.report.Outline.Rank;
 import io.rvi.bench.internal.report.ReportData;
+import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.lab.fault.FaultOutcome;
 import io.rvi.bench.report.FaultFiles;
-import io.rvi.bench.report.RunJson;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -94,7 +94,7 @@ public final class FaultsReporter implements ExperimentReport {
     List<FaultFinding> findings = FaultTrials.judged(run);
     return findings.isEmpty()
         ? Map.of()
-        : Map.of("faults.json", RunJson.write(new Judged(findings)), "faults.csv", csv(findings));
+        : Map.of("faults.json", RunFiles.write(new Judged(findings)), "faults.csv", csv(findings));
   }
 
   /** Shows the stored verdicts, because judging the histories again is slow. */

@@ -6,10 +6,10 @@ import io.rvi.bench.experiment.RatePlan;
 import io.rvi.bench.internal.experiments.rate.RateClimb;
 import io.rvi.bench.internal.raw.OperationTimes;
 import io.rvi.bench.internal.raw.RawCheck;
+import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.load.LoadResult;
 import io.rvi.bench.load.Outcome;
 import io.rvi.bench.load.Percentile;
-import io.rvi.bench.report.RunJson;
 import io.rvi.bench.stats.SampleSize;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -17,7 +17,7 @@ import java.util.List;
 
 /** Checks each offered rate against its operations, and the order of the rates against the plan. */
 record RateCheck(RatePlan plan, RawCheck check) {
-  private static final String FINDINGS = RunJson.FINDINGS_PATH;
+  private static final String FINDINGS = RunFiles.FINDINGS;
 
   void verify(RateFinding finding) {
     int before = check.complaints().size();

@@ -15,8 +15,8 @@ import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.report.Figures;
 import io.rvi.bench.internal.report.Outline;
 import io.rvi.bench.internal.report.ReportData;
+import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.report.DerivedTables;
-import io.rvi.bench.report.RunJson;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
 import io.rvi.bench.stats.Mark;
@@ -97,7 +97,7 @@ public final class RateReporter implements ExperimentReport {
     RatePlan plan = Objects.requireNonNull(run.plan().rate());
     return Map.of(
         DerivedTables.RATES, RateColumns.rates(table).csvText(table.rows()),
-        DerivedTables.RATES_JSON, RunJson.write(table),
+        DerivedTables.RATES_JSON, RunFiles.write(table),
         DerivedTables.RATE_TRIALS, RateColumns.trialsCsv(plan, run.findings().rate()));
   }
 
@@ -178,7 +178,7 @@ public final class RateReporter implements ExperimentReport {
     if (plan != null) {
       run.findings().rate().forEach(new RateCheck(plan, check)::verify);
     } else if (!run.findings().rate().isEmpty()) {
-      check.complain(RunJson.PLAN_PATH, "has no rates, but " + RunJson.FINDINGS_PATH + " does");
+      check.complain(RunFiles.PLAN, "has no rates, but " + RunFiles.FINDINGS + " does");
     }
   }
 }

@@ -22,8 +22,8 @@ import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.report.FigureBook;
 import io.rvi.bench.internal.report.Outline;
 import io.rvi.bench.internal.report.ReportData;
+import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.report.DerivedTables;
-import io.rvi.bench.report.RunJson;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
 import java.io.IOException;
@@ -160,11 +160,11 @@ public final class ToleranceReporter implements ExperimentReport {
   @Override
   public List<String> sources(FigureId id) {
     return switch (id.experiment()) {
-      case "cost" -> id.metric().endsWith(".measured") ? List.of() : List.of(RunJson.PLAN_PATH);
+      case "cost" -> id.metric().endsWith(".measured") ? List.of() : List.of(RunFiles.PLAN);
       case "tolerance" ->
           List.of(
               id.metric().endsWith(".theory")
-                  ? RunJson.PLAN_PATH
+                  ? RunFiles.PLAN
                   : RawCheck.files(
                       id.cell(),
                       id.metric().startsWith("colocated.")

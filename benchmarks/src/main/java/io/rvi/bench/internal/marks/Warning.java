@@ -1,4 +1,4 @@
-package io.rvi.bench.internal.analysis;
+package io.rvi.bench.internal.marks;
 
 import io.rvi.bench.stats.Mark;
 import java.util.List;
@@ -9,7 +9,8 @@ import java.util.List;
  * @param detail for display only; may be empty
  */
 public record Warning(Mark mark, String detail) {
-  Warning(Mark mark) {
+  /** A mark without evidence. */
+  public Warning(Mark mark) {
     this(mark, "");
   }
 

@@ -1,4 +1,4 @@
-package io.rvi.bench.internal.backend;
+package io.rvi.bench.internal.cell;
 
 import io.rvi.api.Flush;
 import io.rvi.bench.experiment.Cell.Trait;

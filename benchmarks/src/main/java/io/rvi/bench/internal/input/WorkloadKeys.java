@@ -1,8 +1,7 @@
-package io.rvi.bench.internal.engine;
+package io.rvi.bench.internal.input;
 
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.experiment.Workload.Layout;
-import io.rvi.bench.internal.input.UserPaths;
 import io.rvi.spi.Setting;
 import java.util.List;
 

@@ -1,5 +1,6 @@
-package io.rvi.bench.internal.fleet;
+package io.rvi.bench.internal.survey;
 
+import io.rvi.bench.internal.fleet.RemoteHost;
 import io.rvi.bench.internal.host.LocalHost;
 import io.rvi.bench.load.Calibration;
 import io.rvi.spi.Endpoint;

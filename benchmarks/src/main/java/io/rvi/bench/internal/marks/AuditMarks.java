@@ -1,4 +1,4 @@
-package io.rvi.bench.internal.analysis;
+package io.rvi.bench.internal.marks;
 
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.stats.Mark;

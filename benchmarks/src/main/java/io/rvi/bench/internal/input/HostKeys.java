@@ -1,12 +1,7 @@
-package io.rvi.bench.internal.engine;
+package io.rvi.bench.internal.input;
 
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.RunConfig;
-import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.internal.analysis.CellFilter;
-import io.rvi.bench.internal.input.Problems;
-import io.rvi.bench.internal.input.UserPaths;
 import io.rvi.bench.internal.ssh.HostSpec;
 import io.rvi.bench.internal.ssh.Inventory;
 import io.rvi.bench.lab.Topology;
@@ -17,17 +12,12 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 
-/** The keys of topology {@code hosts}, and what that topology cannot run. */
+/** The keys of topology {@code hosts}. */
 public final class HostKeys {
   private static final String NONE = "none";
   private static final HostSpec PLAIN =
       new HostSpec("host", new HostSpec.Login("", "", ""), "", "~", "java", false);
-
-  /** The others need loop devices, or model a network that real hosts already have. */
-  private static final List<String> EXPERIMENTS =
-      List.of("latency", "tolerance", "rate", "outage", "detection", "slow");
 
   public static final Setting<List<String>> HOSTS =
       new Setting<>(
@@ -158,39 +148,6 @@ public final class HostKeys {
     } catch (IllegalArgumentException e) {
       throw new ConfigException(
           values.at(inventory.equals(NONE) ? HOSTS : INVENTORY) + e.getMessage());
-    }
-  }
-
-  /** Refuses by name what cannot run on so many hosts. */
-  public static void check(RunConfig config, int hosts) {
-    Plan plan = PlanDraft.plan(config).plan();
-    List<String> refused =
-        Stream.concat(
-                config.value(Experiments.KEY).stream(),
-                plan.extras().stream().map(Plan.Extra::experiment))
-            .filter(name -> !EXPERIMENTS.contains(name))
-            .distinct()
-            .toList();
-    if (!refused.isEmpty()) {
-      throw config.refusal(
-          Experiments.KEY,
-          String.join(", ", refused)
-              + " cannot run with topology hosts; use topology processes, or choose among "
-              + String.join(", ", EXPERIMENTS));
-    }
-    for (Cell cell :
-        Stream.concat(CellFilter.cells(plan), plan.extras().stream().map(Plan.Extra::cell))
-            .toList()) {
-      if (cell.replicas() > hosts) {
-        throw new ConfigException(
-            "hosts: "
-                + cell.name()
-                + " needs "
-                + cell.replicas()
-                + " hosts, one per replica, but there are "
-                + hosts
-                + "; add hosts, or lower replicas and the experiments' own counts, such as outageReplicas");
-      }
     }
   }
 }

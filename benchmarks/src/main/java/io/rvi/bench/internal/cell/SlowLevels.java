@@ -1,4 +1,4 @@
-package io.rvi.bench.internal.analysis;
+package io.rvi.bench.internal.cell;
 
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.SlowLevel;

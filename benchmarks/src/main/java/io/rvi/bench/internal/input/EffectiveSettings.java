@@ -1,12 +1,13 @@
-package io.rvi.bench.internal.backend;
+package io.rvi.bench.internal.input;
 
 import io.rvi.api.Flush;
 import io.rvi.bench.config.Assignment;
 import io.rvi.bench.config.ExperimentChoice;
 import io.rvi.bench.config.ExperimentKind;
 import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.internal.cell.LabZooKeeper;
+import io.rvi.bench.internal.cell.Support;
 import io.rvi.bench.lab.Lab;
-import io.rvi.bench.lab.ServiceSpec;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.Setting;
@@ -19,7 +20,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -28,8 +28,6 @@ import java.util.stream.Stream;
 
 /** The values that a run's nodes really get, including those that backends derive. */
 public final class EffectiveSettings {
-  /** The key under which a backend takes the tickTime of its ZooKeeper. */
-  public static final String TICK = "zookeeper.tick";
 
   private EffectiveSettings() {}
 
@@ -93,30 +91,18 @@ public final class EffectiveSettings {
         .collect(Collectors.toMap(key -> key, key -> text(values.getOrDefault(key, List.of()))));
   }
 
-  /** The lab's ZooKeeper, with the tick from which a backend derives its session timeout. */
-  public static ServiceSpec services(Map<String, String> settings) {
-    String tick = settings.get(TICK);
-    // Only an external ensemble, which the lab does not start, has a tick outside the range.
-    long ms = tick == null ? 0 : SettingType.DURATION.parse(tick).toMillis();
-    return isLabTick(ms) ? new ServiceSpec(1, (int) ms, Optional.empty()) : ServiceSpec.DEFAULT;
-  }
-
-  private static boolean isLabTick(long ms) {
-    return ms >= 10 && ms <= 10_000;
-  }
-
   /** The lab's ZooKeeper grants no session shorter than its tick. */
   private static void checkTick(
       LogBackend backend, Settings settings, Map<String, String> derived) {
     String session = derived.get("zookeeper.session.timeout");
     for (Setting<?> key : backend.settings()) {
       if (session != null
-          && key.key().equals(TICK)
+          && key.key().equals(LabZooKeeper.TICK)
           && settings.get(key) instanceof Duration tick
-          && (!isLabTick(tick.toMillis())
+          && (!LabZooKeeper.isLabTick(tick.toMillis())
               || tick.compareTo(SettingType.DURATION.parse(session)) > 0)) {
         throw new SettingException(
-            TICK,
+            LabZooKeeper.TICK,
             "must be 10ms to 10s and at most the session timeout, "
                 + session
                 + "; change it or raise failureDetection");

@@ -1,4 +1,4 @@
-package io.rvi.bench.internal.fleet;
+package io.rvi.bench.internal.survey;
 
 import io.rvi.bench.internal.host.Remote;
 import io.rvi.bench.load.Calibration;

@@ -1,4 +1,4 @@
-package io.rvi.bench.internal.analysis;
+package io.rvi.bench.internal.marks;
 
 import io.rvi.bench.experiment.JvmPauses;
 import io.rvi.bench.experiment.LoadConditions;

@@ -1,0 +1,53 @@
+package io.rvi.bench.internal.analysis;
+
+import io.rvi.api.Flush;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.lab.Topology;
+import java.util.stream.Collectors;
+
+/** Which of a plan's cells are loaded on the same cluster. */
+public record SharedClusters(Plan plan) {
+  /** From these rules on, flush classes share JVMs and baselines follow {@code repetitions}. */
+  public static final int SHARED_JVMS_RULES = 5;
+
+  /**
+   * Equal for cells that can share a cluster. Several partitions cannot: they would spread over the
+   * nodes of the widest cell, and the idle ones of other cells would take CPU time. Nor can a
+   * backend that puts every topic on every node.
+   */
+  public Cell clusterOf(Cell cell) {
+    if (Layouts.of(plan.shape()).partitions() > 1 || cell.has(Cell.Trait.NO_PLACEMENT)) {
+      return cell;
+    }
+    return new Cell(
+        cell.backend(),
+        1,
+        renewsNodes(cell) ? Flush.NONE : cell.flush(),
+        cell.recordBytes(),
+        cell.topology(),
+        cell.settings(),
+        false);
+  }
+
+  /** Whether some cluster is loaded in several flush classes. */
+  boolean mixFlushClasses() {
+    Repetitions repetitions = Repetitions.of(plan);
+    return repetitions.sharesClusters()
+        && plan.cells().stream()
+            .filter(repetitions::loads)
+            .collect(
+                Collectors.groupingBy(
+                    this::clusterOf, Collectors.mapping(Cell::flush, Collectors.toSet())))
+            .values()
+            .stream()
+            .anyMatch(flushes -> flushes.size() > 1);
+  }
+
+  /** Whether flush classes follow each other in the same JVMs. */
+  private boolean renewsNodes(Cell cell) {
+    return plan.rules() >= SHARED_JVMS_RULES
+        && cell.topology() != Topology.EMBEDDED
+        && !cell.has(Cell.Trait.EXTERNAL);
+  }
+}

@@ -1,0 +1,48 @@
+package io.rvi.bench.internal.engine;
+
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.internal.analysis.CellFilter;
+import io.rvi.bench.internal.analysis.Layouts;
+import io.rvi.bench.internal.analysis.Loads;
+import io.rvi.bench.lab.Topology;
+import java.util.ArrayList;
+import java.util.List;
+
+/** What all figures of a run are measured under. */
+public final class Circumstances {
+  private Circumstances() {}
+
+  /** One phrase for each. */
+  public static List<String> of(Plan plan) {
+    Shape shape = plan.shape();
+    boolean inOneJvm =
+        CellFilter.cells(plan).anyMatch(cell -> cell.topology() == Topology.EMBEDDED);
+    String delay = shape.linkDelay();
+    boolean onHosts = CellFilter.isOnHosts(plan);
+    String links = onHosts ? "links over the hosts' network" : "links over loopback";
+    List<String> phrases =
+        new ArrayList<>(
+            inOneJvm
+                ? List.of("all nodes in one JVM")
+                : List.of(
+                    onHosts
+                        ? "one host per node"
+                        : "all nodes on one host, its processors and its disk",
+                    delay == null
+                        ? links
+                        : links + ", delayed by " + delay + " each way under load"));
+    if (!Layouts.isSingle(shape)
+        && (Loads.hasLoad(shape) || plan.rate() != null || hasWorkloadExtras(plan))) {
+      phrases.add("latency and throughput with " + Layouts.inWords(Layouts.of(shape)));
+    }
+    return List.copyOf(phrases);
+  }
+
+  private static boolean hasWorkloadExtras(Plan plan) {
+    return Experiments.all().stream()
+        .filter(Experiment::usesWorkloadKeys)
+        .anyMatch(
+            one -> plan.extras().stream().anyMatch(trial -> trial.experiment().equals(one.name())));
+  }
+}
