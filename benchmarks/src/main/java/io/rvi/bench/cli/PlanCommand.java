@@ -4,10 +4,9 @@ import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Prediction;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.PlannedRun;
-import io.rvi.bench.internal.engine.Task;
+import io.rvi.bench.internal.engine.Trial;
 import io.rvi.bench.report.RunJson;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -41,13 +40,7 @@ final class PlanCommand implements Callable<Integer> {
       terminal.out().print(RunJson.write(plan));
       return ExitCode.FINE;
     }
-    List<String> lines = new ArrayList<>();
-    plan.steps().forEach(step -> lines.add(line(step.name(), step.fork(), Task.of(plan, step))));
-    run.jmhCells().forEach(cell -> lines.add(cell.name() + " by JMH"));
-    for (Map.Entry<Plan.Extra, Task> extra : run.extras().entrySet()) {
-      String name = extra.getKey().cell().name() + " under " + extra.getKey().experiment();
-      lines.add(line(name, extra.getKey().fork(), List.of(extra.getValue())));
-    }
+    List<String> lines = JmhTrials.after(run).stream().map(Trial::description).toList();
     Map<String, Duration> times = run.times();
     terminal.print(
         lines.size()
@@ -89,12 +82,5 @@ final class PlanCommand implements Callable<Integer> {
                     entry.getKey(),
                     entry.getValue().toSeconds() / 60.0))
         .collect(Collectors.joining(", "));
-  }
-
-  private static String line(String name, int fork, List<Task> tasks) {
-    return tasks.stream()
-        .filter(task -> !task.size().isEmpty())
-        .map(task -> ", " + task.size())
-        .collect(Collectors.joining("", name + ", repetition " + (fork + 1), ""));
   }
 }

@@ -1,7 +1,7 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.experiment.Progress;
 import io.rvi.bench.experiment.Step;
+import io.rvi.bench.internal.engine.Trial;
 import io.rvi.bench.stats.Mark;
 import java.util.Locale;
 import java.util.concurrent.Executors;
@@ -14,10 +14,10 @@ import me.tongfei.progressbar.ProgressBarStyle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports progress on standard error: one line per step, and a bar on a terminal or else a
+ * Reports progress on standard error: one line per trial, and a bar on a terminal or else a
  * heartbeat. Baselines are many and short, so they get a line only if they fail.
  */
-final class RunProgress implements Progress, AutoCloseable {
+final class RunProgress implements AutoCloseable {
   /** Clears what the bar left on the present line. */
   private static final String CLEAR_LINE = "\r\u001b[K";
 
@@ -60,11 +60,14 @@ final class RunProgress implements Progress, AutoCloseable {
     return Math.min(WIDTH_MAX, terminal.columns());
   }
 
-  @Override
-  public void began(Step step, int number, int of) {
+  int width() {
+    return width(terminal);
+  }
+
+  void began(Trial trial, int number, int of) {
     this.number = number;
     this.of = of;
-    doing(position(step));
+    doing(position(trial));
     if (silent || !terminal.isInteractive()) {
       return;
     }
@@ -80,18 +83,18 @@ final class RunProgress implements Progress, AutoCloseable {
               .build();
       bar = current;
     }
-    current.setExtraMessage(step.name());
+    current.setExtraMessage(trial.name());
   }
 
-  @Override
-  public void ended(Step step, String summary) {
+  void ended(Trial trial, String summary) {
     if (silent) {
       return;
     }
-    String prefix = position(step) + ": ";
-    if (summary.contains(Mark.FAILED.label())) {
+    String prefix = position(trial) + ": ";
+    // A trial without a step may have no table, so its line is never cut.
+    if (trial.step() == null || summary.contains(Mark.FAILED.label())) {
       say(prefix + summary);
-    } else if (!(step instanceof Step.FloorStep)) {
+    } else if (!(trial.step() instanceof Step.FloorStep)) {
       say(prefix + shorten(summary, width(terminal) - prefix.length()));
     }
     if (bar != null) {
@@ -99,8 +102,8 @@ final class RunProgress implements Progress, AutoCloseable {
     }
   }
 
-  private String position(Step step) {
-    return String.format(Locale.ROOT, "[%2d/%d] %s", number, of, step.name());
+  private String position(Trial trial) {
+    return String.format(Locale.ROOT, "[%2d/%d] %s", number, of, trial.name());
   }
 
   /** Drops whole clauses from the end, so that no figure is separated from its marks. */

@@ -7,7 +7,6 @@ import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.analysis.CellFilter;
-import io.rvi.bench.internal.analysis.Layouts;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.document.TextRenderer;
 import io.rvi.bench.internal.engine.PlanDraft;
@@ -15,9 +14,10 @@ import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.internal.engine.RunInputs;
 import io.rvi.bench.internal.engine.RunReport;
 import io.rvi.bench.internal.engine.ServerConfigurations;
-import io.rvi.bench.internal.engine.StepRunner;
-import io.rvi.bench.internal.engine.Task;
+import io.rvi.bench.internal.engine.Trial;
+import io.rvi.bench.internal.engine.TrialRunner;
 import io.rvi.bench.internal.engine.Verdict;
+import io.rvi.bench.internal.fleet.Fleet;
 import io.rvi.bench.internal.fleet.RemoteHost;
 import io.rvi.bench.internal.survey.FleetRecord;
 import io.rvi.bench.lab.Lab;
@@ -38,19 +38,18 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** One run, from its plan to its closed bundle. */
 final class RunSession {
-  private static final int JMH_FORKS = 1;
 
   private final Context context;
   private final RunConfig config;
   private final @Nullable ConfigFile file;
   private final ParitySheet parity;
   private final PlannedRun planned;
+  private final List<Trial> trials;
   private final WorkPlace workPlace;
   private @Nullable Path bundle;
   private @Nullable FleetRecord hosts;
@@ -61,6 +60,7 @@ final class RunSession {
     this.file = file;
     this.parity = ParitySheet.of(config, context.backends());
     this.planned = PlanDraft.plan(config);
+    this.trials = JmhTrials.after(planned);
     this.workPlace = new WorkPlace(config.work());
   }
 
@@ -116,8 +116,7 @@ final class RunSession {
             Instant.now(),
             planned.withoutDirectories(RunJson.write(plan)).getBytes(StandardCharsets.UTF_8));
     bundle = writer.directory();
-    int steps = plan.steps().size() + plan.extras().size();
-    context.terminal().say(steps + " steps; bundle " + writer.directory());
+    context.terminal().say(trials.size() + " steps; bundle " + writer.directory());
     try {
       RunInputs.write(writer, planned, file, parity, calibration, hosts, VersionProvider.version());
       return measure(plan, writer, json);
@@ -138,33 +137,24 @@ final class RunSession {
 
   private int measure(Plan plan, BundleWriter writer, boolean json)
       throws IOException, StartException, InterruptedException {
-    HostWatch watch;
+    Findings findings;
     boolean finished;
     try (Lab lab = Lab.open(config.work());
         RunProgress progress = new RunProgress(context.terminal())) {
       lab.onStart(new ServerConfigurations(writer, planned)::add);
-      StepRunner runner =
-          new StepRunner(
+      TrialRunner runner =
+          new TrialRunner(
               lab,
               config.work(),
               spec -> PlannedRun.tune(config, spec),
               (step, name) -> writer.raw(RunData.place(step.name(), step.fork()) + name));
       Interruption interruption =
           new Interruption(context.terminal(), writer, runner::findings, progress, workPlace);
-      watch = new HostWatch(progress, runner);
+
       interruption.arm();
       try {
         shareClasses(lab, progress);
-        runExtras(plan, true, runner, progress, watch);
-        Runnable printEarly =
-            () -> printEarly(new RunData(plan, runner.findings(), writer.directory()), progress);
-        var unused = runner.run(plan, new EarlyResults(watch, plan, printEarly));
-        watch.check();
-        new JmhSession(writer, config.work(), JMH_FORKS, plan.shape().warmUpLimits().max())
-            .run(planned.jmhCells(), Layouts.of(plan.shape()), progress, watch);
-        runExtras(plan, false, runner, progress, watch);
-      } catch (HostWatch.Lost e) {
-        progress.say("a host was lost, so the whole step is discarded and the run ends");
+        findings = new TrialLoop(runner, progress, plan, writer.directory()).run(trials);
       } catch (UncheckedIOException e) {
         throw new BundleException(
             "cannot write to " + writer.directory() + ": " + e.getMessage(), e);
@@ -174,30 +164,7 @@ final class RunSession {
     }
     try (RunProgress progress = new RunProgress(context.terminal())) {
       progress.doing("writing the report");
-      return finished ? conclude(plan, watch, writer, json) : ExitCode.INTERRUPTED;
-    }
-  }
-
-  private void printEarly(RunData soFar, RunProgress progress) {
-    new RunReport(soFar).early(RunProgress.width(context.terminal())).forEach(progress::say);
-    progress.say("");
-  }
-
-  private void runExtras(
-      Plan plan, boolean early, StepRunner runner, RunProgress progress, HostWatch watch)
-      throws InterruptedException {
-    int number = 0;
-    for (Map.Entry<Plan.Extra, Task> extra : planned.extras().entrySet()) {
-      number++;
-      if (extra.getValue().isEarly() != early) {
-        continue;
-      }
-      String position = extra.getKey().experiment() + " " + number + "/" + plan.extras().size();
-      String prefix = "[" + position + "] " + extra.getKey().cell().name();
-      progress.doing(prefix);
-      String line = runner.run(plan, plan.steps().size() + number, List.of(extra.getValue()));
-      watch.requireConnected();
-      progress.say(prefix + ": " + line);
+      return finished ? conclude(plan, findings, writer, json) : ExitCode.INTERRUPTED;
     }
   }
 
@@ -214,15 +181,15 @@ final class RunSession {
     }
   }
 
-  private int conclude(Plan plan, HostWatch watch, BundleWriter writer, boolean json)
+  private int conclude(Plan plan, Findings findings, BundleWriter writer, boolean json)
       throws IOException {
-    Findings findings = watch.trusted();
+    RemoteHost lost = findings.complete() ? null : Fleet.current().lost().orElse(null);
     RunData run = new RunData(plan, findings, writer.directory());
 
     writer.add(Section.RAW, "findings.json", RunJson.write(findings));
     String digest = writer.seal();
 
-    Verdict verdict = judge(run, watch);
+    Verdict verdict = judge(run, lost);
     RunReport report = new RunReport(run);
     report.write(
         writer,
@@ -241,7 +208,7 @@ final class RunSession {
       report.summary(RunProgress.width(context.terminal())).forEach(context.terminal()::print);
     }
     conclude(verdict, writer);
-    RemoteHost lost = watch.lost().orElse(null);
+
     if (lost != null) {
       throw new CliException(
           ExitCode.MACHINE,
@@ -254,15 +221,14 @@ final class RunSession {
     return ExitCode.of(verdict);
   }
 
-  private Verdict judge(RunData run, HostWatch watch) throws IOException {
+  private Verdict judge(RunData run, @Nullable RemoteHost lost) throws IOException {
     if (hosts == null) {
       return Verdict.of(run, config, Environment.isInMemory(config.work()));
     }
     Verdict verdict = Verdict.of(run, config, hosts.hasDiskInMemory());
     verdict.addIf(
         !hosts.sharedKernels().isEmpty(), Verdict.Severity.DEGRADED, "hosts share a kernel");
-    watch
-        .lost()
+    Optional.ofNullable(lost)
         .flatMap(RemoteHost::loss)
         .ifPresent(why -> verdict.add(Verdict.Severity.INVALID, why));
     return verdict;

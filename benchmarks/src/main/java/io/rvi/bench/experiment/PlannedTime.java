@@ -1,6 +1,7 @@
 package io.rvi.bench.experiment;
 
 import io.rvi.bench.internal.engine.PlannedRun;
+import io.rvi.bench.internal.engine.Trial;
 import java.time.Duration;
 import java.util.Map;
 
@@ -20,6 +21,6 @@ public final class PlannedTime {
 
   /** The likely time of each kind of step, such as {@code outages}, in order of appearance. */
   public static Map<String, Duration> byKind(Plan plan) {
-    return PlannedRun.times(plan, Map.of());
+    return PlannedRun.times(Trial.of(plan));
   }
 }

@@ -1,9 +1,12 @@
 package io.rvi.bench.experiment;
 
-import io.rvi.bench.internal.engine.StepRunner;
+import io.rvi.bench.internal.engine.Trial;
+import io.rvi.bench.internal.engine.TrialRunner;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.Lab;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
@@ -13,19 +16,31 @@ import java.util.function.UnaryOperator;
  */
 @Deprecated
 public final class Runner {
-  private final StepRunner runner;
+  private final TrialRunner runner;
   private final Progress progress;
 
   /** {@code floorBase} is an existing directory on the lab's file system. */
   public Runner(
       Lab lab, Path floorBase, UnaryOperator<ClusterSpec> tuning, RawFiles raw, Progress progress) {
-    this.runner = new StepRunner(lab, floorBase, tuning, raw);
+    this.runner = new TrialRunner(lab, floorBase, tuning, raw);
     this.progress = progress;
   }
 
   /** Runs a plan, once. A failed step leaves a finding, and the others go on. */
   public Findings run(Plan plan) throws InterruptedException {
-    return runner.run(plan, progress);
+    int number = 0;
+    for (Step step : plan.steps()) {
+      number++;
+      progress.began(step, number, plan.steps().size());
+      List<String> lines = new ArrayList<>();
+      for (Trial trial : Trial.of(plan, step, number)) {
+        lines.add(runner.run(plan.seed(), trial));
+      }
+      lines.removeIf(String::isEmpty);
+      progress.ended(step, String.join("; ", lines));
+    }
+    runner.finish();
+    return findings();
   }
 
   /** What was found so far; safe to call from any thread. */

@@ -5,7 +5,7 @@ import io.rvi.bench.experiment.CellFinding;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
-import io.rvi.bench.internal.engine.StepRunner;
+import io.rvi.bench.internal.engine.TrialRunner;
 import io.rvi.bench.internal.trial.LoadAudit;
 import io.rvi.bench.lab.Lab;
 import io.rvi.spi.StartException;
@@ -41,7 +41,7 @@ final class TrialRun {
     Path directory = Files.createTempDirectory(raw, step.name() + "-");
     try (Lab lab = Lab.open(base)) {
       CellFinding finding =
-          new StepRunner(
+          new TrialRunner(
                   lab, base, UnaryOperator.identity(), (part, name) -> directory.resolve(name))
               .run(shape, step, 1);
       // A lost record is graver than a later failure of the trial.

@@ -153,8 +153,7 @@ final class ReferencePlanTest {
   void shouldFitTheReferencePresetInto25Minutes() {
     PlannedRun run = PlanDraft.plan(config("preset=reference"));
 
-    assertThat(PlannedRun.total(PlannedRun.times(run.plan(), run.extras())))
-        .isLessThan(Duration.ofMinutes(25));
+    assertThat(PlannedRun.total(PlannedRun.times(run.trials()))).isLessThan(Duration.ofMinutes(25));
     assertThat(run.plan().predictions())
         .filteredOn(one -> one.metric().equals("leader-kill.p50"))
         .map(one -> one.cell().replaceFirst("-.*", ""))

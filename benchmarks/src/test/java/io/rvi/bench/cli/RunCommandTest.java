@@ -63,7 +63,7 @@ final class RunCommandTest {
   void shouldKeepTheJsonOfWhatJmhDrove() throws Exception {
     assertThat(run("-P", "jmh=true")).as(err.toString(UTF_8)).isEqualTo(ExitCode.FINE);
 
-    assertThat(err.toString(UTF_8)).contains("[jmh] memory-n1-none-1024: append, closed loop");
+    assertThat(err.toString(UTF_8)).contains("memory-n1-none-1024 under jmh: append, closed loop");
     Bundle bundle = onlyBundle();
     JsonNode result = Json.parse(bundle.read("raw/memory-n1-none-1024/f00/jmh.json")).get(0);
     assertThat(result.path("benchmark").asString()).endsWith(".AppendLatency.append");

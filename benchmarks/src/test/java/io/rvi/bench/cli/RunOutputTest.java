@@ -9,10 +9,10 @@ import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.SampleLoads;
-import io.rvi.bench.experiment.Step;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.RunReport;
+import io.rvi.bench.internal.engine.Trial;
 import io.rvi.bench.internal.engine.Verdict;
 import io.rvi.bench.report.SampleRun;
 import io.rvi.bench.result.Bundle;
@@ -43,9 +43,9 @@ final class RunOutputTest {
     Plan plan = PlanDraft.plan(config()).plan();
     Findings findings = findings(plan, SampleLoads.late(500_000, 5_000_000));
     try (RunProgress progress = new RunProgress(terminal)) {
-      for (Step step : plan.steps()) {
-        progress.began(step, 1, plan.steps().size());
-        progress.ended(step, "a long summary; ".repeat(20));
+      for (Trial trial : Trial.of(plan)) {
+        progress.began(trial, 1, plan.steps().size());
+        progress.ended(trial, "a long summary; ".repeat(20));
       }
     }
 
@@ -80,13 +80,13 @@ final class RunOutputTest {
   @Test
   void shouldNeverShortenOrSkipAFailure() {
     String failure = "FAILED: " + "disk full; ".repeat(30);
-    List<Step> steps = PlanDraft.plan(config()).plan().steps();
+    List<Trial> trials = PlanDraft.plan(config()).trials();
     try (RunProgress progress = new RunProgress(terminal)) {
-      steps.forEach(step -> progress.ended(step, failure));
+      trials.forEach(trial -> progress.ended(trial, failure));
     }
 
     assertThat(screen.toString(UTF_8).lines())
-        .hasSameSizeAs(steps)
+        .hasSameSizeAs(trials)
         .allMatch(line -> line.endsWith(failure));
     Verdict verdict = new Verdict();
     verdict.add(Verdict.Severity.DEGRADED, "b");

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.api.Flush;
 import io.rvi.bench.internal.analysis.DecisionTables;
-import io.rvi.bench.internal.engine.StepRunner;
+import io.rvi.bench.internal.engine.TrialRunner;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
 import java.nio.file.Path;
@@ -40,7 +40,7 @@ class DelayedLinksTest {
     CellFinding finding;
     try (Lab lab = Lab.open(directory.resolve("lab"))) {
       finding =
-          new StepRunner(lab, directory, UnaryOperator.identity(), raw)
+          new TrialRunner(lab, directory, UnaryOperator.identity(), raw)
               .run(shape, new Step.CellStep(cell, 0), 5);
     }
 

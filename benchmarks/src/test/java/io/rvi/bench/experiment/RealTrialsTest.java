@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.api.Flush;
 import io.rvi.bench.internal.analysis.Predictions;
-import io.rvi.bench.internal.engine.StepRunner;
+import io.rvi.bench.internal.engine.TrialRunner;
 import io.rvi.bench.internal.experiments.durability.DurabilityRun;
 import io.rvi.bench.internal.experiments.outage.OutageCluster;
 import io.rvi.bench.internal.experiments.slow.SlowRun;
@@ -204,7 +204,7 @@ class RealTrialsTest {
     CellFinding finding;
     try (Lab lab = Lab.open(directory.resolve("lab"))) {
       RawFiles raw = (of, name) -> directory.resolve(name);
-      finding = new StepRunner(lab, directory, UnaryOperator.identity(), raw).run(shape, step, 5);
+      finding = new TrialRunner(lab, directory, UnaryOperator.identity(), raw).run(shape, step, 5);
     }
 
     assertThat(finding.failure()).isNull();

@@ -1,7 +1,7 @@
 package io.rvi.bench.experiment;
 
 import io.rvi.api.Flush;
-import io.rvi.bench.internal.engine.StepRunner;
+import io.rvi.bench.internal.engine.TrialRunner;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.stats.Comparison;
@@ -146,7 +146,7 @@ public final class SlowedClusters {
     Path raw =
         Files.createDirectories(directory.resolve(String.format(Locale.ROOT, "f%03d", number)));
     CellFinding finding =
-        new StepRunner(lab, directory, UnaryOperator.identity(), (step, name) -> raw.resolve(name))
+        new TrialRunner(lab, directory, UnaryOperator.identity(), (step, name) -> raw.resolve(name))
             .run(shape, new Step.CellStep(cell, number), number);
     LoadFinding load = finding.load();
     if (load == null || load.saturated() || load.p50().atLeast()) {

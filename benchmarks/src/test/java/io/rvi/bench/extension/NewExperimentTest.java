@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class NewExperimentTest {
   private static final String OPTIONS =
       " -P experiment=first-append -P firstAppends=7 -P backend=memory -P topology=embedded"
-          + " -P replicas=3";
+          + " -P replicas=1,3";
   private static final String FIGURE = "first-append/memory-n3-none-1024/length";
 
   @TempDir Path temp;
@@ -31,8 +31,14 @@ final class NewExperimentTest {
     Rvi rvi = new Rvi(temp, List.of(jar));
 
     assertThat(rvi.run(0, "plan" + OPTIONS))
-        .contains("1. memory-n3-none-1024 under first-append, repetition 1, 7 appends")
+        .contains(
+            "1. memory-n1-none-1024 and memory-n3-none-1024 under first-append, repetition 1, 7 appends")
         .contains("length = 1 records");
+    assertThat(
+            rvi.run(
+                0,
+                "plan -P experiment=first-append -P topology=hosts -P hosts=a,b,c -P replicas=3"))
+        .contains("under first-append");
     assertThat(rvi.run(0, "run" + OPTIONS)).contains("First appends");
 
     Bundle bundle = rvi.bundle();

@@ -8,7 +8,9 @@ import io.rvi.bench.experiment.OutagePlan;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.RatePlan;
 import io.rvi.bench.experiment.SlowPlan;
+import io.rvi.bench.experiment.Step;
 import io.rvi.bench.lab.Topology;
+import io.rvi.bench.load.floor.FloorSpec;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -26,6 +28,33 @@ public final class CellFilter {
   /** The cells of all experiments; one may appear several times. */
   public static Stream<Cell> cells(Plan plan) {
     return Stream.concat(plan.cells().stream(), trialCells(plan));
+  }
+
+  /** The cells that a step measures, or that it is the baseline of. */
+  public static List<Cell> cells(Plan plan, Step step) {
+    if (step instanceof Step.FloorStep baseline) {
+      FloorSpec spec = baseline.spec();
+      return only(
+          plan.cells(),
+          cell ->
+              cell.replicas() == spec.replicas()
+                  && cell.flush() == spec.flush()
+                  && cell.recordBytes() == spec.recordBytes());
+    }
+    if (step instanceof Step.LoadStep load) {
+      return load.cells();
+    }
+    if (step instanceof Step.OutageStep outage) {
+      return List.of(outage.cell());
+    }
+    if (step instanceof Step.DurabilityStep durability) {
+      return List.of(durability.cell());
+    }
+    if (step instanceof Step.SlowStep slow) {
+      return List.of(slow.cell());
+    }
+    return List.of(
+        step instanceof Step.RateStep rate ? rate.cell() : ((Step.CellStep) step).cell());
   }
 
   /** Whether the plan's nodes run on hosts of their own. */

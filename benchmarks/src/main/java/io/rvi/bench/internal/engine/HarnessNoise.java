@@ -43,7 +43,7 @@ public final class HarnessNoise {
     Step.CellStep step = new Step.CellStep(cell, 0);
     RawFiles raw = (part, name) -> Files.createDirectories(scratch).resolve(name);
     CellFinding finding =
-        new StepRunner(lab, scratch, UnaryOperator.identity(), raw).run(shape, step, 1);
+        new TrialRunner(lab, scratch, UnaryOperator.identity(), raw).run(shape, step, 1);
     LoadFinding load = finding.load();
     return finding.failure() != null || load == null || load.p50().atLeast()
         ? Optional.empty()

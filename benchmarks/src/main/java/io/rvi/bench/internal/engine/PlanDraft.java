@@ -18,6 +18,7 @@ import io.rvi.spi.Feature;
 import io.rvi.spi.SettingType;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -28,13 +29,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A plan under construction. Each selected experiment adds to it in turn. */
 public final class PlanDraft {
   private final RunConfig config;
   private final Map<Grid.Point, List<Cell>> grid = new HashMap<>();
-  private final Map<Plan.Extra, Task> extras = new LinkedHashMap<>();
+  private final Map<List<Plan.Extra>, Task> extras = new LinkedHashMap<>();
   private final Map<String, String> files = new TreeMap<>();
   private final Set<String> notes = new LinkedHashSet<>();
   private final Set<String> needVolumes = new LinkedHashSet<>();
@@ -158,12 +160,23 @@ public final class PlanDraft {
     return cell;
   }
 
-  /** Adds a trial that runs after the plan's steps and stores its own finding. */
+  /** Adds a trial that stores its own finding. */
   public void trial(Cell cell, int fork, Function<Plan.Extra, Task> task) {
-    Plan.Extra trial = new Plan.Extra(experiment, cell, fork);
-    if (extras.put(trial, task.apply(trial)) != null) {
-      throw new IllegalArgumentException("planned twice: " + trial);
+    trial(List.of(cell), fork, places -> task.apply(places.get(0)));
+  }
+
+  /** Adds a trial that measures several cells together, and stores a finding for each. */
+  public void trial(List<Cell> cells, int fork, Function<List<Plan.Extra>, Task> task) {
+    List<Plan.Extra> places =
+        cells.stream().map(cell -> new Plan.Extra(experiment, cell, fork)).toList();
+    if (cells.isEmpty() || !Collections.disjoint(places, places())) {
+      throw new IllegalArgumentException("planned twice, or without a cell: " + places);
     }
+    extras.put(places, task.apply(places));
+  }
+
+  private List<Plan.Extra> places() {
+    return extras.keySet().stream().flatMap(List::stream).toList();
   }
 
   /** Stores the experiment's own parameters as {@code config/<experiment>.json}. */
@@ -210,17 +223,35 @@ public final class PlanDraft {
                 grid(),
                 new Plan.Trials(
                     trials.outages(), trials.durability(), trials.slow(), trials.rate(), loaded))
-            .withExtras(List.copyOf(extras.keySet()));
+            .withExtras(places());
     if (plan.steps().isEmpty() && extras.isEmpty() && !notes.isEmpty()) {
       throw config.refusal(Experiments.KEY, "nothing to run; " + String.join("; ", notes));
     }
     return new PlannedRun(
         config,
         plan.withPredictions(Experiments.predictions(plan)),
-        extras,
+        inOrder(plan),
         files,
         notes,
         needVolumes);
+  }
+
+  /**
+   * Early trials without a step, then the steps, which start with the early ones, then the rest.
+   */
+  private List<Trial> inOrder(Plan plan) {
+    List<Trial> early = new ArrayList<>();
+    List<Trial> others = new ArrayList<>(Trial.of(plan));
+    int position = plan.steps().size();
+    for (Map.Entry<List<Plan.Extra>, Task> entry : extras.entrySet()) {
+      Plan.Extra first = entry.getKey().get(0);
+      List<Cell> cells = entry.getKey().stream().map(Plan.Extra::cell).toList();
+      Task task = entry.getValue();
+      position++;
+      (task.isEarly() ? early : others)
+          .add(new Trial(first.experiment(), cells, first.fork(), task, position, null));
+    }
+    return Stream.concat(early.stream(), others.stream()).toList();
   }
 
   /** How cells are warmed up and loaded. */

@@ -22,12 +22,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
 
 /**
  * A plan with everything else that running it takes.
  *
- * @param extras the task of each of {@link Plan#extras}, in order
+ * @param trials in the order in which they run
  * @param files texts for the bundle's {@code config/}, by name
  * @param notes what the plan leaves out, and why
  * @param needVolumes the experiments that need loop devices
@@ -35,7 +34,7 @@ import java.util.function.BiConsumer;
 public record PlannedRun(
     RunConfig config,
     Plan plan,
-    Map<Plan.Extra, Task> extras,
+    List<Trial> trials,
     Map<String, String> files,
     Set<String> notes,
     Set<String> needVolumes) {
@@ -113,24 +112,20 @@ public record PlannedRun(
                     own.zooKeeperServers(), own.tickMs(), Optional.of(config.zookeeper())));
   }
 
-  /** The likely time of each kind of step, in order of appearance. */
-  public static Map<String, Duration> times(Plan plan, Map<Plan.Extra, Task> extras) {
-    return times(plan, extras, 1);
+  /** The likely time of each kind of trial, in order of appearance. */
+  public static Map<String, Duration> times(List<Trial> trials) {
+    return times(trials, 1);
   }
 
   /** The same with this run's JIT thresholds. */
   public Map<String, Duration> times() {
-    return times(plan, extras, config.thresholdScaling());
+    return times(trials, config.thresholdScaling());
   }
 
-  private static Map<String, Duration> times(
-      Plan plan, Map<Plan.Extra, Task> extras, double thresholdScaling) {
+  private static Map<String, Duration> times(List<Trial> trials, double thresholdScaling) {
     Map<String, Duration> times = new LinkedHashMap<>();
-    BiConsumer<String, Task> add =
-        (kind, task) -> times.merge(kind, task.likely(thresholdScaling), Duration::plus);
-    plan.steps()
-        .forEach(step -> Task.of(plan, step).forEach(task -> add.accept(step.kind(), task)));
-    extras.forEach((trial, task) -> add.accept(trial.experiment(), task));
+    trials.forEach(
+        trial -> times.merge(trial.kind(), trial.task().likely(thresholdScaling), Duration::plus));
     return times;
   }
 

@@ -61,7 +61,7 @@ public final class StepOrder {
   }
 
   /** Whether a step only counts failures or times their stalls. */
-  public static boolean isEarly(Plan plan, Step step) {
+  private static boolean isEarly(Plan plan, Step step) {
     return Experiments.all().stream().anyMatch(experiment -> experiment.isEarly(plan, step));
   }
 

@@ -1,10 +1,7 @@
 package io.rvi.bench.internal.engine;
 
-import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.experiment.Step;
 import io.rvi.bench.internal.trial.TrialContext;
 import java.time.Duration;
-import java.util.List;
 
 /**
  * One unit of an experiment's work.
@@ -12,7 +9,7 @@ import java.util.List;
  * @param size for {@code rvi plan}, such as {@code 12 events}; may be empty
  * @param seconds the likely duration on an idle two-core machine
  * @param scalableSeconds the part of it that lower JIT thresholds shorten
- * @param isEarly whether, as one of the plan's extras, it runs before the steps and not after them
+ * @param isEarly whether it needs no warm-up, and so runs before the loads
  */
 public record Task(
     String size, double seconds, double scalableSeconds, boolean isEarly, Work work) {
@@ -42,10 +39,5 @@ public record Task(
   public interface Work {
     /** Records its findings, failures included, and returns one line of progress. */
     String run(TrialContext trial) throws InterruptedException;
-  }
-
-  /** The tasks that a step consists of. */
-  public static List<Task> of(Plan plan, Step step) {
-    return Experiments.collect(experiment -> experiment.task(plan, step).stream().toList());
   }
 }

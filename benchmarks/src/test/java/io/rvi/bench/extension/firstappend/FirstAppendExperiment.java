@@ -22,6 +22,7 @@ import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
 import io.rvi.spi.Setting;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
@@ -54,13 +55,25 @@ public final class FirstAppendExperiment implements Experiment, ExperimentReport
   public void plan(PlanDraft draft) {
     int appends = draft.config().value(APPENDS);
     Grid grid = draft.config().grid();
-    for (Cell cell : draft.cells(grid.replicas(), grid.mainFlush())) {
+    List<Cell> cells = draft.cells(grid.replicas(), grid.mainFlush());
+    if (!cells.isEmpty()) {
       draft.trial(
-          cell, 0, extra -> new Task(appends + " appends", 2, trial -> run(trial, extra, appends)));
+          cells,
+          0,
+          extras -> new Task(appends + " appends", 2, trial -> run(trial, extras, appends)));
     }
   }
 
-  private static String run(TrialContext trial, Plan.Extra extra, int appends)
+  private static String run(TrialContext trial, List<Plan.Extra> extras, int appends)
+      throws InterruptedException {
+    List<String> lines = new ArrayList<>();
+    for (Plan.Extra extra : extras) {
+      lines.add(measure(trial, extra, appends));
+    }
+    return String.join("; ", lines);
+  }
+
+  private static String measure(TrialContext trial, Plan.Extra extra, int appends)
       throws InterruptedException {
     Cell cell = extra.cell();
     AtomicLong records = new AtomicLong();

@@ -10,6 +10,7 @@ import io.rvi.bench.experiment.DurabilityPlan;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.internal.engine.PlannedRun;
+import io.rvi.bench.internal.engine.Trial;
 import io.rvi.bench.lab.Topology;
 import java.time.Duration;
 import java.util.List;
@@ -50,7 +51,7 @@ final class CellSettingsTest {
     DurabilityPlan durability = new DurabilityPlan(cells, List.of(event), 1, 10);
     Plan plan =
         Plan.ofAll("test", 1, 4, SHAPE, cells, new Plan.Trials(null, durability, null, null));
-    return Objects.requireNonNull(PlannedRun.times(plan, Map.of()).get(kind));
+    return Objects.requireNonNull(PlannedRun.times(Trial.of(plan)).get(kind));
   }
 
   @Test

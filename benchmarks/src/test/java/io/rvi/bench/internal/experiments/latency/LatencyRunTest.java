@@ -19,8 +19,8 @@ import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.Workload.Layout;
 import io.rvi.bench.internal.analysis.Repetitions;
 import io.rvi.bench.internal.engine.StepOrder;
-import io.rvi.bench.internal.engine.StepRunner;
-import io.rvi.bench.internal.engine.Task;
+import io.rvi.bench.internal.engine.Trial;
+import io.rvi.bench.internal.engine.TrialRunner;
 import io.rvi.bench.internal.trial.ClusterWarmUp;
 import io.rvi.bench.internal.trial.LoadTrial;
 import io.rvi.bench.internal.trial.TopicClients;
@@ -115,9 +115,9 @@ final class LatencyRunTest {
     try (Lab lab = Lab.open(directory.resolve("lab"))) {
       List<Cluster> started = new ArrayList<>();
       lab.onStart(started::add);
-      StepRunner runner = new StepRunner(lab, directory, ClusterSpec::startingOften, this::raw);
+      TrialRunner runner = new TrialRunner(lab, directory, ClusterSpec::startingOften, this::raw);
 
-      runner.run(plan, 1, Task.of(plan, step));
+      runner.run(plan.seed(), Trial.of(plan, step, 1).get(0));
 
       List<CellFinding> found = runner.findings().cells();
       assertThat(found).hasSize(2).extracting(CellFinding::failure).containsOnlyNulls();

@@ -1,0 +1,73 @@
+package io.rvi.bench.cli;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.internal.analysis.Layouts;
+import io.rvi.bench.internal.engine.PlannedRun;
+import io.rvi.bench.internal.engine.Task;
+import io.rvi.bench.internal.engine.Trial;
+import io.rvi.bench.internal.fleet.Fleet;
+import io.rvi.bench.internal.trial.LostRecordsException;
+import io.rvi.bench.internal.trial.TrialContext;
+import io.rvi.bench.jmh.JmhCell;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.openjdk.jmh.runner.RunnerException;
+
+/** The trials that JMH drives. Its JSON and log are raw files of the cell. */
+final class JmhTrials {
+  private static final String NAME = "jmh";
+  private static final int FORKS = 1;
+
+  private JmhTrials() {}
+
+  /** The trials of a run, followed by these. They come last because a failure ends the run. */
+  static List<Trial> after(PlannedRun run) {
+    List<Trial> trials = new ArrayList<>(run.trials());
+    for (Cell cell : run.jmhCells()) {
+      Task task = new Task("", 0, context -> measure(context, run.plan().shape(), cell));
+      trials.add(new Trial(NAME, List.of(cell), 0, task, trials.size() + 1, null));
+    }
+    return trials;
+  }
+
+  /** Throws a {@link CliException} if the benchmark failed, because its figures are missing. */
+  private static String measure(TrialContext context, Shape shape, Cell cell) {
+    // JMH's lock keeps two of its runs apart on a host; ours share neither ports nor directories.
+    System.setProperty("jmh.ignoreLock", "true");
+    Plan.Extra place = new Plan.Extra(NAME, cell, 0);
+    Path log = context.file(place, "jmh.log");
+    Path json = context.file(place, "jmh.json");
+    try {
+      try {
+        String score =
+            new JmhCell(context.work(), FORKS, shape.warmUpLimits().max())
+                .run(cell, Layouts.of(shape), json, log);
+        return discardIfHostLost(json) ? "" : "append, closed loop, " + score;
+      } catch (RunnerException e) {
+        if (discardIfHostLost(json)) {
+          return "";
+        }
+        throw new CliException(
+            LostRecordsException.isIn(e) ? ExitCode.SAFETY : ExitCode.RUN_INVALID,
+            "jmh: " + cell.name() + " failed (" + e.getMessage() + "); see " + log);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** A fork has its own leases, and may have noticed a silent host before this process did. */
+  private static boolean discardIfHostLost(Path json) throws IOException {
+    boolean isLost = Fleet.current().probeLost().isPresent();
+    if (isLost) {
+      Files.deleteIfExists(json);
+    }
+    return isLost;
+  }
+}
