@@ -4,6 +4,8 @@ import io.rvi.bench.config.ConfigFile;
 import io.rvi.bench.config.ConfigSources;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.config.RunConfigReader;
+import io.rvi.bench.internal.resume.Journal;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,6 +67,16 @@ final class ConfigOptions {
             new ConfigSources(file, context.environment(), all),
             content,
             note -> context.terminal().say("note: " + note));
+  }
+
+  /** The configuration of an interrupted run, under any options that are given again. */
+  RunConfig read(Context context, Journal journal) {
+    Path stored = journal.bundle().resolve("config/input.yaml");
+    if (file == null && Files.exists(stored)) {
+      file = stored;
+    }
+    properties.addAll(0, journal.options());
+    return read(context, List.of("output=" + journal.bundle().getParent()));
   }
 
   /** The file as the first {@link #read} found it. */

@@ -34,6 +34,16 @@ final class Interruption {
     this.hook = new Thread(this::keep, "keep-partial-bundle");
   }
 
+  /** Whether shutdown has begun. This is true before any hook runs. */
+  static boolean isProcessEnding() {
+    try {
+      Runtime.getRuntime().removeShutdownHook(new Thread(() -> {}));
+      return false;
+    } catch (IllegalStateException e) {
+      return true;
+    }
+  }
+
   void arm() {
     Runtime.getRuntime().addShutdownHook(hook);
   }
@@ -56,6 +66,7 @@ final class Interruption {
       terminal.say("");
       terminal.complain(
           "interrupted; the partial bundle is kept and marked incomplete: " + writer.directory());
+      terminal.say("To continue, add --resume " + writer.directory() + " to rvi run.");
     } catch (BundleException | RuntimeException e) {
       terminal.complain("interrupted; could not update the partial bundle: " + e.getMessage());
     }

@@ -4,9 +4,13 @@ import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.internal.fleet.Fleet;
 import io.rvi.bench.internal.input.HostKeys;
 import io.rvi.bench.internal.input.UserPaths;
+import io.rvi.bench.internal.resume.Journal;
+import io.rvi.bench.result.NoSuchBundleException;
 import io.rvi.spi.StartException;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -24,6 +28,12 @@ final class RunCommand implements Callable<Integer> {
   @Option(names = "--json", description = "Print the decision table as JSON.")
   private boolean json;
 
+  @Option(
+      names = "--resume",
+      paramLabel = "DIR",
+      description = "Continue the interrupted run of this bundle. Give any paths and hosts again.")
+  private @Nullable Path resume;
+
   private final Context context;
 
   RunCommand(Context context) {
@@ -31,12 +41,23 @@ final class RunCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() throws IOException, StartException, InterruptedException {
-    RunConfig config = options.read(context);
+  public Integer call()
+      throws IOException, StartException, InterruptedException, NoSuchBundleException {
+    if (resume == null) {
+      return run(options.read(context), null);
+    }
+    try (Journal journal = Journal.open(resume)) {
+      return run(options.read(context, journal), journal);
+    }
+  }
+
+  private int run(RunConfig config, @Nullable Journal interrupted)
+      throws IOException, StartException, InterruptedException, NoSuchBundleException {
     Fleet fleet = Fleet.open(HostKeys.hosts(config, UserPaths.home(context.environment())));
     try (fleet) {
       new Checkup(config, context).requireFit(context.terminal());
-      return new RunSession(context, config, options.file()).run(json);
+      RunSession session = new RunSession(context, config, options.file());
+      return interrupted == null ? session.run(json) : session.resume(interrupted, json);
     }
   }
 }

@@ -19,6 +19,9 @@ import io.rvi.bench.internal.engine.TrialRunner;
 import io.rvi.bench.internal.engine.Verdict;
 import io.rvi.bench.internal.fleet.Fleet;
 import io.rvi.bench.internal.fleet.RemoteHost;
+import io.rvi.bench.internal.report.Figures;
+import io.rvi.bench.internal.resume.Journal;
+import io.rvi.bench.internal.resume.RunIdentity;
 import io.rvi.bench.internal.survey.FleetRecord;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
@@ -26,10 +29,13 @@ import io.rvi.bench.load.Calibration;
 import io.rvi.bench.report.Conditions;
 import io.rvi.bench.report.Rederivation;
 import io.rvi.bench.report.RunJson;
+import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.BundleIndex;
 import io.rvi.bench.result.BundleWriter;
 import io.rvi.bench.result.Environment;
+import io.rvi.bench.result.Json;
+import io.rvi.bench.result.NoSuchBundleException;
 import io.rvi.bench.result.Section;
 import io.rvi.spi.StartException;
 import java.io.IOException;
@@ -37,9 +43,11 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /** One run, from its plan to its closed bundle. */
 final class RunSession {
@@ -84,6 +92,36 @@ final class RunSession {
     }
   }
 
+  /** Like {@link #run}, for the trials that an interrupted run did not finish. */
+  int resume(Journal journal, boolean json)
+      throws IOException, StartException, InterruptedException, NoSuchBundleException {
+    workPlace.open();
+    try {
+      Plan plan =
+          journal.requireSame(planned, planned.plan().withDifferences(parity.differences()));
+      JsonNode surveyed =
+          Json.parse(Bundle.open(journal.bundle()).read(Conditions.ENV_PATH)).get("hosts");
+      hosts = surveyed == null ? null : RunJson.read(surveyed.toString(), FleetRecord.class);
+      BundleWriter writer = journal.resume(trials);
+      context
+          .terminal()
+          .say(
+              journal.finished().size()
+                  + " of "
+                  + trials.size()
+                  + " steps are kept; bundle "
+                  + writer.directory());
+      try {
+        return measure(plan, writer, journal, json);
+      } catch (IOException | StartException | RuntimeException | Error e) {
+        abandonAfter(e, writer);
+        throw e;
+      }
+    } finally {
+      workPlace.close();
+    }
+  }
+
   private Calibration calibrate() throws StartException, InterruptedException {
     try (RunProgress progress = new RunProgress(context.terminal())) {
       progress.doing("measuring the machine");
@@ -119,11 +157,26 @@ final class RunSession {
     context.terminal().say(trials.size() + " steps; bundle " + writer.directory());
     try {
       RunInputs.write(writer, planned, file, parity, calibration, hosts, VersionProvider.version());
-      return measure(plan, writer, json);
+      try (Journal journal = startJournal(writer)) {
+        return measure(plan, writer, journal, json);
+      }
     } catch (IOException | StartException | RuntimeException | Error e) {
       abandonAfter(e, writer);
       throw e;
     }
+  }
+
+  private Journal startJournal(BundleWriter writer) throws IOException, StartException {
+    RunIdentity identity = RunIdentity.of(planned);
+    try {
+      return Journal.create(writer, identity);
+    } catch (IOException e) {
+      throw cannotWrite(writer, e);
+    }
+  }
+
+  private static BundleException cannotWrite(BundleWriter writer, Exception e) {
+    return new BundleException("cannot write to " + writer.directory() + ": " + e.getMessage(), e);
   }
 
   /** The first failure is what the user is told; a second one on the way out goes with it. */
@@ -135,7 +188,7 @@ final class RunSession {
     }
   }
 
-  private int measure(Plan plan, BundleWriter writer, boolean json)
+  private int measure(Plan plan, BundleWriter writer, Journal journal, boolean json)
       throws IOException, StartException, InterruptedException {
     Findings findings;
     boolean finished;
@@ -148,23 +201,27 @@ final class RunSession {
               config.work(),
               spec -> PlannedRun.tune(config, spec),
               (step, name) -> writer.raw(RunData.place(step.name(), step.fork()) + name));
+      journal.finished().forEach(runner::restore);
       Interruption interruption =
           new Interruption(context.terminal(), writer, runner::findings, progress, workPlace);
 
       interruption.arm();
       try {
         shareClasses(lab, progress);
-        findings = new TrialLoop(runner, progress, plan, writer.directory()).run(trials);
+        findings = new TrialLoop(runner, progress, plan, journal).run(trials);
+      } catch (CliException e) {
+        // A benchmark failed or lost records. Resuming would run it again and hide that.
+        journal.delete();
+        throw e;
       } catch (UncheckedIOException e) {
-        throw new BundleException(
-            "cannot write to " + writer.directory() + ": " + e.getMessage(), e);
+        throw cannotWrite(writer, e);
       } finally {
         finished = interruption.disarm();
       }
     }
     try (RunProgress progress = new RunProgress(context.terminal())) {
       progress.doing("writing the report");
-      return finished ? conclude(plan, findings, writer, json) : ExitCode.INTERRUPTED;
+      return finished ? conclude(plan, findings, writer, journal, json) : ExitCode.INTERRUPTED;
     }
   }
 
@@ -181,7 +238,8 @@ final class RunSession {
     }
   }
 
-  private int conclude(Plan plan, Findings findings, BundleWriter writer, boolean json)
+  private int conclude(
+      Plan plan, Findings findings, BundleWriter writer, Journal journal, boolean json)
       throws IOException {
     RemoteHost lost = findings.complete() ? null : Fleet.current().lost().orElse(null);
     RunData run = new RunData(plan, findings, writer.directory());
@@ -194,12 +252,18 @@ final class RunSession {
     report.write(
         writer,
         new Conditions.Standing(writer.id(), digest, verdict.validity(), verdict.reasons()));
+    List<String> circumstances = new ArrayList<>(plan.circumstances());
+    if (journal.interruptions() > 0) {
+      circumstances.add(Figures.count(journal.interruptions(), "interruption", "interruptions"));
+    }
     writer.addTop("README.md", BundleReadme.text(writer.id(), digest));
     writer.addTop(
-        "CITATION.cff",
-        BundleReadme.citation(writer.started(), digest, verdict, plan.circumstances()));
-    writer.measuredUnder(plan.circumstances());
+        "CITATION.cff", BundleReadme.citation(writer.started(), digest, verdict, circumstances));
+    writer.measuredUnder(circumstances);
     writer.close(verdict.validity(), verdict.reasons());
+    if (lost == null) {
+      journal.delete();
+    }
     updateIndex();
     if (json) {
       context.terminal().out().print(report.json());
@@ -216,7 +280,8 @@ final class RunSession {
               + lost.spec().destination()
               + ": "
               + lost.loss().orElseThrow()
-              + "; the bundle keeps the earlier results; check the host and run again");
+              + "; the bundle keeps the earlier results; check the host and add --resume "
+              + writer.directory());
     }
     return ExitCode.of(verdict);
   }

@@ -7,30 +7,32 @@ import io.rvi.bench.internal.engine.RunReport;
 import io.rvi.bench.internal.engine.Trial;
 import io.rvi.bench.internal.engine.TrialRunner;
 import io.rvi.bench.internal.fleet.Fleet;
-import java.nio.file.Path;
+import io.rvi.bench.internal.resume.Journal;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
 
-/** Runs a list of trials and reports each. It stops early only if a host is lost. */
+/** Runs the trials that a journal lacks, and records and reports each. */
 final class TrialLoop {
   private final TrialRunner runner;
   private final RunProgress progress;
   private final Plan plan;
-  private final Path bundle;
+  private final Journal journal;
 
-  TrialLoop(TrialRunner runner, RunProgress progress, Plan plan, Path bundle) {
+  TrialLoop(TrialRunner runner, RunProgress progress, Plan plan, Journal journal) {
     this.runner = runner;
     this.progress = progress;
     this.plan = plan;
-    this.bundle = bundle;
+    this.journal = journal;
   }
 
-  /** Returns the findings, which are incomplete if a host was lost. */
+  /** Returns the findings, which are incomplete if a host was lost or the process is ending. */
   Findings run(List<Trial> trials) throws InterruptedException {
-    for (int i = 0; i < trials.size(); i++) {
+    for (int i = journal.finished().size(); i < trials.size(); i++) {
       Trial trial = trials.get(i);
       Findings before = runner.findings();
       if (i > 0 && trials.get(i - 1).task().isEarly() && !trial.task().isEarly()) {
-        new RunReport(new RunData(plan, before, bundle))
+        new RunReport(new RunData(plan, before, journal.bundle()))
             .early(progress.width())
             .forEach(progress::say);
         progress.say("");
@@ -42,9 +44,22 @@ final class TrialLoop {
         progress.say("a host was lost, so the whole step is discarded and the run ends");
         return before;
       }
+      // The shutdown hooks kill the nodes, and that must not be kept as the trial's result.
+      if (Interruption.isProcessEnding()) {
+        return before;
+      }
+      record(runner.since(before));
       progress.ended(trial, summary);
     }
     runner.finish();
     return runner.findings();
+  }
+
+  private void record(Findings added) {
+    try {
+      journal.finish(added);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 }

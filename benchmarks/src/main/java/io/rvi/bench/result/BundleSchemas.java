@@ -32,6 +32,7 @@ final class BundleSchemas {
           Map.entry("config/backends.json", "backends-1"),
           Map.entry("config/servers-N.json", "servers-1"),
           Map.entry("env/environment.json", "environment-1"),
+          Map.entry("env/interruptions.json", "interruptions-1"),
           Map.entry("raw/findings.json", "findings-1"),
           Map.entry("derived/decision-table.json", "decision-table"),
           Map.entry(FigureFiles.JSON_PATH, "figures"),

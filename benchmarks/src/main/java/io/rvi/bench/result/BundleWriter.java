@@ -1,10 +1,11 @@
 package io.rvi.bench.result;
 
+import static io.rvi.bench.result.WriteFailures.wrap;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -106,6 +107,16 @@ public final class BundleWriter {
     } catch (IOException e) {
       throw wrap("bundle " + directory, e);
     }
+    return writer;
+  }
+
+  /** Continues a bundle whose run began at {@code started} and did not end. */
+  public static BundleWriter resume(Path directory, Instant started) throws BundleException {
+    if (Bundle.open(directory).isComplete()) {
+      throw new BundleException("bundle " + directory + " is complete", null);
+    }
+    BundleWriter writer = new BundleWriter(directory, started);
+    writer.write(directory.resolve(BundleLayout.INCOMPLETE), mark("the run did not end"));
     return writer;
   }
 
@@ -375,23 +386,5 @@ public final class BundleWriter {
     if (closed) {
       throw new IllegalStateException("bundle " + id() + " is closed");
     }
-  }
-
-  private static BundleException wrap(String place, IOException e) {
-    if (e instanceof BundleException bundleException) {
-      return bundleException;
-    }
-    return new BundleException(place + ": " + cause(e) + "; choose another with -o", e);
-  }
-
-  private static String cause(IOException e) {
-    if (e instanceof AccessDeniedException) {
-      return "not writable";
-    }
-    if (e instanceof FileAlreadyExistsException) {
-      return "is a file, not a directory";
-    }
-    String reason = e instanceof FileSystemException system ? system.getReason() : e.getMessage();
-    return reason == null ? e.toString() : reason;
   }
 }

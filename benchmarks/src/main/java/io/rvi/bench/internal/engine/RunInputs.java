@@ -77,7 +77,8 @@ public final class RunInputs {
     writer.add(Section.ENV, "environment.json", Json.text(environment));
   }
 
-  private static ObjectNode backends(PlannedRun run) throws IOException, StartException {
+  /** What each backend declares, and the hashes of its files. */
+  public static ObjectNode backends(PlannedRun run) throws IOException, StartException {
     Map<String, Installation> installations = run.install();
     ObjectNode root = Json.object().put("version", 1);
     ObjectNode backends = root.putObject("backends");

@@ -2,6 +2,7 @@ package io.rvi.bench.internal.engine;
 
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.ClusterSpec;
+import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.BundleWriter;
 import io.rvi.bench.result.Json;
@@ -17,10 +18,12 @@ import tools.jackson.databind.node.ObjectNode;
 public final class ServerConfigurations {
   private final BundleWriter writer;
   private final PlannedRun run;
+  private final int earlier;
   private final Set<ClusterSpec> seen = new HashSet<>();
 
-  /** A recorder for one bundle. */
-  public ServerConfigurations(BundleWriter writer, PlannedRun run) {
+  /** A recorder for one bundle. A resumed run numbers its files after those that are there. */
+  public ServerConfigurations(BundleWriter writer, PlannedRun run) throws BundleException {
+    this.earlier = Bundle.open(writer.directory()).files("config/servers-").size();
     this.run = run;
     this.writer = writer;
   }
@@ -43,7 +46,7 @@ public final class ServerConfigurations {
     try {
       writer.add(
           Section.CONFIG,
-          "servers-" + seen.size() + ".json",
+          "servers-" + (earlier + seen.size()) + ".json",
           run.withoutDirectories(Json.text(root)));
     } catch (BundleException e) {
       throw new UncheckedIOException(e);

@@ -48,6 +48,16 @@ public final class TrialRunner {
     return found.cells.get(0);
   }
 
+  /** Takes over what a trial of an earlier process found. */
+  public void restore(Findings added) {
+    found.restore(added);
+  }
+
+  /** What trials have added since a snapshot of {@link #findings}. */
+  public Findings since(Findings before) {
+    return found.since(before);
+  }
+
   /** Records that no trial of the plan is left. */
   public void finish() {
     complete = true;

@@ -10,6 +10,7 @@ import io.rvi.bench.experiment.SlowFinding;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The lists of {@link Findings} while one thread fills them; any thread may take a snapshot. */
@@ -21,6 +22,61 @@ public final class FindingsLog {
   public final List<SlowFinding> slow = new CopyOnWriteArrayList<>();
   public final List<RateFinding> rate = new CopyOnWriteArrayList<>();
 
+  /** The first repetition of which no earlier process ran a load. */
+  private int firstOwnRepetition;
+
+  /** What was added or replaced since a snapshot. */
+  public Findings since(Findings before) {
+    return new Findings(
+        changed(before.cells(), cells),
+        changed(before.floors(), floors),
+        changed(before.outages(), outages),
+        changed(before.durability(), durability),
+        changed(before.slow(), slow),
+        changed(before.rate(), rate),
+        false);
+  }
+
+  private static <T> List<T> changed(List<T> before, List<T> now) {
+    return IntStream.range(0, now.size())
+        .filter(i -> i >= before.size() || !before.get(i).equals(now.get(i)))
+        .mapToObj(now::get)
+        .toList();
+  }
+
+  /** Applies what {@link #since} returned in an earlier process. */
+  public void restore(Findings added) {
+    for (CellFinding found : added.cells()) {
+      int at = indexOf(found);
+      if (at < 0) {
+        cells.add(found);
+      } else {
+        cells.set(at, found);
+      }
+      if (found.load() != null) {
+        firstOwnRepetition = Math.max(firstOwnRepetition, found.fork() + 1);
+      }
+    }
+    floors.addAll(added.floors());
+    outages.addAll(added.outages());
+    durability.addAll(added.durability());
+    slow.addAll(added.slow());
+    rate.addAll(added.rate());
+  }
+
+  /** Whether this process has run a whole repetition of loads before the given one. */
+  public boolean hasWarmClient(int fork) {
+    return fork > firstOwnRepetition;
+  }
+
+  private int indexOf(CellFinding found) {
+    return IntStream.range(0, cells.size())
+        .filter(
+            i -> cells.get(i).cell().equals(found.cell()) && cells.get(i).fork() == found.fork())
+        .findFirst()
+        .orElse(-1);
+  }
+
   /** What was found so far. */
   public Findings snapshot(boolean complete) {
     return new Findings(cells, floors, outages, durability, slow, rate, complete);
@@ -28,28 +84,27 @@ public final class FindingsLog {
 
   /** A repetition has one finding, although its load and its crashes may be separate steps. */
   public void add(CellFinding later) {
-    for (int i = 0; i < cells.size(); i++) {
-      CellFinding earlier = cells.get(i);
-      if (earlier.cell().equals(later.cell()) && earlier.fork() == later.fork()) {
-        String failure =
-            Stream.of(earlier, later)
-                .map(CellFinding::failure)
-                .filter(Objects::nonNull)
-                .distinct()
-                .reduce((first, second) -> first + "; " + second)
-                .orElse(null);
-        cells.set(
-            i,
-            new CellFinding(
-                later.cell(),
-                later.fork(),
-                later.load() == null ? earlier.load() : later.load(),
-                later.crash() == null ? earlier.crash() : later.crash(),
-                later.loss() == null ? earlier.loss() : later.loss(),
-                failure));
-        return;
-      }
+    int at = indexOf(later);
+    if (at < 0) {
+      cells.add(later);
+      return;
     }
-    cells.add(later);
+    CellFinding earlier = cells.get(at);
+    String failure =
+        Stream.of(earlier, later)
+            .map(CellFinding::failure)
+            .filter(Objects::nonNull)
+            .distinct()
+            .reduce((first, second) -> first + "; " + second)
+            .orElse(null);
+    cells.set(
+        at,
+        new CellFinding(
+            later.cell(),
+            later.fork(),
+            later.load() == null ? earlier.load() : later.load(),
+            later.crash() == null ? earlier.crash() : later.crash(),
+            later.loss() == null ? earlier.loss() : later.loss(),
+            failure));
   }
 }

@@ -129,8 +129,8 @@ final class LatencyRun {
                 cluster,
                 shape.warmUpLimits(),
                 topics.stream().map(topic -> topic.clients.partitions().get(0)).toList());
-        // The client keeps the default thresholds, and is cold in the first repetition.
-        if (step.fork() > 0) {
+        // The client keeps the default thresholds, and is cold in its first repetition.
+        if (context.found().hasWarmClient(step.fork())) {
           warmUp.scaleThresholds(cluster.spec().jvm().thresholdScaling());
         }
         // Without reassignment, a JVM that only ever followed might lead now.

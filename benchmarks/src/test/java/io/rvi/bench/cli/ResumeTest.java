@@ -1,0 +1,270 @@
+package io.rvi.bench.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rvi.bench.experiment.Findings;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Step;
+import io.rvi.bench.internal.resume.Interruptions;
+import io.rvi.bench.internal.resume.Interruptions.Interruption;
+import io.rvi.bench.internal.resume.Journal;
+import io.rvi.bench.report.RunJson;
+import io.rvi.bench.result.Bundle;
+import io.rvi.bench.result.BundleShelf;
+import io.rvi.bench.result.BundleWriter;
+import io.rvi.bench.result.Sha256;
+import io.rvi.bench.result.Validity;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** One run, in processes that are killed and resumed. */
+@Tag("slow")
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
+final class ResumeTest {
+  private static final long SEED = 42;
+  private static final Duration WAIT = Duration.ofMinutes(2);
+
+  /** A journal has two lines before its first trial. */
+  private static final int HEADER = 2;
+
+  private static final String CONFIG =
+      """
+    preset: smoke
+    experiment: latency, tolerance
+    backend: memory
+    topology: embedded
+    replicas: 1
+    warmup: 200ms
+    duration: 1s
+    saturation: 0ms
+    resumeMax: 1s
+    lossRecords: 0
+    """;
+
+  private final Shell shell = new Shell();
+  private final List<Process> started = new ArrayList<>();
+
+  @TempDir Path temp;
+
+  @Test
+  void shouldRunEachTrialOnceAcrossThreeKills() throws Exception {
+    Random random = new Random(SEED);
+    Process first = start(newRun());
+    awaitLines(first, HEADER + 1);
+    Path bundle = bundles().get(0);
+
+    kill(first, random.nextInt(300));
+    Map<String, String> early = hashes(bundle, "raw/memory-n1-none-1024/f00/crash");
+    assertRefusesAnotherRun(bundle);
+    for (int kill = 0; kill < 2; kill++) {
+      // The first new line is the interruption, and the second a finished trial.
+      int lines = journal().size() + 1 + kill;
+      Process next = start(resume(bundle));
+      awaitLines(next, lines);
+      kill(next, random.nextInt(300));
+    }
+    Files.writeString(journalFile(), "{\"time\":\"a torn li", StandardOpenOption.APPEND);
+    Files.writeString(bundle.resolve("raw/unfinished.csv"), "left by a killed trial");
+
+    shell.run(ExitCode.FINE, resume(bundle));
+
+    shell.run(ExitCode.FINE, "verify", bundle);
+    assertEachTrialRanOnce(bundle);
+    assertThat(hashes(bundle, "raw/memory-n1-none-1024/f00/crash")).isNotEmpty().isEqualTo(early);
+    assertThat(bundle.resolve("raw/unfinished.csv")).doesNotExist();
+    assertThat(journalFile()).doesNotExist();
+    assertThat(interruptions(bundle))
+        .hasSize(3)
+        .extracting(Interruption::trialsKept)
+        .isSorted()
+        .allMatch(kept -> kept > 0);
+    assertThat(Bundle.open(bundle).conditions()).contains("3 interruptions");
+    shell.run(ExitCode.USAGE, resume(bundle));
+    assertThat(shell.errors()).contains("its run has ended");
+  }
+
+  /** Losing a host closes the bundle in the same way. */
+  @Test
+  void shouldContinueAClosedBundleInACopyAfterCtrlC() throws Exception {
+    Process first = start(newRun());
+    awaitLines(first, HEADER + 2);
+    first.destroy();
+    assertThat(first.waitFor(WAIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
+    Path closed = bundles().get(0);
+    assertThat(temp.resolve("output.log")).content(UTF_8).contains("--resume " + closed);
+    BundleWriter.resume(closed, Instant.now()).close(Validity.INVALID, List.of("a host was lost"));
+    Map<String, String> before = hashes(closed, "");
+
+    shell.run(ExitCode.FINE, resume(closed));
+
+    assertThat(hashes(closed, "")).isEqualTo(before);
+    assertThat(bundles()).hasSize(2);
+    Path copy = bundles().get(1);
+    shell.run(ExitCode.FINE, "verify", copy);
+    assertEachTrialRanOnce(copy);
+    assertThat(interruptions(copy)).hasSize(1);
+  }
+
+  @Test
+  void shouldSayWhatIsMissing() throws IOException {
+    shell.run(ExitCode.USAGE, resume(temp.resolve("absent")));
+    assertThat(shell.errors()).contains("no such directory");
+    Path bare = Files.createDirectory(temp.resolve("20260101T000000Z-0123abcd"));
+    shell.run(ExitCode.USAGE, resume(bare));
+    assertThat(shell.errors())
+        .contains("resume-20260101T000000Z-0123abcd.jsonl", "start a new run");
+  }
+
+  private void assertRefusesAnotherRun(Path bundle) throws Exception {
+    Map<String, String> before = hashes(bundle, "");
+    shell.run(ExitCode.CONFIGURATION, resume(bundle, "--seed", "8"));
+    assertThat(shell.errors()).contains("seed was 7 and is now 8");
+    shell.run(
+        ExitCode.CONFIGURATION, "run", "--resume", bundle, "-P", "work=" + temp.resolve("other"));
+    assertThat(shell.errors()).contains("work differs");
+    String journal = Files.readString(journalFile());
+    assertThat(journal).doesNotContain(temp.toString());
+    for (String part : List.of("the build of rvi", "the processor")) {
+      String field = "\"name\":\"" + part + "\",\"value\":\"";
+      Files.writeString(journalFile(), journal.replace(field, field + "another "));
+      shell.run(ExitCode.MACHINE, resume(bundle));
+      assertThat(shell.errors()).contains("cannot resume: " + part);
+    }
+    Files.writeString(journalFile(), journal);
+    try (Journal held = Journal.open(bundle)) {
+      Process second = start(resume(held.bundle()));
+      assertThat(second.waitFor(WAIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
+      assertThat(second.exitValue()).isEqualTo(ExitCode.MACHINE);
+      assertThat(temp.resolve("output.log")).content(UTF_8).contains("still going");
+    }
+    Path kept = bundle.resolve("config/parity.json");
+    byte[] bytes = Files.readAllBytes(kept);
+    Files.writeString(kept, "{}");
+    shell.run(ExitCode.VERIFICATION, resume(bundle));
+    assertThat(shell.errors()).contains("config/parity.json is missing or has changed");
+    Files.write(kept, bytes);
+    assertThat(hashes(bundle, "")).isEqualTo(before);
+  }
+
+  private static void assertEachTrialRanOnce(Path bundle) throws IOException {
+    Bundle opened = Bundle.open(bundle);
+    Plan plan = RunJson.plan(opened.read(RunJson.PLAN_PATH));
+    Findings findings = RunJson.findings(opened.read(RunJson.FINDINGS_PATH));
+
+    assertThat(findings.complete()).isTrue();
+    assertThat(findings.floors())
+        .extracting(floor -> floor.floor() + floor.fork())
+        .containsExactlyElementsOf(
+            plan.steps().stream()
+                .filter(Step.FloorStep.class::isInstance)
+                .map(step -> step.name() + step.fork())
+                .toList());
+    assertThat(findings.cells())
+        .hasSize(plan.repetitions())
+        .allMatch(cell -> cell.load() != null && cell.crash() != null && cell.failure() == null);
+  }
+
+  private Object[] newRun() throws IOException {
+    Path config = Files.writeString(temp.resolve("run.yaml"), CONFIG);
+    return new Object[] {"run", "-c", config, "--seed", "7", "-o", results(), "-P", work()};
+  }
+
+  private Object[] resume(Path bundle, String... more) {
+    return Stream.concat(
+            Stream.of("run", "--resume", bundle.toString(), "-P", work()), Stream.of(more))
+        .toArray();
+  }
+
+  private String work() {
+    return "work=" + temp.resolve("work");
+  }
+
+  private Path results() {
+    return temp.resolve("results");
+  }
+
+  private List<Path> bundles() throws IOException {
+    return new BundleShelf(results()).directories();
+  }
+
+  private Path journalFile() throws IOException {
+    return results().resolve("resume-" + bundles().get(0).getFileName() + ".jsonl");
+  }
+
+  private List<String> journal() throws IOException {
+    return bundles().isEmpty() || !Files.exists(journalFile())
+        ? List.of()
+        : Files.readAllLines(journalFile());
+  }
+
+  private static List<Interruption> interruptions(Path bundle) throws IOException {
+    return RunJson.read(Bundle.open(bundle).read(Interruptions.PATH), Interruptions.class)
+        .interruptions();
+  }
+
+  private static Map<String, String> hashes(Path bundle, String prefix) throws IOException {
+    Map<String, String> hashes = new TreeMap<>();
+    for (String path : Bundle.open(bundle).files(prefix)) {
+      hashes.put(path, Sha256.of(bundle.resolve(path)));
+    }
+    return hashes;
+  }
+
+  private Process start(Object... arguments) throws IOException {
+    ProcessBuilder builder =
+        new ProcessBuilder(
+            ProcessHandle.current().info().command().orElse("java"),
+            "-XX:TieredStopAtLevel=1",
+            "-cp",
+            ManagementFactory.getRuntimeMXBean().getClassPath(),
+            Main.class.getName());
+    Stream.of(arguments).map(Object::toString).forEach(builder.command()::add);
+    Process process =
+        builder
+            .redirectErrorStream(true)
+            .redirectOutput(temp.resolve("output.log").toFile())
+            .start();
+    started.add(process);
+    return process;
+  }
+
+  private void awaitLines(Process process, int lines) throws Exception {
+    long deadlineNs = System.nanoTime() + WAIT.toNanos();
+    while (journal().size() < lines) {
+      boolean hasEnded = process.waitFor(20, TimeUnit.MILLISECONDS);
+      assertThat(hasEnded || System.nanoTime() > deadlineNs)
+          .as("seed %d: %s", SEED, Files.readString(temp.resolve("output.log")))
+          .isFalse();
+    }
+  }
+
+  private static void kill(Process process, int afterMs) throws InterruptedException {
+    assertThat(process.waitFor(afterMs, TimeUnit.MILLISECONDS)).as("seed %d", SEED).isFalse();
+    assertThat(process.destroyForcibly().waitFor(WAIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
+  }
+
+  @AfterEach
+  void stopProcesses() throws InterruptedException {
+    for (Process process : started) {
+      assertThat(process.destroyForcibly().waitFor(WAIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
+    }
+  }
+}
