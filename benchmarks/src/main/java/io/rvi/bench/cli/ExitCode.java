@@ -1,6 +1,7 @@
 package io.rvi.bench.cli;
 
 import io.rvi.bench.internal.engine.Verdict;
+import io.rvi.bench.internal.meaning.Severity;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -42,7 +43,7 @@ final class ExitCode {
   private ExitCode() {}
 
   static int of(Verdict verdict) {
-    return switch (verdict.failure().orElse(Verdict.Severity.DEGRADED)) {
+    return switch (verdict.failure().orElse(Severity.DEGRADED)) {
       case UNSAFE -> SAFETY;
       case INVALID -> RUN_INVALID;
       case CONTRADICTED -> OUTSIDE_BAND;

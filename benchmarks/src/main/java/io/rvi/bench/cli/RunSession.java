@@ -19,6 +19,7 @@ import io.rvi.bench.internal.engine.TrialRunner;
 import io.rvi.bench.internal.engine.Verdict;
 import io.rvi.bench.internal.fleet.Fleet;
 import io.rvi.bench.internal.fleet.RemoteHost;
+import io.rvi.bench.internal.meaning.Severity;
 import io.rvi.bench.internal.report.Figures;
 import io.rvi.bench.internal.resume.Journal;
 import io.rvi.bench.internal.resume.RunIdentity;
@@ -251,7 +252,8 @@ final class RunSession {
     RunReport report = new RunReport(run);
     report.write(
         writer,
-        new Conditions.Standing(writer.id(), digest, verdict.validity(), verdict.reasons()));
+        new Conditions.Standing(writer.id(), digest, verdict.validity(), verdict.reasons()),
+        verdict.problems());
     List<String> circumstances = new ArrayList<>(plan.circumstances());
     if (journal.interruptions() > 0) {
       circumstances.add(Figures.count(journal.interruptions(), "interruption", "interruptions"));
@@ -291,11 +293,10 @@ final class RunSession {
       return Verdict.of(run, config, Environment.isInMemory(config.work()));
     }
     Verdict verdict = Verdict.of(run, config, hosts.hasDiskInMemory());
-    verdict.addIf(
-        !hosts.sharedKernels().isEmpty(), Verdict.Severity.DEGRADED, "hosts share a kernel");
+    verdict.addIf(!hosts.sharedKernels().isEmpty(), Severity.DEGRADED, "hosts share a kernel");
     Optional.ofNullable(lost)
         .flatMap(RemoteHost::loss)
-        .ifPresent(why -> verdict.add(Verdict.Severity.INVALID, why));
+        .ifPresent(why -> verdict.add(Severity.INVALID, why));
     return verdict;
   }
 

@@ -89,6 +89,7 @@ final class ShowCommand implements Callable<Integer> {
     if (json) {
       ObjectNode node = figure.json();
       BundleText.describe(bundle, node.putObject("bundle"));
+      node.put("meaning", basis.meaning(figure));
       node.put("sample", basis.sample(figure));
       node.put("derived", provenance.derived());
       ArrayNode files = node.putArray("raw");
@@ -101,6 +102,9 @@ final class ShowCommand implements Callable<Integer> {
     }
     Terminal terminal = context.terminal();
     terminal.print(figure.id() + ": " + figure.shortText());
+    if (!basis.meaning(figure).isEmpty()) {
+      terminal.print(basis.meaning(figure));
+    }
     if (figure.low() != null && figure.high() != null) {
       terminal.print("95 % interval: " + figure.shortInterval());
     }

@@ -6,6 +6,7 @@ import io.rvi.bench.experiment.OutageTable;
 import io.rvi.bench.internal.experiments.latency.report.LatencyReporter;
 import io.rvi.bench.internal.experiments.outage.report.OutageColumns;
 import io.rvi.bench.internal.experiments.tolerance.report.ToleranceFigures;
+import io.rvi.bench.internal.report.Described;
 import io.rvi.bench.result.CitedFigure;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,8 +28,8 @@ public final class DecisionFigures {
   public static List<CitedFigure> of(DecisionTable table, OutageTable outages) {
     List<CitedFigure> figures = new ArrayList<>();
     for (Row row : table.rows()) {
-      figures.addAll(LatencyReporter.rowFigures(row));
-      figures.addAll(ToleranceFigures.of(row));
+      figures.addAll(Described.figures(LatencyReporter.rowFigures(row, percentile -> false)));
+      figures.addAll(Described.figures(ToleranceFigures.of(row)));
     }
     figures.addAll(OutageColumns.events().figures(outages.rows()));
     return List.copyOf(figures);

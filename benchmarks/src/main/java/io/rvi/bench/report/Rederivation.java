@@ -2,7 +2,10 @@ package io.rvi.bench.report;
 
 import io.rvi.bench.experiment.Claims;
 import io.rvi.bench.internal.engine.RunReport;
+import io.rvi.bench.internal.meaning.Basis;
+import io.rvi.bench.internal.meaning.Sample;
 import io.rvi.bench.internal.raw.StoredValues;
+import io.rvi.bench.internal.stored.MeaningFiles;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.CitedFigure;
@@ -15,6 +18,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
@@ -58,6 +62,10 @@ public final class Rederivation {
       complaints.addAll(report.check());
       if (complaints.isEmpty()) {
         complaints.addAll(compare(report.derive()));
+        if (bundle.has(MeaningFiles.BASIS)
+            && !samples(MeaningFiles.bases(bundle)).equals(samples(report.bases()))) {
+          complaints.add(MeaningFiles.BASIS + DOES_NOT_FOLLOW);
+        }
       }
     } catch (BundleException e) {
       throw e;
@@ -89,6 +97,14 @@ public final class Rederivation {
           FigureFiles.CURVES_JSON_PATH, FigureFiles.CURVES_CSV_PATH, derived.curves(), complaints);
     }
     return complaints;
+  }
+
+  /** The rest of a basis is wording, which a later version may improve. */
+  private static Map<FigureId, Optional<Sample>> samples(Map<FigureId, Basis> bases) {
+    return bases.entrySet().stream()
+        .collect(
+            Collectors.toMap(
+                Map.Entry::getKey, one -> Optional.ofNullable(one.getValue().sample())));
   }
 
   private static boolean isSame(String name, String held, String derived) {

@@ -1,6 +1,8 @@
 package io.rvi.bench.report;
 
 import io.rvi.bench.internal.engine.RunReport;
+import io.rvi.bench.internal.meaning.Meanings;
+import io.rvi.bench.internal.stored.MeaningFiles;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.BundleWriter;
@@ -40,12 +42,21 @@ public final class Renewal {
     RunReport run = RunReport.of(bundle);
     Derived derived = run.derive();
     Conditions.Standing standing = ReportFiles.standing(bundle);
+    // A bundle from before stored bases keeps the inferred ones, which know its version's defects.
+    boolean hasBases = bundle.has(MeaningFiles.BASIS);
+    Meanings meanings =
+        hasBases
+            ? MeaningFiles.of(run.bases(), MeaningFiles.problems(bundle))
+            : MeaningFiles.of(bundle);
     // A dry run, so that a report that cannot be rendered leaves the bundle untouched.
-    run.render(derived, standing);
+    run.render(derived, standing, meanings);
     BundleWriter writer = BundleWriter.reopen(bundle);
     derived.write(writer);
+    if (hasBases) {
+      MeaningFiles.writeBases(writer, run.bases());
+    }
     // Some tables are read from derived/, so the report that is kept must be rendered after it.
-    for (Map.Entry<String, String> file : run.render(derived, standing).entrySet()) {
+    for (Map.Entry<String, String> file : run.render(derived, standing, meanings).entrySet()) {
       writer.add(Section.REPORT, file.getKey(), file.getValue());
     }
     writer.close(bundle.validity(), bundle.reasons());

@@ -7,12 +7,17 @@ import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.document.Section;
 import io.rvi.bench.internal.engine.RunReport;
 import io.rvi.bench.internal.experiments.latency.report.LatencyVerdicts;
+import io.rvi.bench.internal.meaning.Meanings;
+import io.rvi.bench.internal.meaning.Problem;
 import io.rvi.bench.internal.report.ReportData;
 import io.rvi.bench.internal.report.ReportDocument;
+import io.rvi.bench.internal.stored.MeaningFiles;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
+import io.rvi.bench.result.CitedFigure;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * The files of a report, by their paths under {@code report/}: the page, the same as Markdown, each
@@ -50,7 +55,10 @@ public final class ReportFiles {
       String parity,
       List<SideTable> sideTables) {
     List<Section> tables = sideTables.stream().map(SideTable::section).toList();
-    return of(ReportData.of(derived, conditions, plan, parity, tables));
+    List<CitedFigure> figures =
+        Stream.concat(derived.figures().stream(), derived.curves().stream()).toList();
+    Meanings meanings = MeaningFiles.inferred(plan, figures, conditions.standing().reasons());
+    return of(ReportData.of(derived, meanings, conditions, plan, parity, tables));
   }
 
   /**
@@ -75,6 +83,7 @@ public final class ReportFiles {
     ReportData data =
         ReportData.of(
             new Derived(table, bundle.figures(), List.of(), claims),
+            MeaningFiles.of(bundle),
             Conditions.of(
                 standing(bundle),
                 bundle.read(Conditions.CONFIG_PATH),
@@ -104,7 +113,7 @@ public final class ReportFiles {
    * @return a reason for each cell and percentile that differs from itself; mostly empty
    */
   public static List<String> doubts(Plan plan, Findings findings) {
-    return new LatencyVerdicts(plan, findings).doubts();
+    return new LatencyVerdicts(plan, findings).problems().stream().map(Problem::text).toList();
   }
 
   /** The tables of experiments that have one of their own. */

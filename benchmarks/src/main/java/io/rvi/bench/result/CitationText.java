@@ -1,5 +1,8 @@
 package io.rvi.bench.result;
 
+import io.rvi.bench.internal.meaning.Problem;
+import io.rvi.bench.internal.meaning.Severity;
+import io.rvi.bench.internal.stored.MeaningFiles;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -16,7 +19,11 @@ final class CitationText {
   /** The bundle's validity, each kind of reason once, and its conditions. */
   static String of(Bundle bundle, int lengthMax) throws BundleException {
     List<String> caveats =
-        phrases(bundle.reasons().stream().map(reason -> Caveat.parse(reason).label()).toList());
+        phrases(
+            MeaningFiles.problems(bundle).stream()
+                .filter(problem -> problem.severity() != Severity.CONTRADICTED)
+                .map(Problem::label)
+                .toList());
     List<String> conditions = phrases(bundle.conditions());
     String notes = superseded(bundle) + (bundle.hasColdJvms() ? "; latencies from cold JVMs" : "");
     return fit(
@@ -42,7 +49,7 @@ final class CitationText {
     boolean hasSample = figure.value() != null && !figure.note().contains(sample);
     List<String> details =
         phrases(List.of(hasSample ? interval + ", " + sample : "", figure.note()));
-    List<String> cell = phrases(List.of(basis.cell(figure.id())));
+    List<String> cell = phrases(List.of(basis.cell(figure)));
     List<String> conditions = phrases(basis.conditions(figure));
     List<String> caveats = phrases(basis.caveats(figure));
     boolean isUnaffected = caveats.isEmpty() && figure.marks().isEmpty() && figure.value() != null;

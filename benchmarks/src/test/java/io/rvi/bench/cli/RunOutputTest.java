@@ -14,6 +14,7 @@ import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.RunReport;
 import io.rvi.bench.internal.engine.Trial;
 import io.rvi.bench.internal.engine.Verdict;
+import io.rvi.bench.internal.meaning.Severity;
 import io.rvi.bench.report.SampleRun;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.Validity;
@@ -89,8 +90,8 @@ final class RunOutputTest {
         .hasSameSizeAs(trials)
         .allMatch(line -> line.endsWith(failure));
     Verdict verdict = new Verdict();
-    verdict.add(Verdict.Severity.DEGRADED, "b");
-    verdict.add(Verdict.Severity.INVALID, "a");
+    verdict.add(Severity.DEGRADED, "b");
+    verdict.add(Severity.INVALID, "a");
     assertThat(verdict.lines()).containsExactly("INVALID:", "! a", "! b");
   }
 

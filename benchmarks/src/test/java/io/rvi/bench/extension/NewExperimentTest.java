@@ -45,7 +45,9 @@ final class NewExperimentTest {
     assertThat(bundle.read("report/report.html")).contains("First appends", FIGURE);
     assertThat(bundle.read("report/report.md")).contains("First appends");
     String id = "rvi:" + bundle.digest().orElseThrow().substring(0, ResultId.HEX_DIGITS);
-    assertThat(rvi.run(0, "cite " + id + "#" + FIGURE)).contains("7 records");
+    assertThat(rvi.run(0, "cite " + id + "#" + FIGURE))
+        .contains("7 records", "1 trial on 1 cluster", "3 replicas", "one append at a time");
+    assertThat(rvi.run(0, "show " + id + "#" + FIGURE)).contains("Records in a fresh topic");
     rvi.run(0, "verify " + id);
     // The checksums still match, so this fails only because verify recomputes the figure.
     assertThat(new Rvi(temp, List.of()).run(8, "verify " + id)).contains("derived/curves.json");

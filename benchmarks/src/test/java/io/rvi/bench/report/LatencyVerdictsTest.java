@@ -11,6 +11,7 @@ import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.internal.analysis.DecisionTables;
 import io.rvi.bench.internal.experiments.latency.report.LatencyVerdicts;
+import io.rvi.bench.internal.report.Described;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.OutcomeCounts;
 import io.rvi.bench.load.Percentile;
@@ -67,6 +68,7 @@ final class LatencyVerdictsTest {
   private static String verdict(Findings findings, String id) {
     return new LatencyVerdicts(PLAN, findings)
         .figures(DecisionTables.of(PLAN, findings)).stream()
+            .map(Described::figure)
             .filter(figure -> figure.id().toString().equals(id))
             .map(CitedFigure::note)
             .findFirst()

@@ -7,6 +7,7 @@ import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.experiment.RateTable;
 import io.rvi.bench.internal.experiments.rate.report.RateReporter;
 import io.rvi.bench.internal.raw.OperationLines;
+import io.rvi.bench.internal.report.Described;
 import io.rvi.bench.internal.report.FigureBook;
 import io.rvi.bench.internal.report.Figures;
 import io.rvi.bench.internal.report.ReportData;
@@ -203,7 +204,8 @@ final class ReportFilesTest {
   void shouldEndACurveWhereOneClusterMissedARateThatOthersWentBeyond() {
     List<RateTable.Row> rows = List.of(rate(1_000, 2, 0), rate(2_000, 2, 1), rate(5_000, 1, 0));
     List<CitedFigure> figures =
-        new ArrayList<>(RateReporter.figures(new RateTable(50, rows, List.of())));
+        new ArrayList<>(
+            Described.figures(RateReporter.figures(new RateTable(50, rows, List.of()))));
     figures.add(CitedFigure.of(FigureId.parse("rate/isr-n3-none-1024/sustained.bound"), 50, "ms"));
     ReportData empty = Samples.data(Samples.table(Samples.row("isr", 3, 2, 2)));
     ReportData data = Samples.data(empty.table(), figures, empty.conditions());

@@ -9,6 +9,7 @@ import io.rvi.bench.experiment.DecisionTable.Tolerance;
 import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.internal.report.FigureBook;
 import io.rvi.bench.internal.report.ReportData;
+import io.rvi.bench.internal.stored.MeaningFiles;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.Validity;
 import java.util.List;
@@ -68,6 +69,7 @@ final class Samples {
     return new ReportData(
         table,
         new FigureBook(figures),
+        MeaningFiles.inferred("{\"rules\": 2}", figures, conditions.standing().reasons()),
         conditions,
         List.of(),
         List.of(),
@@ -82,6 +84,7 @@ final class Samples {
     return new ReportData(
         data.table(),
         data.book(),
+        data.meanings(),
         data.conditions(),
         data.parity(),
         data.predictions(),

@@ -6,11 +6,17 @@ import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.document.Block;
 import io.rvi.bench.internal.document.Section;
 import io.rvi.bench.internal.document.TextRenderer;
+import io.rvi.bench.internal.meaning.Basis;
+import io.rvi.bench.internal.meaning.Meanings;
+import io.rvi.bench.internal.meaning.Problem;
 import io.rvi.bench.internal.raw.RawCheck;
+import io.rvi.bench.internal.report.Bases;
 import io.rvi.bench.internal.report.DecisionView;
+import io.rvi.bench.internal.report.Described;
 import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.report.ReportData;
 import io.rvi.bench.internal.report.ReportDocument;
+import io.rvi.bench.internal.stored.MeaningFiles;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.report.Conditions;
 import io.rvi.bench.report.Derived;
@@ -18,21 +24,26 @@ import io.rvi.bench.report.DerivedTables;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.BundleWriter;
-import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.FigureId;
 import io.rvi.bench.result.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Everything that the registered experiments derive from a run. */
 public final class RunReport {
   private final List<ExperimentReport> reports = reports();
   private final RunData run;
+  private @Nullable List<Described> headline;
+  private @Nullable List<Described> others;
 
   /** The report of a finished run. */
   public RunReport(RunData run) {
@@ -69,15 +80,37 @@ public final class RunReport {
     return check.complaints();
   }
 
-  /** The contents of {@code derived/}. */
+  /** The figures and tables of {@code derived/}. */
   public Derived derive() throws IOException {
-    List<CitedFigure> headline = new ArrayList<>();
-    List<CitedFigure> others = new ArrayList<>();
-    for (ExperimentReport report : reports) {
-      headline.addAll(report.headlineFigures(run));
-      others.addAll(report.figures(run));
+    return new Derived(
+        run.table(), Described.figures(headline()), Described.figures(others()), files());
+  }
+
+  /** The basis of every figure. */
+  public Map<FigureId, Basis> bases() throws IOException {
+    Bases bases = new Bases(run);
+    Map<FigureId, Basis> all = new LinkedHashMap<>();
+    Stream.concat(headline().stream(), others().stream())
+        .forEach(one -> all.put(one.figure().id(), bases.of(one)));
+    return all;
+  }
+
+  private List<Described> headline() {
+    if (headline == null) {
+      headline = reports.stream().flatMap(report -> report.headlineFigures(run).stream()).toList();
     }
-    return new Derived(run.table(), headline, others, files());
+    return headline;
+  }
+
+  private List<Described> others() throws IOException {
+    if (others == null) {
+      List<Described> all = new ArrayList<>();
+      for (ExperimentReport report : reports) {
+        all.addAll(report.figures(run));
+      }
+      others = all;
+    }
+    return others;
   }
 
   /** The derived tables and the verdicts on claims, by file name. */
@@ -97,13 +130,18 @@ public final class RunReport {
   }
 
   /** The contents of {@code report/}, by path. */
-  public Map<String, String> render(Derived derived, Conditions.Standing standing)
-      throws IOException {
+  public Map<String, String> render(
+      Derived derived, Conditions.Standing standing, Meanings meanings) throws IOException {
     Conditions conditions =
         Conditions.of(standing, read(Conditions.CONFIG_PATH), read(Conditions.ENV_PATH));
     ReportData data =
         ReportData.of(
-            derived, conditions, read(RunFiles.PLAN), read(Conditions.PARITY_PATH), tables());
+            derived,
+            meanings,
+            conditions,
+            read(RunFiles.PLAN),
+            read(Conditions.PARITY_PATH),
+            tables());
     if (run.has(ReportData.BACKENDS_PATH)) {
       data = data.withBackends(read(ReportData.BACKENDS_PATH));
     }
@@ -115,10 +153,15 @@ public final class RunReport {
   }
 
   /** Writes {@code derived/} and {@code report/} into the run's sealed bundle. */
-  public void write(BundleWriter writer, Conditions.Standing standing) throws IOException {
+  public void write(BundleWriter writer, Conditions.Standing standing, List<Problem> problems)
+      throws IOException {
     Derived derived = derive();
     derived.write(writer);
-    for (Map.Entry<String, String> file : render(derived, standing).entrySet()) {
+    Map<FigureId, Basis> bases = bases();
+    MeaningFiles.writeBases(writer, bases);
+    MeaningFiles.writeProblems(writer, problems);
+    for (Map.Entry<String, String> file :
+        render(derived, standing, MeaningFiles.of(bases, problems)).entrySet()) {
       writer.add(io.rvi.bench.result.Section.REPORT, file.getKey(), file.getValue());
     }
   }

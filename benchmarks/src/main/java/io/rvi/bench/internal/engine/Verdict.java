@@ -2,48 +2,44 @@ package io.rvi.bench.internal.engine;
 
 import io.rvi.api.Flush;
 import io.rvi.bench.config.RunConfig;
-import io.rvi.bench.experiment.AckAudit;
 import io.rvi.bench.experiment.DecisionTable;
-import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.internal.analysis.CellWarnings;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.marks.Warning;
-import io.rvi.bench.load.Outcome;
+import io.rvi.bench.internal.meaning.Problem;
+import io.rvi.bench.internal.meaning.Severity;
 import io.rvi.bench.result.Validity;
 import io.rvi.bench.stats.Mark;
-import java.util.ArrayList;
-import java.util.EnumMap;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** What a finished run is good for. Severities decide; the reasons are only displayed. */
 public final class Verdict {
-  /** Kinds of problem, gravest first. */
-  public enum Severity {
-    /** A safety guarantee was violated. */
-    UNSAFE,
-    /** A measurement failed, so the figures must not be used. */
-    INVALID,
-    /** A measurement contradicts theory; the bundle stays valid. */
-    CONTRADICTED,
-    /** The figures need a caveat. */
-    DEGRADED
-  }
 
-  private final Map<Severity, List<String>> problems = new EnumMap<>(Severity.class);
+  private final Set<Problem> problems = new LinkedHashSet<>();
 
   /** Judges a run; {@code isDiskInMemory} says that fsync cost nothing. */
   public static Verdict of(RunData run, RunConfig config, boolean isDiskInMemory) {
     Verdict verdict = new Verdict();
     DecisionTable table = run.table();
     verdict.addIf(!run.findings().complete(), Severity.INVALID, "not every step was run");
-    verdict.addIf(
-        !table.stamp().isEmpty(),
-        Severity.DEGRADED,
-        table.stamp() + ", preset " + config.preset().label());
+    if (!table.stamp().isEmpty()) {
+      // Too few repetitions limit only the loads; unequal backends limit everything.
+      boolean isEqual = run.plan().differences().isEmpty();
+      String text = table.stamp() + ", preset " + config.preset().label();
+      verdict.add(
+          new Problem(
+              Severity.DEGRADED,
+              isEqual ? Problem.Scope.LOADS : Problem.Scope.RUN,
+              isEqual ? null : Mark.DEGRADED_PAIR,
+              text,
+              text));
+    }
     verdict.addIf(
         isDiskInMemory && config.grid().flushes().stream().anyMatch(f -> f != Flush.NONE),
         Severity.DEGRADED,
@@ -51,12 +47,19 @@ public final class Verdict {
     Map<String, List<Warning>> warnings = CellWarnings.of(run.plan(), run.findings());
     for (DecisionTable.Row row : table.rows()) {
       for (Warning warning : warnings.getOrDefault(row.cell(), List.of())) {
-        String reason = row.cell() + ": " + warning.text();
-        switch (warning.mark()) {
-          case PROMISE_BROKEN, PROMISE_BROKEN_BY_LOSSES -> verdict.add(Severity.UNSAFE, reason);
-          case FAILED, NOT_RUN -> verdict.add(Severity.INVALID, reason);
-          default -> verdict.addIf(affectsHeadline(warning.mark(), row), Severity.DEGRADED, reason);
-        }
+        Problem.Scope scope =
+            new Problem.Scope("", row.cell(), "", !Problem.isOfCell(warning.mark()));
+        Severity severity =
+            switch (warning.mark()) {
+              case PROMISE_BROKEN, PROMISE_BROKEN_BY_LOSSES -> Severity.UNSAFE;
+              case FAILED, NOT_RUN -> Severity.INVALID;
+              default -> Severity.DEGRADED;
+            };
+        new CellVerdict(verdict, scope, row.cell())
+            .addIf(
+                severity != Severity.DEGRADED || affectsHeadline(warning.mark(), row),
+                severity,
+                warning);
       }
     }
     Experiments.all().forEach(experiment -> experiment.judge(run, verdict));
@@ -64,50 +67,43 @@ public final class Verdict {
   }
 
   /** Records a problem. */
-  public void add(Severity severity, String reason) {
-    problems.computeIfAbsent(severity, absent -> new ArrayList<>()).add(reason);
+  public void add(Problem problem) {
+    problems.add(problem);
   }
 
-  /** Records a problem if it applies. */
+  /** Records a problem of the whole run. */
+  public void add(Severity severity, String reason) {
+    add(new Problem(severity, Problem.Scope.RUN, null, reason, reason));
+  }
+
+  /** Records a problem of the whole run if it applies. */
   public void addIf(boolean applies, Severity severity, String reason) {
     if (applies) {
       add(severity, reason);
     }
   }
 
-  /** Records a trial's failure and its audit's violations, where it has them. */
-  public void addTrial(String where, @Nullable String failure, @Nullable AckAudit audit) {
-    addIf(failure != null, Severity.INVALID, where + "FAILED: " + failure);
-    if (audit != null) {
-      addIf(!audit.violations().isEmpty(), Severity.UNSAFE, where + "PROMISE BROKEN");
-      // A read that timed out shows neither that records are lost nor that they are safe.
-      addIf(
-          audit.unavailable() > 0,
-          Severity.INVALID,
-          where
-              + "FAILED: "
-              + audit.unavailable()
-              + " acknowledged records could not be read back");
-    }
+  /** For the problems of a cell in an experiment; {@code where} starts their reasons. */
+  public CellVerdict cell(String experiment, String cell, String where) {
+    return new CellVerdict(this, new Problem.Scope(experiment, cell, "", false), where);
   }
 
-  /** Records whether the consumers of a load, if it has any, kept up. */
-  public void addConsumers(String where, @Nullable LoadFinding load) {
-    LoadFinding received = load == null ? null : load.endToEnd();
-    addIf(
-        received != null && (received.saturated() || received.counts().of(Outcome.TIMED_OUT) > 0),
-        Severity.DEGRADED,
-        where + "consumers fell behind or missed records");
+  /** All problems, gravest first. */
+  public List<Problem> problems() {
+    return problems.stream().sorted(Comparator.comparing(Problem::severity)).toList();
   }
 
   /** The gravest problem that fails the run; empty if it passed. */
   public Optional<Severity> failure() {
-    return problems.keySet().stream().filter(kind -> kind != Severity.DEGRADED).findFirst();
+    return problems().stream()
+        .map(Problem::severity)
+        .filter(kind -> kind != Severity.DEGRADED)
+        .findFirst();
   }
 
   /** The validity of the run's bundle. */
   public Validity validity() {
-    if (problems.containsKey(Severity.INVALID)) {
+    if (problems.stream().anyMatch(problem -> problem.severity() == Severity.INVALID)) {
       return Validity.INVALID;
     }
     return reasons().isEmpty() ? Validity.VALID : Validity.DEGRADED;
@@ -115,9 +111,9 @@ public final class Verdict {
 
   /** Why the bundle is not valid, gravest first. */
   public List<String> reasons() {
-    return problems.entrySet().stream()
-        .filter(entry -> entry.getKey() != Severity.CONTRADICTED)
-        .flatMap(entry -> entry.getValue().stream())
+    return problems().stream()
+        .filter(problem -> problem.severity() != Severity.CONTRADICTED)
+        .map(Problem::text)
         .distinct()
         .toList();
   }
@@ -129,7 +125,7 @@ public final class Verdict {
 
   /** For the terminal: every problem if the run failed, otherwise the first and a count. */
   public List<String> lines() {
-    List<String> all = problems.values().stream().flatMap(List::stream).distinct().toList();
+    List<String> all = problems().stream().map(Problem::text).distinct().toList();
     if (all.size() <= 1 && all.equals(reasons())) {
       return List.of(sentence());
     }

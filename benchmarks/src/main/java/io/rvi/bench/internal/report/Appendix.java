@@ -18,6 +18,7 @@ import io.rvi.bench.result.FigureId;
 import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -69,7 +70,12 @@ record Appendix(List<ExperimentReport> reports, ReportData data) {
 
   private Section limits() {
     Set<String> warnings = new LinkedHashSet<>(data.conditions().standing().reasons());
+    Set<Mark> marks = new HashSet<>();
+    data.meanings()
+        .problems()
+        .forEach(problem -> Optional.ofNullable(problem.mark()).ifPresent(marks::add));
     for (Row row : data.table().rows()) {
+      Caveats.stored(row).forEach(marks::add);
       row.marks().forEach(mark -> warnings.add(row.cell() + ": " + mark));
     }
     List<String> lines = new ArrayList<>(LIMITS);
@@ -82,7 +88,7 @@ record Appendix(List<ExperimentReport> reports, ReportData data) {
             + " Times and ratios change with the machine, the network and the load.");
     lines.addAll(data.table().notes());
     for (Map.Entry<Mark, String> mark : new TreeMap<>(MARKS).entrySet()) {
-      if (warnings.stream().anyMatch(warning -> warning.contains(mark.getKey().label()))) {
+      if (marks.contains(mark.getKey())) {
         lines.add(mark.getKey().label() + " means that " + mark.getValue() + ".");
       }
     }

@@ -7,6 +7,7 @@ import io.rvi.bench.result.CitedFigure;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,10 @@ public final class Column<R> {
   String csvName = "";
   @Nullable String metric;
   String legend = "";
+  String meaning = "";
+  BiFunction<R, Measurement, Measurement> refine = (row, measurement) -> measurement;
+  boolean isTotal;
+  boolean isTheory;
   boolean isShown = true;
   boolean isNumber;
   int dropOrder;
@@ -55,8 +60,9 @@ public final class Column<R> {
     return citeAs(name, row -> Optional.ofNullable((Figure) value.of(row)));
   }
 
-  /** Makes a plain number citable. A row without the number has no such figure. */
+  /** Makes a total over the row's trials citable. A row without the number has no such figure. */
   public Column<R> cite(String name, String unit) {
+    isTotal = true;
     return citeAs(
         name,
         row ->
@@ -69,6 +75,30 @@ public final class Column<R> {
     metric = name;
     figure = cited;
     return number();
+  }
+
+  /** Says in one sentence what its figures are. Every citable column needs one. */
+  public Column<R> means(String sentence) {
+    meaning = sentence;
+    return this;
+  }
+
+  /** Its figures were measured otherwise than the rest of their row. */
+  public Column<R> measured(BiFunction<R, Measurement, Measurement> change) {
+    refine = change;
+    return this;
+  }
+
+  /** Its figures are totals over all of the row's trials. */
+  public Column<R> total() {
+    isTotal = true;
+    return this;
+  }
+
+  /** Its figures follow from theory or from a setting. */
+  public Column<R> theory() {
+    isTheory = true;
+    return this;
   }
 
   /** Links it to figures that are stored elsewhere. */

@@ -72,6 +72,28 @@ public final class Columns<R> {
         .toList();
   }
 
+  /** The same with their meanings; {@code how} makes a new measurement at each call. */
+  public List<Described> described(List<R> rows, Function<R, Measurement> how) {
+    List<Described> described = new ArrayList<>();
+    for (R row : rows) {
+      for (Column<R> column : columns) {
+        figure(column, row)
+            .map(figure -> describe(column, figure, column.refine.apply(row, how.apply(row))))
+            .ifPresent(described::add);
+      }
+    }
+    return described;
+  }
+
+  private Described describe(Column<R> column, CitedFigure figure, Measurement how) {
+    if (column.isTheory) {
+      return how.theory(figure, column.meaning);
+    }
+    return column.isTotal
+        ? how.total(figure, column.meaning)
+        : how.statistic(figure, column.meaning);
+  }
+
   private Optional<CitedFigure> figure(Column<R> column, R row) {
     return column
         .figure

@@ -99,7 +99,10 @@ public enum DecisionView {
     if (!rows.isEmpty() && !run.findings().cells().isEmpty()) {
       FigureBook book =
           new FigureBook(
-              reports.stream().flatMap(one -> one.headlineFigures(run).stream()).toList());
+              reports.stream()
+                  .flatMap(one -> one.headlineFigures(run).stream())
+                  .map(Described::figure)
+                  .toList());
       List<String> withControllers =
           DecisionTables.tabled(run.plan()).stream()
               .filter(cell -> cell.has(Cell.Trait.CONTROLLERS))

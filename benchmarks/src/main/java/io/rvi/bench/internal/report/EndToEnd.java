@@ -8,12 +8,12 @@ import io.rvi.bench.internal.analysis.LoadFigures;
 import io.rvi.bench.internal.document.Section;
 import io.rvi.bench.internal.marks.ConditionMarks;
 import io.rvi.bench.load.Percentile;
-import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** The table and figures of end-to-end latency. Loads without consumers add nothing to it. */
 public final class EndToEnd {
@@ -28,7 +28,8 @@ public final class EndToEnd {
   private final Plan plan;
   private final List<Row> rows = new ArrayList<>();
 
-  private record Row(String idPrefix, String cell, List<LoadFinding> loads) {}
+  private record Row(
+      String idPrefix, String cell, List<LoadFinding> loads, Supplier<Measurement> how) {}
 
   /** An empty table. */
   public EndToEnd(Plan plan) {
@@ -36,10 +37,11 @@ public final class EndToEnd {
   }
 
   /** Adds the repetitions of one cell at one rate, whose figures' ids start with the prefix. */
-  public void add(String idPrefix, String cell, List<LoadFinding> loads) {
+  public void add(
+      String idPrefix, String cell, List<LoadFinding> loads, Supplier<Measurement> how) {
     List<LoadFinding> timed = loads.stream().filter(load -> load.endToEnd() != null).toList();
     if (!timed.isEmpty()) {
-      rows.add(new Row(idPrefix, cell, timed));
+      rows.add(new Row(idPrefix, cell, timed, how));
     }
   }
 
@@ -55,8 +57,8 @@ public final class EndToEnd {
   }
 
   /** The citable figures. */
-  public List<CitedFigure> figures() {
-    return columns().figures(rows);
+  public List<Described> figures() {
+    return columns().described(rows, row -> row.how().get());
   }
 
   /** The table, if it has rows. */
@@ -71,9 +73,16 @@ public final class EndToEnd {
     Columns<Row> c = new Columns<>(Row::idPrefix);
     c.show("cell", Row::cell);
     c.show("offered", row -> Figures.plain(row.loads().get(0).targetPerSecond()) + "/s");
-    c.show("p50", row -> percentile(row.loads(), LoadFinding::p50)).cite(P50);
-    c.show("p99", row -> percentile(row.loads(), LoadFinding::p99)).cite(P99);
-    c.show("not received", row -> unreceived(row.loads())).cite(UNRECEIVED);
+    c.show("p50", row -> percentile(row.loads(), LoadFinding::p50))
+        .cite(P50)
+        .means("Median time from an append's intended start until a consumer has the record.");
+    c.show("p99", row -> percentile(row.loads(), LoadFinding::p99))
+        .cite(P99)
+        .means(
+            "The p99 of the time from an append's intended start until a consumer has the record.");
+    c.show("not received", row -> unreceived(row.loads()))
+        .cite(UNRECEIVED)
+        .means("Records that no consumer received.");
     return c;
   }
 

@@ -4,7 +4,6 @@ import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.document.Section;
 import io.rvi.bench.internal.raw.RawCheck;
-import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
 import java.io.IOException;
 import java.util.List;
@@ -17,15 +16,18 @@ import tools.jackson.databind.node.ObjectNode;
  * alone.
  */
 public interface ExperimentReport {
-  /** Citable figures, stored in {@code derived/curves.*}. {@code verify} recomputes them. */
-  default List<CitedFigure> figures(RunData run) throws IOException {
+  /**
+   * Citable figures with their meanings, stored in {@code derived/curves.*}. {@code verify}
+   * recomputes them.
+   */
+  default List<Described> figures(RunData run) throws IOException {
     return List.of();
   }
 
   /**
    * Like {@link #figures}, for those of the decision table, stored in {@code derived/figures.*}.
    */
-  default List<CitedFigure> headlineFigures(RunData run) {
+  default List<Described> headlineFigures(RunData run) {
     return List.of();
   }
 

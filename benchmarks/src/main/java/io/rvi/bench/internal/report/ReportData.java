@@ -9,6 +9,7 @@ import io.rvi.bench.experiment.Prediction;
 import io.rvi.bench.internal.analysis.DecisionTables;
 import io.rvi.bench.internal.document.Section;
 import io.rvi.bench.internal.document.Sentence;
+import io.rvi.bench.internal.meaning.Meanings;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.report.Conditions;
 import io.rvi.bench.report.Derived;
@@ -37,6 +38,7 @@ import tools.jackson.databind.JsonNode;
 public record ReportData(
     DecisionTable table,
     FigureBook book,
+    Meanings meanings,
     Conditions conditions,
     List<ParityRow> parity,
     List<Prediction> predictions,
@@ -56,13 +58,19 @@ public record ReportData(
 
   /** From a bundle's derived data and the texts of its plan and parity files. */
   public static ReportData of(
-      Derived derived, Conditions conditions, String plan, String parity, List<Section> tables) {
+      Derived derived,
+      Meanings meanings,
+      Conditions conditions,
+      String plan,
+      String parity,
+      List<Section> tables) {
     Plan planned = RunFiles.plan(plan);
     String claims = derived.tables().get(DerivedTables.CLAIMS);
     return new ReportData(
         derived.table(),
         new FigureBook(
             Stream.concat(derived.figures().stream(), derived.curves().stream()).toList()),
+        meanings,
         conditions,
         Json.parse(parity).properties().stream().map(ParityRow::of).toList(),
         planned.predictions(),
@@ -89,6 +97,7 @@ public record ReportData(
     return new ReportData(
         table,
         book,
+        meanings,
         new Conditions(conditions.standing(), facts, conditions.command()),
         parity,
         predictions,

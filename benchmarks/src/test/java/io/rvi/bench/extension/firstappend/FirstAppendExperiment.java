@@ -14,7 +14,9 @@ import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.internal.engine.Verdict;
 import io.rvi.bench.internal.input.KeyChecks;
+import io.rvi.bench.internal.report.Described;
 import io.rvi.bench.internal.report.ExperimentReport;
+import io.rvi.bench.internal.report.Measurement;
 import io.rvi.bench.internal.trial.StepWork;
 import io.rvi.bench.internal.trial.Topics;
 import io.rvi.bench.internal.trial.TrialContext;
@@ -104,7 +106,7 @@ public final class FirstAppendExperiment implements Experiment, ExperimentReport
   @Override
   public void judge(RunData run, Verdict verdict) {
     for (Finding found : run.stored(name(), Finding.class)) {
-      verdict.addTrial(found.cell() + ": ", found.failure(), null);
+      verdict.cell(name(), found.cell(), found.cell()).addTrial(found.failure(), null);
     }
   }
 
@@ -114,21 +116,25 @@ public final class FirstAppendExperiment implements Experiment, ExperimentReport
   }
 
   @Override
-  public List<CitedFigure> figures(RunData run) {
+  public List<Described> figures(RunData run) {
     return run.stored(name(), Finding.class).stream()
         .filter(found -> found.failure() == null)
         .map(
             found ->
-                CitedFigure.of(
-                    new FigureId(name(), found.cell(), "length"),
-                    (double) found.records(),
-                    "records"))
+                Measurement.ofTrials(name(), found.cell(), 1)
+                    .load(same -> "one append at a time")
+                    .statistic(
+                        CitedFigure.of(
+                            new FigureId(name(), found.cell(), "length"),
+                            (double) found.records(),
+                            "records"),
+                        "Records in a fresh topic after its first appends."))
         .toList();
   }
 
   @Override
   public List<Section> tables(RunData run) {
-    List<CitedFigure> figures = figures(run);
+    List<CitedFigure> figures = Described.figures(figures(run));
     return figures.isEmpty()
         ? List.of()
         : List.of(Section.of("First appends", Table.ofFigures("Length of the topic", figures)));

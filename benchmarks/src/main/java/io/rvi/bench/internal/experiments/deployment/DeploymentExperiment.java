@@ -11,18 +11,19 @@ import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Tables;
 import io.rvi.bench.internal.analysis.RunData;
+import io.rvi.bench.internal.engine.CellVerdict;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.Experiments;
-import io.rvi.bench.internal.engine.LoadVerdicts;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.internal.engine.Verdict;
-import io.rvi.bench.internal.engine.Verdict.Severity;
 import io.rvi.bench.internal.experiments.deployment.DeploymentPlan.Event;
 import io.rvi.bench.internal.experiments.deployment.report.Deployed;
 import io.rvi.bench.internal.experiments.deployment.report.DeploymentReporter;
 import io.rvi.bench.internal.input.KeyChecks;
 import io.rvi.bench.internal.input.WorkloadKeys;
+import io.rvi.bench.internal.meaning.Problem;
+import io.rvi.bench.internal.meaning.Severity;
 import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.trial.CellSettings;
@@ -254,20 +255,23 @@ public final class DeploymentExperiment implements Experiment {
   @Override
   public void judge(RunData run, Verdict verdict) {
     for (DeploymentFinding found : run.stored(name(), DeploymentFinding.class)) {
-      String where = name() + ", " + found.cell() + ": ";
-      verdict.addTrial(where, found.failure(), null);
-      verdict.addConsumers(where, found.load());
-      LoadVerdicts.addAudits(verdict, where, Stream.ofNullable(found.load()).toList(), "loads");
-      found.audits().forEach(audit -> verdict.addTrial(where, null, audit));
+      CellVerdict cell = verdict.cell(name(), found.cell(), name() + ", " + found.cell());
+      cell.addTrial(found.failure(), null);
+      cell.addConsumers(found.load());
+      cell.addAudits(Stream.ofNullable(found.load()).toList(), "loads");
+      found.audits().forEach(audit -> cell.addTrial(null, audit));
     }
     for (Deployed row : Deployed.of(run)) {
-      verdict.addIf(
-          run.plan().repetitions() < Tables.FORKS_FOR_INTERVAL,
-          Severity.DEGRADED,
-          DecisionTable.PREVIEW + ", too few repetitions for latency intervals");
-      for (Mark mark : row.latency(LoadFinding::p50).marks()) {
-        verdict.add(Severity.DEGRADED, name() + ", " + row.cell().name() + ": " + mark.label());
+      if (run.plan().repetitions() < Tables.FORKS_FOR_INTERVAL) {
+        String text = DecisionTable.PREVIEW + ", too few repetitions for latency intervals";
+        verdict.add(
+            new Problem(
+                Severity.DEGRADED, new Problem.Scope(name(), "", "", true), null, text, text));
       }
+      String cell = row.cell().name();
+      verdict
+          .cell(name(), cell, name() + ", " + cell)
+          .addMarks(row.latency(LoadFinding::p50).marks());
     }
   }
 

@@ -15,17 +15,20 @@ import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.cell.Support;
+import io.rvi.bench.internal.engine.CellVerdict;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.StepOrder;
 import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.internal.engine.Verdict;
-import io.rvi.bench.internal.engine.Verdict.Severity;
 import io.rvi.bench.internal.experiments.durability.report.DurabilityReporter;
 import io.rvi.bench.internal.input.KeyChecks;
+import io.rvi.bench.internal.marks.Warning;
+import io.rvi.bench.internal.meaning.Severity;
 import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.trial.CellSettings;
 import io.rvi.bench.internal.trial.Estimates;
+import io.rvi.bench.stats.Mark;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingType;
 import java.time.Duration;
@@ -255,21 +258,30 @@ public final class DurabilityExperiment implements Experiment {
     return new DurabilityClaims(run.plan(), run.findings()).judge();
   }
 
-  /** A failed trial only degrades the run, unless its event has no other. */
   @Override
   public void judge(RunData run, Verdict verdict) {
     for (DurabilityFinding found : run.findings().durability()) {
-      String reason = found.directory() + ": void trial: " + found.failure();
-      verdict.addIf(found.failure() != null, Severity.DEGRADED, reason);
+      verdict
+          .cell(name(), found.cell(), found.directory())
+          .part(found.event().label())
+          .addIf(found.failure() != null, Severity.DEGRADED, "void trial", found.failure());
     }
     for (DurabilityTable.Row row : DurabilityTables.of(run.plan(), run.findings()).rows()) {
-      String where = row.cell() + ": " + row.event().label() + ": ";
-      String broken = "PROMISE BROKEN in " + row.broken() + " of " + row.trials() + " trials";
-      verdict.addIf(
-          row.trials() == 0, Severity.INVALID, where + "FAILED: no trial was carried through");
-      verdict.addIf(row.broken() > 0, Severity.UNSAFE, where + broken);
-      verdict.addIf(
-          !row.countsAgree(), Severity.DEGRADED, where + "the two counts of lost records differ");
+      String event = row.event().label();
+      CellVerdict cell = verdict.cell(name(), row.cell(), row.cell() + ": " + event).part(event);
+      cell.addIf(
+          row.trials() == 0,
+          Severity.INVALID,
+          new Warning(Mark.FAILED, "no trial was carried through"));
+      if (row.broken() > 0) {
+        String label = Mark.PROMISE_BROKEN.label();
+        cell.add(
+            Severity.UNSAFE,
+            Mark.PROMISE_BROKEN,
+            label,
+            label + " in " + row.broken() + " of " + row.trials() + " trials");
+      }
+      cell.addIf(!row.countsAgree(), Severity.DEGRADED, "the two counts of lost records differ");
     }
   }
 

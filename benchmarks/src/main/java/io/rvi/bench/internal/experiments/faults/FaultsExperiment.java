@@ -10,14 +10,15 @@ import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellCluster;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.analysis.RunData;
+import io.rvi.bench.internal.engine.CellVerdict;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.internal.engine.Verdict;
-import io.rvi.bench.internal.engine.Verdict.Severity;
 import io.rvi.bench.internal.experiments.faults.report.FaultsReporter;
 import io.rvi.bench.internal.input.KeyChecks;
+import io.rvi.bench.internal.meaning.Severity;
 import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.bench.internal.trial.TrialContext;
@@ -26,6 +27,7 @@ import io.rvi.bench.lab.Volumes;
 import io.rvi.bench.lab.Wiring;
 import io.rvi.bench.lab.fault.FaultSchedule;
 import io.rvi.bench.report.FaultFiles;
+import io.rvi.bench.stats.Mark;
 import io.rvi.spi.Feature;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingType;
@@ -148,9 +150,14 @@ public final class FaultsExperiment implements Experiment {
   @Override
   public void judge(RunData run, Verdict verdict) {
     for (FaultFinding found : FaultTrials.judged(run)) {
-      String reason = found.trial().cell() + ": faults: " + found.lines().get(0);
-      verdict.addIf(found.violated(), Severity.UNSAFE, reason);
-      verdict.addIf(!found.conclusive(), Severity.INVALID, reason);
+      String name = found.trial().cell();
+      CellVerdict cell = verdict.cell(name(), name, name + ": faults");
+      if (found.violated()) {
+        cell.add(Severity.UNSAFE, Mark.PROMISE_BROKEN, "VIOLATED", found.lines().get(0));
+      }
+      if (!found.conclusive()) {
+        cell.add(Severity.INVALID, Mark.FAILED, found.word(), found.lines().get(0));
+      }
     }
   }
 

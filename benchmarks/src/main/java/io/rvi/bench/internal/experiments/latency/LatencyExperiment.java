@@ -22,12 +22,10 @@ import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.analysis.Verdicts;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.Experiments;
-import io.rvi.bench.internal.engine.LoadVerdicts;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.StepOrder;
 import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.internal.engine.Verdict;
-import io.rvi.bench.internal.engine.Verdict.Severity;
 import io.rvi.bench.internal.experiments.latency.report.LatencyReporter;
 import io.rvi.bench.internal.experiments.latency.report.LatencyVerdicts;
 import io.rvi.bench.internal.input.KeyChecks;
@@ -333,15 +331,13 @@ public final class LatencyExperiment implements Experiment {
 
   @Override
   public void judge(RunData run, Verdict verdict) {
-    run.derived(LatencyVerdicts.class, LatencyVerdicts::new)
-        .doubts()
-        .forEach(doubt -> verdict.add(Severity.DEGRADED, doubt));
+    run.derived(LatencyVerdicts.class, LatencyVerdicts::new).problems().forEach(verdict::add);
     for (CellFinding found : run.findings().cells()) {
-      verdict.addConsumers(found.cell() + ": ", found.load());
+      verdict.cell(name(), found.cell(), found.cell()).addConsumers(found.load());
     }
     for (Cell cell : run.plan().cells()) {
       List<LoadFinding> loads = CellFilter.found(run.findings(), cell, CellFinding::load);
-      LoadVerdicts.addAudits(verdict, cell.name() + ": ", loads, "repetitions");
+      verdict.cell(name(), cell.name(), cell.name()).addAudits(loads, "repetitions");
     }
   }
 

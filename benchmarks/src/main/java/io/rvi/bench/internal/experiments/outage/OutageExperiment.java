@@ -17,20 +17,23 @@ import io.rvi.bench.experiment.Step;
 import io.rvi.bench.internal.analysis.LoadFigures;
 import io.rvi.bench.internal.analysis.Predictions;
 import io.rvi.bench.internal.analysis.RunData;
+import io.rvi.bench.internal.engine.CellVerdict;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.StepOrder;
 import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.internal.engine.Verdict;
-import io.rvi.bench.internal.engine.Verdict.Severity;
 import io.rvi.bench.internal.experiments.outage.report.OutageReporter;
 import io.rvi.bench.internal.input.KeyChecks;
+import io.rvi.bench.internal.marks.Warning;
+import io.rvi.bench.internal.meaning.Severity;
 import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.trial.CellSettings;
 import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.bench.internal.trial.LoadedCluster;
 import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.lab.Topology;
+import io.rvi.bench.stats.Mark;
 import io.rvi.spi.Feature;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingType;
@@ -315,16 +318,19 @@ public final class OutageExperiment implements Experiment {
   @Override
   public void judge(RunData run, Verdict verdict) {
     for (OutageFinding found : run.findings().outages()) {
-      String where = "outages of " + found.cell() + ", cluster " + (found.fork() + 1) + ": ";
-      verdict.addTrial(where, found.failure(), found.audit());
+      String where = "outages of " + found.cell() + ", cluster " + (found.fork() + 1);
+      verdict.cell(name(), found.cell(), where).addTrial(found.failure(), found.audit());
     }
     for (OutageTable.Row row : OutageTables.of(run.plan(), run.findings()).rows()) {
-      String where = "outages of " + row.cell() + ": " + row.event().label() + ": ";
-      verdict.addIf(row.trials() == 0, Severity.INVALID, where + "FAILED: every trial is void");
-      verdict.addIf(
+      String event = row.event().label();
+      CellVerdict cell =
+          verdict.cell(name(), row.cell(), "outages of " + row.cell() + ": " + event).part(event);
+      cell.addIf(
+          row.trials() == 0, Severity.INVALID, new Warning(Mark.FAILED, "every trial is void"));
+      cell.addIf(
           row.trials() > 0 && row.voids() > 0,
           Severity.DEGRADED,
-          where + row.voids() + " of " + (row.trials() + row.voids()) + " trials are void");
+          row.voids() + " of " + (row.trials() + row.voids()) + " trials are void");
     }
   }
 

@@ -13,18 +13,16 @@ import io.rvi.bench.experiment.RungVerdict;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.internal.analysis.Layouts;
 import io.rvi.bench.internal.analysis.RunData;
+import io.rvi.bench.internal.engine.CellVerdict;
 import io.rvi.bench.internal.engine.Experiment;
-import io.rvi.bench.internal.engine.LoadVerdicts;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.StepOrder;
 import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.internal.engine.Verdict;
-import io.rvi.bench.internal.engine.Verdict.Severity;
 import io.rvi.bench.internal.experiments.rate.report.RateReporter;
 import io.rvi.bench.internal.input.KeyChecks;
 import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.trial.Estimates;
-import io.rvi.bench.stats.Mark;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingType;
 import java.time.Duration;
@@ -197,19 +195,17 @@ public final class RateExperiment implements Experiment {
         finding.failure() == null ? "" : "; FAILED: " + finding.failure());
   }
 
-  /** A missed rate is no problem: finding it is the purpose of the sweep. */
   @Override
   public void judge(RunData run, Verdict verdict) {
     for (RateFinding found : run.findings().rate()) {
-      String where = "rate, " + found.cell() + ", cluster " + (found.fork() + 1) + ": ";
-      verdict.addTrial(where, found.failure(), null);
-      LoadVerdicts.addAudits(
-          verdict, where, found.rungs().stream().map(RateFinding.Rung::load).toList(), "loads");
+      CellVerdict cell =
+          verdict.cell(
+              name(), found.cell(), "rate, " + found.cell() + ", cluster " + (found.fork() + 1));
+      cell.addTrial(found.failure(), null);
+      cell.addAudits(found.rungs().stream().map(RateFinding.Rung::load).toList(), "loads");
     }
     for (RateTable.Sustained one : RateTables.of(run.plan(), run.findings()).sustained()) {
-      for (Mark mark : one.rate().marks()) {
-        verdict.add(Severity.DEGRADED, "rate, " + one.cell() + ": " + mark.label());
-      }
+      verdict.cell(name(), one.cell(), "rate, " + one.cell()).addMarks(one.rate().marks());
     }
   }
 

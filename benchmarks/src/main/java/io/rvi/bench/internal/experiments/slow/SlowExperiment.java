@@ -13,14 +13,15 @@ import io.rvi.bench.experiment.SlowPlan;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.cell.SlowLevels;
+import io.rvi.bench.internal.engine.CellVerdict;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.StepOrder;
 import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.internal.engine.Verdict;
-import io.rvi.bench.internal.engine.Verdict.Severity;
 import io.rvi.bench.internal.experiments.slow.report.SlowReporter;
 import io.rvi.bench.internal.input.KeyChecks;
+import io.rvi.bench.internal.meaning.Severity;
 import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.trial.Baselines;
 import io.rvi.bench.internal.trial.Estimates;
@@ -262,25 +263,30 @@ public final class SlowExperiment implements Experiment {
   @Override
   public void judge(RunData run, Verdict verdict) {
     for (SlowFinding found : run.findings().slow()) {
-      String where = "slow, " + found.cell() + ", cluster " + (found.fork() + 1) + ": ";
-      verdict.addTrial(where, found.failure(), found.audit());
+      CellVerdict cell =
+          verdict.cell(
+              name(), found.cell(), "slow, " + found.cell() + ", cluster " + (found.fork() + 1));
+      cell.addTrial(found.failure(), found.audit());
       List<List<Mark>> marks =
           run.findings().slow().stream()
               .filter(other -> other.cell().equals(found.cell()))
               .map(SlowFinding::marks)
               .toList();
-      for (Mark mark : found.marks()) {
-        verdict.addIf(Mark.ofMedian(marks).contains(mark), Severity.DEGRADED, where + mark.label());
-      }
+      cell.addMarks(found.marks().stream().filter(Mark.ofMedian(marks)::contains).toList());
       for (SlowFinding.Level level : found.levels()) {
-        String reason = where + level.level().label() + " void: " + level.voidBecause();
-        verdict.addIf(level.voidBecause() != null, Severity.DEGRADED, reason);
+        String label = level.level().label();
+        cell.part(label)
+            .addIf(
+                level.voidBecause() != null,
+                Severity.DEGRADED,
+                label + " void",
+                level.voidBecause());
       }
     }
     // These trials only explain the others, so a mark or a void level stays with their figures.
     for (SlowFinding found : SlowReporter.matched(run)) {
       String where = "slow, " + found.cell() + ", matched windows, cluster " + (found.fork() + 1);
-      verdict.addTrial(where + ": ", found.failure(), found.audit());
+      verdict.cell(name(), found.cell(), where).addTrial(found.failure(), found.audit());
     }
   }
 

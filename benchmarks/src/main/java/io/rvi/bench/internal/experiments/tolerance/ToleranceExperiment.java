@@ -16,17 +16,21 @@ import io.rvi.bench.internal.analysis.Predictions;
 import io.rvi.bench.internal.analysis.Repetitions;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.cell.Support;
+import io.rvi.bench.internal.engine.CellVerdict;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.internal.engine.Verdict;
-import io.rvi.bench.internal.engine.Verdict.Severity;
+import io.rvi.bench.internal.experiments.tolerance.report.ToleranceFigures;
 import io.rvi.bench.internal.experiments.tolerance.report.ToleranceReporter;
 import io.rvi.bench.internal.input.KeyChecks;
+import io.rvi.bench.internal.marks.Warning;
+import io.rvi.bench.internal.meaning.Severity;
 import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.trial.CellSettings;
 import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.bench.lab.Lab;
+import io.rvi.bench.stats.Mark;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingType;
 import java.time.Duration;
@@ -280,34 +284,37 @@ public final class ToleranceExperiment implements Experiment {
   @Override
   public void judge(RunData run, Verdict verdict) {
     for (ToleranceTable.Row row : ToleranceTables.of(run.plan(), run.findings()).rows()) {
-      verdict.addIf(row.lost() > 0, Severity.UNSAFE, row.cell() + ": PROMISE BROKEN");
-      verdict.addIf(
+      CellVerdict cell = verdict.cell(name(), row.cell(), row.cell());
+      cell.addIf(row.lost() > 0, Severity.UNSAFE, new Warning(Mark.PROMISE_BROKEN));
+      cell.addIf(
           Stream.of(row.writesResume(), row.permanentLoss(), row.permanentLossFull())
               .anyMatch(DecisionTable.Tolerance::contradicted),
           Severity.CONTRADICTED,
-          row.cell() + ": the failures tolerated contradict the declared protocol");
-      verdict.addIf(
-          row.writesResume().undecided(),
-          Severity.DEGRADED,
-          row.cell() + ": crashes tolerated: " + row.writesResume().remark());
+          "the failures tolerated contradict the declared protocol");
+      addUndecided(cell.part(ToleranceFigures.CRASHES), "crashes", row.writesResume());
     }
     for (Colocation.Finding found : Colocation.findings(run)) {
-      String where = found.cell() + ": co-located: ";
-      verdict.addTrial(where, found.failure(), null);
+      CellVerdict cell = verdict.cell(name(), found.cell(), found.cell() + ": co-located");
+      cell.addTrial(found.failure(), null);
       if (found.crash() != null) {
-        found.crash().allTrials().forEach(trial -> verdict.addTrial(where, null, trial.audit()));
+        found.crash().allTrials().forEach(trial -> cell.addTrial(null, trial.audit()));
       }
     }
-    for (Cell cell : run.plan().cells()) {
-      DecisionTable.Tolerance seen = Colocation.tolerance(run, cell);
-      verdict.addIf(
+    for (Cell planned : run.plan().cells()) {
+      DecisionTable.Tolerance seen = Colocation.tolerance(run, planned);
+      CellVerdict cell =
+          verdict.cell(name(), planned.name(), planned.name()).part(ToleranceFigures.MACHINES);
+      cell.addIf(
           seen.contradicted(),
           Severity.CONTRADICTED,
-          cell.name() + ": the machine failures tolerated contradict theory");
-      verdict.addIf(
-          seen.undecided(),
-          Severity.DEGRADED,
-          cell.name() + ": machine failures tolerated: " + seen.remark());
+          "the machine failures tolerated contradict theory");
+      addUndecided(cell, "machine failures", seen);
+    }
+  }
+
+  private static void addUndecided(CellVerdict cell, String what, DecisionTable.Tolerance seen) {
+    if (seen.undecided()) {
+      cell.add(Severity.DEGRADED, null, what + " undecided", what + " tolerated: " + seen.remark());
     }
   }
 

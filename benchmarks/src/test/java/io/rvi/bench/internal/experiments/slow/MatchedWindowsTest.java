@@ -14,6 +14,7 @@ import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.Verdict;
 import io.rvi.bench.internal.experiments.slow.report.SlowReporter;
+import io.rvi.bench.internal.report.Described;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.report.RunJson;
 import io.rvi.bench.result.CitedFigure;
@@ -125,7 +126,10 @@ final class MatchedWindowsTest {
 
   private static List<CitedFigure> split(RunData run) {
     return new SlowReporter()
-        .figures(run).stream().filter(figure -> figure.id().metric().contains(".added")).toList();
+        .figures(run).stream()
+            .map(Described::figure)
+            .filter(figure -> figure.id().metric().contains(".added"))
+            .toList();
   }
 
   private RunData run(Cell cell, SlowLevel level, long addedMs, SlowFinding matched)

@@ -9,15 +9,17 @@ import io.rvi.bench.internal.experiments.deployment.DeploymentFinding;
 import io.rvi.bench.internal.experiments.deployment.DeploymentFinding.CrossZoneBytes;
 import io.rvi.bench.internal.experiments.deployment.DeploymentFinding.Victim;
 import io.rvi.bench.internal.experiments.deployment.DeploymentPlan;
+import io.rvi.bench.internal.meaning.Basis;
 import io.rvi.bench.internal.raw.OperationTimes;
 import io.rvi.bench.internal.raw.RawCheck;
 import io.rvi.bench.internal.report.Columns;
+import io.rvi.bench.internal.report.Described;
 import io.rvi.bench.internal.report.EndToEnd;
 import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.report.Figures;
+import io.rvi.bench.internal.report.Measurement;
 import io.rvi.bench.internal.report.Outline;
 import io.rvi.bench.internal.report.ReportData;
-import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,15 +34,27 @@ public final class DeploymentReporter implements ExperimentReport {
     Columns<Deployed> c = new Columns<>(row -> prefix(row));
     c.show("cell", row -> row.cell().name());
     c.show("acknowledged when", Deployed::durability);
-    c.show("p50", row -> row.latency(LoadFinding::p50)).cite("append.p50");
-    c.show("p99", row -> row.latency(LoadFinding::p99)).cite("append.p99");
-    c.show("paused p99", row -> row.pausedP99(Victim::followed)).cite("pauses.followed.p99");
+    c.show("p50", row -> row.latency(LoadFinding::p50))
+        .cite("append.p50")
+        .means("Median append latency without a disturbance.");
+    c.show("p99", row -> row.latency(LoadFinding::p99))
+        .cite("append.p99")
+        .means("The p99 of append latency without a disturbance.");
+    c.show("paused p99", row -> row.pausedP99(Victim::followed))
+        .cite("pauses.followed.p99")
+        .means("The p99 of append latency on partitions with a paused follower.");
     c.show("paused p99, all", row -> row.pausedP99(Victim::partitions))
         .cite("pauses.all.p99")
+        .means("The p99 of append latency on all partitions of the paused node.")
         .dropOrder(2);
-    c.show("servers", row -> row.traffic(CrossZoneBytes::servers)).cite("cross-zone.servers");
+    c.show("servers", row -> row.traffic(CrossZoneBytes::servers))
+        .cite("cross-zone.servers")
+        .means("Bytes between servers in different zones per byte of payload.")
+        .measured((row, how) -> how.without(Basis.Trait.SPEED));
     c.show("clients", row -> row.traffic(CrossZoneBytes::clients))
         .cite("cross-zone.clients")
+        .means("Bytes between clients and other zones per byte of payload.")
+        .measured((row, how) -> how.without(Basis.Trait.SPEED))
         .dropOrder(1);
     return c;
   }
@@ -50,11 +64,22 @@ public final class DeploymentReporter implements ExperimentReport {
     c.show("cell", row -> row.deployed().cell().name());
     c.show("event", row -> row.event().label());
     c.show("trials", Failures::trials).number();
-    c.show("stalled", Failures::share).cite("stalled");
-    c.show("led", row -> row.stall(Victim::led)).cite("led");
-    c.show("followed", row -> row.stall(Victim::followed)).cite("followed");
-    c.show("any", row -> row.stall(Victim::partitions)).cite("any").wide();
-    c.show("worst", Failures::worst).cite("worst");
+    c.show("stalled", Failures::share)
+        .cite("stalled")
+        .means("Median share of partitions that stalled.");
+    c.show("led", row -> row.stall(Victim::led))
+        .cite("led")
+        .means("Median of the longest stall among partitions that lost their leader.");
+    c.show("followed", row -> row.stall(Victim::followed))
+        .cite("followed")
+        .means("Median of the longest stall among partitions that lost a follower.");
+    c.show("any", row -> row.stall(Victim::partitions))
+        .cite("any")
+        .means("Median of the longest stall among partitions that lost a replica.")
+        .wide();
+    c.show("worst", Failures::worst)
+        .cite("worst")
+        .means("The longest stall of any partition in any trial.");
     return c;
   }
 
@@ -62,8 +87,11 @@ public final class DeploymentReporter implements ExperimentReport {
     Columns<Deployed> c = new Columns<>(row -> prefix(row) + "records.");
     c.show("cell", row -> row.cell().name());
     c.show("acknowledged before the last failure", row -> sum(row, AckAudit::atRisk))
-        .cite("at-risk");
-    c.show("lost", row -> sum(row, AckAudit::lost)).cite("lost");
+        .cite("at-risk")
+        .means("Records acknowledged before the last failure.");
+    c.show("lost", row -> sum(row, AckAudit::lost))
+        .cite("lost")
+        .means("Acknowledged records lost in node and zone failures.");
     return c;
   }
 
@@ -88,19 +116,42 @@ public final class DeploymentReporter implements ExperimentReport {
     return Deployed.of(run).stream().filter(row -> row.plan().trials() > 0).toList();
   }
 
+  private static Measurement loads(Deployed row) {
+    return Measurement.ofLoads(NAME, row.cell().name(), row.loads().size())
+        .with(Basis.Trait.OWN_MARKS);
+  }
+
+  private static Measurement trials(Failures row) {
+    return Measurement.ofTrials(NAME, row.deployed().cell().name(), row.trials())
+        .onClusters(row.clusters().stream().filter(trials -> !trials.isEmpty()).count())
+        .atPlannedRate()
+        .with(Basis.Trait.OWN_MARKS)
+        .under(
+            Measurement.Condition.WORKLOAD,
+            Measurement.Condition.LINK_DELAY,
+            Measurement.Condition.FAILURE_DETECTION);
+  }
+
   private static EndToEnd endToEnd(RunData run) {
     EndToEnd table = new EndToEnd(run.plan());
-    Deployed.of(run).forEach(row -> table.add(prefix(row), row.cell().name(), row.loads()));
+    Deployed.of(run)
+        .forEach(row -> table.add(prefix(row), row.cell().name(), row.loads(), () -> loads(row)));
     return table;
   }
 
   @Override
-  public List<CitedFigure> figures(RunData run) {
+  public List<Described> figures(RunData run) {
     return Stream.of(
-            steady().figures(Deployed.of(run)),
+            steady().described(Deployed.of(run), DeploymentReporter::loads),
             endToEnd(run).figures(),
-            failures().figures(failures(run)),
-            losses().figures(failed(run)))
+            failures().described(failures(run), DeploymentReporter::trials),
+            losses()
+                .described(
+                    failed(run),
+                    row ->
+                        loads(row)
+                            .without(Basis.Trait.UNDER_LOAD)
+                            .under(Measurement.Condition.FAILURE_DETECTION)))
         .flatMap(List::stream)
         .toList();
   }

@@ -36,20 +36,33 @@ final class DurabilityColumns {
     c.show("trials", Row::trials)
         .csv("trials")
         .cite("trials", "trials")
+        .means("Trials of this event that were carried through.")
         .text(row -> Figures.trials(row.trials(), row.voids()));
     c.csv("voids", Row::voids);
-    c.show("acked", Row::acked).csv("acked").cite("acked", "records");
-    c.show("lost", Row::lost).csv("lost").cite("lost", "records");
+    c.show("acked", Row::acked)
+        .csv("acked")
+        .cite("acked", "records")
+        .means("Records acknowledged before the fault.");
+    c.show("lost", Row::lost)
+        .csv("lost")
+        .cite("lost", "records")
+        .means("Acknowledged records that the checker found missing or replaced.");
     if (run.plan().rules() >= 5) {
       seconds(c, run, "mean", DoubleSummaryStatistics::getAverage).wide();
       seconds(c, run, "max", DoubleSummaryStatistics::getMax);
     }
     c.csv("lost_most", Row::lostMost);
-    c.csv("losing_trials", Row::losing).cite("losing", "trials");
-    c.show("by payload", Row::countedLost).csv("counted_lost").cite("lost.by-payload", "records");
+    c.csv("losing_trials", Row::losing)
+        .cite("losing", "trials")
+        .means("Trials that lost an acknowledged record.");
+    c.show("by payload", Row::countedLost)
+        .csv("counted_lost")
+        .cite("lost.by-payload", "records")
+        .means("Acknowledged records lost, counted independently by their payloads.");
     c.show("by nodes", Row::nodesCountLost)
         .csv("nodes_count_lost")
         .cite("lost.by-nodes", "records")
+        .means("Committed records that replicas reported truncating.")
         .text(
             row ->
                 row.nodesCountLost() == null
@@ -57,14 +70,19 @@ final class DurabilityColumns {
                     : row.nodesCountLost() + " to " + row.nodesCountCut())
         .wide();
     c.csv("nodes_count_cut", Row::nodesCountCut);
-    c.show("unavailable", Row::unavailable).csv("unavailable").cite("unavailable", "records");
+    c.show("unavailable", Row::unavailable)
+        .csv("unavailable")
+        .cite("unavailable", "records")
+        .means("Acknowledged records that were on a disk but not served.");
     c.show("served", Row::served)
         .csv("served")
         .cite("served", "trials")
+        .means("Trials in which the whole log was readable afterwards.")
         .text(row -> row.served() + " of " + row.trials());
     c.show("appends again", Row::resumed)
         .csv("resumed")
         .cite("resumed", "trials")
+        .means("Trials in which appends were acknowledged again.")
         .text(row -> row.resumed() + " of " + row.trials())
         .wide();
     c.csv("served_without_rest", Row::servedWithoutRest);
@@ -72,6 +90,7 @@ final class DurabilityColumns {
     c.show("ms until then", Row::outageMs)
         .csv("outage_p50_ms")
         .cite("outage.p50", "ms")
+        .means("Median time until appends were acknowledged again.")
         .text(row -> row.outageMs() == null ? "-" : Long.toString(Math.round(row.outageMs())))
         .wide();
     c.show("verdict", Row::broken).csv("broken_trials").text(DurabilityColumns::verdict);
@@ -87,7 +106,11 @@ final class DurabilityColumns {
       ToDoubleFunction<DoubleSummaryStatistics> statistic) {
     return c.show("s lost, " + name, row -> seconds(run, row, statistic))
         .csv("lost_s_" + name)
-        .cite("lost-seconds." + name);
+        .cite("lost-seconds." + name)
+        .means(
+            "Time from sending the first lost record to acknowledging the last ("
+                + name
+                + " over trials).");
   }
 
   private static @Nullable Figure seconds(

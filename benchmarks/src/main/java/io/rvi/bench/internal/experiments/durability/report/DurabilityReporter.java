@@ -11,12 +11,13 @@ import io.rvi.bench.internal.experiments.durability.AckLedger;
 import io.rvi.bench.internal.experiments.durability.DurabilityTables;
 import io.rvi.bench.internal.experiments.durability.WriteBacks;
 import io.rvi.bench.internal.raw.RawCheck;
+import io.rvi.bench.internal.report.Described;
 import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.report.Figures;
+import io.rvi.bench.internal.report.Measurement;
 import io.rvi.bench.internal.report.Outline;
 import io.rvi.bench.internal.report.ReportData;
 import io.rvi.bench.report.DerivedTables;
-import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -45,9 +46,14 @@ public final class DurabilityReporter implements ExperimentReport {
   }
 
   @Override
-  public List<CitedFigure> figures(RunData run) {
+  public List<Described> figures(RunData run) {
     return DurabilityColumns.events(run)
-        .figures(rows(run).stream().filter(row -> row.trials() > 0).toList());
+        .described(
+            rows(run).stream().filter(row -> row.trials() > 0).toList(),
+            row ->
+                Measurement.ofTrials("durability", row.cell(), row.trials())
+                    .part(row.event().label())
+                    .under(Measurement.Condition.FAILURE_DETECTION));
   }
 
   @Override

@@ -1,11 +1,16 @@
 package io.rvi.bench.internal.experiments.latency.report;
 
+import io.rvi.bench.experiment.SlowLevel;
+import io.rvi.bench.experiment.SlowPlan;
 import io.rvi.bench.internal.analysis.BaselineTable;
 import io.rvi.bench.internal.analysis.BaselineTable.Row;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.document.Section;
+import io.rvi.bench.internal.meaning.Basis;
 import io.rvi.bench.internal.report.Columns;
+import io.rvi.bench.internal.report.Described;
 import io.rvi.bench.internal.report.Figures;
+import io.rvi.bench.internal.report.Measurement;
 import io.rvi.bench.result.CitedFigure;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,16 +51,38 @@ final class BaselineSection {
         : List.of(c.section("Baseline and overhead", FINDING, table.rows(), notes));
   }
 
-  static List<CitedFigure> figures(RunData run) {
-    List<CitedFigure> figures = new ArrayList<>();
+  static List<Described> figures(RunData run) {
+    List<Described> figures = new ArrayList<>();
     for (Row row : run.derived(BaselineTable.class, BaselineTable::of).rows()) {
       // Without a slow follower, the baseline is already a figure of the decision table.
       if (row.level() != null) {
-        figures.add(baseline(row));
+        figures.add(
+            how(run, row).asBaseline().statistic(baseline(row), baselineMeaning(row.statistic())));
       }
-      figures.add(overhead(row));
+      figures.add(
+          how(run, row)
+              .statistic(
+                  overhead(row), "Append latency minus the baseline's (" + row.statistic() + ")."));
     }
     return figures;
+  }
+
+  static String baselineMeaning(String statistic) {
+    return "Append latency of bare sockets and files under the backend's acknowledgement rule ("
+        + statistic
+        + ").";
+  }
+
+  private static Measurement how(RunData run, Row row) {
+    SlowLevel level = row.level();
+    int made = row.latency().forks();
+    return level == null
+        ? LatencyReporter.loads(row.cell(), made)
+        : Measurement.ofTrials("slow", row.cell(), made)
+            .part(level.label())
+            .atRate(run.plan().slow(), SlowPlan::ratePerSecond)
+            .with(Basis.Trait.SPEED)
+            .under(Measurement.Condition.FAILURE_DETECTION);
   }
 
   private static CitedFigure baseline(Row row) {

@@ -2,6 +2,7 @@ package io.rvi.bench.internal.experiments.latency.report;
 
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellFinding;
+import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Shape;
@@ -11,51 +12,92 @@ import io.rvi.bench.internal.analysis.Layouts;
 import io.rvi.bench.internal.analysis.LoadNotes;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.document.Section;
+import io.rvi.bench.internal.meaning.Basis;
 import io.rvi.bench.internal.raw.OperationTimes;
 import io.rvi.bench.internal.raw.RawCheck;
 import io.rvi.bench.internal.raw.StoredValues;
 import io.rvi.bench.internal.report.Column;
 import io.rvi.bench.internal.report.Columns;
 import io.rvi.bench.internal.report.DecisionView;
+import io.rvi.bench.internal.report.Described;
 import io.rvi.bench.internal.report.EndToEnd;
 import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.report.FigureBook;
 import io.rvi.bench.internal.report.Figures;
+import io.rvi.bench.internal.report.Measurement;
 import io.rvi.bench.internal.report.Outline;
 import io.rvi.bench.internal.report.ReportData;
-import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /** Reports append latency and throughput, and what they cost. */
 public final class LatencyReporter implements ExperimentReport {
+  static final String NAME = "latency";
   static final String P50 = "append.response.p50";
   static final String P99 = "append.response.p99";
+  private static final String NOISY = "noisy repetitions";
 
-  /** The figures of a row of the decision table. */
-  public static List<CitedFigure> rowFigures(Row row) {
+  /** The figures of a row of the decision table; {@code isNoisy} takes a percentile such as p50. */
+  public static List<Described> rowFigures(Row row, Predicate<String> isNoisy) {
     String cell = "/" + row.cell() + "/";
+    DecisionTable.Load load = row.load();
+    Supplier<Measurement> how = () -> loads(row.cell(), load.achievedPerSecond().forks());
     return List.of(
-        Figures.cite("latency" + cell + P50, row.load().p50()),
-        Figures.cite("latency" + cell + P99, row.load().p99()),
-        Figures.cite("latency" + cell + "append.achieved", row.load().achievedPerSecond()),
-        Figures.cite("throughput" + cell + "append.saturation", row.load().throughput()),
-        Figures.cite("floor" + cell + "floor.response.p50", row.load().floorP50()),
-        Figures.cite("floor" + cell + P50 + ".ratio", row.load().floorRatio()));
+        how.get()
+            .caveatIf(isNoisy.test("p50"), NOISY)
+            .statistic(Figures.cite(NAME + cell + P50, load.p50()), PercentileFigures.meaning(0.5)),
+        how.get()
+            .caveatIf(isNoisy.test("p99"), NOISY)
+            .statistic(
+                Figures.cite(NAME + cell + P99, load.p99()), PercentileFigures.meaning(0.99)),
+        how.get()
+            .statistic(
+                Figures.cite(NAME + cell + "append.achieved", load.achievedPerSecond()),
+                "Appends committed per second under the open loop."),
+        how.get()
+            .load(LatencyReporter::fullSpeed)
+            .statistic(
+                Figures.cite("throughput" + cell + "append.saturation", load.throughput()),
+                "Appends committed per second in a burst with a full pipeline."),
+        how.get()
+            .asBaseline()
+            .statistic(
+                Figures.cite("floor" + cell + "floor.response.p50", load.floorP50()),
+                BaselineSection.baselineMeaning("p50")),
+        how.get()
+            .statistic(
+                Figures.cite("floor" + cell + P50 + ".ratio", load.floorRatio()),
+                "Median append latency as a multiple of the baseline's."));
+  }
+
+  /** Loads whose figures carry their own marks. */
+  static Measurement loads(String cell, int repetitions) {
+    return Measurement.ofLoads(NAME, cell, repetitions).with(Basis.Trait.OWN_MARKS);
+  }
+
+  private static String fullSpeed(RunData run) {
+    return (Layouts.isSingle(run.plan().shape()) ? "one producer at " : "")
+        + "full speed (not a capacity)";
   }
 
   @Override
-  public List<CitedFigure> headlineFigures(RunData run) {
-    return run.table().rows().stream().flatMap(row -> rowFigures(row).stream()).toList();
+  public List<Described> headlineFigures(RunData run) {
+    LatencyVerdicts verdicts = run.derived(LatencyVerdicts.class, LatencyVerdicts::new);
+    return run.table().rows().stream()
+        .flatMap(
+            row -> rowFigures(row, percentile -> verdicts.isNoisy(row.cell(), percentile)).stream())
+        .toList();
   }
 
   @Override
-  public List<CitedFigure> figures(RunData run) throws IOException {
-    List<CitedFigure> figures = new ArrayList<>(PercentileFigures.of(run));
+  public List<Described> figures(RunData run) throws IOException {
+    List<Described> figures = new ArrayList<>(PercentileFigures.of(run));
     figures.addAll(endToEnd(run).figures());
     figures.addAll(BaselineSection.figures(run));
     figures.addAll(ResourceSections.figures(run));
@@ -73,10 +115,12 @@ public final class LatencyReporter implements ExperimentReport {
   private static EndToEnd endToEnd(RunData run) {
     EndToEnd table = new EndToEnd(run.plan());
     for (Cell cell : run.plan().cells()) {
+      List<LoadFinding> loads = CellFilter.found(run.findings(), cell, CellFinding::load);
       table.add(
-          "latency/" + cell.name() + "/",
+          NAME + "/" + cell.name() + "/",
           cell.name(),
-          CellFilter.found(run.findings(), cell, CellFinding::load));
+          loads,
+          () -> loads(cell.name(), loads.size()));
     }
     return table;
   }

@@ -6,11 +6,13 @@ import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.analysis.DecisionTables;
 import io.rvi.bench.internal.document.Section;
+import io.rvi.bench.internal.meaning.Problem;
+import io.rvi.bench.internal.meaning.Severity;
 import io.rvi.bench.internal.raw.StoredValues;
 import io.rvi.bench.internal.report.CellName;
 import io.rvi.bench.internal.report.Columns;
+import io.rvi.bench.internal.report.Described;
 import io.rvi.bench.internal.report.Figures;
-import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
 import io.rvi.bench.stats.Comparison;
 import io.rvi.bench.stats.Interval;
@@ -123,8 +125,8 @@ public final class LatencyVerdicts {
         : ratio.comparison().verdict().name().toLowerCase(Locale.ROOT);
   }
 
-  /** One reason per cell and percentile whose repetitions differ among themselves. */
-  public List<String> doubts() {
+  /** One problem per cell and percentile whose repetitions differ among themselves. */
+  public List<Problem> problems() {
 
     return ratios.stream()
         .filter(Ratio::isNoise)
@@ -132,14 +134,31 @@ public final class LatencyVerdicts {
         .filter(ratio -> !plan.marksFigures() || ratio.percentile().equals("p50"))
         .map(
             ratio ->
-                (ratio.cell() + ": NOISE: half of its repetitions are " + verdict(ratio))
-                    + (" than the others at " + ratio.percentile()))
+                new Problem(
+                    Severity.DEGRADED,
+                    new Problem.Scope(LatencyReporter.NAME, ratio.cell(), "", true),
+                    null,
+                    "NOISE",
+                    (ratio.cell() + ": NOISE: half of its repetitions are " + verdict(ratio))
+                        + (" than the others at " + ratio.percentile())))
         .toList();
   }
 
+  /** Whether the two halves of a cell's repetitions differ at a percentile. */
+  boolean isNoisy(String cell, String percentile) {
+    return ratios.stream()
+        .anyMatch(
+            one -> one.isNoise() && one.cell().equals(cell) && one.percentile().equals(percentile));
+  }
+
   /** The ratios. Each inherits the marks that its two terms have in the table. */
-  public List<CitedFigure> figures(DecisionTable table) {
-    return columns(table).figures(ratios);
+  public List<Described> figures(DecisionTable table) {
+    return columns(table)
+        .described(
+            ratios,
+            ratio ->
+                LatencyReporter.loads(ratio.cell(), ratio.forks())
+                    .comparing(cells(FigureId.parse(ratio.id()))));
   }
 
   private Figure figure(Ratio ratio, DecisionTable table) {
@@ -159,7 +178,9 @@ public final class LatencyVerdicts {
     c.show("cell", Ratio::cell);
     c.show("percentile", Ratio::percentile);
     c.show("against", Ratio::against);
-    c.show("ratio", ratio -> figure(ratio, table)).cite("");
+    c.show("ratio", ratio -> figure(ratio, table))
+        .cite("")
+        .means("A latency percentile over that of another backend, or odd over even repetitions.");
     c.show(
         "95 % interval", ratio -> Figures.cite(ratio.id(), figure(ratio, table)).shortInterval());
     c.show("verdict", this::verdict);

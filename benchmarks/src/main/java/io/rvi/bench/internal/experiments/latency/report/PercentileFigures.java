@@ -10,10 +10,10 @@ import io.rvi.bench.internal.analysis.PooledPercentile;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.raw.OperationTimes;
 import io.rvi.bench.internal.raw.RawCheck;
+import io.rvi.bench.internal.report.Described;
 import io.rvi.bench.internal.report.Figures;
 import io.rvi.bench.load.Percentile;
 import io.rvi.bench.load.SlowestTimes;
-import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.stats.Mark;
 import io.rvi.bench.stats.SampleSize;
 import java.io.IOException;
@@ -32,8 +32,14 @@ final class PercentileFigures {
     return "append.response.p" + Figures.percent(quantile);
   }
 
-  static List<CitedFigure> of(RunData run) throws IOException {
-    List<CitedFigure> figures = new ArrayList<>();
+  static String meaning(double quantile) {
+    return "The p"
+        + Figures.percent(quantile)
+        + " of the time from an append's intended start to its acknowledgement.";
+  }
+
+  static List<Described> of(RunData run) throws IOException {
+    List<Described> figures = new ArrayList<>();
     for (Cell cell : run.plan().cells()) {
       List<OperationTimes> forks = new ArrayList<>();
       List<LoadFinding> loads = new ArrayList<>();
@@ -53,7 +59,9 @@ final class PercentileFigures {
         Figure figure =
             PooledPercentile.of(quantile, loads, times, run.plan().seed())
                 .orElseGet(() -> percentile(run.plan(), quantile, forks, loads));
-        figures.add(Figures.cite(id, figure));
+        figures.add(
+            LatencyReporter.loads(cell.name(), loads.size())
+                .statistic(Figures.cite(id, figure), meaning(quantile)));
       }
     }
     return figures;

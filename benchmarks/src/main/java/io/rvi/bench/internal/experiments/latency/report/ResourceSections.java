@@ -6,7 +6,8 @@ import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.document.Section;
 import io.rvi.bench.internal.experiments.latency.ResourceTables;
 import io.rvi.bench.internal.report.Columns;
-import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.internal.report.Described;
+import io.rvi.bench.internal.report.Measurement;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -32,8 +33,12 @@ final class ResourceSections {
     Columns<BytesTable.Row> c = new Columns<>(row -> "cost/" + row.cell() + "/");
     c.show("cell", BytesTable.Row::cell);
     c.show("copies", BytesTable.Row::replicas);
-    c.show("stored", BytesTable.Row::stored).cite("stored.measured");
-    c.show("sent", BytesTable.Row::sent).cite("sent.measured");
+    c.show("stored", BytesTable.Row::stored)
+        .cite("stored.measured")
+        .means("Growth of all replicas' files per byte of payload.");
+    c.show("sent", BytesTable.Row::sent)
+        .cite("sent.measured")
+        .means("Traffic between nodes per byte of payload.");
     return c;
   }
 
@@ -41,16 +46,32 @@ final class ResourceSections {
     Columns<ProcessorTable.Row> c = new Columns<>(row -> "cost/" + row.cell() + "/processor.");
     c.show("cell", ProcessorTable.Row::cell);
     c.show("offered", row -> Math.round(row.perSecond()) + "/s");
-    c.show("nodes", ProcessorTable.Row::nodes).cite("nodes.measured");
-    c.show("client", ProcessorTable.Row::client).cite("client.measured");
-    c.show("waited", ProcessorTable.Row::waited).cite("waited.measured");
+    c.show("nodes", ProcessorTable.Row::nodes)
+        .cite("nodes.measured")
+        .means("CPU time of the replicas' processes per committed append.");
+    c.show("client", ProcessorTable.Row::client)
+        .cite("client.measured")
+        .means("CPU time of the sending process per committed append.");
+    c.show("waited", ProcessorTable.Row::waited)
+        .cite("waited.measured")
+        .means("Time that node threads waited for a CPU, relative to the time they ran.");
     return c;
   }
 
-  static List<CitedFigure> figures(RunData run) {
-    List<CitedFigure> figures = new ArrayList<>();
-    figures.addAll(bytes().figures(run.derived(BytesTable.class, ResourceTables::bytes).rows()));
-    figures.addAll(cpu().figures(run.derived(ProcessorTable.class, ResourceTables::cpu).rows()));
+  static List<Described> figures(RunData run) {
+    List<Described> figures = new ArrayList<>();
+    figures.addAll(
+        bytes()
+            .described(
+                run.derived(BytesTable.class, ResourceTables::bytes).rows(),
+                row ->
+                    Measurement.ofLoads(LatencyReporter.NAME, row.cell(), row.stored().forks())));
+    figures.addAll(
+        cpu()
+            .described(
+                run.derived(ProcessorTable.class, ResourceTables::cpu).rows(),
+                row ->
+                    Measurement.ofLoads(LatencyReporter.NAME, row.cell(), row.client().forks())));
     return figures;
   }
 

@@ -33,24 +33,34 @@ public final class OutageColumns {
     c.show("trials", Row::trials)
         .csv("trials")
         .cite("trials", "trials")
+        .means("Trials of this event that count.")
         .text(row -> Figures.trials(row.trials(), row.voids()));
     c.csv("voids", Row::voids);
     c.csv("resumed", Row::resumed);
     c.show("median (95 %)", Row::outage)
         .csv("p50_ms")
         .cite("p50")
+        .means("Median of the longest gap between acknowledgements during the event.")
         .text(row -> Figures.withInterval(Figures.cite(prefix(row) + "p50", row.outage())));
     c.csv("p50_low", row -> row.outage().low());
     c.csv("p50_high", row -> row.outage().high());
     c.csv("at_least", row -> row.outage().atLeast());
-    c.show("longest", Row::longest).csv("max_ms").cite("max");
-    c.show("median/detection", Row::detections).csv("p50_detections").cite("p50.detections");
+    c.show("longest", Row::longest)
+        .csv("max_ms")
+        .cite("max")
+        .means("The longest gap between acknowledgements in any trial of the event.");
+    c.show("median/detection", Row::detections)
+        .csv("p50_detections")
+        .cite("p50.detections")
+        .means("Median outage as a multiple of the failure detection time.");
     c.show("> 3 detections", Row::longOnes)
         .csv("above_3_detections")
-        .cite("above-3-detections", "trials");
+        .cite("above-3-detections", "trials")
+        .means("Trials whose outage exceeded three failure detection times.");
     c.show("recovered", Row::back)
         .csv("back_p50_ms")
         .cite("back.p50")
+        .means("Median time from the event until latency was back to normal.")
         .text(row -> orDash(row.back()))
         .wide();
     addPhase(c, "epoch", Row::toEpoch);
@@ -64,19 +74,28 @@ public final class OutageColumns {
     Columns<Overheads.Row> c = new Columns<>(row -> prefix(row.cell(), row.event()));
     c.show("cell", Overheads.Row::cell).csv("cell");
     c.show("event", row -> row.event().label()).csv("event");
-    addMean(c, "mean", Overheads.Row::mean);
+    addMean(
+        c,
+        "mean",
+        "Mean of the longest gap between acknowledgements during the event.",
+        Overheads.Row::mean);
     c.csv("at_least", row -> row.mean().atLeast());
     c.show("waits for", Overheads.Row::timerName).csv("timer").dropOrder(1);
-    c.show("timer", Overheads.Row::timer).csv("timer_ms").cite("timer");
-    addMean(c, "overhead", Overheads.Row::overhead);
+    c.show("timer", Overheads.Row::timer)
+        .csv("timer_ms")
+        .cite("timer")
+        .means(
+            "Mean time until the detector that writes wait for fires, computed from the settings.");
+    addMean(c, "overhead", "Mean outage minus the detection timer.", Overheads.Row::overhead);
     return c;
   }
 
   private static void addMean(
-      Columns<Overheads.Row> c, String name, Function<Overheads.Row, Figure> mean) {
+      Columns<Overheads.Row> c, String name, String meaning, Function<Overheads.Row, Figure> mean) {
     c.show(name + " (95 %)", mean::apply)
         .csv(name + "_ms")
         .cite(name)
+        .means(meaning)
         .text(
             row ->
                 Figures.withInterval(
@@ -92,6 +111,7 @@ public final class OutageColumns {
         .citeAs(
             "to-" + name + ".p50",
             row -> Optional.of(row).filter(one -> one.event().takesTheLeader()).map(time))
+        .means("Median time from the event until the next " + name + ".")
         .text(time.andThen(OutageColumns::orDash))
         .wide();
   }

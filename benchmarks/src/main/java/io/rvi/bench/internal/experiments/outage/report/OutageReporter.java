@@ -1,7 +1,9 @@
 package io.rvi.bench.internal.experiments.outage.report;
 
 import io.rvi.bench.experiment.DecisionTable.Row;
+import io.rvi.bench.experiment.OutageEvent;
 import io.rvi.bench.experiment.OutageFinding;
+import io.rvi.bench.experiment.OutagePlan;
 import io.rvi.bench.experiment.OutageTable;
 import io.rvi.bench.experiment.Tables;
 import io.rvi.bench.internal.analysis.RunData;
@@ -12,9 +14,11 @@ import io.rvi.bench.internal.raw.OperationTimes;
 import io.rvi.bench.internal.raw.RawCheck;
 import io.rvi.bench.internal.report.Columns;
 import io.rvi.bench.internal.report.DecisionView;
+import io.rvi.bench.internal.report.Described;
 import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.report.FigureBook;
 import io.rvi.bench.internal.report.Figures;
+import io.rvi.bench.internal.report.Measurement;
 import io.rvi.bench.internal.report.Outline;
 import io.rvi.bench.internal.report.ReportData;
 import io.rvi.bench.internal.report.TrialRow;
@@ -26,6 +30,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
@@ -61,17 +66,49 @@ public final class OutageReporter implements ExperimentReport {
   }
 
   @Override
-  public List<CitedFigure> headlineFigures(RunData run) {
-    List<CitedFigure> figures = new ArrayList<>(OutageColumns.events().figures(rows(run)));
-    figures.addAll(OutageColumns.overheads().figures(overheads(run)));
+  public List<Described> headlineFigures(RunData run) {
+    List<Described> figures =
+        new ArrayList<>(
+            OutageColumns.events()
+                .described(rows(run), row -> trials(run, row.cell(), row.event())));
+    figures.addAll(
+        OutageColumns.overheads()
+            .described(overheads(run), row -> trials(run, row.cell(), row.event())));
     return figures;
   }
 
   @Override
-  public List<CitedFigure> figures(RunData run) {
+  public List<Described> figures(RunData run) {
     return TrialRow.of(run.findings().outages(), OutageFinding::trials).stream()
-        .map(row -> figure(row.cluster(), row.number(), row.trial()))
+        .map(
+            row ->
+                how(run, row.cluster().cell(), row.trial().event(), 1)
+                    .statistic(
+                        figure(row.cluster(), row.number(), row.trial()),
+                        "The longest gap between acknowledgements during one event."))
         .toList();
+  }
+
+  /** The trials of an event that count. */
+  private static Measurement trials(RunData run, String cell, OutageEvent event) {
+    LongSummaryStatistics clusters =
+        run.findings().outages().stream()
+            .filter(cluster -> cluster.cell().equals(cell))
+            .mapToLong(
+                cluster ->
+                    cluster.trials().stream()
+                        .filter(trial -> trial.event() == event && trial.gap() != null)
+                        .count())
+            .filter(count -> count > 0)
+            .summaryStatistics();
+    return how(run, cell, event, clusters.getSum()).onClusters(clusters.getCount()).showingShare();
+  }
+
+  private static Measurement how(RunData run, String cell, OutageEvent event, long trials) {
+    return Measurement.ofTrials("outage", cell, trials)
+        .part(event.label())
+        .atRate(run.plan().outages(), OutagePlan::ratePerSecond)
+        .under(Measurement.Condition.FAILURE_DETECTION);
   }
 
   private static CitedFigure figure(OutageFinding cluster, int number, OutageFinding.Trial trial) {

@@ -15,6 +15,7 @@ import io.rvi.bench.internal.experiments.outage.OutageCluster;
 import io.rvi.bench.internal.experiments.outage.OutageExperiment;
 import io.rvi.bench.internal.experiments.outage.Timers;
 import io.rvi.bench.internal.input.KeyChecks;
+import io.rvi.bench.internal.meaning.Severity;
 import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.bench.internal.trial.TrialContext;
@@ -210,11 +211,13 @@ public final class DetectionExperiment implements Experiment {
     for (SweepFinding found : run.stored(NAME, SweepFinding.class)) {
       for (SweepFinding.Level level : found.levels()) {
         String where = "detection " + level.detectionMs() + " ms of " + found.cell();
-        verdict.addTrial(
-            where + ", cluster " + (found.fork() + 1) + ": ", level.failure(), level.audit());
+        verdict
+            .cell(NAME, found.cell(), where + ", cluster " + (found.fork() + 1))
+            .addTrial(level.failure(), level.audit());
         long voids = level.kills().stream().filter(kill -> kill.gap() == null).count();
-        verdict.addIf(
-            voids > 0, Verdict.Severity.DEGRADED, where + ": " + voids + " kills are void");
+        verdict
+            .cell(NAME, found.cell(), where)
+            .addIf(voids > 0, Severity.DEGRADED, voids + " kills are void");
       }
     }
   }

@@ -7,6 +7,7 @@ import io.rvi.bench.experiment.OutageFinding;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.csv.Csv;
 import io.rvi.bench.internal.document.Section;
+import io.rvi.bench.internal.experiments.outage.OutageExperiment;
 import io.rvi.bench.internal.experiments.outage.report.OutageReporter;
 import io.rvi.bench.internal.experiments.outage.sweep.SweepFinding.Level;
 import io.rvi.bench.internal.experiments.outage.sweep.SweepFinding.Pause;
@@ -14,17 +15,20 @@ import io.rvi.bench.internal.raw.OperationTimes;
 import io.rvi.bench.internal.raw.RawCheck;
 import io.rvi.bench.internal.report.Column;
 import io.rvi.bench.internal.report.Columns;
+import io.rvi.bench.internal.report.Described;
 import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.report.Figures;
+import io.rvi.bench.internal.report.Measurement;
 import io.rvi.bench.internal.report.Outline;
 import io.rvi.bench.internal.report.ReportData;
-import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.report.Conditions;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import tools.jackson.databind.JsonNode;
 
 /** The figures, tables and checks of the detection sweep. */
 final class SweepReporter implements ExperimentReport {
@@ -75,16 +79,37 @@ final class SweepReporter implements ExperimentReport {
     c.show("pauses", row -> row.pauses().size()).csv("pauses").number();
     c.show("failovers", row -> row.count(Pause::failover))
         .csv("failovers")
-        .citeAs("failovers", row -> Optional.of(row.total(Pause::failover)));
+        .citeAs("failovers", row -> Optional.of(row.total(Pause::failover)))
+        .means("Pauses of a healthy node after which a new epoch began.")
+        .total();
     c.show("evictions", row -> row.count(Pause::eviction))
         .csv("evictions")
-        .citeAs("evictions", row -> Optional.of(row.total(Pause::eviction)));
-    addWithInterval(c, "false-alarms", "percent", row -> row.share(Pause::isFalseAlarm)).wide();
-    c.show("stall", SweepRow::stall).csv("stall_ms").cite("stall").dropOrder(2);
+        .citeAs("evictions", row -> Optional.of(row.total(Pause::eviction)))
+        .means("Pauses after which a healthy node left the in-sync set.")
+        .total();
+    addWithInterval(c, "false-alarms", "percent", row -> row.share(Pause::isFalseAlarm))
+        .means("Share of pauses that caused a failover or an eviction.")
+        .total()
+        .wide();
+    c.show("stall", SweepRow::stall)
+        .csv("stall_ms")
+        .cite("stall")
+        .means("Mean of the longest gap in writes around a pause.")
+        .total()
+        .dropOrder(2);
     c.show("kills", SweepRow::kills).csv("kills").number().dropOrder(3);
-    addWithInterval(c, "outage", "ms", SweepRow::outage);
+    addWithInterval(c, "outage", "ms", SweepRow::outage)
+        .means("Mean of the longest gap in writes after a kill.")
+        .total()
+        .measured((row, pauses) -> how(row, row.kills()));
     c.csv("at_least", row -> row.outage().atLeast());
-    c.show("timer", row -> row.crashes().timer()).csv("timer_ms").cite("timer").dropOrder(1);
+    c.show("timer", row -> row.crashes().timer())
+        .csv("timer_ms")
+        .cite("timer")
+        .means(
+            "Mean time until the detector that writes wait for fires, computed from the settings.")
+        .measured((row, pauses) -> how(row, row.kills()))
+        .dropOrder(1);
     return c;
   }
 
@@ -103,17 +128,45 @@ final class SweepReporter implements ExperimentReport {
   }
 
   @Override
-  public List<CitedFigure> figures(RunData run) {
+  public List<Described> figures(RunData run) {
     return figures(rows(run));
   }
 
-  static List<CitedFigure> figures(List<SweepRow> rows) {
-    List<CitedFigure> figures = new ArrayList<>(columns().figures(rows));
+  static List<Described> figures(List<SweepRow> rows) {
+    List<Described> figures =
+        new ArrayList<>(columns().described(rows, row -> how(row, row.pauses().size())));
     for (String cell : rows.stream().map(SweepRow::cell).distinct().toList()) {
       List<SweepRow> own = rows.stream().filter(row -> row.cell().equals(cell)).toList();
-      figures.add(Figures.cite(NAME + "/" + cell + "/" + SHORTEST, shortest(own)));
+      // Each detection time has clusters of its own, which serve both roles.
+      int clusters =
+          own.stream()
+              .filter(row -> row.role() == own.get(0).role())
+              .mapToInt(SweepRow::clusters)
+              .sum();
+      figures.add(
+          how(cell, own.stream().mapToInt(row -> row.pauses().size()).sum(), clusters)
+              .total(
+                  Figures.cite(NAME + "/" + cell + "/" + SHORTEST, shortest(own)),
+                  "The shortest detection time from which on no pause caused a false alarm."));
     }
     return figures;
+  }
+
+  private static Measurement how(SweepRow row, int trials) {
+    return how(row.cell(), trials, row.clusters())
+        .under("failure detection " + row.detectionMs() + "ms");
+  }
+
+  private static Measurement how(String cell, int trials, int clusters) {
+    return Measurement.ofTrials(NAME, cell, trials).onClusters(clusters).load(SweepReporter::load);
+  }
+
+  private static String load(RunData run) {
+    return run.read(Conditions.CONFIG_PATH, JsonNode.class)
+        .map(
+            keys ->
+                keys.path(OutageExperiment.RATE.key()).path("value").asString("") + " appends/s")
+        .orElse("");
   }
 
   /** A time without an alarm does not count if a longer one had an alarm, or no pause. */

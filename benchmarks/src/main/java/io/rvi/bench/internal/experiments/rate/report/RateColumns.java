@@ -32,24 +32,49 @@ final class RateColumns {
         .csv("rate")
         .text(row -> row.rate() + "/s" + (row.step() ? " (step)" : ""));
     c.csv("step", Row::step);
-    c.show("trials", Row::trials).csv("trials").citeAs("trials", count(Row::trials, "trials"));
+    c.show("trials", Row::trials)
+        .csv("trials")
+        .citeAs("trials", count(Row::trials, "trials"))
+        .means("Trials that were offered this rate.");
     c.show("held", Row::held)
         .csv("held")
         .citeAs("held", count(Row::held, "trials"))
+        .means("Trials that kept up with this rate within the p99 bound.")
         .text(RateColumns::held);
-    c.csv("missed", Row::missed).citeAs("missed", count(Row::missed, "trials"));
+    c.csv("missed", Row::missed)
+        .citeAs("missed", count(Row::missed, "trials"))
+        .means("Trials that did not reach this rate.");
     c.csv("bracket", row -> bracket(row, table));
-    c.show("achieved", Row::achieved).csv("achieved").cite("achieved");
-    c.show("p50", Row::p50).csv("p50_ms").cite("p50");
+    c.show("achieved", Row::achieved)
+        .csv("achieved")
+        .cite("achieved")
+        .means("Appends committed per second at this offered rate.");
+    c.show("p50", Row::p50)
+        .csv("p50_ms")
+        .cite("p50")
+        .means("Median append latency at this offered rate.");
     c.csv("p50_low", row -> row.p50().low());
     c.csv("p50_high", row -> row.p50().high());
-    c.show("p99", Row::p99).csv("p99_ms").cite("p99");
+    c.show("p99", Row::p99)
+        .csv("p99_ms")
+        .cite("p99")
+        .means("The p99 of append latency at this offered rate.");
     c.csv("p99_low", row -> row.p99().low());
     c.csv("p99_high", row -> row.p99().high());
-    c.show("p99.9", Row::p999).csv("p999_ms").cite("p99.9").wide();
+    c.show("p99.9", Row::p999)
+        .csv("p999_ms")
+        .cite("p99.9")
+        .means("The p99.9 of append latency at this offered rate.")
+        .wide();
     c.csv("at_least", row -> row.p50().atLeast() || row.p99().atLeast() || row.p999().atLeast());
-    c.show("failed", Row::failures).citeAs("failures", count(Row::failures, "records"));
-    c.show("sender late", Row::latenessP99).csv("lateness_p99_ms").cite("lateness.p99").wide();
+    c.show("failed", Row::failures)
+        .citeAs("failures", count(Row::failures, "records"))
+        .means("Appends that failed at this offered rate.");
+    c.show("sender late", Row::latenessP99)
+        .csv("lateness_p99_ms")
+        .cite("lateness.p99")
+        .means("The p99 of how late the load generator sent.")
+        .wide();
     for (Outcome outcome : Outcome.values()) {
       c.csv(name(outcome), row -> row.outcomes().get(outcome));
     }

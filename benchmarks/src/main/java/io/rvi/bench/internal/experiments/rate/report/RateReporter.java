@@ -9,15 +9,17 @@ import io.rvi.bench.internal.analysis.Layouts;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.document.Section;
 import io.rvi.bench.internal.experiments.rate.RateTables;
+import io.rvi.bench.internal.meaning.Basis;
 import io.rvi.bench.internal.raw.RawCheck;
+import io.rvi.bench.internal.report.Described;
 import io.rvi.bench.internal.report.EndToEnd;
 import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.report.Figures;
+import io.rvi.bench.internal.report.Measurement;
 import io.rvi.bench.internal.report.Outline;
 import io.rvi.bench.internal.report.ReportData;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.report.DerivedTables;
-import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
 import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
@@ -51,8 +53,8 @@ public final class RateReporter implements ExperimentReport {
           + " higher one.";
 
   @Override
-  public List<CitedFigure> figures(RunData run) {
-    List<CitedFigure> figures =
+  public List<Described> figures(RunData run) {
+    List<Described> figures =
         new ArrayList<>(figures(run.derived(RateTable.class, RateTables::of)));
     figures.addAll(endToEnd(run).figures());
     return figures;
@@ -69,23 +71,52 @@ public final class RateReporter implements ExperimentReport {
               .flatMap(found -> found.rungs().stream())
               .filter(rung -> rung.rate() == row.rate())
               .map(RateFinding.Rung::load)
-              .toList());
+              .toList(),
+          () -> how(row));
     }
     return table;
   }
 
   /** The figures of a table. */
-  public static List<CitedFigure> figures(RateTable table) {
-    List<CitedFigure> figures = new ArrayList<>(RateColumns.rates(table).figures(table.rows()));
+  public static List<Described> figures(RateTable table) {
+    List<Described> figures =
+        new ArrayList<>(RateColumns.rates(table).described(table.rows(), RateReporter::how));
     Figure bound =
         Figure.of(table.latencyMaxMs(), "ms", 0).withRemark("as asked for, not measured");
     for (RateTable.Sustained one : table.sustained()) {
       String prefix = "rate/" + one.cell() + "/";
-      figures.add(Figures.cite(prefix + SUSTAINED, one.rate()));
-      figures.add(Figures.cite(prefix + NEXT, one.next()));
-      figures.add(Figures.cite(prefix + BOUND, bound));
+      int trials =
+          table.rows().stream()
+              .filter(row -> row.cell().equals(one.cell()))
+              .mapToInt(RateTable.Row::trials)
+              .max()
+              .orElse(0);
+      Measurement how =
+          how(one.cell(), trials)
+              .load(run -> "p99 limit " + Figures.plain(table.latencyMaxMs()) + "ms");
+      figures.add(
+          how.statistic(
+              Figures.cite(prefix + SUSTAINED, one.rate()),
+              "The highest offered rate that every trial held within the p99 bound."));
+      figures.add(
+          how.statistic(
+              Figures.cite(prefix + NEXT, one.next()),
+              "The next higher rate that was tried, and not sustained."));
+      figures.add(
+          how.theory(
+              Figures.cite(prefix + BOUND, bound), "The p99 that a sustained rate may have."));
     }
     return figures;
+  }
+
+  private static Measurement how(RateTable.Row row) {
+    return how(row.cell(), row.trials()).atRate(row.rate());
+  }
+
+  private static Measurement how(String cell, int trials) {
+    return Measurement.ofTrials("rate", cell, trials)
+        .with(Basis.Trait.UNDER_LOAD, Basis.Trait.SPEED, Basis.Trait.OWN_MARKS)
+        .under(Measurement.Condition.WORKLOAD);
   }
 
   @Override

@@ -32,35 +32,66 @@ final class SlowColumns {
     c.show("trials", Row::trials)
         .csv("trials")
         .cite("trials", "trials")
+        .means("Trials of this level that count.")
         .text(row -> Figures.trials(row.trials(), row.voids()));
     c.csv("voids", Row::voids);
     c.show("round trip +", Row::addedRoundTripMs)
         .csv("added_round_trip_ms")
         .text(row -> row.addedRoundTripMs() > 0 ? row.addedRoundTripMs() + " ms" : "-")
         .wide();
-    c.show("p50 before", Row::p50Before).csv("p50_before_ms").cite("p50.before");
-    c.show("p50 during", Row::p50During).csv("p50_during_ms").cite("p50.during").wide();
-    c.show("p50 settled", Row::p50Settled).csv("p50_settled_ms").cite("p50.settled");
+    c.show("p50 before", Row::p50Before)
+        .csv("p50_before_ms")
+        .cite("p50.before")
+        .means("Median append latency before the disturbance.");
+    c.show("p50 during", Row::p50During)
+        .csv("p50_during_ms")
+        .cite("p50.during")
+        .means("Median append latency during the disturbance.")
+        .wide();
+    c.show("p50 settled", Row::p50Settled)
+        .csv("p50_settled_ms")
+        .cite("p50.settled")
+        .means("Median append latency during the disturbance, after the first detection timeout.");
     c.csv("p50_settled_low", row -> row.p50Settled().low());
     c.csv("p50_settled_high", row -> row.p50Settled().high());
-    c.show("p99 before", Row::p99Before).csv("p99_before_ms").cite("p99.before");
-    c.show("p99 during", Row::p99During).csv("p99_during_ms").cite("p99.during");
+    c.show("p99 before", Row::p99Before)
+        .csv("p99_before_ms")
+        .cite("p99.before")
+        .means("The p99 of append latency before the disturbance.");
+    c.show("p99 during", Row::p99During)
+        .csv("p99_during_ms")
+        .cite("p99.during")
+        .means("The p99 of append latency during the disturbance.");
     c.csv(
         "at_least",
         row ->
             row.p50During().atLeast() || row.p50Settled().atLeast() || row.p99During().atLeast());
-    c.show("kept", Row::kept).csv("kept").cite("kept");
+    c.show("kept", Row::kept)
+        .csv("kept")
+        .cite("kept")
+        .means("The rate of acknowledgements during the disturbance, relative to before.");
     c.show("acked", Row::ackedSettled)
         .csv("acked_settled_min")
         .cite("acked.settled.min", "")
+        .means("The lowest share of appends acknowledged after the first detection timeout.")
         .text(row -> share(row.ackedSettled()))
         .wide();
-    c.show("evictions", Row::evictions).csv("evictions").cite("evictions", "replicas");
-    c.show("returns", Row::returns).csv("returns").cite("returns", "replicas").wide();
+    c.show("evictions", Row::evictions)
+        .csv("evictions")
+        .cite("evictions", "replicas")
+        .means("Removals from the in-sync set.");
+    c.show("returns", Row::returns)
+        .csv("returns")
+        .cite("returns", "replicas")
+        .means("Returns to the in-sync set.")
+        .wide();
     c.show("leader changes", Row::leaderChanges)
         .csv("leader_changes")
-        .cite("leader-changes", "changes");
-    c.csv("leader_changes_max", Row::leaderChangesMost).cite("leader-changes.max", "changes");
+        .cite("leader-changes", "changes")
+        .means("Changes of leader over all trials.");
+    c.csv("leader_changes_max", Row::leaderChangesMost)
+        .cite("leader-changes.max", "changes")
+        .means("The most changes of leader in one trial.");
     c.csv("epochs", Row::epochs);
     c.csv("watched_s", Row::watchedS);
     c.csv(

@@ -2,19 +2,22 @@ package io.rvi.bench.internal.experiments.slow.report;
 
 import io.rvi.bench.experiment.SlowFinding;
 import io.rvi.bench.experiment.SlowLevel;
+import io.rvi.bench.experiment.SlowPlan;
 import io.rvi.bench.experiment.SlowTable;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.analysis.SlowTables;
 import io.rvi.bench.internal.document.Section;
+import io.rvi.bench.internal.meaning.Basis;
 import io.rvi.bench.internal.raw.OperationLines;
 import io.rvi.bench.internal.raw.OperationTimes;
 import io.rvi.bench.internal.raw.RawCheck;
+import io.rvi.bench.internal.report.Described;
 import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.report.Figures;
+import io.rvi.bench.internal.report.Measurement;
 import io.rvi.bench.internal.report.Outline;
 import io.rvi.bench.internal.report.ReportData;
 import io.rvi.bench.report.DerivedTables;
-import io.rvi.bench.result.CitedFigure;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -58,12 +61,33 @@ public final class SlowReporter implements ExperimentReport {
   }
 
   @Override
-  public List<CitedFigure> figures(RunData run) {
+  public List<Described> figures(RunData run) {
     List<SlowTable.Row> matched = matchedRows(run);
-    List<CitedFigure> figures = new ArrayList<>(SlowColumns.levels("").figures(counted(rows(run))));
-    figures.addAll(SlowColumns.levels(MATCHED).figures(counted(matched)));
-    figures.addAll(WindowSplit.columns().figures(WindowSplit.of(run.plan(), rows(run), matched)));
+    List<Described> figures =
+        new ArrayList<>(SlowColumns.levels("").described(counted(rows(run)), row -> how(run, row)));
+    figures.addAll(
+        SlowColumns.levels(MATCHED)
+            .described(
+                counted(matched),
+                row ->
+                    how(run, row)
+                        .part(row.level().label() + MATCHED)
+                        .on(WindowSplit.matchedCell(run.plan(), row))
+                        .under("matched windows")));
+    figures.addAll(
+        WindowSplit.columns()
+            .described(
+                WindowSplit.of(run.plan(), rows(run), matched),
+                split -> how(run, split.configured())));
     return figures;
+  }
+
+  private static Measurement how(RunData run, SlowTable.Row row) {
+    return Measurement.ofTrials(SLOW, row.cell(), row.trials())
+        .part(row.level().label())
+        .atRate(run.plan().slow(), SlowPlan::ratePerSecond)
+        .with(Basis.Trait.SPEED)
+        .under(Measurement.Condition.FAILURE_DETECTION);
   }
 
   @Override

@@ -39,19 +39,22 @@ record WindowSplit(Cell cell, Row configured, Row matched) {
   static List<WindowSplit> of(Plan plan, List<Row> configured, List<Row> matched) {
     List<WindowSplit> splits = new ArrayList<>();
     for (Row row : matched) {
-      Cell cell =
-          plan.extras().stream()
-              .filter(trial -> trial.experiment().equals(SlowReporter.SLOW))
-              .map(Plan.Extra::cell)
-              .filter(one -> one.name().equals(row.cell()))
-              .findFirst()
-              .orElseThrow();
+      Cell cell = matchedCell(plan, row);
       configured.stream()
           .filter(one -> one.cell().equals(row.cell()) && one.level().equals(row.level()))
           .filter(one -> one.trials() > 0 && row.trials() > 0)
           .forEach(one -> splits.add(new WindowSplit(cell, one, row)));
     }
     return splits;
+  }
+
+  static Cell matchedCell(Plan plan, Row row) {
+    return plan.extras().stream()
+        .filter(trial -> trial.experiment().equals(SlowReporter.SLOW))
+        .map(Plan.Extra::cell)
+        .filter(one -> one.name().equals(row.cell()))
+        .findFirst()
+        .orElseThrow();
   }
 
   static Columns<WindowSplit> columns() {
@@ -62,12 +65,22 @@ record WindowSplit(Cell cell, Row configured, Row matched) {
         .csv("replication_window")
         .wide();
     c.show("inFlight", row -> row.setting(CommonSettings.IN_FLIGHT)).csv("in_flight").wide();
-    c.show("added", row -> row.part(() -> added(row.configured))).csv("added_ms").cite("added");
-    c.show("protocol", WindowSplit::protocol).csv("protocol_ms").cite(PROTOCOL);
+    c.show("added", row -> row.part(() -> added(row.configured)))
+        .csv("added_ms")
+        .cite("added")
+        .means("What the delay added to the median append latency.");
+    c.show("protocol", WindowSplit::protocol)
+        .csv("protocol_ms")
+        .cite(PROTOCOL)
+        .means("The added round trip that an acknowledgement must wait for, in theory.");
     c.show("windows", row -> row.part(() -> added(row.configured) - added(row.matched)))
         .csv("windows_ms")
-        .cite(WINDOWS);
-    c.show("rest", WindowSplit::rest).csv("rest_ms").cite(REST);
+        .cite(WINDOWS)
+        .means("How much less the delay added with matched windows.");
+    c.show("rest", WindowSplit::rest)
+        .csv("rest_ms")
+        .cite(REST)
+        .means("What the delay added beyond the round trip, with matched windows.");
     return c;
   }
 

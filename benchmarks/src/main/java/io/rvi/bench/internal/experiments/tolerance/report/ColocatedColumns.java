@@ -10,8 +10,9 @@ import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.document.Section;
 import io.rvi.bench.internal.experiments.tolerance.Colocation;
 import io.rvi.bench.internal.report.Columns;
+import io.rvi.bench.internal.report.Described;
 import io.rvi.bench.internal.report.Figures;
-import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.internal.report.Measurement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -50,8 +51,14 @@ final class ColocatedColumns {
         .toList();
   }
 
-  static List<CitedFigure> figures(RunData run) {
-    return columns().figures(rows(run));
+  static List<Described> figures(RunData run) {
+    return columns()
+        .described(
+            rows(run),
+            row ->
+                Measurement.ofTrials(ToleranceFigures.NAME, row.cell().name(), row.crashes().size())
+                    .part(ToleranceFigures.MACHINES)
+                    .under(Measurement.Condition.FAILURE_DETECTION));
   }
 
   private static Columns<Row> columns() {
@@ -63,14 +70,19 @@ final class ColocatedColumns {
     c.show("W theory", row -> ToleranceColumns.theory(row.tolerance()))
         .citeAs(
             "writes-resume.theory",
-            row -> row.figure(ToleranceColumns.theory(row.tolerance()), "crashes", 1));
+            row -> row.figure(ToleranceColumns.theory(row.tolerance()), "crashes", 1))
+        .means(
+            "Machines that can fail while writes continue, with ZooKeeper on the replicas' machines, in theory.")
+        .theory();
     c.show("W seen", row -> DecisionColumns.measured(row.tolerance()))
         .citeAs(
             "writes-resume.measured",
             row ->
                 row.tolerance().undecided()
                     ? Optional.of(Figure.missing("crashes", row.tolerance().remark()))
-                    : row.figure(row.tolerance().measured(), "crashes", row.tolerance().trials()));
+                    : row.figure(row.tolerance().measured(), "crashes", row.tolerance().trials()))
+        .means(
+            "Machines that can fail while writes continue, with ZooKeeper on the replicas' machines.");
     c.show("trials", row -> row.crashes().size()).number();
     records(c, "lost", "lost.measured", AckAudit::lost);
     records(c, "at risk", "at-risk.measured", AckAudit::atRisk);
@@ -80,7 +92,8 @@ final class ColocatedColumns {
   private static void records(
       Columns<Row> c, String title, String metric, ToLongFunction<AckAudit> count) {
     c.show(title, row -> row.total(count))
-        .citeAs(metric, row -> row.figure(row.total(count), "records", row.crashes().size()));
+        .citeAs(metric, row -> row.figure(row.total(count), "records", row.crashes().size()))
+        .means("Acknowledged records " + title + " in machine failures.");
   }
 
   /** The table, if any trial was run. */

@@ -7,7 +7,6 @@ import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.document.Section;
 import io.rvi.bench.internal.experiments.tolerance.Colocation;
 import io.rvi.bench.internal.report.Columns;
-import io.rvi.bench.result.CitedFigure;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -64,7 +63,7 @@ final class EarlyTable {
             "follower stall",
             row ->
                 ToleranceFigures.followerStall(run, row.cell())
-                    .map(CitedFigure::shortText)
+                    .map(stall -> stall.figure().shortText())
                     .orElse(null))
         .number();
     c.show(

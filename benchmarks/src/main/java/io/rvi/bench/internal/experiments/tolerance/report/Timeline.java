@@ -5,8 +5,9 @@ import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.raw.OperationTimes;
 import io.rvi.bench.internal.raw.RawCheck;
+import io.rvi.bench.internal.report.Described;
 import io.rvi.bench.internal.report.Figures;
-import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.internal.report.Measurement;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +20,7 @@ final class Timeline {
 
   private Timeline() {}
 
-  static List<CitedFigure> figures(RunData run, CellFinding finding) throws IOException {
+  static List<Described> figures(RunData run, CellFinding finding) throws IOException {
     String path = RawCheck.directory(finding.cell(), 0) + "crash.csv.gz";
     if (finding.fork() != 0 || !run.has(path)) {
       return List.of();
@@ -33,10 +34,14 @@ final class Timeline {
         acked[last]++;
       }
     }
-    List<CitedFigure> figures = new ArrayList<>();
+    List<Described> figures = new ArrayList<>();
+    Measurement how = ToleranceFigures.crashes(finding.cell(), 1);
     for (int i = 0; i <= last; i++) {
       String id = String.format(Locale.ROOT, "timeline/%s/f00.acked.%03d", finding.cell(), i);
-      figures.add(Figures.cite(id, Figure.of(acked[i], "records in " + INTERVAL_MS + " ms", 1)));
+      figures.add(
+          how.statistic(
+              Figures.cite(id, Figure.of(acked[i], "records in " + INTERVAL_MS + " ms", 1)),
+              "Records acknowledged in one interval of the first crash trial."));
     }
     return figures;
   }

@@ -18,6 +18,7 @@ import io.rvi.bench.internal.raw.RawCheck;
 import io.rvi.bench.internal.report.Columns;
 import io.rvi.bench.internal.report.DecisionView;
 import io.rvi.bench.internal.report.Deployments;
+import io.rvi.bench.internal.report.Described;
 import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.report.FigureBook;
 import io.rvi.bench.internal.report.Outline;
@@ -35,8 +36,8 @@ import org.jspecify.annotations.Nullable;
 /** Reports the crashes and disk losses that each cell tolerated, and what that costs. */
 public final class ToleranceReporter implements ExperimentReport {
   @Override
-  public List<CitedFigure> headlineFigures(RunData run) {
-    List<CitedFigure> figures = new ArrayList<>();
+  public List<Described> headlineFigures(RunData run) {
+    List<Described> figures = new ArrayList<>();
     run.table().rows().forEach(row -> figures.addAll(ToleranceFigures.of(row)));
     figures.addAll(ColocatedColumns.figures(run));
     run.plan()
@@ -56,8 +57,8 @@ public final class ToleranceReporter implements ExperimentReport {
   }
 
   @Override
-  public List<CitedFigure> figures(RunData run) throws IOException {
-    List<CitedFigure> figures = new ArrayList<>(CopyCost.figures(run.plan()));
+  public List<Described> figures(RunData run) throws IOException {
+    List<Described> figures = new ArrayList<>(CopyCost.figures(run.plan()));
     for (CellFinding finding : run.findings().cells()) {
       if (finding.crash() != null) {
         figures.addAll(ToleranceFigures.kills(finding, finding.crash()));
@@ -67,7 +68,11 @@ public final class ToleranceReporter implements ExperimentReport {
     for (Row row : run.table().rows()) {
       FigureId id = new FigureId("tolerance", row.cell(), "loss-share.max95");
       if (row.faults().lostShareMax95() != null) {
-        figures.add(CitedFigure.of(id, row.faults().lostShareMax95(), ""));
+        figures.add(
+            ToleranceFigures.crashes(row.cell(), row.faults().trials())
+                .total(
+                    CitedFigure.of(id, row.faults().lostShareMax95(), ""),
+                    "Upper 95% bound on the share of crash trials that lose a record, given that none did."));
       }
     }
     return figures;

@@ -14,6 +14,7 @@ import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.internal.experiments.outage.sweep.SweepFinding.Level;
 import io.rvi.bench.internal.experiments.outage.sweep.SweepFinding.Pause;
 import io.rvi.bench.internal.experiments.outage.sweep.SweepFinding.Role;
+import io.rvi.bench.internal.report.Described;
 import io.rvi.bench.internal.report.FigureBook;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.result.CitedFigure;
@@ -65,7 +66,7 @@ final class SweepTest {
   }
 
   private static CitedFigure figure(List<SweepFinding> found, String metric) {
-    return new FigureBook(SweepReporter.figures(SweepRow.of(found, 1)))
+    return new FigureBook(Described.figures(SweepReporter.figures(SweepRow.of(found, 1))))
         .find(new FigureId("detection", CELL.name(), metric))
         .orElseThrow();
   }

@@ -1,0 +1,62 @@
+package io.rvi.bench.internal.legacy;
+
+import io.rvi.bench.internal.meaning.Problem;
+import io.rvi.bench.internal.meaning.Severity;
+import io.rvi.bench.stats.Mark;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Takes apart stored reasons such as {@code rate, isr-n3-none-1024: SENDER LATE: in 9 loads}. */
+public final class LegacyProblems {
+  private static final Pattern FORM =
+      Pattern.compile(
+          "(.*?)([a-z0-9]+-n\\d+(?:-m\\d+)?-[a-z]+-\\d+)(?:-([a-z-]+))?[^:]*: (?:([a-z-]+): )?([^:]+)");
+  private static final List<String> FAILURES =
+      List.of("PROMISE BROKEN", "VIOLATED", "FAILED", "NOT RUN");
+  private static final List<String> EXPERIMENTS =
+      List.of("outage", "rate", "slow", "detection", "deployment");
+
+  private LegacyProblems() {}
+
+  /** One problem for each reason. */
+  public static List<Problem> of(List<String> reasons) {
+    return reasons.stream().map(LegacyProblems::of).toList();
+  }
+
+  private static Problem of(String reason) {
+    Optional<String> failure = FAILURES.stream().filter(reason::contains).findFirst();
+    Severity severity =
+        failure
+            .map(label -> FAILURES.indexOf(label) < 2 ? Severity.UNSAFE : Severity.INVALID)
+            .orElse(Severity.DEGRADED);
+    Matcher parts = FORM.matcher(reason);
+    if (!parts.lookingAt()) {
+      return new Problem(
+          severity,
+          reason.startsWith("PREVIEW,") ? Problem.Scope.LOADS : Problem.Scope.RUN,
+          null,
+          reason,
+          reason);
+    }
+    String label = failure.orElse(parts.group(5));
+    Mark mark =
+        Stream.of(Mark.values()).filter(one -> one.label().equals(label)).findFirst().orElse(null);
+    // It starts with the experiment, or is the durability event; empty for the main load.
+    String where =
+        Objects.toString(parts.group(3), parts.group(1) + Objects.toString(parts.group(4), ""));
+    String cell = parts.group(2);
+    Problem.Scope scope =
+        where.isEmpty()
+            ? new Problem.Scope(mark == Mark.ONE_JVM ? "" : "latency", cell, "", false)
+            : EXPERIMENTS.stream()
+                .filter(where::startsWith)
+                .findFirst()
+                .map(name -> new Problem.Scope(name, cell, "", false))
+                .orElse(new Problem.Scope("", cell, where, false));
+    return new Problem(severity, scope, mark, label, reason);
+  }
+}
