@@ -15,9 +15,15 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
+import io.rvi.bench.internal.engine.Experiment;
+import io.rvi.bench.internal.engine.Experiments;
+import io.rvi.bench.internal.stored.RunFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -149,6 +155,32 @@ final class ArchitectureTest {
           .should()
           .dependOnClassesThat()
           .resideInAPackage("..internal.experiments..");
+
+  /** Compiled classes do not show string constants to ArchUnit, so this reads the sources. */
+  @ArchTest
+  static void sharedCodeSpellsNoExperimentsName(JavaClasses all) throws IOException {
+    Pattern names =
+        Pattern.compile(
+            Experiments.all().stream()
+                .map(Experiment::name)
+                .collect(Collectors.joining("|", "\"(", ")[\"/]")));
+    List<String> found = new ArrayList<>();
+    for (JavaClass type : all) {
+      // RunFiles reads the released fields of Plan, some of which have such names.
+      if (type.isTopLevelClass()
+          && type.getPackageName()
+              .matches("io.rvi.bench.(cli|result|internal.(?!experiments|legacy).*)")
+          && !type.isEquivalentTo(RunFiles.class)) {
+        String source =
+            Files.readString(Path.of("src/main/java", type.getName().replace('.', '/') + ".java"));
+        names
+            .matcher(source)
+            .results()
+            .forEach(name -> found.add(type.getSimpleName() + ": " + name.group(1)));
+      }
+    }
+    assertThat(found).as("let the experiment declare it").isEmpty();
+  }
 
   @ArchTest
   static final ArchRule ENGINE_AND_CLI_USE_NO_EXPERIMENTS_DATA =

@@ -27,12 +27,12 @@ final class DecisionRecord {
 
   private DecisionRecord() {}
 
-  static String markdown(ReportData data, List<Sentence> findings) {
+  static String markdown(ReportData data, Outline outline) {
     Conditions.Standing standing = data.conditions().standing();
-    Options options = new Options(data);
+    Options options = new Options(data, outline.headlines());
     List<Row> rows = options.main(OPTIONS_MAX);
     Sentence source =
-        Sentence.of(new Setup(data).line() + " Times and ratios apply to this setup only.")
+        Sentence.of(new Setup(data).line(outline) + " Times and ratios apply to this setup only.")
             .say(
                 " This record lists "
                     + rows.size()
@@ -54,7 +54,9 @@ final class DecisionRecord {
                 new Paragraph(options.legend())),
             Section.of("Decision Outcome", new Paragraph("Chosen option: ..., because ...")),
             Section.of(
-                "More Information", new Items(findings), new Paragraph(Style.PLAIN, source)));
+                "More Information",
+                new Items(outline.findings()),
+                new Paragraph(Style.PLAIN, source)));
     Document document =
         new Document(
             "Choice of log replication", List.of(), sections, List.of(), data.book().ids());

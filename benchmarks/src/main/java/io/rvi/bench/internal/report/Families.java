@@ -2,7 +2,6 @@ package io.rvi.bench.internal.report;
 
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.DecisionTable.Row;
-import io.rvi.bench.experiment.OutageEvent;
 import io.rvi.bench.internal.document.Block;
 import io.rvi.bench.internal.document.Block.Items;
 import io.rvi.bench.internal.document.Block.Paragraph;
@@ -10,6 +9,8 @@ import io.rvi.bench.internal.document.Block.Style;
 import io.rvi.bench.internal.document.Section;
 import io.rvi.bench.internal.document.Sentence;
 import io.rvi.bench.internal.document.Table;
+import io.rvi.bench.internal.report.Headlines.Compared;
+import io.rvi.bench.internal.report.Headlines.Kind;
 import io.rvi.bench.internal.report.Readings.Reading;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.stats.Mark;
@@ -24,29 +25,23 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Tells findings that hold across a protocol family from those of one implementation. */
-record Families(ReportData data) {
+record Families(ReportData data, Headlines headlines) {
   /** Values differ when the larger exceeds the smaller by more than 30%. */
   private static final double DIFFERENT = 1.3;
 
   /** A gap in writes is a stall from this multiple of the gap without an event. */
   private static final double STALL = 2;
 
-  private static final String OUTAGE = "outage";
-  private static final String TOLERANCE = "tolerance";
-
   private static final List<ReplicationProtocol> FAMILIES =
       List.of(ReplicationProtocol.IN_SYNC_SET, ReplicationProtocol.MAJORITY);
-
-  /** What is compared; {@code sample} is what its sample size counts. */
-  private record Metric(String title, String experiment, String name, String sample) {}
 
   /** Empty unless a family has a figure for two of its members. */
   Optional<Section> section() {
     List<Sentence> shared = new ArrayList<>();
     List<Sentence> own = new ArrayList<>();
     List<Sentence> outages = new ArrayList<>();
-    List<Metric> compared = metrics().filter(this::isCompared).toList();
-    for (Metric metric : compared) {
+    List<Compared> compared = headlines.compared().stream().filter(this::isCompared).toList();
+    for (Compared metric : compared) {
       separation(metric).ifPresent(shared::add);
       for (ReplicationProtocol family : FAMILIES) {
         Readings members = members(metric, family);
@@ -55,7 +50,7 @@ record Families(ReportData data) {
               .ifPresentOrElse(
                   shared::add,
                   () ->
-                      (metric.experiment().equals(OUTAGE) ? outages : own)
+                      (metric.kind() == Kind.GAP ? outages : own)
                           .addAll(differences(metric, family, members)));
         }
       }
@@ -66,7 +61,7 @@ record Families(ReportData data) {
     List<Block> blocks = new ArrayList<>(List.of(new Paragraph(introduction()), table(compared)));
     blocks.add(list("Holds across a family", shared));
     blocks.add(list("Belongs to an implementation", own));
-    if (compared.stream().anyMatch(metric -> metric.experiment().equals(OUTAGE))) {
+    if (compared.stream().anyMatch(metric -> metric.kind() == Kind.GAP)) {
       blocks.add(list("Outages that differ by more than 30% within a family", outages));
     }
     return Optional.of(new Section("families", "What holds across a protocol family?", blocks));
@@ -80,36 +75,18 @@ record Families(ReportData data) {
             : new Items(findings.stream().map(one -> one.between("", ".")).toList()));
   }
 
-  private static Stream<Metric> metrics() {
-    return Stream.concat(
-        Stream.of(
-            new Metric("Crashes tolerated", TOLERANCE, "writes-resume.measured", "trial"),
-            new Metric("Median latency", "latency", "append.response.p50", "cluster"),
-            new Metric("p99 latency", "latency", "append.response.p99", "cluster"),
-            new Metric("Burst throughput", "throughput", "append.saturation", "cluster")),
-        Stream.of(OutageEvent.values())
-            .filter(event -> event != OutageEvent.NONE)
-            .map(
-                event ->
-                    new Metric(
-                        "Median outage, " + event.label(),
-                        OUTAGE,
-                        event.label() + ".p50",
-                        "trial")));
-  }
-
-  private boolean isCompared(Metric metric) {
+  private boolean isCompared(Compared metric) {
     return FAMILIES.stream().anyMatch(family -> members(metric, family).all().size() > 1);
   }
 
-  private Readings members(Metric metric, ReplicationProtocol family) {
+  private Readings members(Compared metric, ReplicationProtocol family) {
     Readings all =
         Readings.of(data, metric.experiment(), metric.name())
             .where(one -> backends(family).contains(one.row().backend()));
     // Different values of min ISR tolerate different crashes in every implementation.
     return all.where(
         one ->
-            !metric.experiment().equals(TOLERANCE)
+            metric.kind() != Kind.COUNT
                 || data.minIsr(one.row()).equals(data.minIsr(all.rows().get(0))));
   }
 
@@ -126,7 +103,7 @@ record Families(ReportData data) {
   }
 
   /** Such as {@code majority (etcd and raft)}: only the members that have the figure. */
-  private String label(Metric metric, ReplicationProtocol family) {
+  private String label(Compared metric, ReplicationProtocol family) {
     return "the " + name(family) + " family (" + members(metric, family).backends() + ")";
   }
 
@@ -164,12 +141,12 @@ record Families(ReportData data) {
     return Sentence.names(data.backends().stream().filter(name -> data.has(name, trait)));
   }
 
-  private Table table(List<Metric> metrics) {
+  private Table table(List<Compared> metrics) {
     List<String> names = FAMILIES.stream().flatMap(family -> backends(family).stream()).toList();
     List<Table.Heading> headings = new ArrayList<>(List.of(new Table.Heading("Measure", false, 0)));
     names.forEach(name -> headings.add(new Table.Heading(name, true, 0)));
     List<Table.Row> rows = new ArrayList<>();
-    for (Metric metric : metrics) {
+    for (Compared metric : metrics) {
       Readings all = Readings.of(data, metric.experiment(), metric.name());
       List<Table.Cell> cells =
           new ArrayList<>(
@@ -191,13 +168,11 @@ record Families(ReportData data) {
     return new Table("", headings, rows);
   }
 
-  private Table.Cell cell(Metric metric, Reading reading) {
+  private Table.Cell cell(Compared metric, Reading reading) {
     CitedFigure figure = reading.figure();
     String marks = Mark.suffix(figure.marks());
     return new Table.Cell(
-        metric.experiment().equals(TOLERANCE)
-            ? figure.bareText()
-            : figure.shortText().replace(marks, ""),
+        metric.kind() == Kind.COUNT ? figure.bareText() : figure.shortText().replace(marks, ""),
         List.of(figure.id()),
         Setup.join(
             (Figures.hasInterval(figure)
@@ -209,8 +184,8 @@ record Families(ReportData data) {
   }
 
   /** What a count of crashes depends on; empty for other metrics. */
-  private String conditions(Metric metric, List<Row> rows) {
-    if (!metric.experiment().equals(TOLERANCE)) {
+  private String conditions(Compared metric, List<Row> rows) {
+    if (metric.kind() != Kind.COUNT) {
       return "";
     }
     String services =
@@ -224,12 +199,12 @@ record Families(ReportData data) {
         services.isEmpty() ? "" : services + " kept running on extra machines");
   }
 
-  private String reservations(Metric metric, Readings readings) {
+  private String reservations(Compared metric, Readings readings) {
     return readings.reservations(metric.sample(), conditions(metric, readings.rows()));
   }
 
   /** The finding that every member of one family lies above every member of the other. */
-  private Optional<Sentence> separation(Metric metric) {
+  private Optional<Sentence> separation(Compared metric) {
     for (ReplicationProtocol family : FAMILIES) {
       ReplicationProtocol other = FAMILIES.get(1 - FAMILIES.indexOf(family));
       List<Reading> high = members(metric, family).all();
@@ -261,7 +236,7 @@ record Families(ReportData data) {
   }
 
   private Optional<Sentence> agreement(
-      Metric metric, ReplicationProtocol family, Readings members) {
+      Compared metric, ReplicationProtocol family, Readings members) {
     List<Reading> all = members.all();
     boolean noneStalled = all.stream().allMatch(one -> isUsualGap(metric, one));
     if (!noneStalled
@@ -272,7 +247,7 @@ record Families(ReportData data) {
                         || all.stream().anyMatch(other -> isLarger(metric, one, other)))) {
       return Optional.empty();
     }
-    if (metric.experiment().equals(TOLERANCE)) {
+    if (metric.kind() == Kind.COUNT) {
       CitedFigure count = all.get(0).figure();
       return Optional.of(
           Sentence.of(metric.title() + ": ")
@@ -291,7 +266,8 @@ record Families(ReportData data) {
   }
 
   /** For outages, each pair that differs; otherwise, or if only bounds are known, all values. */
-  private List<Sentence> differences(Metric metric, ReplicationProtocol family, Readings members) {
+  private List<Sentence> differences(
+      Compared metric, ReplicationProtocol family, Readings members) {
     List<Sentence> pairs = new ArrayList<>();
     for (Reading one : members.all()) {
       for (Reading other : members.all()) {
@@ -312,7 +288,7 @@ record Families(ReportData data) {
         }
       }
     }
-    if (!pairs.isEmpty() && metric.experiment().equals(OUTAGE)) {
+    if (!pairs.isEmpty() && metric.kind() == Kind.GAP) {
       return pairs;
     }
     String words =
@@ -328,29 +304,29 @@ record Families(ReportData data) {
   }
 
   /** Such as {@code "; only etcd stalled"}; empty if all did. */
-  private String stalled(Metric metric, Readings readings) {
+  private String stalled(Compared metric, Readings readings) {
     Readings stalled = readings.where(one -> !isUsualGap(metric, one));
     return stalled.all().size() == readings.all().size()
         ? ""
         : "; only " + stalled.backends() + " stalled";
   }
 
-  private boolean exceeds(Metric metric, Reading one, Reading other) {
+  private boolean exceeds(Compared metric, Reading one, Reading other) {
     return !isUsualGap(metric, one) && isLarger(metric, one, other);
   }
 
   /** Whether one value is clearly the larger. Nothing is known to exceed a lower bound. */
-  private static boolean isLarger(Metric metric, Reading one, Reading other) {
-    double factor = metric.experiment().equals(TOLERANCE) ? 1 : DIFFERENT;
+  private static boolean isLarger(Compared metric, Reading one, Reading other) {
+    double factor = metric.kind() == Kind.COUNT ? 1 : DIFFERENT;
     return !other.figure().atLeast() && one.value() > factor * other.value();
   }
 
   /** The ratio of two gaps that occur without any event would only compare noise. */
-  private boolean isUsualGap(Metric metric, Reading one) {
-    return metric.experiment().equals(OUTAGE)
+  private boolean isUsualGap(Compared metric, Reading one) {
+    return metric.kind() == Kind.GAP
         && !one.figure().atLeast()
         && data.book()
-            .measured(OUTAGE, one.row().cell(), "none.p50")
+            .measured(metric.experiment(), one.row().cell(), metric.control())
             .filter(control -> one.value() <= STALL * Figures.high(control))
             .isPresent();
   }

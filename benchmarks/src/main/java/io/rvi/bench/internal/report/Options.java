@@ -6,6 +6,7 @@ import io.rvi.bench.experiment.DecisionTable.Tolerance;
 import io.rvi.bench.internal.analysis.CrashCounts;
 import io.rvi.bench.internal.document.Block.Chooser;
 import io.rvi.bench.internal.document.Table;
+import io.rvi.bench.internal.report.Headlines.Role;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
@@ -16,16 +17,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The configurations that a reader can choose between, as a short list and as the chooser. */
-record Options(ReportData data) {
-
-  private static final String CRASHES = "writes-resume";
-  private static final String LOSSES = "permanent-loss";
+record Options(ReportData data, Headlines headlines) {
 
   /** The main options: backends take turns, each with its preferred cells that have a latency. */
   List<Row> main(int most) {
@@ -36,7 +33,8 @@ record Options(ReportData data) {
               .filter(row -> row.backend().equals(backend))
               .sorted(ReportData.PREFERRED)
               .toList();
-      List<Row> timed = own.stream().filter(row -> latency(row, "p50").isPresent()).toList();
+      List<Row> timed =
+          own.stream().filter(row -> headlines.measured(Role.P50, row).isPresent()).toList();
       List<Row> offered = timed.isEmpty() ? own : timed;
       offered.forEach(row -> turns.put(row, offered.indexOf(row)));
     }
@@ -60,7 +58,10 @@ record Options(ReportData data) {
     Caveats caveats = new Caveats(data);
     Set<String> notes = new LinkedHashSet<>(caveats.marks(row));
     notes.addAll(
-        caveats.of(Stream.of("p50", "p99").flatMap(one -> latency(row, one).stream()).toList()));
+        caveats.of(
+            Stream.of(Role.P50, Role.P99)
+                .flatMap(one -> headlines.measured(one, row).stream())
+                .toList()));
     return new Table.Cell(name, List.of(), String.join(", ", notes));
   }
 
@@ -70,14 +71,14 @@ record Options(ReportData data) {
     columns.put("Configuration", row -> configuration(row, ""));
     columns.put("Machines", this::machines);
     columns.put("Crashes tolerated", this::crashes);
-    if (rows.stream().anyMatch(row -> Deployments.colocated(data.book(), row).isPresent())) {
+    if (rows.stream().anyMatch(row -> headlines.colocated(row).figure().isPresent())) {
       columns.put(
           "Crashes, ZooKeeper co-located",
           row -> colocated(row, Figures.count(row.replicas(), "machine", "machines")));
     }
     columns.put("Disk losses tolerated", this::diskLosses);
-    columns.put("Median latency", row -> latencyCell(row, "p50"));
-    columns.put("p99 latency", row -> latencyCell(row, "p99"));
+    columns.put("Median latency", row -> latencyCell(row, Role.P50));
+    columns.put("p99 latency", row -> latencyCell(row, Role.P99));
     columns.put("Leader failover", this::failover);
     return build(rows, Function.identity(), columns);
   }
@@ -90,8 +91,7 @@ record Options(ReportData data) {
     for (Row row :
         data.table().rows().stream().sorted(Comparator.comparingInt(Row::replicas)).toList()) {
       choices.add(new Choice(row, false));
-      Deployments.colocated(data.book(), row)
-          .ifPresent(unused -> choices.add(new Choice(row, true)));
+      headlines.colocated(row).figure().ifPresent(unused -> choices.add(new Choice(row, true)));
     }
     Map<String, Function<Choice, Table.Cell>> columns = new LinkedHashMap<>();
     columns.put(
@@ -107,34 +107,36 @@ record Options(ReportData data) {
         "Crashes tolerated",
         one -> one.isColocated() ? colocated(one.row(), "") : crashes(one.row()));
     columns.put("Disk losses tolerated", one -> diskLosses(one.row()));
-    columns.put("p99 latency", one -> latencyCell(one.row(), "p99"));
+    columns.put("p99 latency", one -> latencyCell(one.row(), Role.P99));
     return new Chooser(
         build(choices, Choice::row, columns), choices.stream().map(this::facts).toList());
   }
 
   private Table.Cell crashes(Row row) {
-    return tolerated(row, CRASHES, row.faults().writesResume());
+    return tolerated(row, Role.CRASHES, Role.CRASHES_IN_THEORY, row.faults().writesResume());
   }
 
   private Table.Cell diskLosses(Row row) {
-    return tolerated(row, LOSSES, row.faults().permanentLoss());
+    return tolerated(
+        row, Role.DISK_LOSSES, Role.DISK_LOSSES_IN_THEORY, row.faults().permanentLoss());
   }
 
   private Table.Cell colocated(Row row, String machines) {
-    if (Deployments.isUndecided(data.book(), row)) {
+    if (headlines.colocated(row).isUndecided()) {
       return Table.Cell.of(CrashCounts.UNDECIDED);
     }
     String theory =
-        Deployments.contradicted(data.book(), row)
-            .map(one -> "theory: " + one.bareText())
-            .orElse("");
-    return Deployments.colocated(data.book(), row)
+        headlines.colocated(row).contradicted().map(one -> "theory: " + one.bareText()).orElse("");
+    return headlines
+        .colocated(row)
+        .figure()
         .map(
             one ->
                 new Table.Cell(
                     one.bareText(),
                     List.of(one.id()),
-                    Setup.join(machines, Deployments.isMeasured(one) ? theory : "theory only")))
+                    Setup.join(
+                        machines, headlines.colocated(row).isMeasured() ? theory : "theory only")))
         .orElse(data.service(row.backend()).isEmpty() ? Table.Cell.of(noService(row)) : missing());
   }
 
@@ -177,49 +179,24 @@ record Options(ReportData data) {
         row.replicas() + " + " + Deployments.ZOOKEEPER_MACHINES + " " + service);
   }
 
-  private Table.Cell tolerated(Row row, String metric, Tolerance of) {
+  private Table.Cell tolerated(Row row, Role measured, Role theory, Tolerance of) {
     if (of.undecided()) {
       return Table.Cell.of(CrashCounts.UNDECIDED);
     }
     String detail =
         of.measured() == null ? "theory only" : of.contradicted() ? "theory: " + of.theory() : "";
-    return data.book()
-        .measured(
-            "tolerance", row.cell(), metric + (of.measured() == null ? ".theory" : ".measured"))
+    return headlines
+        .measured(of.measured() == null ? theory : measured, row)
         .map(one -> new Table.Cell(one.bareText(), List.of(one.id()), detail))
         .orElse(missing());
-  }
-
-  /**
-   * A cell that was not put under load takes the latency of its twin with min ISR 1: the setting
-   * has no effect while all replicas are in sync.
-   */
-  private Optional<CitedFigure> latency(Row row, String percentile) {
-    return data.book()
-        .measured("latency", loaded(row), "append.response." + percentile)
-        .or(() -> deployed(row, "append." + percentile));
-  }
-
-  /** Only in a run of nothing else, because one column must not mix conditions. */
-  private Optional<CitedFigure> deployed(Row row, String metric) {
-    return isOnlyDeployed()
-        ? data.book().measured("deployment", row.cell(), metric)
-        : Optional.empty();
-  }
-
-  private boolean isOnlyDeployed() {
-    return data.conditions().value("experiment").equals(Optional.of("deployment"));
-  }
-
-  private String loaded(Row row) {
-    boolean wasLoaded = isOnlyDeployed() || row.load().achievedPerSecond().value() != null;
-    return wasLoaded ? row.cell() : row.cell().replaceFirst("(-n\\d+)-m\\d+-", "$1-");
   }
 
   private boolean isSaturated(Row row) {
     return data.table().rows().stream()
         .anyMatch(
-            one -> one.cell().equals(loaded(row)) && one.marks().contains(Mark.SATURATED.label()));
+            one ->
+                one.cell().equals(Headlines.loaded(row))
+                    && one.marks().contains(Mark.SATURATED.label()));
   }
 
   /** What rules a cell out whatever the requirements are; empty if nothing does. */
@@ -231,9 +208,10 @@ record Options(ReportData data) {
         isSaturated(row) ? "missed the offered rate" : "");
   }
 
-  private Table.Cell latencyCell(Row row, String percentile) {
-    return latency(row, percentile)
-        .map(one -> time(one, "cluster", loaded(row).equals(row.cell()) ? "" : "at min ISR 1"))
+  private Table.Cell latencyCell(Row row, Role percentile) {
+    return headlines
+        .measured(percentile, row)
+        .map(one -> time(one, "cluster", one.id().cell().equals(row.cell()) ? "" : "at min ISR 1"))
         .orElse(isSaturated(row) ? Table.Cell.of("saturated") : missing());
   }
 
@@ -241,10 +219,8 @@ record Options(ReportData data) {
     if (Objects.equals(row.faults().writesResume().measured(), 0)) {
       return Table.Cell.of("writes stop");
     }
-    return data.book()
-        .measured("outage", row.cell(), "leader-kill.p50")
-        .or(() -> data.book().measured("outage", row.cell(), "leader-kill"))
-        .or(() -> deployed(row, "node-kill.led"))
+    return headlines
+        .measured(Role.FAILOVER, row)
         .map(one -> time(one, "trial", one.note()))
         .orElse(missing());
   }
@@ -273,15 +249,16 @@ record Options(ReportData data) {
       facts.put("controllers", "true");
     }
     if (choice.isColocated()) {
-      CitedFigure crashes = Deployments.colocated(data.book(), row).orElseThrow();
+      CitedFigure crashes = headlines.colocated(row).figure().orElseThrow();
       facts.put("crashes", crashes.bareText());
-      facts.put("crashes-measured", Boolean.toString(Deployments.isMeasured(crashes)));
+      facts.put("crashes-measured", Boolean.toString(headlines.colocated(row).isMeasured()));
     } else {
       addTolerance(facts, "crashes", row.faults().writesResume());
     }
     addTolerance(facts, "losses", row.faults().permanentLoss());
     facts.put("failed", failure(row));
-    latency(row, "p99")
+    headlines
+        .measured(Role.P99, row)
         .ifPresent(
             p99 -> {
               List<String> doubts = new ArrayList<>(caveats.of(List.of(p99)));
@@ -290,7 +267,7 @@ record Options(ReportData data) {
                   "remark",
                   Setup.join(
                       Figures.hasInterval(p99) ? "" : "has no interval",
-                      loaded(row).equals(row.cell()) ? "" : "measured at min ISR 1"));
+                      p99.id().cell().equals(row.cell()) ? "" : "measured at min ISR 1"));
               facts.put("doubt", String.join(", ", doubts));
               facts.put("low", Figures.plain(Figures.low(p99)));
               facts.put("high", p99.atLeast() ? "Infinity" : Figures.plain(Figures.high(p99)));

@@ -19,6 +19,14 @@ public final class Outline {
   final Map<String, String> unmeasured = new LinkedHashMap<>();
   private final Map<Rank, List<Sentence>> findings = new EnumMap<>(Rank.class);
 
+  private final Headlines headlines;
+  boolean hasSteadyLoad;
+  boolean variesDetection;
+
+  Outline(FigureBook book) {
+    headlines = new Headlines(book);
+  }
+
   /** How much a finding matters, most important first. */
   public enum Rank {
     SAFETY,
@@ -26,6 +34,23 @@ public final class Outline {
     MAJOR,
     SUPPORTING,
     MINOR
+  }
+
+  /** Where an experiment offers its figures to the sections that span experiments. */
+  public Headlines headlines() {
+    return headlines;
+  }
+
+  /**
+   * Says that latency was measured under the run's steady load, which the conditions then state.
+   */
+  public void measuredSteadyLoad() {
+    hasSteadyLoad = true;
+  }
+
+  /** Says that some trials overrode the run's failure detection time. */
+  public void variedDetection() {
+    variesDetection = true;
   }
 
   /** Offers a sentence, without its full stop, for the first screen. */

@@ -36,19 +36,20 @@ public final class ReportDocument {
 
   private final List<ExperimentReport> reports;
   private final ReportData data;
-  private final Outline outline = new Outline();
+  private final Outline outline;
 
   /** The report on some data. Parts appear in the order of their experiments. */
   public ReportDocument(List<ExperimentReport> reports, ReportData data) {
     this.reports = List.copyOf(reports);
     this.data = data;
+    this.outline = new Outline(data.book());
     reports.forEach(report -> report.describe(data, outline));
   }
 
   /** The texts of all its files, by their paths under {@code report/}. */
   public Map<String, String> files() {
     List<Block> body = new ArrayList<>(options());
-    new Families(data).section().ifPresent(body::add);
+    new Families(data, outline.headlines()).section().ifPresent(body::add);
     body.addAll(outline.answers);
     if (!data.notes().isEmpty()) {
       body.add(
@@ -66,7 +67,7 @@ public final class ReportDocument {
     Map<String, String> files = new LinkedHashMap<>();
     files.put(HTML, HtmlRenderer.render(document));
     files.put(MARKDOWN, MarkdownRenderer.render(document));
-    files.put(DECISION_RECORD, DecisionRecord.markdown(data, outline.findings()));
+    files.put(DECISION_RECORD, DecisionRecord.markdown(data, outline));
     for (Chart chart : outline.charts()) {
       files.put(chart.path() + ".svg", chart.svg());
       files.put(chart.path() + ".csv", chart.csv());
@@ -95,7 +96,8 @@ public final class ReportDocument {
     blocks.add(
         new Paragraph(
             Style.SOFT,
-            Sentence.of(new Setup(data).line() + " Times and ratios apply to this setup only.")
+            Sentence.of(
+                    new Setup(data).line(outline) + " Times and ratios apply to this setup only.")
                 .append(unmatched())));
     blocks.add(caveats.isGrave() ? 0 : blocks.size(), caveats.status());
     blocks.add(new Group("overview", List.copyOf(outline.overview)));
@@ -141,7 +143,7 @@ public final class ReportDocument {
     if (data.table().rows().isEmpty()) {
       return List.of();
     }
-    Options options = new Options(data);
+    Options options = new Options(data, outline.headlines());
     String note =
         "Only the configurations of this run are listed. Crashes and disk losses are"
             + " separate requirements, not simultaneous ones."

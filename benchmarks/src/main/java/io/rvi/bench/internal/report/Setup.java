@@ -66,19 +66,19 @@ public record Setup(ReportData data) {
   }
 
   /** The main conditions of the whole run. */
-  String line() {
+  String line(Outline outline) {
     List<Row> rows = data.table().rows();
     boolean hasLatency =
-        rows.stream().anyMatch(row -> row.load().p50().value() != null)
-            || data.book().matching("deployment", ".*").findAny().isPresent();
-    boolean isSwept = data.book().matching("detection", ".*").findAny().isPresent();
+        rows.stream().anyMatch(row -> row.load().p50().value() != null) || outline.hasSteadyLoad;
+
     return "Conditions: "
         + join(
             host(),
             hasLatency && !latencyLoad().isEmpty() ? "latency test at " + latencyLoad() : "",
             records(rows),
             minInSync(rows),
-            detection() + (isSwept && !detection().isEmpty() ? " except where swept" : ""))
+            detection()
+                + (outline.variesDetection && !detection().isEmpty() ? " except where swept" : ""))
         + ".";
   }
 

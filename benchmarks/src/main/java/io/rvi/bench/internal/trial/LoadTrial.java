@@ -88,6 +88,7 @@ public final class LoadTrial implements AutoCloseable {
   private Duration pipelineWait = Duration.ZERO;
   private @Nullable List<Long> ownNs;
   private LoadFinding.@Nullable Audit latencyFound;
+  private boolean keepsSlowest;
 
   /** Prepares loads on an existing topic. */
   public LoadTrial(Cluster cluster, TopicClients clients, Cell cell, Shape shape, long seed)
@@ -106,6 +107,11 @@ public final class LoadTrial implements AutoCloseable {
     this.latencyAudit = new LoadAudit(cluster, clients, cell, LoadAudit.Extent.ALL, seed);
     this.throughputAudit = new LoadAudit(cluster, clients, cell, LoadAudit.Extent.SAMPLE, seed);
     this.asked = Asked.of(Loads.workload(shape).kind(), cluster, clients);
+  }
+
+  /** Stores its slowest times if they carry no p99, so that repetitions can be pooled. */
+  public void keepSlowest() {
+    keepsSlowest = true;
   }
 
   /** A warm-up load with one operation in flight. */
@@ -304,8 +310,7 @@ public final class LoadTrial implements AutoCloseable {
         warmUp,
         throughputWarmUp,
         receipts.isEmpty() ? null : endToEnd(raw.file(step, name + Layouts.END_TO_END_FILE)),
-        // Only the latency experiment pools its repetitions.
-        name.equals("latency") && !load.percentile(0.99).carried() ? load.slowest().stored() : null,
+        keepsSlowest && !load.percentile(0.99).carried() ? load.slowest().stored() : null,
         readLatencyBack(),
         saturations.isEmpty() ? null : throughputAudit.readBack());
   }

@@ -171,8 +171,9 @@ final class LatencyRun {
       }
       TopicClients clients =
           new TopicClients(cluster, client, name, layout, cell.recordBytes(), context.seed());
-      topics.add(
-          new Topic(cell, clients, new LoadTrial(cluster, clients, cell, shape, context.seed())));
+      LoadTrial trial = new LoadTrial(cluster, clients, cell, shape, context.seed());
+      trial.keepSlowest();
+      topics.add(new Topic(cell, clients, trial));
     }
   }
 

@@ -17,12 +17,14 @@ import io.rvi.bench.internal.report.Described;
 import io.rvi.bench.internal.report.EndToEnd;
 import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.report.Figures;
+import io.rvi.bench.internal.report.Headlines.Role;
 import io.rvi.bench.internal.report.Measurement;
 import io.rvi.bench.internal.report.Outline;
 import io.rvi.bench.internal.report.ReportData;
 import io.rvi.bench.result.FigureId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
@@ -225,6 +227,15 @@ public final class DeploymentReporter implements ExperimentReport {
   @Override
   public void describe(ReportData data, Outline outline) {
     new DeploymentAnswers(data, outline).add();
+    if (data.book().matching(NAME, ".*").findAny().isPresent()) {
+      outline.measuredSteadyLoad();
+    }
+    // Only in a run of nothing else, because one column must not mix conditions.
+    if (data.conditions().value("experiment").equals(Optional.of(NAME))) {
+      outline.headlines().offer(Role.P50, NAME, "append.p50");
+      outline.headlines().offer(Role.P99, NAME, "append.p99");
+      outline.headlines().offer(Role.FAILOVER, NAME, "node-kill.led");
+    }
   }
 
   @Override

@@ -18,6 +18,10 @@ import io.rvi.bench.internal.report.Described;
 import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.report.FigureBook;
 import io.rvi.bench.internal.report.Figures;
+import io.rvi.bench.internal.report.Headlines;
+import io.rvi.bench.internal.report.Headlines.Compared;
+import io.rvi.bench.internal.report.Headlines.Kind;
+import io.rvi.bench.internal.report.Headlines.Role;
 import io.rvi.bench.internal.report.Measurement;
 import io.rvi.bench.internal.report.Outline;
 import io.rvi.bench.internal.report.ReportData;
@@ -220,6 +224,22 @@ public final class OutageReporter implements ExperimentReport {
   @Override
   public void describe(ReportData data, Outline outline) {
     new OutageAnswers(data, outline).add();
+    Headlines headlines = outline.headlines();
+    headlines.offer(Role.FAILOVER, "outage", "leader-kill.p50");
+    // Without outage trials, the first kills of the crash trials take their place.
+    headlines.offer(Role.FAILOVER, "outage", "leader-kill");
+    for (OutageEvent event : OutageEvent.values()) {
+      if (event != OutageEvent.NONE) {
+        headlines.compare(
+            new Compared(
+                "Median outage, " + event.label(),
+                Kind.GAP,
+                "outage",
+                event.label() + ".p50",
+                "trial",
+                "none.p50"));
+      }
+    }
   }
 
   @Override

@@ -257,6 +257,9 @@ final class SweepReporter implements ExperimentReport {
   @Override
   public void describe(ReportData data, Outline outline) {
     new SweepAnswers(data, outline).add();
+    if (data.book().matching(NAME, ".*").findAny().isPresent()) {
+      outline.variedDetection();
+    }
   }
 
   @Override

@@ -3,16 +3,20 @@ package io.rvi.bench.internal.experiments.tolerance.report;
 import io.rvi.bench.experiment.AckAudit;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CrashFinding;
+import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.DecisionTable.Tolerance;
 import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.internal.analysis.CrashCounts;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.document.Section;
 import io.rvi.bench.internal.experiments.tolerance.Colocation;
+import io.rvi.bench.internal.report.Colocated;
 import io.rvi.bench.internal.report.Columns;
 import io.rvi.bench.internal.report.Described;
+import io.rvi.bench.internal.report.FigureBook;
 import io.rvi.bench.internal.report.Figures;
 import io.rvi.bench.internal.report.Measurement;
+import io.rvi.bench.result.FigureId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +25,16 @@ import org.jspecify.annotations.Nullable;
 
 /** The figures and table of the cells that need ZooKeeper, when it shares their machines. */
 final class ColocatedColumns {
+  /** The metric of the crashes tolerated, without its last part. */
+  static final String METRIC = "colocated.writes-resume";
+
   private ColocatedColumns() {}
+
+  static Colocated of(FigureBook book, DecisionTable.Row row) {
+    return new Colocated(
+        book.find(new FigureId(ToleranceFigures.NAME, row.cell(), METRIC + ".measured")),
+        book.find(new FigureId(ToleranceFigures.NAME, row.cell(), METRIC + ".theory")));
+  }
 
   /** One cell. */
   record Row(Cell cell, Tolerance tolerance, List<CrashFinding> crashes) {

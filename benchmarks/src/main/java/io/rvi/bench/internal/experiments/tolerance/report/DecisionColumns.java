@@ -26,7 +26,7 @@ record DecisionColumns(
     }
     if (hasColocated) {
       c.show("co-located", this::colocated)
-          .links(row -> Deployments.colocated(book, row).stream().toList())
+          .links(row -> ColocatedColumns.of(book, row).figure().stream().toList())
           .dropOrder(1)
           .legend("W, of the n machines, when they also run ZooKeeper");
     }
@@ -63,18 +63,25 @@ record DecisionColumns(
 
   private boolean hasService(Row row) {
     return withControllers.contains(row.backend())
-        || Deployments.colocated(book, row).isPresent()
-        || Deployments.isUndecided(book, row);
+        || ColocatedColumns.of(book, row).figure().isPresent()
+        || ColocatedColumns.of(book, row).isUndecided();
   }
 
   private String colocated(Row row) {
-    if (Deployments.isUndecided(book, row)) {
+    if (ColocatedColumns.of(book, row).isUndecided()) {
       return CrashCounts.UNDECIDED;
     }
-    return Deployments.colocated(book, row)
-        .map(one -> Deployments.isMeasured(one) ? one.bareText() : "(" + one.bareText() + ")")
+    return ColocatedColumns.of(book, row)
+        .figure()
+        .map(
+            one ->
+                ColocatedColumns.of(book, row).isMeasured()
+                    ? one.bareText()
+                    : "(" + one.bareText() + ")")
         .map(count -> count + " of " + row.replicas())
-        .map(text -> text + (Deployments.contradicted(book, row).isPresent() ? " (!)" : ""))
+        .map(
+            text ->
+                text + (ColocatedColumns.of(book, row).contradicted().isPresent() ? " (!)" : ""))
         .orElse("-");
   }
 

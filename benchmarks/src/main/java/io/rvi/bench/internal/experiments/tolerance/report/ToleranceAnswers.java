@@ -35,7 +35,7 @@ import java.util.stream.Stream;
 record ToleranceAnswers(ReportData data, Outline outline) {
   private static final String CRASHES = "writes-resume.measured";
   private static final String LOSSES = "permanent-loss.measured";
-  private static final String COLOCATED = Deployments.COLOCATED + ".measured";
+  private static final String COLOCATED = ColocatedColumns.METRIC + ".measured";
   private static final String RUN = "-P experiment=tolerance";
 
   /** Failures to survive. */
@@ -99,7 +99,8 @@ record ToleranceAnswers(ReportData data, Outline outline) {
   }
 
   private boolean isUndecided(Row row) {
-    return row.faults().writesResume().undecided() || Deployments.isUndecided(data.book(), row);
+    return row.faults().writesResume().undecided()
+        || ColocatedColumns.of(data.book(), row).isUndecided();
   }
 
   private Optional<CitedFigure> find(Row row, String metric) {
@@ -133,13 +134,14 @@ record ToleranceAnswers(ReportData data, Outline outline) {
   private Sentence colocated(int replicas, List<Row> rows) {
     List<Sentence> parts = new ArrayList<>();
     for (Row row : rows.stream().filter(one -> one.replicas() == replicas).toList()) {
-      Deployments.colocated(data.book(), row)
+      ColocatedColumns.of(data.book(), row)
+          .figure()
           .ifPresent(
               one ->
                   parts.add(
                       Sentence.of(
                               data.name(row)
-                                  + (Deployments.isMeasured(one)
+                                  + (ColocatedColumns.of(data.book(), row).isMeasured()
                                       ? " tolerated "
                                       : " in theory tolerates "))
                           .show(one, crashText((int) Figures.value(one)))));
@@ -160,7 +162,7 @@ record ToleranceAnswers(ReportData data, Outline outline) {
     violation(
         "The failures tolerated differ from theory in ",
         row ->
-            Deployments.contradicted(data.book(), row).isPresent()
+            ColocatedColumns.of(data.book(), row).contradicted().isPresent()
                 || Stream.concat(
                         Stream.of(row.faults().writesResume(), row.faults().permanentLoss()),
                         Stream.ofNullable(row.faults().permanentLossFull()))

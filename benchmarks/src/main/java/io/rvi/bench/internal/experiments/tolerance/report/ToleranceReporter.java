@@ -17,10 +17,13 @@ import io.rvi.bench.internal.experiments.tolerance.ToleranceTables;
 import io.rvi.bench.internal.raw.RawCheck;
 import io.rvi.bench.internal.report.Columns;
 import io.rvi.bench.internal.report.DecisionView;
-import io.rvi.bench.internal.report.Deployments;
 import io.rvi.bench.internal.report.Described;
 import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.report.FigureBook;
+import io.rvi.bench.internal.report.Headlines;
+import io.rvi.bench.internal.report.Headlines.Compared;
+import io.rvi.bench.internal.report.Headlines.Kind;
+import io.rvi.bench.internal.report.Headlines.Role;
 import io.rvi.bench.internal.report.Outline;
 import io.rvi.bench.internal.report.ReportData;
 import io.rvi.bench.internal.stored.RunFiles;
@@ -145,6 +148,16 @@ public final class ToleranceReporter implements ExperimentReport {
   @Override
   public void describe(ReportData data, Outline outline) {
     new ToleranceAnswers(data, outline).add();
+    Headlines headlines = outline.headlines();
+    String name = ToleranceFigures.NAME;
+    headlines.offer(Role.CRASHES, name, "writes-resume.measured");
+    headlines.offer(Role.CRASHES_IN_THEORY, name, "writes-resume.theory");
+    headlines.offer(Role.COLOCATED_CRASHES, name, ColocatedColumns.METRIC + ".measured");
+    headlines.offer(Role.COLOCATED_CRASHES_IN_THEORY, name, ColocatedColumns.METRIC + ".theory");
+    headlines.offer(Role.DISK_LOSSES, name, "permanent-loss.measured");
+    headlines.offer(Role.DISK_LOSSES_IN_THEORY, name, "permanent-loss.theory");
+    headlines.compare(
+        new Compared("Crashes tolerated", Kind.COUNT, name, "writes-resume.measured", "trial", ""));
   }
 
   @Override
@@ -153,7 +166,7 @@ public final class ToleranceReporter implements ExperimentReport {
         "W",
         "writes-resume.measured",
         "W_colocated",
-        Deployments.COLOCATED + ".measured",
+        ColocatedColumns.METRIC + ".measured",
         "L",
         "permanent-loss.measured",
         "L_full",
