@@ -1,24 +1,15 @@
 package io.rvi.bench.internal.trial;
 
 import io.rvi.api.LogClient;
-import io.rvi.api.NodeId;
 import io.rvi.api.ReplicatedLog;
-import io.rvi.bench.check.HistoryClock;
-import io.rvi.bench.check.HistoryEvent;
-import io.rvi.bench.check.HistoryWriter;
-import io.rvi.bench.check.LogScan;
 import io.rvi.bench.check.RecordedProducer;
 import io.rvi.bench.experiment.AckAudit;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.TrialException;
-import io.rvi.bench.internal.audit.Audits;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.fault.Scene;
-import io.rvi.bench.load.Arrivals;
 import io.rvi.bench.load.LoadResult;
 import io.rvi.bench.load.OpenLoop;
-import io.rvi.bench.load.OpenLoopPlan;
-import io.rvi.bench.load.RunningLoad;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.StartException;
 import java.io.IOException;
@@ -41,58 +32,32 @@ public final class LoadedCluster implements AutoCloseable {
   /** From the begin of the load to its first ack, and from restart to the first ack after it. */
   public static final Duration SERVING_MAX = Duration.ofSeconds(60);
 
-  private static final int IN_FLIGHT_MAX = 100_000;
-
   /** For the cluster to be level again after an event. */
   public static final Duration LEVEL_MAX = Duration.ofSeconds(60);
 
-  private static final Duration READ_BACK_MAX = Duration.ofSeconds(60);
-
   private final Cluster cluster;
   private final String topic;
-  private final HistoryWriter history;
-  private final Path historyFile;
-  private final RecordedProducer producer;
-  private final RunningLoad load;
-  private final long startEpochMs;
-  private final Duration lengthMax;
+  private final CheckedLoad load;
   private final Pace pace;
-  private long lastFaultNs = Audits.NO_FAULT_NS;
-
-  /**
-   * An open loop.
-   *
-   * @param ratePerSecond appends a second
-   * @param max how long it goes on at the most: a session ends before or is at fault
-   */
-  public record Load(double ratePerSecond, Duration max) {}
 
   /** Starts the load on a running cluster, which the caller closes. */
   public LoadedCluster(
-      Cluster cluster, LogClient client, Cell cell, String topic, Load planned, Path historyFile)
+      Cluster cluster,
+      LogClient client,
+      Cell cell,
+      String topic,
+      CheckedLoad.Schedule planned,
+      Path historyFile)
       throws TrialException, IOException, InterruptedException {
     this.cluster = cluster;
     this.topic = topic;
-    this.historyFile = historyFile;
-    this.lengthMax = planned.max();
+
     this.pace = Pace.of(cell);
 
     Topics.create(client, topic, cell.replicas());
-    List<String> replicas = cluster.nodes().stream().map(NodeId::toString).toList();
-    this.history =
-        new HistoryWriter(historyFile, new HistoryEvent.Begun(topic + "-" + PARTITION, replicas));
-    this.producer =
-        new RecordedProducer(
-            client.open(topic, PARTITION), 0, cell.recordBytes(), history, HistoryClock::nowNs);
-    OpenLoopPlan plan =
-        new OpenLoopPlan(
-            new Arrivals.Constant(planned.ratePerSecond()),
-            Duration.ZERO,
-            planned.max(),
-            IN_FLIGHT_MAX,
-            CellSettings.deadline(cell));
-    this.startEpochMs = System.currentTimeMillis();
-    this.load = RunningLoad.start(plan, index -> producer.append(HistoryClock.nowNs()));
+    CheckedLoad.Partition log =
+        new CheckedLoad.Partition(historyFile, List.of(client.open(topic, PARTITION)));
+    this.load = new CheckedLoad(cluster, cell, List.of(log), planned);
   }
 
   /** The cluster under load. */
@@ -112,23 +77,17 @@ public final class LoadedCluster implements AutoCloseable {
 
   /** Fails if the load has run out, because its silence would pass for a stall. */
   public void requireRunning() throws TrialException {
-    if (loop().elapsedNs() >= lengthMax.toNanos()) {
-      throw new TrialException(
-          "the load ended after "
-              + lengthMax.toSeconds()
-              + " s, before the trial did; lower its rate",
-          null);
-    }
+    load.requireRunning("lower its rate");
   }
 
   /** To be called before each fault: only records acknowledged until then count as at risk. */
   public void faultBegins() {
-    lastFaultNs = HistoryClock.nowNs();
+    load.faultBegins();
   }
 
   /** A second producer in the same history, for one caller. Close it before {@link #end}. */
   public RecordedProducer probe(ReplicatedLog log, int recordBytes) {
-    return new RecordedProducer(log, 1, recordBytes, history, HistoryClock::nowNs);
+    return load.probe(log, recordBytes);
   }
 
   /** Where faults happen to it. */
@@ -162,25 +121,13 @@ public final class LoadedCluster implements AutoCloseable {
    * @throws IOException when the history can't be written or read
    */
   public Ended end() throws StartException, IOException, InterruptedException {
-    LoadResult result = load.stop();
-    producer.close();
-
-    try (history;
-        LogClient reader =
-            cluster.connect(
-                "reader",
-                Map.of(CommonSettings.REQUEST_DEADLINE.key(), READ_BACK_MAX.toMillis() + "ms"))) {
-      // A scan that does not reach the end is in the history; what it lacks is then unavailable.
-      String unused =
-          new LogScan(history, HistoryClock::nowNs)
-              .live(
-                  reader.open(topic, PARTITION),
-                  "reader",
-                  Clusters.strongestRead(cluster),
-                  READ_BACK_MAX);
+    LoadFiles files = load.stop();
+    Map<String, String> patient =
+        Map.of(CommonSettings.REQUEST_DEADLINE.key(), CheckedLoad.READ_BACK_MAX.toMillis() + "ms");
+    try (LogClient reader = cluster.connect("reader", patient)) {
+      return new Ended(
+          load.audit(List.of(reader.open(topic, PARTITION))).get(0), files.load(), files);
     }
-    return new Ended(
-        Audits.of(historyFile, lastFaultNs), result, new LoadFiles(result, startEpochMs));
   }
 
   /** A load that has ended, with the verdict on its history. */
@@ -194,8 +141,6 @@ public final class LoadedCluster implements AutoCloseable {
   @Override
   public void close() throws IOException {
     load.close();
-    producer.close();
-    history.close();
   }
 
   /** The progress line of a cluster that went through several events. */

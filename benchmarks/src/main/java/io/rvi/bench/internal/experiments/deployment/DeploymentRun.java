@@ -1,7 +1,9 @@
 package io.rvi.bench.internal.experiments.deployment;
 
+import io.rvi.api.Consistency;
 import io.rvi.api.LogClient;
 import io.rvi.api.NodeId;
+import io.rvi.api.ReplicatedLog;
 import io.rvi.bench.experiment.AckAudit;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.LoadFinding;
@@ -15,6 +17,7 @@ import io.rvi.bench.internal.analysis.Predictions;
 import io.rvi.bench.internal.experiments.deployment.DeploymentFinding.CrossZoneBytes;
 import io.rvi.bench.internal.experiments.deployment.DeploymentPlan.Event;
 import io.rvi.bench.internal.trial.CellSettings;
+import io.rvi.bench.internal.trial.CheckedLoad;
 import io.rvi.bench.internal.trial.ClusterWarmUp;
 import io.rvi.bench.internal.trial.Clusters;
 import io.rvi.bench.internal.trial.LoadTrial;
@@ -24,13 +27,13 @@ import io.rvi.bench.internal.trial.StepWork;
 import io.rvi.bench.internal.trial.TopicClients;
 import io.rvi.bench.internal.trial.Topics;
 import io.rvi.bench.internal.trial.TrialContext;
+import io.rvi.bench.internal.trial.Waiting;
 import io.rvi.bench.internal.trial.recovery.RecoveryWatch;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.DirtyPages;
 import io.rvi.bench.lab.Heaps;
 import io.rvi.bench.lab.Wiring;
-import io.rvi.bench.load.OpenLoop;
 import io.rvi.bench.load.OpenLoopPlan;
 import io.rvi.bench.load.OperationsFile;
 import io.rvi.bench.load.warmup.WarmUp;
@@ -44,6 +47,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** One fresh cluster: warm-up, steady load, pauses, then failures. */
@@ -141,11 +145,19 @@ final class DeploymentRun {
     // Each node in turn, so that the controller and ZooKeeper's leader are hit too.
     List<NodeId> nodes = new ArrayList<>(cluster.nodes());
     Collections.shuffle(nodes, random);
-    try (CheckedLoad load = new CheckedLoad(cluster, plan)) {
-      OpenLoop loop = load.start(clients, cell, shape.ratePerSecond(), lengthMax(), this::file);
+    List<CheckedLoad.Partition> logs = suffixes(clients);
+    try (CheckedLoad load =
+        new CheckedLoad(
+            cluster, cell, logs, new CheckedLoad.Schedule(shape.ratePerSecond(), lengthMax()))) {
       Disturbances faults =
           new Disturbances(
-              cluster, clients, zones, load, loop, CellSettings.failureDetection(cell), random);
+              cluster,
+              clients,
+              zones,
+              load,
+              new Serving(load.loop(), plan),
+              CellSettings.failureDetection(cell),
+              random);
       try {
         if (plan.pauseMs() > 0) {
           pauses = faults.pauses(nodes.get(0), Duration.ofMillis(plan.pauseMs()), shape.measured());
@@ -159,10 +171,31 @@ final class DeploymentRun {
         }
         LoadedCluster.awaitLevel(cluster, clients.topic(), "after the last failure");
       } finally {
-        OperationsFile.write(load.stop(), file(DeploymentFinding.DISTURBED + ".csv.gz"));
+        OperationsFile.write(
+            load.stop().load().operations(), file(DeploymentFinding.DISTURBED + ".csv.gz"));
       }
-      audits = load.audit();
+      audits = load.audit(logs.stream().map(log -> log.producers().get(0)).toList());
     }
+  }
+
+  /** Each partition from its present end on. No append may be in flight. */
+  private List<CheckedLoad.Partition> suffixes(TopicClients clients)
+      throws TrialException, InterruptedException {
+    List<CheckedLoad.Partition> suffixes = new ArrayList<>();
+    for (ReplicatedLog log : clients.partitions()) {
+      long start =
+          Waiting.result(
+              log.highWatermark(Consistency.COMMITTED),
+              CheckedLoad.READ_BACK_MAX,
+              "finding a log's end");
+      suffixes.add(
+          new CheckedLoad.Partition(
+              file(DeploymentFinding.history(log.partition())),
+              IntStream.range(0, plan.producers())
+                  .<ReplicatedLog>mapToObj(i -> new LogSuffix(clients, i, log.partition(), start))
+                  .toList()));
+    }
+    return suffixes;
   }
 
   /** The load is stopped after the last trial; this only bounds its memory. */

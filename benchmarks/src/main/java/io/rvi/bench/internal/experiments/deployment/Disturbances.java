@@ -7,6 +7,7 @@ import io.rvi.bench.internal.experiments.deployment.DeploymentFinding.Pauses;
 import io.rvi.bench.internal.experiments.deployment.DeploymentFinding.Trial;
 import io.rvi.bench.internal.experiments.deployment.DeploymentFinding.Victim;
 import io.rvi.bench.internal.experiments.deployment.DeploymentPlan.Event;
+import io.rvi.bench.internal.trial.CheckedLoad;
 import io.rvi.bench.internal.trial.Clusters;
 import io.rvi.bench.internal.trial.LoadedCluster;
 import io.rvi.bench.internal.trial.TopicClients;
@@ -16,7 +17,6 @@ import io.rvi.bench.internal.trial.recovery.RecoveryWatch;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.fault.Harm;
 import io.rvi.bench.lab.fault.Injected;
-import io.rvi.bench.load.OpenLoop;
 import io.rvi.spi.StartException;
 import java.time.Duration;
 import java.util.List;
@@ -33,9 +33,11 @@ record Disturbances(
     TopicClients clients,
     Zones zones,
     CheckedLoad load,
-    OpenLoop loop,
+    Serving serving,
     Duration detection,
     Random random) {
+  private static final String REMEDY = "lower ratePerSecond or deploymentTrials";
+
   /** A stall can begin late, when the failure is detected. */
   static final int DETECTIONS_WATCHED = 2;
 
@@ -45,18 +47,18 @@ record Disturbances(
   Pauses pauses(NodeId node, Duration pause, Duration length)
       throws StartException, TrialException, InterruptedException {
     TopicDescription before = settle("before the pauses");
-    long fromNs = loop.elapsedNs();
+    long fromNs = load.loop().elapsedNs();
     long untilNs = fromNs + length.toNanos();
     for (long secondNs = fromNs; secondNs < untilNs; secondNs += PAUSE_EVERY_NS) {
       // The second half stays free, so that two pauses never merge into a longer one.
       waitUntil(secondNs + random.nextLong(PAUSE_EVERY_NS / 2));
       Injected paused = Harm.pause(cluster, List.of(node));
-      waitUntil(loop.elapsedNs() + pause.toNanos());
+      waitUntil(load.loop().elapsedNs() + pause.toNanos());
       Clusters.evidence(paused);
       paused.heal();
     }
     waitUntil(untilNs);
-    load.requireRunning();
+    load.requireRunning(REMEDY);
     return new Pauses(
         victim(before, node), fromNs, untilNs, !epochs(describe()).equals(epochs(before)));
   }
@@ -68,19 +70,19 @@ record Disturbances(
   Trial failure(Event event, NodeId node, RecoveryWatch watch, boolean isStopPredicted)
       throws StartException, TrialException, InterruptedException {
     Victim victim = victim(settle("before " + event.label()), node);
-    long fromNs = loop.elapsedNs();
+    long fromNs = load.loop().elapsedNs();
     waitUntil(fromNs + random.nextLong(detection.toNanos()));
     load.faultBegins();
-    long injectedNs = loop.elapsedNs();
+    long injectedNs = load.loop().elapsedNs();
     Injected fault =
         event == Event.ZONE_LOSS ? zones.lose(node) : Harm.kill(cluster, List.of(node));
     long watchedNs = injectedNs + DETECTIONS_WATCHED * detection.toNanos();
     waitUntil(watchedNs);
     Recovery recovery = watch.await(() -> allServedSince(watchedNs), isStopPredicted, Set.of(node));
-    long healedNs = loop.elapsedNs();
+    long healedNs = load.loop().elapsedNs();
     String evidence = Clusters.evidence(fault);
     fault.heal();
-    load.requireRunning();
+    load.requireRunning(REMEDY);
     if (recovery == Recovery.UNDECIDED) {
       throw new TrialException("after " + event.label() + ", " + RecoveryWatch.TOO_SLOW, null);
     }
@@ -92,13 +94,13 @@ record Disturbances(
    * as a failure is watched, and every partition serves.
    */
   TopicDescription settle(String when) throws TrialException, InterruptedException {
-    long endNs = loop.elapsedNs() + LoadedCluster.LEVEL_MAX.toNanos();
-    while (loop.elapsedNs() < endNs) {
-      load.requireRunning();
+    long endNs = load.loop().elapsedNs() + LoadedCluster.LEVEL_MAX.toNanos();
+    while (load.loop().elapsedNs() < endNs) {
+      load.requireRunning(REMEDY);
       LoadedCluster.awaitLevel(cluster, clients.topic(), when);
       clients.spreadLeaders();
       TopicDescription first = describe();
-      long quietNs = loop.elapsedNs() + DETECTIONS_WATCHED * detection.toNanos();
+      long quietNs = load.loop().elapsedNs() + DETECTIONS_WATCHED * detection.toNanos();
       waitUntil(quietNs);
       if (Waiting.until(() -> allServedSince(quietNs), LoadedCluster.SERVING_MAX)) {
         TopicDescription second = describe();
@@ -116,7 +118,7 @@ record Disturbances(
   }
 
   private boolean allServedSince(long timeNs) {
-    return load.allServedSince(timeNs, DeploymentPlan.stallThreshold(detection));
+    return serving.allServedSince(timeNs, DeploymentPlan.stallThreshold(detection));
   }
 
   private static boolean isWhole(TopicDescription.Partition partition) {
@@ -146,6 +148,6 @@ record Disturbances(
   }
 
   private void waitUntil(long timeNs) throws InterruptedException {
-    TimeUnit.NANOSECONDS.sleep(timeNs - loop.elapsedNs());
+    TimeUnit.NANOSECONDS.sleep(timeNs - load.loop().elapsedNs());
   }
 }

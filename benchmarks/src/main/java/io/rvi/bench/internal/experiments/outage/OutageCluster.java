@@ -9,6 +9,7 @@ import io.rvi.bench.experiment.OutageFinding;
 import io.rvi.bench.experiment.TrialException;
 import io.rvi.bench.internal.fleet.Fleet;
 import io.rvi.bench.internal.trial.CellSettings;
+import io.rvi.bench.internal.trial.CheckedLoad;
 import io.rvi.bench.internal.trial.LoadedCluster;
 import io.rvi.bench.internal.trial.recovery.Recovery;
 import io.rvi.bench.internal.trial.recovery.RecoveryWatch;
@@ -107,7 +108,7 @@ public final class OutageCluster implements AutoCloseable {
       throws StartException, TrialException, IOException, InterruptedException {
     Cluster cluster = lab.start(spec(cell, tuning));
     try {
-      LoadedCluster.Load load = new LoadedCluster.Load(ratePerSecond, LOAD_MAX);
+      CheckedLoad.Schedule load = new CheckedLoad.Schedule(ratePerSecond, LOAD_MAX);
       LogClient client = cluster.connect("load", Map.of());
       return new OutageCluster(
           new LoadedCluster(cluster, client, cell, TOPIC, load, historyFile),

@@ -12,6 +12,7 @@ import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.TrialException;
 import io.rvi.bench.internal.cell.SlowLevels;
 import io.rvi.bench.internal.trial.CellSettings;
+import io.rvi.bench.internal.trial.CheckedLoad;
 import io.rvi.bench.internal.trial.ClusterWarmUp;
 import io.rvi.bench.internal.trial.LoadTrial;
 import io.rvi.bench.internal.trial.LoadedCluster;
@@ -158,7 +159,7 @@ public final class SlowRun {
         client,
         cell,
         TOPIC,
-        new LoadedCluster.Load(plan.ratePerSecond(), length),
+        new CheckedLoad.Schedule(plan.ratePerSecond(), length),
         context.raw().file(place, "slow.history"));
   }
 

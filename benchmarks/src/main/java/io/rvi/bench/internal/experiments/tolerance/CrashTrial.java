@@ -7,6 +7,7 @@ import io.rvi.bench.experiment.CrashFinding;
 import io.rvi.bench.experiment.CrashVariant;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.TrialException;
+import io.rvi.bench.internal.trial.CheckedLoad;
 import io.rvi.bench.internal.trial.LoadedCluster;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.load.OpenLoopPlan;
@@ -40,8 +41,8 @@ public record CrashTrial(
       throws TrialException, InterruptedException, StartException, IOException {
     Cluster cluster = machines.cluster();
     long fittingS = (long) (OpenLoopPlan.OPERATIONS_MAX / 2.0 / ratePerSecond);
-    LoadedCluster.Load load =
-        new LoadedCluster.Load(
+    CheckedLoad.Schedule load =
+        new CheckedLoad.Schedule(
             ratePerSecond, Duration.ofSeconds(Math.min(LOAD_MAX.toSeconds(), fittingS)));
     try (LogClient client = cluster.connect("crash", Map.of());
         LoadedCluster loaded = new LoadedCluster(cluster, client, cell, TOPIC, load, historyFile)) {
