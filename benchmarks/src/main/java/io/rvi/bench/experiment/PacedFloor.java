@@ -1,6 +1,6 @@
 package io.rvi.bench.experiment;
 
-import io.rvi.bench.internal.trial.BaselineTrials;
+import io.rvi.bench.internal.trial.Baselines;
 import io.rvi.bench.load.LoadResult;
 import io.rvi.bench.load.Percentile;
 import java.io.IOException;
@@ -29,7 +29,7 @@ public record PacedFloor(LoadResult before, LoadResult after) {
   @SuppressWarnings("InlineMeSuggester") // The target is not API.
   public static LoadResult measure(Cell cell, Path base, double ratePerSecond, Duration measured)
       throws IOException, InterruptedException {
-    return BaselineTrials.paced(cell, base, ratePerSecond, measured);
+    return new Baselines(base).paced(cell, ratePerSecond, measured);
   }
 
   /**

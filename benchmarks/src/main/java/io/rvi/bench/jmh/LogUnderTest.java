@@ -17,10 +17,8 @@ import io.rvi.bench.lab.CompilationWatch;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.load.Operation;
 import io.rvi.bench.load.warmup.SteadyState;
-import io.rvi.bench.load.warmup.WarmUp;
 import io.rvi.bench.load.warmup.WarmUpCurve;
 import io.rvi.bench.load.warmup.WarmUpLimits;
-import io.rvi.bench.load.warmup.WarmUpLoad;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.time.Duration;
@@ -125,13 +123,10 @@ public class LogUnderTest {
       return;
     }
     WarmUpLimits limits = new WarmUpLimits(Duration.ZERO, Duration.ofSeconds(warmUpMaxSeconds));
-    WarmUp warmUp = ClusterWarmUp.of(Objects.requireNonNull(cluster), limits);
-    WarmUpLoad single = WarmUpLoad.closedLoop(operation, deadline);
     try {
       curve =
-          depth == 1
-              ? warmUp.apply(single)
-              : warmUp.primeAndApply(WarmUpLoad.saturation(operation, depth, deadline), single);
+          ClusterWarmUp.forClosedLoop(
+              Objects.requireNonNull(cluster), limits, operation, depth, deadline);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("the warm-up was interrupted", e);

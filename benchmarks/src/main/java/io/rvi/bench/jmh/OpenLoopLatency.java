@@ -7,7 +7,7 @@ import io.rvi.bench.experiment.PacedFloor;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Workload;
 import io.rvi.bench.internal.report.EndToEnd;
-import io.rvi.bench.internal.trial.BaselineTrials;
+import io.rvi.bench.internal.trial.Baselines;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.load.LoadResult;
 import io.rvi.bench.load.Outcome;
@@ -255,7 +255,7 @@ public class OpenLoopLatency {
       }
       try {
         Duration measured = Duration.ofSeconds(floorSeconds);
-        return Optional.of(BaselineTrials.paced(cell, base, ratePerSecond, measured));
+        return Optional.of(new Baselines(base).paced(cell, ratePerSecond, measured));
       } catch (IOException e) {
         LOG.warn("no floor stands beside {}: {}", cell.name(), e.getMessage());
         return Optional.empty();

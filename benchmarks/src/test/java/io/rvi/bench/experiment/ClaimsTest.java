@@ -442,6 +442,25 @@ class ClaimsTest {
         .contains("C04 REFUTED");
   }
 
+  @Test
+  void shouldKeepTheSetOfClaimsFrozen() {
+    Plan empty =
+        Plan.of(
+            "none",
+            1,
+            1,
+            new Shape(100, Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ofSeconds(1), 0),
+            List.of(),
+            null);
+
+    assertThat(Claims.of(empty, new Findings(List.of(), List.of(), List.of(), true)).claims())
+        .extracting(Claims.Claim::id)
+        .containsExactlyElementsOf(
+            IntStream.rangeClosed(1, 40)
+                .mapToObj(i -> String.format(Locale.ROOT, "C%02d", i))
+                .toList());
+  }
+
   private static Cell declared(String backend, ReplicationProtocol protocol) {
     Cell.Declaration declaration = new Cell.Declaration(protocol, false);
     return new Cell(backend, 3, Flush.NONE, 64, Topology.EMBEDDED, Map.of(), true, declaration);

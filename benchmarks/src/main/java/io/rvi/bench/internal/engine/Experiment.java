@@ -69,7 +69,10 @@ public interface Experiment {
     return Optional.empty();
   }
 
-  /** Judges its claims. The run holds at most one backend per protocol, and no undeclared one. */
+  /**
+   * Judges its claims, which are frozen: a new experiment has none. The run holds at most one
+   * backend per protocol, and no undeclared one.
+   */
   default List<Claim> claims(RunData run) {
     return List.of();
   }

@@ -8,20 +8,15 @@ import io.rvi.bench.experiment.FloorTrial;
 import io.rvi.bench.experiment.SaturationTrial;
 import io.rvi.bench.experiment.TrialException;
 import io.rvi.bench.experiment.Workload.Layout;
-import io.rvi.bench.internal.analysis.Floors;
 import io.rvi.bench.internal.trial.LoadAudit.Extent;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.load.ClosedLoop;
 import io.rvi.bench.load.ClosedLoopPlan;
-import io.rvi.bench.load.LoadResult;
 import io.rvi.bench.load.Operation;
-import io.rvi.bench.load.floor.Floor;
 import io.rvi.bench.load.floor.FloorSpec;
-import io.rvi.bench.load.floor.SaturatedFloor;
 import io.rvi.bench.load.warmup.WarmUpCurve;
 import io.rvi.bench.load.warmup.WarmUpLimits;
-import io.rvi.bench.load.warmup.WarmUpLoad;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.StartException;
 import java.io.IOException;
@@ -43,39 +38,17 @@ public record BaselineTrials(
   private static final int DIGITS = 3;
   private static final long SEED = 1;
   private static final String TOPIC = "floor";
-  private static final double PACED_PER_SECOND = 100;
-
-  /** A baseline is a few loops, which compile quickly. */
-  private static final Duration FLOOR_WARM_UP = Duration.ofSeconds(3);
-
-  private static final Duration FLOOR_WARM_MAX = Duration.ofSeconds(15);
-
-  /** The length of whichever loop of a baseline is not reported. */
-  private static final Duration UNUSED = Duration.ofMillis(100);
 
   /** After the last pause, heaps and pools take seconds to grow to what full speed needs. */
   private static final Duration WARM_AGAIN = Duration.ofSeconds(6);
 
-  /** The baseline alone, under an open loop. */
-  public static LoadResult paced(Cell cell, Path base, double ratePerSecond, Duration measured)
-      throws IOException, InterruptedException {
-    Floor.Timing timing = new Floor.Timing(FLOOR_WARM_UP, UNUSED, measured, ratePerSecond);
-    return Floor.measure(Floors.under(cell), base, timing).paced();
-  }
-
   /** Latency with one append in flight. */
   public FloorTrial.Result latency(Duration measured)
       throws StartException, TrialException, IOException, InterruptedException {
-    Histogram before = floor(limits.max(), measured);
+    Baselines baselines = new Baselines(base);
+    Histogram before = baselines.closed(cell, limits.max(), measured);
     Histogram own = appends(measured);
-    return new FloorTrial.Result(before, own, floor(limits.max(), measured));
-  }
-
-  private Histogram floor(Duration warmUp, Duration measured)
-      throws IOException, InterruptedException {
-    Duration enough = warmUp.compareTo(FLOOR_WARM_MAX) < 0 ? warmUp : FLOOR_WARM_MAX;
-    Floor.Timing timing = new Floor.Timing(enough, measured, UNUSED, PACED_PER_SECOND);
-    return Floor.measure(Floors.under(cell), base, timing).closed();
+    return new FloorTrial.Result(before, own, baselines.closed(cell, limits.max(), measured));
   }
 
   private Histogram appends(Duration measured)
@@ -85,9 +58,7 @@ public record BaselineTrials(
         LogClient client = cluster.connect("floor", Map.of())) {
       Topics.create(client, TOPIC, cell.replicas());
       TopicClients clients = clients(cluster, client);
-      warmed.accept(
-          ClusterWarmUp.of(cluster, limits)
-              .apply(WarmUpLoad.closedLoop(clients::append, deadline)));
+      warmed.accept(ClusterWarmUp.forClosedLoop(cluster, limits, clients::append, 1, deadline));
       return audited(
           cluster, clients, Extent.ALL, () -> oneAfterTheOther(clients, measured, deadline));
     }
@@ -144,9 +115,9 @@ public record BaselineTrials(
     FloorSpec spec =
         new FloorSpec(
             cell.replicas(), cell.replicas() - 1, Flush.NONE, batchRecords * cell.recordBytes());
-    double before = SaturatedFloor.perSecond(spec, requests, base, FLOOR_WARM_UP, measured);
+    double before = new Baselines(base).saturated(spec, requests, measured);
     double own = appendsPerSecond(inFlight, measured);
-    double after = SaturatedFloor.perSecond(spec, requests, base, FLOOR_WARM_UP, measured);
+    double after = new Baselines(base).saturated(spec, requests, measured);
     return new SaturationTrial.Result(
         batchRecords, before * batchRecords, own, after * batchRecords);
   }
@@ -159,11 +130,7 @@ public record BaselineTrials(
       Topics.create(client, TOPIC, cell.replicas());
       TopicClients clients = clients(cluster, client);
       Operation append = clients::append;
-      warmed.accept(
-          ClusterWarmUp.of(cluster, limits)
-              .primeAndApply(
-                  WarmUpLoad.saturation(append, inFlight, deadline),
-                  WarmUpLoad.closedLoop(append, deadline)));
+      warmed.accept(ClusterWarmUp.forClosedLoop(cluster, limits, append, inFlight, deadline));
       ClosedLoopPlan plan = new ClosedLoopPlan(inFlight, WARM_AGAIN, measured, deadline);
       return audited(cluster, clients, Extent.SAMPLE, () -> saturate(plan, append));
     }

@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.trial;
 
+import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.FloorFinding;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.SlowLevel;
@@ -18,6 +19,7 @@ import io.rvi.bench.load.LoadResult;
 import io.rvi.bench.load.floor.BaselineFaults;
 import io.rvi.bench.load.floor.FloorSpec;
 import io.rvi.bench.load.floor.RunningFloor;
+import io.rvi.bench.load.floor.SaturatedFloor;
 import io.rvi.bench.stats.SampleSize;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -35,6 +37,11 @@ public final class Baselines {
   private static final Duration WARM_UP = Duration.ofMillis(300);
   private static final Duration PROXIED_WARM_UP = Duration.ofMillis(1_500);
   private static final Duration CLOSED = Duration.ofMillis(200);
+
+  /** Beside JMH's longer measurements. A baseline is a few loops, which compile quickly. */
+  private static final Duration LONG_WARM_UP = Duration.ofSeconds(3);
+
+  private static final Duration LONG_WARM_UP_MAX = Duration.ofSeconds(15);
 
   /** Takes the proxies through their timer path during the warm-up, at nearly full speed. */
   private static final Delay WARM_DELAY = new Delay.Constant(20_000);
@@ -64,18 +71,16 @@ public final class Baselines {
     Arrivals arrivals = Loads.arrivals(shape, seed);
     Delay delay = Floors.delay(spec, shape).orElse(Delay.NONE);
     boolean proxied = Floors.delay(spec, shape).isPresent();
-    int delayedLinks = proxied ? spec.replicas() - 1 : 0;
-    try (LocalHost local = new LocalHost();
-        BaselineFaults faults = new BaselineFaults(seed);
-        RunningFloor floor =
-            new RunningFloor(
-                spec,
-                Fleet.placesOr(local.place(base)),
-                proxied ? faults::proxy : RunningFloor.DIRECT)) {
-      Histogram closed = warmUp(floor, faults, delayedLinks);
-      faults.delay(delayedLinks, delay);
-      LoadResult paced = floor.paced(arrivals, length(shape, arrivals, delay), () -> {});
-      return finding(name, step.fork(), closed, paced, 2 * delay.meanNs());
+
+    try {
+      return run(
+          spec,
+          new Setup(seed, proxied, proxied ? PROXIED_WARM_UP : WARM_UP, CLOSED),
+          (floor, faults, closed) -> {
+            faults.delay(proxied ? spec.replicas() - 1 : 0, delay);
+            LoadResult paced = floor.paced(arrivals, length(shape, arrivals, delay), () -> {});
+            return finding(name, step.fork(), closed, paced, 2 * delay.meanNs());
+          });
     } catch (IOException | LabException e) {
       return failed(name, step.fork(), String.valueOf(e.getMessage()));
     }
@@ -90,16 +95,19 @@ public final class Baselines {
       return found;
     }
     FloorSpec spec = Floors.under(step.cell());
-    try (LocalHost local = new LocalHost();
-        BaselineFaults faults = new BaselineFaults(seed);
-        RunningFloor floor =
-            new RunningFloor(spec, Fleet.placesOr(local.place(base)), faults::proxy)) {
-      Histogram closed = warmUp(floor, faults, spec.replicas() - 1);
-      for (SlowLevel level : levels) {
-        LoadResult paced = slowed(floor, faults, level, plan);
-        found.add(
-            finding(Floors.name(spec, level), step.fork(), closed, paced, 2e6 * level.millis()));
-      }
+    try {
+      return run(
+          spec,
+          new Setup(seed, true, PROXIED_WARM_UP, CLOSED),
+          (floor, faults, closed) -> {
+            for (SlowLevel level : levels) {
+              LoadResult paced = slowed(floor, faults, level, plan);
+              found.add(
+                  finding(
+                      Floors.name(spec, level), step.fork(), closed, paced, 2e6 * level.millis()));
+            }
+            return found;
+          });
     } catch (IOException | LabException e) {
       for (SlowLevel level : levels.subList(found.size(), levels.size())) {
         String why = String.valueOf(e.getMessage());
@@ -107,6 +115,31 @@ public final class Baselines {
       }
     }
     return found;
+  }
+
+  /** A cell's baseline under an open loop. */
+  public LoadResult paced(Cell cell, double ratePerSecond, Duration measured)
+      throws IOException, InterruptedException {
+    return run(
+        Floors.under(cell),
+        new Setup(0, false, LONG_WARM_UP, CLOSED),
+        (floor, faults, closed) ->
+            floor.paced(new Arrivals.Constant(ratePerSecond), measured, () -> {}));
+  }
+
+  /** A cell's baseline with one append in flight, in nanoseconds. */
+  Histogram closed(Cell cell, Duration warmUp, Duration measured)
+      throws IOException, InterruptedException {
+    Duration enough = warmUp.compareTo(LONG_WARM_UP_MAX) < 0 ? warmUp : LONG_WARM_UP_MAX;
+    return run(
+        Floors.under(cell),
+        new Setup(0, false, enough, measured),
+        (floor, faults, closed) -> closed);
+  }
+
+  /** Payloads a second with a full pipeline. */
+  double saturated(FloorSpec spec, int inFlight, Duration measured) throws IOException {
+    return SaturatedFloor.perSecond(spec, inFlight, base, LONG_WARM_UP, measured);
   }
 
   /** The expected duration of a step's baseline. */
@@ -132,12 +165,30 @@ public final class Baselines {
         .toList();
   }
 
-  private static Histogram warmUp(RunningFloor floor, BaselineFaults faults, int links)
+  /** How a baseline starts: its warm-up, then a closed loop of the given length. */
+  private record Setup(long seed, boolean isProxied, Duration warmUp, Duration closed) {}
+
+  /** What is measured on a warm baseline, given the latencies of its closed loop. */
+  private interface Work<T> {
+    T on(RunningFloor floor, BaselineFaults faults, Histogram closed)
+        throws IOException, InterruptedException;
+  }
+
+  private <T> T run(FloorSpec spec, Setup setup, Work<T> work)
       throws IOException, InterruptedException {
-    faults.delay(links, WARM_DELAY);
-    floor.warmUp(links == 0 ? WARM_UP : PROXIED_WARM_UP);
-    faults.delay(links, Delay.NONE);
-    return floor.closed(CLOSED);
+    int links = setup.isProxied() ? spec.replicas() - 1 : 0;
+    try (LocalHost local = new LocalHost();
+        BaselineFaults faults = new BaselineFaults(setup.seed());
+        RunningFloor floor =
+            new RunningFloor(
+                spec,
+                Fleet.placesOr(local.place(base)),
+                setup.isProxied() ? faults::proxy : RunningFloor.DIRECT)) {
+      faults.delay(links, WARM_DELAY);
+      floor.warmUp(setup.warmUp());
+      faults.delay(links, Delay.NONE);
+      return work.on(floor, faults, floor.closed(setup.closed()));
+    }
   }
 
   private static LoadResult slowed(

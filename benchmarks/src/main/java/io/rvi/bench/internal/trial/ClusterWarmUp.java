@@ -5,47 +5,104 @@ import io.rvi.api.NodeId;
 import io.rvi.api.ReplicatedLog;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.CompilationWatch;
+import io.rvi.bench.lab.Heaps;
 import io.rvi.bench.lab.LabException;
 import io.rvi.bench.load.LoadClock;
+import io.rvi.bench.load.Operation;
 import io.rvi.bench.load.warmup.WarmUp;
+import io.rvi.bench.load.warmup.WarmUpCurve;
 import io.rvi.bench.load.warmup.WarmUpLimits;
+import io.rvi.bench.load.warmup.WarmUpLoad;
 import io.rvi.spi.NodeStatus;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 
-/** Connects a warm-up to the JVMs of a cluster. */
+/**
+ * The warm-up of a cluster's JVMs. It watches their compilers, and fails as soon as a node does.
+ */
 public final class ClusterWarmUp {
-  private ClusterWarmUp() {}
+  private final Cluster cluster;
+  private final WarmUp warmUp;
 
-  /** A warm-up that watches the cluster's JVMs, and fails as soon as a node does. */
-  public static WarmUp of(Cluster cluster, WarmUpLimits limits) {
-    return of(cluster, limits, List.of());
+  private boolean isPrimed;
+  private boolean isWarm;
+
+  /**
+   * Prepares a warm-up.
+   *
+   * @param inspected the logs that the experiment inspects while it measures. The first connection
+   *     or request of a new kind deoptimizes the nodes' network code for seconds, so each window
+   *     includes them.
+   */
+  public ClusterWarmUp(Cluster cluster, WarmUpLimits limits, List<ReplicatedLog> inspected) {
+    Deque<ReplicatedLog> inTurn = new ArrayDeque<>(inspected);
+    CompilationWatch compilation = new CompilationWatch(cluster);
+    this.cluster = cluster;
+    this.warmUp =
+        new WarmUp(
+            limits,
+            () -> {
+              requireAllNodes(cluster);
+              ReplicatedLog log = inTurn.poll();
+              if (log != null) {
+                var unusedRecord =
+                    log.highWatermark(Consistency.COMMITTED)
+                        .thenCompose(
+                            end -> log.read(Math.max(0, end - 1), 1, Consistency.COMMITTED));
+                var unusedDescription = cluster.describe(log.topic());
+                inTurn.add(log);
+              }
+              return compilation.nextMs();
+            },
+            LoadClock.system());
+  }
+
+  /** The whole warm-up for a closed loop with this many operations in flight. */
+  public static WarmUpCurve forClosedLoop(
+      Cluster cluster, WarmUpLimits limits, Operation operation, int depth, Duration deadline)
+      throws InterruptedException {
+    WarmUp warmUp = new ClusterWarmUp(cluster, limits, List.of()).warmUp;
+    WarmUpLoad single = WarmUpLoad.closedLoop(operation, deadline);
+    return depth == 1
+        ? warmUp.apply(single)
+        : warmUp.primeAndApply(WarmUpLoad.saturation(operation, depth, deadline), single);
   }
 
   /**
-   * The same for an experiment that inspects logs while it measures. The first connection or
-   * request of a new kind deoptimizes the nodes' network code for seconds, so each window includes
-   * them.
+   * Needs fewer operations if the nodes' thresholds are lowered. The client keeps the default ones,
+   * so it must be warm already.
    */
-  public static WarmUp of(Cluster cluster, WarmUpLimits limits, List<ReplicatedLog> inspected) {
-    Deque<ReplicatedLog> inTurn = new ArrayDeque<>(inspected);
-    CompilationWatch compilation = new CompilationWatch(cluster);
-    return new WarmUp(
-        limits,
-        () -> {
-          requireAllNodes(cluster);
-          ReplicatedLog log = inTurn.poll();
-          if (log != null) {
-            var unusedRecord =
-                log.highWatermark(Consistency.COMMITTED)
-                    .thenCompose(end -> log.read(Math.max(0, end - 1), 1, Consistency.COMMITTED));
-            var unusedDescription = cluster.describe(log.topic());
-            inTurn.add(log);
-          }
-          return compilation.nextMs();
-        },
-        LoadClock.system());
+  public void withWarmClient() {
+    warmUp.scaleThresholds(cluster.spec().jvm().thresholdScaling());
+  }
+
+  /** Counts the operations of an earlier warm-up in the same JVMs and roles. */
+  public void continueFrom(ClusterWarmUp earlier) {
+    warmUp.continueFrom(earlier.warmUp);
+  }
+
+  /**
+   * Prepares for an open loop: primes the JVMs unless that was done, and collects their heaps.
+   * Delay any links afterwards, because priming is faster without.
+   */
+  public void prepare(WarmUpLoad openLoop, WarmUpLoad closedLoop) throws InterruptedException {
+    if (!isPrimed) {
+      warmUp.prime(openLoop, closedLoop);
+      isPrimed = true;
+    }
+    Heaps.collect(cluster);
+  }
+
+  /**
+   * Applies the load that is measured next until it is steady. Every load after the first gets a
+   * short warm-up with a curve of its own.
+   */
+  public WarmUpCurve apply(WarmUpLoad load) throws InterruptedException {
+    WarmUp next = isWarm ? warmUp.forFurtherShape() : warmUp;
+    isWarm = true;
+    return next.apply(load);
   }
 
   /**

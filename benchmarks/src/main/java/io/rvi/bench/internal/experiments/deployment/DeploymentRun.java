@@ -32,11 +32,9 @@ import io.rvi.bench.internal.trial.recovery.RecoveryWatch;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.DirtyPages;
-import io.rvi.bench.lab.Heaps;
 import io.rvi.bench.lab.Wiring;
 import io.rvi.bench.load.OpenLoopPlan;
 import io.rvi.bench.load.OperationsFile;
-import io.rvi.bench.load.warmup.WarmUp;
 import io.rvi.bench.load.warmup.WarmUpCurve;
 import io.rvi.spi.StartException;
 import java.io.IOException;
@@ -104,10 +102,9 @@ final class DeploymentRun {
   private void measureSteady(Cluster cluster, TopicClients clients, Zones zones)
       throws StartException, TrialException, IOException, InterruptedException {
     try (LoadTrial trial = new LoadTrial(cluster, clients, cell, shape, context.seed())) {
-      WarmUp warmUp = ClusterWarmUp.of(cluster, shape.warmUpLimits(), clients.partitions());
-      // Priming is faster without the delay.
-      warmUp.prime(trial.openLoop(), trial.closedLoop());
-      Heaps.collect(cluster);
+      ClusterWarmUp warmUp = new ClusterWarmUp(cluster, shape.warmUpLimits(), clients.partitions());
+      warmUp.prepare(trial.openLoop(), trial.closedLoop());
+
       Loads.delay(shape, cell).ifPresent(zones::delay);
       clients.spreadLeaders();
       WarmUpCurve curve = warmUp.apply(trial.openLoop());

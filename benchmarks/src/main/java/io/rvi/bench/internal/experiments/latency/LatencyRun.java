@@ -26,13 +26,11 @@ import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.DirtyPages;
-import io.rvi.bench.lab.Heaps;
 import io.rvi.bench.lab.NodeRenewal;
 import io.rvi.bench.lab.Wiring;
 import io.rvi.bench.lab.fault.Harm;
 import io.rvi.bench.lab.fault.Injected;
 import io.rvi.bench.lab.link.Delay;
-import io.rvi.bench.load.warmup.WarmUp;
 import io.rvi.bench.load.warmup.WarmUpCurve;
 import io.rvi.bench.load.warmup.WarmUpLoad;
 import io.rvi.spi.Capability;
@@ -102,7 +100,7 @@ final class LatencyRun {
     ClusterSpec spec = context.spec(step.cell());
     boolean delayed = Loads.delay(shape, step.cell()).isPresent();
     try (Cluster cluster = context.lab().start(delayed ? spec.withWiring(Wiring.PROXIED) : spec)) {
-      WarmUp warmUp = null;
+      ClusterWarmUp warmUp = null;
       for (List<Cell> cells : byFlush(step)) {
         if (warmUp != null) {
           NodeRenewal.run(cluster, context.spec(cells.get(0)).settings());
@@ -119,26 +117,26 @@ final class LatencyRun {
         .values();
   }
 
-  private WarmUp warmAndMeasure(Cluster cluster, List<Cell> cells, @Nullable WarmUp earlier)
+  private ClusterWarmUp warmAndMeasure(
+      Cluster cluster, List<Cell> cells, @Nullable ClusterWarmUp earlier)
       throws StartException, TrialException, IOException, InterruptedException {
     try (LogClient client = cluster.connect("load", Map.of())) {
       try {
         createTopics(cluster, client, cells);
-        WarmUp warmUp =
-            ClusterWarmUp.of(
+        ClusterWarmUp warmUp =
+            new ClusterWarmUp(
                 cluster,
                 shape.warmUpLimits(),
                 topics.stream().map(topic -> topic.clients.partitions().get(0)).toList());
-        // The client keeps the default thresholds, and is cold in its first repetition.
         if (context.found().hasWarmClient(step.fork())) {
-          warmUp.scaleThresholds(cluster.spec().jvm().thresholdScaling());
+          warmUp.withWarmClient();
         }
         // Without reassignment, a JVM that only ever followed might lead now.
         if (earlier != null && canPlace(cluster)) {
           warmUp.continueFrom(earlier);
         }
-        warmUp.prime(onAllTopics(LoadTrial::openLoop), closedLoop(cluster));
-        Heaps.collect(cluster);
+        warmUp.prepare(onAllTopics(LoadTrial::openLoop), closedLoop(cluster));
+
         Optional<Delay> delay = Loads.delay(shape, cells.get(0));
         if (delay.isPresent()) {
           measureOverDelayedLinks(cluster, warmUp, delay.get());
@@ -188,7 +186,7 @@ final class LatencyRun {
     return WarmUpLoad.inTurn(topics.stream().map(topic -> load.apply(topic.trial)).toList());
   }
 
-  private void measureOverDelayedLinks(Cluster cluster, WarmUp warmUp, Delay delay)
+  private void measureOverDelayedLinks(Cluster cluster, ClusterWarmUp warmUp, Delay delay)
       throws StartException, TrialException, IOException, InterruptedException {
     for (Topic topic : topics) {
       if (Loads.delay(shape, topic.cell).isPresent()) {
@@ -201,7 +199,7 @@ final class LatencyRun {
     delayed.heal();
   }
 
-  private void measure(Cluster cluster, WarmUp warmUp)
+  private void measure(Cluster cluster, ClusterWarmUp warmUp)
       throws StartException, TrialException, IOException, InterruptedException {
     WarmUpCurve latencyCurve =
         shared(warmUp.apply(onAllTopics(LoadTrial::openLoop)), "warm-up.json");
@@ -218,9 +216,7 @@ final class LatencyRun {
     WarmUpCurve throughputCurve = null;
     if (!shape.saturation().isZero()) {
       throughputCurve =
-          shared(
-              warmUp.forFurtherShape().apply(onAllTopics(LoadTrial::saturation)),
-              "throughput-warm-up.json");
+          shared(warmUp.apply(onAllTopics(LoadTrial::saturation)), "throughput-warm-up.json");
       inRounds(cluster, Loads.throughputRounds(shape), trial -> trial::throughputRound);
     }
     finish(topics, latencyCurve, throughputCurve);

@@ -20,10 +20,8 @@ import io.rvi.bench.internal.trial.Waiting;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.DirtyPages;
-import io.rvi.bench.lab.Heaps;
 import io.rvi.bench.load.OperationLog;
 import io.rvi.bench.load.Outcome;
-import io.rvi.bench.load.warmup.WarmUp;
 import io.rvi.bench.load.warmup.WarmUpCurve;
 import io.rvi.bench.load.warmup.WarmUpLimits;
 import io.rvi.spi.StartException;
@@ -78,7 +76,7 @@ final class RateRun {
                 step.cell().recordBytes(),
                 context.seed())) {
       Topics.create(client, LoadTrial.TOPIC, layout.partitions(), step.cell().replicas());
-      WarmUp warmUp = ClusterWarmUp.of(cluster, limits, clients.partitions().subList(0, 1));
+      ClusterWarmUp warmUp = new ClusterWarmUp(cluster, limits, clients.partitions().subList(0, 1));
       RateClimb climb = new RateClimb(plan.ladder(), plan.steps());
       for (OptionalInt next = climb.next(); next.isPresent(); next = climb.next()) {
         int rate = next.getAsInt();
@@ -90,18 +88,14 @@ final class RateRun {
   }
 
   private RungVerdict offer(
-      Cluster cluster, TopicClients clients, WarmUp warmUp, int rate, boolean isStep)
+      Cluster cluster, TopicClients clients, ClusterWarmUp warmUp, int rate, boolean isStep)
       throws StartException, TrialException, IOException, InterruptedException {
     String prefix = RateFinding.Rung.raw(rate);
     Shape shape =
         new Shape(rate, plan.uncounted(), plan.counted(), Duration.ZERO, Duration.ZERO, 0);
     try (LoadTrial trial = new LoadTrial(cluster, clients, step.cell(), shape, context.seed())) {
-      if (rungs.isEmpty()) {
-        warmUp.prime(trial.openLoop(), trial.closedLoop());
-      }
-      Heaps.collect(cluster);
-      WarmUpCurve curve =
-          (rungs.isEmpty() ? warmUp : warmUp.forFurtherShape()).apply(trial.openLoop());
+      warmUp.prepare(trial.openLoop(), trial.closedLoop());
+      WarmUpCurve curve = warmUp.apply(trial.openLoop());
       LoadedCluster.awaitLevel(cluster, LoadTrial.TOPIC, "before " + rate + "/s");
       clients.spreadLeaders();
       DirtyPages.writeBack(cluster);

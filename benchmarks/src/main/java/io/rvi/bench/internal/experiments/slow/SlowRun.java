@@ -150,9 +150,9 @@ public final class SlowRun {
     Duration deadline = CellSettings.deadline(cell);
     WarmUpLoad paced =
         WarmUpLoad.openLoop(append, new Arrivals.Constant(plan.ratePerSecond()), deadline);
-    curve =
-        ClusterWarmUp.of(cluster, limits, List.of(log))
-            .primeAndApply(paced, WarmUpLoad.closedLoop(append, deadline));
+    ClusterWarmUp warmUp = new ClusterWarmUp(cluster, limits, List.of(log));
+    warmUp.prepare(paced, WarmUpLoad.closedLoop(append, deadline));
+    curve = warmUp.apply(paced);
     Duration length = limits.min().plus(lengthMax(step.levels()));
     return new LoadedCluster(
         cluster,

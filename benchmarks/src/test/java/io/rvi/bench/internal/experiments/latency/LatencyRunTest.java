@@ -190,7 +190,7 @@ final class LatencyRunTest {
       try (TopicClients clients = new TopicClients(cluster, client, "wide", Layout.SINGLE, 64, 1);
           LoadTrial trial = new LoadTrial(cluster, clients, cell, SHAPE, 1)) {
         WarmUpCurve cold =
-            ClusterWarmUp.of(cluster, SHAPE.warmUpLimits()).apply(trial.closedLoop());
+            new ClusterWarmUp(cluster, SHAPE.warmUpLimits(), List.of()).apply(trial.closedLoop());
         assertThat(cold.windows().get(0).compilationMs()).isPositive();
 
         cluster.kill(wide.replicas().get(2));
