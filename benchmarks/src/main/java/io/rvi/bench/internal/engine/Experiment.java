@@ -30,7 +30,7 @@ public interface Experiment {
     return true;
   }
 
-  /** Whether its load follows {@link WorkloadKeys}; if not, the plan says so when they are set. */
+  /** Whether its load follows {@code WorkloadKeys}; if not, the plan says so when they are set. */
   default boolean usesWorkloadKeys() {
     return false;
   }

@@ -70,6 +70,14 @@ final class DurabilityColumns {
                     : row.nodesCountLost() + " to " + row.nodesCountCut())
         .wide();
     c.csv("nodes_count_cut", Row::nodesCountCut);
+    addRecovery(c);
+    c.show("verdict", Row::broken).csv("broken_trials").text(DurabilityColumns::verdict);
+    c.csv("losing_share_max95", Row::losingShareMax95);
+    return c;
+  }
+
+  /** Whether the log was served and written again after the fault. */
+  private static void addRecovery(Columns<Row> c) {
     c.show("unavailable", Row::unavailable)
         .csv("unavailable")
         .cite("unavailable", "records")
@@ -93,9 +101,6 @@ final class DurabilityColumns {
         .means("Median time until appends were acknowledged again.")
         .text(row -> row.outageMs() == null ? "-" : Long.toString(Math.round(row.outageMs())))
         .wide();
-    c.show("verdict", Row::broken).csv("broken_trials").text(DurabilityColumns::verdict);
-    c.csv("losing_share_max95", Row::losingShareMax95);
-    return c;
   }
 
   /** A statistic of the seconds of writes that each trial of a row lost. */

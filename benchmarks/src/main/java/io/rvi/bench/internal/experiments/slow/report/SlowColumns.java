@@ -66,6 +66,12 @@ final class SlowColumns {
         "at_least",
         row ->
             row.p50During().atLeast() || row.p50Settled().atLeast() || row.p99During().atLeast());
+    addEffects(c);
+    return c;
+  }
+
+  /** What a level did to acknowledgements and roles. */
+  private static void addEffects(Columns<Row> c) {
     c.show("kept", Row::kept)
         .csv("kept")
         .cite("kept")
@@ -97,7 +103,6 @@ final class SlowColumns {
     c.csv(
         "marks",
         row -> String.join("; ", row.p50During().marks().stream().map(Mark::label).toList()));
-    return c;
   }
 
   static String share(@Nullable Double share) {
