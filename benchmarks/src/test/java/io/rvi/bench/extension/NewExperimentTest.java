@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class NewExperimentTest {
   private static final String OPTIONS =
       " -P experiment=first-append -P firstAppends=7 -P backend=memory -P topology=embedded"
-          + " -P replicas=3";
+          + " -P replicas=1,3";
   private static final String FIGURE = "first-append/memory-n3-none-1024/length";
 
   @TempDir Path temp;
@@ -31,15 +31,23 @@ final class NewExperimentTest {
     Rvi rvi = new Rvi(temp, List.of(jar));
 
     assertThat(rvi.run(0, "plan" + OPTIONS))
-        .contains("1. memory-n3-none-1024 under first-append, repetition 1, 7 appends")
+        .contains(
+            "1. memory-n1-none-1024 and memory-n3-none-1024 under first-append, repetition 1, 7 appends")
         .contains("length = 1 records");
+    assertThat(
+            rvi.run(
+                0,
+                "plan -P experiment=first-append -P topology=hosts -P hosts=a,b,c -P replicas=3"))
+        .contains("under first-append");
     assertThat(rvi.run(0, "run" + OPTIONS)).contains("First appends");
 
     Bundle bundle = rvi.bundle();
     assertThat(bundle.read("report/report.html")).contains("First appends", FIGURE);
     assertThat(bundle.read("report/report.md")).contains("First appends");
     String id = "rvi:" + bundle.digest().orElseThrow().substring(0, ResultId.HEX_DIGITS);
-    assertThat(rvi.run(0, "cite " + id + "#" + FIGURE)).contains("7 records");
+    assertThat(rvi.run(0, "cite " + id + "#" + FIGURE))
+        .contains("7 records", "1 trial on 1 cluster", "3 replicas", "one append at a time");
+    assertThat(rvi.run(0, "show " + id + "#" + FIGURE)).contains("Records in a fresh topic");
     rvi.run(0, "verify " + id);
     // The checksums still match, so this fails only because verify recomputes the figure.
     assertThat(new Rvi(temp, List.of()).run(8, "verify " + id)).contains("derived/curves.json");

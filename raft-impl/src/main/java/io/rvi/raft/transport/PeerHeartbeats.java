@@ -22,7 +22,7 @@ final class PeerHeartbeats {
   /** With fewer groups Ratis's own heartbeats cost little, and are left alone. */
   static final int GROUPS_MIN = 8;
 
-  /** After sharing ends. An appender that is about to sleep misses the first signal. */
+  /** After sharing ends, so that no appender sleeps through its next heartbeat. */
   private static final int ROUNDS_TO_WAKE = 2;
 
   private final Endpoint endpoint;

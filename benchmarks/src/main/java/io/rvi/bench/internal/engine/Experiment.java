@@ -30,7 +30,7 @@ public interface Experiment {
     return true;
   }
 
-  /** Whether its load follows {@link WorkloadKeys}; if not, the plan says so when they are set. */
+  /** Whether its load follows {@code WorkloadKeys}; if not, the plan says so when they are set. */
   default boolean usesWorkloadKeys() {
     return false;
   }
@@ -38,6 +38,11 @@ public interface Experiment {
   /** Whether its load runs over links delayed by key {@code linkDelay}. */
   default boolean delaysLinks() {
     return false;
+  }
+
+  /** False if its trials need every node on the harness's own machine. */
+  default boolean runsOnHosts() {
+    return true;
   }
 
   /** Its configuration keys. */
@@ -64,7 +69,10 @@ public interface Experiment {
     return Optional.empty();
   }
 
-  /** Judges its claims. The run holds at most one backend per protocol, and no undeclared one. */
+  /**
+   * Judges its claims, which are frozen: a new experiment has none. The run holds at most one
+   * backend per protocol, and no undeclared one.
+   */
   default List<Claim> claims(RunData run) {
     return List.of();
   }

@@ -1,6 +1,7 @@
 package io.rvi.bench.internal.report;
 
 import io.rvi.bench.experiment.DecisionTable.Row;
+import io.rvi.bench.experiment.Workload;
 import io.rvi.bench.internal.analysis.Layouts;
 import io.rvi.bench.internal.document.Chart;
 import io.rvi.bench.internal.document.Plot;
@@ -24,7 +25,9 @@ public record Setup(ReportData data) {
 
   /** Such as {@code 12 partitions, 2 producers}; empty for one of each and no consumer. */
   public String workload() {
-    return Layouts.inWords(number("partitions", 1), number("producers", 1), number("consumers", 0));
+    return Layouts.inWords(
+        new Workload.Layout(
+            number("partitions", 1), number("producers", 1), number("consumers", 0)));
   }
 
   private int number(String key, int absent) {
@@ -63,19 +66,19 @@ public record Setup(ReportData data) {
   }
 
   /** The main conditions of the whole run. */
-  String line() {
+  String line(Outline outline) {
     List<Row> rows = data.table().rows();
     boolean hasLatency =
-        rows.stream().anyMatch(row -> row.load().p50().value() != null)
-            || data.book().matching("deployment", ".*").findAny().isPresent();
-    boolean isSwept = data.book().matching("detection", ".*").findAny().isPresent();
+        rows.stream().anyMatch(row -> row.load().p50().value() != null) || outline.hasSteadyLoad;
+
     return "Conditions: "
         + join(
             host(),
             hasLatency && !latencyLoad().isEmpty() ? "latency test at " + latencyLoad() : "",
             records(rows),
             minInSync(rows),
-            detection() + (isSwept && !detection().isEmpty() ? " except where swept" : ""))
+            detection()
+                + (outline.variesDetection && !detection().isEmpty() ? " except where swept" : ""))
         + ".";
   }
 

@@ -10,11 +10,13 @@ import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.document.Section;
 import io.rvi.bench.internal.document.Table;
 import io.rvi.bench.internal.engine.Experiment;
-import io.rvi.bench.internal.engine.KeyChecks;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.internal.engine.Verdict;
+import io.rvi.bench.internal.input.KeyChecks;
+import io.rvi.bench.internal.report.Described;
 import io.rvi.bench.internal.report.ExperimentReport;
+import io.rvi.bench.internal.report.Measurement;
 import io.rvi.bench.internal.trial.StepWork;
 import io.rvi.bench.internal.trial.Topics;
 import io.rvi.bench.internal.trial.TrialContext;
@@ -22,6 +24,7 @@ import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
 import io.rvi.spi.Setting;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
@@ -54,13 +57,25 @@ public final class FirstAppendExperiment implements Experiment, ExperimentReport
   public void plan(PlanDraft draft) {
     int appends = draft.config().value(APPENDS);
     Grid grid = draft.config().grid();
-    for (Cell cell : draft.cells(grid.replicas(), grid.mainFlush())) {
+    List<Cell> cells = draft.cells(grid.replicas(), grid.mainFlush());
+    if (!cells.isEmpty()) {
       draft.trial(
-          cell, 0, extra -> new Task(appends + " appends", 2, trial -> run(trial, extra, appends)));
+          cells,
+          0,
+          extras -> new Task(appends + " appends", 2, trial -> run(trial, extras, appends)));
     }
   }
 
-  private static String run(TrialContext trial, Plan.Extra extra, int appends)
+  private static String run(TrialContext trial, List<Plan.Extra> extras, int appends)
+      throws InterruptedException {
+    List<String> lines = new ArrayList<>();
+    for (Plan.Extra extra : extras) {
+      lines.add(measure(trial, extra, appends));
+    }
+    return String.join("; ", lines);
+  }
+
+  private static String measure(TrialContext trial, Plan.Extra extra, int appends)
       throws InterruptedException {
     Cell cell = extra.cell();
     AtomicLong records = new AtomicLong();
@@ -91,7 +106,7 @@ public final class FirstAppendExperiment implements Experiment, ExperimentReport
   @Override
   public void judge(RunData run, Verdict verdict) {
     for (Finding found : run.stored(name(), Finding.class)) {
-      verdict.addTrial(found.cell() + ": ", found.failure(), null);
+      verdict.cell(name(), found.cell(), found.cell()).addTrial(found.failure(), null);
     }
   }
 
@@ -101,21 +116,25 @@ public final class FirstAppendExperiment implements Experiment, ExperimentReport
   }
 
   @Override
-  public List<CitedFigure> figures(RunData run) {
+  public List<Described> figures(RunData run) {
     return run.stored(name(), Finding.class).stream()
         .filter(found -> found.failure() == null)
         .map(
             found ->
-                CitedFigure.of(
-                    new FigureId(name(), found.cell(), "length"),
-                    (double) found.records(),
-                    "records"))
+                Measurement.ofTrials(name(), found.cell(), 1)
+                    .load(same -> "one append at a time")
+                    .statistic(
+                        CitedFigure.of(
+                            new FigureId(name(), found.cell(), "length"),
+                            (double) found.records(),
+                            "records"),
+                        "Records in a fresh topic after its first appends."))
         .toList();
   }
 
   @Override
   public List<Section> tables(RunData run) {
-    List<CitedFigure> figures = figures(run);
+    List<CitedFigure> figures = Described.figures(figures(run));
     return figures.isEmpty()
         ? List.of()
         : List.of(Section.of("First appends", Table.ofFigures("Length of the topic", figures)));

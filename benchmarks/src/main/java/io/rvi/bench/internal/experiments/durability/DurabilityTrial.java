@@ -275,7 +275,7 @@ final class DurabilityTrial {
   private void takeDown(List<NodeId> acknowledging, List<NodeId> victims) throws TrialException {
     if (event == DurabilityEvent.ACKER_WITH_LAGGARDS) {
       if (cell.flush() == Flush.NONE) {
-        // Killing the others takes long enough for a background fsync on the victim to finish.
+        // Killing the others takes long enough for write-back on the victim to finish.
         victims.forEach(node -> cluster.volume(node).orElseThrow().fail());
       }
       prove(

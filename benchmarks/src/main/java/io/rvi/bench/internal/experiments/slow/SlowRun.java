@@ -10,9 +10,10 @@ import io.rvi.bench.experiment.SlowLevel;
 import io.rvi.bench.experiment.SlowPlan;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.TrialException;
-import io.rvi.bench.internal.analysis.SlowLevels;
+import io.rvi.bench.internal.cell.SlowLevels;
 import io.rvi.bench.internal.payload.Payloads;
 import io.rvi.bench.internal.trial.CellSettings;
+import io.rvi.bench.internal.trial.CheckedLoad;
 import io.rvi.bench.internal.trial.ClusterWarmUp;
 import io.rvi.bench.internal.trial.LoadTrial;
 import io.rvi.bench.internal.trial.LoadedCluster;
@@ -150,16 +151,16 @@ public final class SlowRun {
     Duration deadline = CellSettings.deadline(cell);
     WarmUpLoad paced =
         WarmUpLoad.openLoop(append, new Arrivals.Constant(plan.ratePerSecond()), deadline);
-    curve =
-        ClusterWarmUp.of(cluster, limits, List.of(log))
-            .primeAndApply(paced, WarmUpLoad.closedLoop(append, deadline));
+    ClusterWarmUp warmUp = new ClusterWarmUp(cluster, limits, List.of(log));
+    warmUp.prepare(paced, WarmUpLoad.closedLoop(append, deadline));
+    curve = warmUp.apply(paced);
     Duration length = limits.min().plus(lengthMax(step.levels()));
     return new LoadedCluster(
         cluster,
         client,
         cell,
         TOPIC,
-        new LoadedCluster.Load(plan.ratePerSecond(), length),
+        new CheckedLoad.Schedule(plan.ratePerSecond(), length),
         context.raw().file(place, "slow.history"));
   }
 

@@ -3,15 +3,20 @@ package io.rvi.bench.internal.experiments.tolerance.report;
 import io.rvi.bench.experiment.AckAudit;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CrashFinding;
+import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.DecisionTable.Tolerance;
 import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.internal.analysis.CrashCounts;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.document.Section;
 import io.rvi.bench.internal.experiments.tolerance.Colocation;
+import io.rvi.bench.internal.report.Colocated;
 import io.rvi.bench.internal.report.Columns;
+import io.rvi.bench.internal.report.Described;
+import io.rvi.bench.internal.report.FigureBook;
 import io.rvi.bench.internal.report.Figures;
-import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.internal.report.Measurement;
+import io.rvi.bench.result.FigureId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +25,16 @@ import org.jspecify.annotations.Nullable;
 
 /** The figures and table of the cells that need ZooKeeper, when it shares their machines. */
 final class ColocatedColumns {
+  /** The metric of the crashes tolerated, without its last part. */
+  static final String METRIC = "colocated.writes-resume";
+
   private ColocatedColumns() {}
+
+  static Colocated of(FigureBook book, DecisionTable.Row row) {
+    return new Colocated(
+        book.find(new FigureId(ToleranceFigures.NAME, row.cell(), METRIC + ".measured")),
+        book.find(new FigureId(ToleranceFigures.NAME, row.cell(), METRIC + ".theory")));
+  }
 
   /** One cell. */
   record Row(Cell cell, Tolerance tolerance, List<CrashFinding> crashes) {
@@ -50,8 +64,14 @@ final class ColocatedColumns {
         .toList();
   }
 
-  static List<CitedFigure> figures(RunData run) {
-    return columns().figures(rows(run));
+  static List<Described> figures(RunData run) {
+    return columns()
+        .described(
+            rows(run),
+            row ->
+                Measurement.ofTrials(ToleranceFigures.NAME, row.cell().name(), row.crashes().size())
+                    .part(ToleranceFigures.MACHINES)
+                    .under(Measurement.Condition.FAILURE_DETECTION));
   }
 
   private static Columns<Row> columns() {
@@ -63,14 +83,19 @@ final class ColocatedColumns {
     c.show("W theory", row -> ToleranceColumns.theory(row.tolerance()))
         .citeAs(
             "writes-resume.theory",
-            row -> row.figure(ToleranceColumns.theory(row.tolerance()), "crashes", 1));
+            row -> row.figure(ToleranceColumns.theory(row.tolerance()), "crashes", 1))
+        .means(
+            "Machines that can fail while writes continue, with ZooKeeper on the replicas' machines, in theory.")
+        .theory();
     c.show("W seen", row -> DecisionColumns.measured(row.tolerance()))
         .citeAs(
             "writes-resume.measured",
             row ->
                 row.tolerance().undecided()
                     ? Optional.of(Figure.missing("crashes", row.tolerance().remark()))
-                    : row.figure(row.tolerance().measured(), "crashes", row.tolerance().trials()));
+                    : row.figure(row.tolerance().measured(), "crashes", row.tolerance().trials()))
+        .means(
+            "Machines that can fail while writes continue, with ZooKeeper on the replicas' machines.");
     c.show("trials", row -> row.crashes().size()).number();
     records(c, "lost", "lost.measured", AckAudit::lost);
     records(c, "at risk", "at-risk.measured", AckAudit::atRisk);
@@ -80,7 +105,8 @@ final class ColocatedColumns {
   private static void records(
       Columns<Row> c, String title, String metric, ToLongFunction<AckAudit> count) {
     c.show(title, row -> row.total(count))
-        .citeAs(metric, row -> row.figure(row.total(count), "records", row.crashes().size()));
+        .citeAs(metric, row -> row.figure(row.total(count), "records", row.crashes().size()))
+        .means("Acknowledged records " + title + " in machine failures.");
   }
 
   /** The table, if any trial was run. */

@@ -17,13 +17,17 @@ import io.rvi.bench.internal.experiments.tolerance.ToleranceTables;
 import io.rvi.bench.internal.raw.RawCheck;
 import io.rvi.bench.internal.report.Columns;
 import io.rvi.bench.internal.report.DecisionView;
-import io.rvi.bench.internal.report.Deployments;
+import io.rvi.bench.internal.report.Described;
 import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.report.FigureBook;
+import io.rvi.bench.internal.report.Headlines;
+import io.rvi.bench.internal.report.Headlines.Compared;
+import io.rvi.bench.internal.report.Headlines.Kind;
+import io.rvi.bench.internal.report.Headlines.Role;
 import io.rvi.bench.internal.report.Outline;
 import io.rvi.bench.internal.report.ReportData;
+import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.report.DerivedTables;
-import io.rvi.bench.report.RunJson;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
 import java.io.IOException;
@@ -35,8 +39,8 @@ import org.jspecify.annotations.Nullable;
 /** Reports the crashes and disk losses that each cell tolerated, and what that costs. */
 public final class ToleranceReporter implements ExperimentReport {
   @Override
-  public List<CitedFigure> headlineFigures(RunData run) {
-    List<CitedFigure> figures = new ArrayList<>();
+  public List<Described> headlineFigures(RunData run) {
+    List<Described> figures = new ArrayList<>();
     run.table().rows().forEach(row -> figures.addAll(ToleranceFigures.of(row)));
     figures.addAll(ColocatedColumns.figures(run));
     run.plan()
@@ -56,8 +60,8 @@ public final class ToleranceReporter implements ExperimentReport {
   }
 
   @Override
-  public List<CitedFigure> figures(RunData run) throws IOException {
-    List<CitedFigure> figures = new ArrayList<>(CopyCost.figures(run.plan()));
+  public List<Described> figures(RunData run) throws IOException {
+    List<Described> figures = new ArrayList<>(CopyCost.figures(run.plan()));
     for (CellFinding finding : run.findings().cells()) {
       if (finding.crash() != null) {
         figures.addAll(ToleranceFigures.kills(finding, finding.crash()));
@@ -67,7 +71,11 @@ public final class ToleranceReporter implements ExperimentReport {
     for (Row row : run.table().rows()) {
       FigureId id = new FigureId("tolerance", row.cell(), "loss-share.max95");
       if (row.faults().lostShareMax95() != null) {
-        figures.add(CitedFigure.of(id, row.faults().lostShareMax95(), ""));
+        figures.add(
+            ToleranceFigures.crashes(row.cell(), row.faults().trials())
+                .total(
+                    CitedFigure.of(id, row.faults().lostShareMax95(), ""),
+                    "Upper 95% bound on the share of crash trials that lose a record, given that none did."));
       }
     }
     return figures;
@@ -140,6 +148,16 @@ public final class ToleranceReporter implements ExperimentReport {
   @Override
   public void describe(ReportData data, Outline outline) {
     new ToleranceAnswers(data, outline).add();
+    Headlines headlines = outline.headlines();
+    String name = ToleranceFigures.NAME;
+    headlines.offer(Role.CRASHES, name, "writes-resume.measured");
+    headlines.offer(Role.CRASHES_IN_THEORY, name, "writes-resume.theory");
+    headlines.offer(Role.COLOCATED_CRASHES, name, ColocatedColumns.METRIC + ".measured");
+    headlines.offer(Role.COLOCATED_CRASHES_IN_THEORY, name, ColocatedColumns.METRIC + ".theory");
+    headlines.offer(Role.DISK_LOSSES, name, "permanent-loss.measured");
+    headlines.offer(Role.DISK_LOSSES_IN_THEORY, name, "permanent-loss.theory");
+    headlines.compare(
+        new Compared("Crashes tolerated", Kind.COUNT, name, "writes-resume.measured", "trial", ""));
   }
 
   @Override
@@ -148,7 +166,7 @@ public final class ToleranceReporter implements ExperimentReport {
         "W",
         "writes-resume.measured",
         "W_colocated",
-        Deployments.COLOCATED + ".measured",
+        ColocatedColumns.METRIC + ".measured",
         "L",
         "permanent-loss.measured",
         "L_full",
@@ -160,11 +178,11 @@ public final class ToleranceReporter implements ExperimentReport {
   @Override
   public List<String> sources(FigureId id) {
     return switch (id.experiment()) {
-      case "cost" -> id.metric().endsWith(".measured") ? List.of() : List.of(RunJson.PLAN_PATH);
+      case "cost" -> id.metric().endsWith(".measured") ? List.of() : List.of(RunFiles.PLAN);
       case "tolerance" ->
           List.of(
               id.metric().endsWith(".theory")
-                  ? RunJson.PLAN_PATH
+                  ? RunFiles.PLAN
                   : RawCheck.files(
                       id.cell(),
                       id.metric().startsWith("colocated.")

@@ -1,0 +1,65 @@
+package io.rvi.bench.cli;
+
+import io.rvi.bench.experiment.Findings;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.analysis.RunData;
+import io.rvi.bench.internal.engine.RunReport;
+import io.rvi.bench.internal.engine.Trial;
+import io.rvi.bench.internal.engine.TrialRunner;
+import io.rvi.bench.internal.fleet.Fleet;
+import io.rvi.bench.internal.resume.Journal;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+
+/** Runs the trials that a journal lacks, and records and reports each. */
+final class TrialLoop {
+  private final TrialRunner runner;
+  private final RunProgress progress;
+  private final Plan plan;
+  private final Journal journal;
+
+  TrialLoop(TrialRunner runner, RunProgress progress, Plan plan, Journal journal) {
+    this.runner = runner;
+    this.progress = progress;
+    this.plan = plan;
+    this.journal = journal;
+  }
+
+  /** Returns the findings, which are incomplete if a host was lost or the process is ending. */
+  Findings run(List<Trial> trials) throws InterruptedException {
+    for (int i = journal.finished().size(); i < trials.size(); i++) {
+      Trial trial = trials.get(i);
+      Findings before = runner.findings();
+      if (i > 0 && trials.get(i - 1).task().isEarly() && !trial.task().isEarly()) {
+        new RunReport(new RunData(plan, before, journal.bundle()))
+            .early(progress.width())
+            .forEach(progress::say);
+        progress.say("");
+      }
+      progress.began(trial, i + 1, trials.size());
+      String summary = runner.run(plan.seed(), trial);
+      // A silent host looks like a crashed node, so nothing of this trial counts.
+      if (Fleet.current().lost().isPresent()) {
+        progress.say("a host was lost, so the whole step is discarded and the run ends");
+        return before;
+      }
+      // The shutdown hooks kill the nodes, and that must not be kept as the trial's result.
+      if (Interruption.isProcessEnding()) {
+        return before;
+      }
+      record(runner.since(before));
+      progress.ended(trial, summary);
+    }
+    runner.finish();
+    return runner.findings();
+  }
+
+  private void record(Findings added) {
+    try {
+      journal.finish(added);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}
