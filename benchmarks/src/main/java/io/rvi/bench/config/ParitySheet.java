@@ -4,6 +4,7 @@ import io.rvi.api.Flush;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.internal.backend.BackendPath;
 import io.rvi.bench.internal.backend.SyncLimit;
+import io.rvi.bench.internal.cell.LabZooKeeper;
 import io.rvi.bench.internal.cell.Support;
 import io.rvi.bench.internal.input.EffectiveSettings;
 import io.rvi.bench.lab.JvmSpec;
@@ -124,7 +125,7 @@ public record ParitySheet(List<Row> rows) {
       return "that of the external ensemble";
     }
     Settings settings = config.settingsOf(one.backend().name());
-    int tickMs = EffectiveSettings.services(settings.given()).tickMs();
+    int tickMs = LabZooKeeper.services(settings.given()).tickMs();
     return SyncLimit.ticks(settings, tickMs) * tickMs + "ms";
   }
 
