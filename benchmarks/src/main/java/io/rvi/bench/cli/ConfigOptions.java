@@ -1,11 +1,14 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.ConfigFile;
 import io.rvi.bench.config.ConfigSources;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.config.RunConfigReader;
 import io.rvi.bench.internal.resume.Journal;
+import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,8 +78,27 @@ final class ConfigOptions {
     if (file == null && Files.exists(stored)) {
       file = stored;
     }
+    Path home = journal.bundle().resolve("..").normalize();
+    if (output != null && !isSameDirectory(output, home)) {
+      throw new ConfigException(
+          "--output: a resumed run stays in " + home + "; leave the option out");
+    }
     properties.addAll(0, journal.options());
-    return read(context, List.of("output=" + journal.bundle().getParent()));
+    try {
+      return read(context, List.of("output=" + home));
+    } catch (ConfigException e) {
+      List<String> problems = new ArrayList<>(e.problems());
+      problems.add("--resume restores other options, but paths and hosts must be given again");
+      throw ConfigException.of(problems);
+    }
+  }
+
+  private static boolean isSameDirectory(String given, Path directory) {
+    try {
+      return Files.isSameFile(Path.of(given), directory);
+    } catch (IOException | InvalidPathException e) {
+      return false;
+    }
   }
 
   /** The file as the first {@link #read} found it. */

@@ -211,8 +211,11 @@ final class RunSession {
         shareClasses(lab, progress);
         findings = new TrialLoop(runner, progress, plan, journal).run(trials);
       } catch (CliException e) {
-        // A benchmark failed or lost records. Resuming would run it again and hide that.
-        journal.delete();
+        // Resuming would run the benchmark again and hide its lost records. Any other failure is
+        // recorded as the cause of the interruption.
+        if (e.exitCode() == ExitCode.SAFETY && !Interruption.isProcessEnding()) {
+          journal.delete();
+        }
         throw e;
       } catch (UncheckedIOException e) {
         throw cannotWrite(writer, e);

@@ -3,6 +3,7 @@ package io.rvi.bench.report;
 import io.rvi.bench.experiment.Claims;
 import io.rvi.bench.internal.engine.RunReport;
 import io.rvi.bench.internal.meaning.Basis;
+import io.rvi.bench.internal.meaning.Problem;
 import io.rvi.bench.internal.meaning.Sample;
 import io.rvi.bench.internal.raw.StoredValues;
 import io.rvi.bench.internal.stored.MeaningFiles;
@@ -62,10 +63,7 @@ public final class Rederivation {
       complaints.addAll(report.check());
       if (complaints.isEmpty()) {
         complaints.addAll(compare(report.derive()));
-        if (bundle.has(MeaningFiles.BASIS)
-            && !samples(MeaningFiles.bases(bundle)).equals(samples(report.bases()))) {
-          complaints.add(MeaningFiles.BASIS + DOES_NOT_FOLLOW);
-        }
+        compareMeanings(report, complaints);
       }
     } catch (BundleException e) {
       throw e;
@@ -99,12 +97,29 @@ public final class Rederivation {
     return complaints;
   }
 
-  /** The rest of a basis is wording, which a later version may improve. */
-  private static Map<FigureId, Optional<Sample>> samples(Map<FigureId, Basis> bases) {
+  private void compareMeanings(RunReport report, List<String> complaints) throws IOException {
+    if (!bundle.has(MeaningFiles.BASIS) && !bundle.has(MeaningFiles.PROBLEMS)) {
+      return;
+    }
+    if (!facts(MeaningFiles.bases(bundle)).equals(facts(report.bases()))) {
+      complaints.add(MeaningFiles.BASIS + DOES_NOT_FOLLOW);
+    }
+    if (!bundle.has(MeaningFiles.PROBLEMS)
+        || !Problem.reasons(MeaningFiles.problems(bundle)).equals(bundle.reasons())) {
+      complaints.add(MeaningFiles.PROBLEMS + ": does not give the reasons in the manifest");
+    }
+  }
+
+  /** The parts of a basis that are not wording, which a later version may improve. */
+  private record Facts(Optional<Sample> sample, Basis.Subject subject) {
+    static Facts of(Basis basis) {
+      return new Facts(Optional.ofNullable(basis.sample()), basis.subject());
+    }
+  }
+
+  private static Map<FigureId, Facts> facts(Map<FigureId, Basis> bases) {
     return bases.entrySet().stream()
-        .collect(
-            Collectors.toMap(
-                Map.Entry::getKey, one -> Optional.ofNullable(one.getValue().sample())));
+        .collect(Collectors.toMap(Map.Entry::getKey, one -> Facts.of(one.getValue())));
   }
 
   private static boolean isSame(String name, String held, String derived) {

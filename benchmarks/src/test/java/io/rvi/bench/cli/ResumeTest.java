@@ -9,6 +9,8 @@ import io.rvi.bench.experiment.Step;
 import io.rvi.bench.internal.resume.Interruptions;
 import io.rvi.bench.internal.resume.Interruptions.Interruption;
 import io.rvi.bench.internal.resume.Journal;
+import io.rvi.bench.internal.stored.MeaningFiles;
+import io.rvi.bench.report.Rederivation;
 import io.rvi.bench.report.RunJson;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleShelf;
@@ -99,6 +101,12 @@ final class ResumeTest {
     assertThat(Bundle.open(bundle).conditions()).contains("3 interruptions");
     shell.run(ExitCode.USAGE, resume(bundle));
     assertThat(shell.errors()).contains("its run has ended");
+
+    Files.writeString(bundle.resolve(MeaningFiles.PROBLEMS), "{\"version\":1,\"problems\":[]}");
+    assertThat(new Rederivation(Bundle.open(bundle)).verify())
+        .singleElement()
+        .asString()
+        .startsWith(MeaningFiles.PROBLEMS);
   }
 
   /** Losing a host closes the bundle in the same way. */
@@ -140,6 +148,8 @@ final class ResumeTest {
     shell.run(
         ExitCode.CONFIGURATION, "run", "--resume", bundle, "-P", "work=" + temp.resolve("other"));
     assertThat(shell.errors()).contains("work differs");
+    shell.run(ExitCode.CONFIGURATION, "run", "--resume", bundle, "-o", temp.resolve("other"));
+    assertThat(shell.errors()).contains("a resumed run stays in");
     String journal = Files.readString(journalFile());
     assertThat(journal).doesNotContain(temp.toString());
     for (String part : List.of("the build of rvi", "the processor")) {

@@ -111,11 +111,7 @@ public final class Verdict {
 
   /** Why the bundle is not valid, gravest first. */
   public List<String> reasons() {
-    return problems().stream()
-        .filter(problem -> problem.severity() != Severity.CONTRADICTED)
-        .map(Problem::text)
-        .distinct()
-        .toList();
+    return Problem.reasons(problems());
   }
 
   /** Such as {@code DEGRADED: PREVIEW, preset quick}. */

@@ -2,6 +2,7 @@ package io.rvi.bench.internal.meaning;
 
 import io.rvi.bench.stats.Mark;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +45,15 @@ public record Problem(
           && (part.isEmpty() || part.equals(subject.part()))
           && (!onlyUnderLoad || basis.has(Basis.Trait.UNDER_LOAD));
     }
+  }
+
+  /** What a manifest lists for these problems. */
+  public static List<String> reasons(List<Problem> problems) {
+    return problems.stream()
+        .filter(problem -> problem.severity() != Severity.CONTRADICTED)
+        .map(Problem::text)
+        .distinct()
+        .toList();
   }
 
   /** Whether a mark describes a whole cell. */

@@ -8,6 +8,7 @@ import io.rvi.bench.internal.engine.RunInputs;
 import io.rvi.bench.internal.fleet.Fleet;
 import io.rvi.bench.internal.fleet.RemoteHost;
 import io.rvi.bench.internal.host.Linux;
+import io.rvi.bench.internal.ssh.HostSpec;
 import io.rvi.bench.internal.survey.Survey;
 import io.rvi.bench.result.Environment;
 import io.rvi.bench.result.Json;
@@ -75,6 +76,11 @@ public record RunIdentity(List<Part> parts, List<String> options) {
         Part.hidden(
             Kind.MACHINE, "the machine id", id.isEmpty() ? "" : Files.readString(id.get())));
     for (RemoteHost host : Fleet.current().hosts()) {
+      // Two machines of one type differ in their distance from the others.
+      HostSpec spec = host.spec();
+      String place =
+          String.join("\n", spec.destination(), spec.login().port(), spec.address(), spec.work());
+      parts.add(Part.hidden(Kind.MACHINE, "the address or directory of " + host.name(), place));
       addMachine(" of " + host.name(), host.root(Survey.class).describe(), parts);
     }
     return new RunIdentity(parts, options);
