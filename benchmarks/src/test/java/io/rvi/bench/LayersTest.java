@@ -29,16 +29,21 @@ import java.util.stream.Stream;
 final class LayersTest {
   private static final String ROOT = "io.rvi.bench.";
 
-  /** The layer of each package or class that the table names, counted from the bottom. */
-  private static final Map<String, Integer> LAYERS = layers();
+  /** Read on first use, because Maven discovers tests in another working directory. */
+  private static final class Table {
+    /** The layer of each package or class that the table names, counted from the bottom. */
+    static final Map<String, Integer> LAYERS = layers();
 
-  private static final int TOP = Collections.max(LAYERS.values());
+    static final int TOP = Collections.max(LAYERS.values());
 
-  /** Classes and methods that count as entry points, whatever their package. */
-  private static final List<String> FACADES =
-      lines("src/test/resources/facades.txt")
-          .filter(line -> !line.isBlank() && !line.startsWith("#"))
-          .toList();
+    /** Classes and methods that count as entry points, whatever their package. */
+    static final List<String> FACADES =
+        lines("src/test/resources/facades.txt")
+            .filter(line -> !line.isBlank() && !line.startsWith("#"))
+            .toList();
+
+    private Table() {}
+  }
 
   @ArchTest
   static void codeUsesOnlyItsOwnLayerAndLowerOnes(JavaClasses all) {
@@ -57,14 +62,14 @@ final class LayersTest {
             .filter(use -> tabled(use.origin()) < layer(use.target()))
             .flatMap(use -> facade(use.origin()).stream())
             .collect(Collectors.toSet());
-    assertThat(FACADES)
+    assertThat(Table.FACADES)
         .containsExactlyInAnyOrderElementsOf(needed)
         .noneMatch(name -> name.startsWith("internal."));
   }
 
   @ArchTest
   static void theTableNamesOnlyWhatExists(JavaClasses all) {
-    assertThat(LAYERS.keySet())
+    assertThat(Table.LAYERS.keySet())
         .allMatch(name -> all.contain(ROOT + name) || all.containPackage(ROOT + name));
   }
 
@@ -95,16 +100,16 @@ final class LayersTest {
   }
 
   private static int layer(String name) {
-    return facade(name).isPresent() ? TOP : tabled(name);
+    return facade(name).isPresent() ? Table.TOP : tabled(name);
   }
 
   private static Optional<String> facade(String name) {
-    return prefixes(name).filter(FACADES::contains).findFirst();
+    return prefixes(name).filter(Table.FACADES::contains).findFirst();
   }
 
   private static int tabled(String name) {
     return prefixes(name)
-        .map(LAYERS::get)
+        .map(Table.LAYERS::get)
         .filter(Objects::nonNull)
         .findFirst()
         .orElseThrow(() -> new AssertionError(name + " has no layer in docs/architecture.md"));
