@@ -99,7 +99,9 @@ final class Segments {
       file.seek((long) location.position() + index);
       file.write(payload[index] ^ mask);
     }
-    assertThat(isFlipped(location, payload, bit)).as("the bit is flipped at %s", location).isTrue();
+    assertThat(isFlipped(location, payload, bit))
+        .as("the record at %s, intact with its bit flipped back", location)
+        .isTrue();
   }
 
   /** Whether the file still holds the payload, changed in just that bit. */
