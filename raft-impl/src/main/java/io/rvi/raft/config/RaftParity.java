@@ -78,10 +78,11 @@ public final class RaftParity {
             : "")
         + (settings.get(RaftSettings.BACKGROUND_FSYNC)
             ? ""
-            : "; under flush none, appends wait for an fsync only when a segment closes")
+            : "; under flush none, no fsync after each write, so appends wait for one only when a segment closes")
         + (settings.get(RaftSettings.SHARED_APPENDER)
             ? "; with many partitions, shared heartbeats, paced retries and slower polls of a full stream"
             : "")
+        + ". docs/raft.md also lists the changes to elections and recovery"
         + ". Settings marked \"rvi default\" may differ from Ratis's defaults";
   }
 
