@@ -5,6 +5,7 @@ import io.rvi.bench.lab.link.Direction;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Proxy;
 import java.net.Socket;
 import java.util.List;
 import java.util.Set;
@@ -145,7 +146,8 @@ public final class Firewall implements AutoCloseable {
 
   /** Local packets pass the same hooks, and the counter shows that a rule stopped the attempt. */
   private void probe(int port) {
-    try (Socket socket = new Socket()) {
+    // A socket that may use a proxy can spend its whole timeout before it sends a packet.
+    try (Socket socket = new Socket(Proxy.NO_PROXY)) {
       socket.connect(new InetSocketAddress(address, port), PROBE_MS);
     } catch (IOException dropped) {
       return;
