@@ -39,4 +39,9 @@ record ClientLimits(
         deadline.minus(twentieth.compareTo(MARGIN_MAX) < 0 ? twentieth : MARGIN_MAX),
         settings.get(CommonSettings.FAILURE_DETECTION).dividedBy(4));
   }
+
+  /** The queuing delay that marks a node as overloaded; far below an election timeout. */
+  Duration overloadDelay() {
+    return suspicion.dividedBy(8);
+  }
 }

@@ -1,14 +1,21 @@
 package io.rvi.raft.client;
 
 import io.rvi.api.NodeId;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/** Counts the batches that a client has in flight to each node, over all partitions. */
+/** What a client's partitions share per node: the count of batches in flight, and the turns. */
 final class NodeWindows {
   private final Map<NodeId, AtomicInteger> batches = new ConcurrentHashMap<>();
+  private final Map<NodeId, NodeTurns> turns = new ConcurrentHashMap<>();
+
+  /** The turns at a node; {@code tolerance} is the same in every call. */
+  NodeTurns turnsAt(NodeId node, Duration tolerance) {
+    return turns.computeIfAbsent(node, unused -> new NodeTurns(tolerance));
+  }
 
   /**
    * One partition's part of a node's count. A share is not thread-safe, but different threads may

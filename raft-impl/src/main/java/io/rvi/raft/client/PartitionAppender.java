@@ -5,7 +5,6 @@ import io.rvi.api.ErrorCode;
 import io.rvi.api.LogException;
 import io.rvi.api.NotCommittedException;
 import io.rvi.api.UnknownOutcomeException;
-import io.rvi.raft.link.NodeLink;
 import io.rvi.raft.wire.AppendReply;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -36,7 +35,7 @@ final class PartitionAppender {
   private final ClientLimits limits;
   private final PendingBudget budget;
   private final NodeWindows.Share share;
-  private final Links links;
+  private final Routes routes;
   private final Clock clock;
   private final PartitionLeaders leaders;
   private final Mailbox mailbox = new Mailbox(this::pump);
@@ -60,9 +59,6 @@ final class PartitionAppender {
   private int losses;
   private String lastFailure = "no leader was found";
 
-  /** A leader and a connection to it. No two routes are equal, as each opens a new connection. */
-  private record Route(LeaderTracker leaders, Leader leader, NodeLink link) {}
-
   PartitionAppender(
       String name,
       PartitionLeaders leaders,
@@ -76,7 +72,7 @@ final class PartitionAppender {
     this.limits = limits;
     this.budget = budget;
     this.share = windows.new Share();
-    this.links = links;
+    this.routes = new Routes(leaders, limits, windows, links, clock);
     this.clock = clock;
     this.queue = new RecordQueue(limits);
   }
@@ -140,6 +136,9 @@ final class PartitionAppender {
     share.set(to.leader().node(), window.size());
     boolean crowded = share.others() >= limits.inFlight();
     while (!queue.isEmpty() && window.size() < limits.inFlight() && isDue(crowded)) {
+      if (window.isEmpty() ? !to.turn().take() : to.turns().isContended()) {
+        return;
+      }
       List<PendingRecord> records = queue.takeBatch();
       long floor = window.isEmpty() ? nextSequence : window.getFirst().firstSequence();
       SentBatch batch = batch(records, floor);
@@ -151,7 +150,9 @@ final class PartitionAppender {
       share.set(to.leader().node(), window.size());
       send(batch, to);
     }
-    if (!crowded && !queue.isEmpty() && window.size() < limits.inFlight()) {
+    if (window.isEmpty()) {
+      to.turn().release();
+    } else if (!crowded && !queue.isEmpty() && window.size() < limits.inFlight()) {
       lingerLater();
     }
   }
@@ -204,7 +205,10 @@ final class PartitionAppender {
     }
     AppendReply answer = AppendReply.parse(reply.getMessage().getContent());
     switch (answer.verdict()) {
-      case STORED -> settle(batch, answer);
+      case STORED -> {
+        from.turns().responded(batch.sentAt(), clock.now());
+        settle(batch, answer);
+      }
       case OUT_OF_SEQUENCE -> lost(from, AttemptFailure.outOfSequence());
       case SETTLED -> {
         window.remove(batch);
@@ -276,7 +280,7 @@ final class PartitionAppender {
     Route old = route;
     route = null;
     if (old != null) {
-      links.drop(old.link());
+      routes.drop(old);
     }
   }
 
@@ -286,13 +290,7 @@ final class PartitionAppender {
     }
     looking = true;
     Futures.onEnd(
-        leaders
-            .get()
-            .thenCompose(
-                tracker ->
-                    tracker
-                        .find(clock.now() + limits.deadline().toNanos())
-                        .thenApply(to -> new Route(tracker, to, links.forAppends(to.node())))),
+        routes.open(() -> mailbox.execute(this::pump)),
         (found, failure) -> mailbox.execute(() -> looked(found, failure)));
   }
 
@@ -301,7 +299,7 @@ final class PartitionAppender {
     if (found == null) {
       lookedInVain(failure);
     } else if (closed) {
-      links.drop(found.link());
+      routes.drop(found);
     } else {
       route = found;
       for (SentBatch batch : List.copyOf(window)) {
@@ -372,6 +370,7 @@ final class PartitionAppender {
     if (newest != null && newest.term() > to.leader().term()) {
       lost(to, AttemptFailure.superseded(newest));
     } else if (now - window.getFirst().sentAt() >= limits.suspicion().toNanos()) {
+      to.turn().stalled();
       to.leaders().lookForNewer(() -> mailbox.execute(() -> doubt(clock.now())));
     }
   }

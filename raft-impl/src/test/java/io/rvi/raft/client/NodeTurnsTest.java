@@ -1,0 +1,108 @@
+package io.rvi.raft.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Sixteen partitions at one node, on a simulated clock. */
+final class NodeTurnsTest {
+  private static final long TOLERANCE = 40;
+  private static final long FAST = 1;
+  private static final long SLOW = 100;
+
+  private final NodeTurns node = new NodeTurns(Duration.ofNanos(TOLERANCE));
+  private final List<Integer> granted = new ArrayList<>();
+  private final List<NodeTurns.Turn> turns =
+      IntStream.range(0, 16).mapToObj(i -> node.new Turn(() -> granted.add(i))).toList();
+  private long now;
+
+  /** Lets all partitions ask for a turn at once, and returns how many get one. */
+  private long round(long responseTime) {
+    long admitted = turns.stream().filter(NodeTurns.Turn::take).count();
+    long sent = now;
+    now += responseTime;
+    for (int i = 0; i < admitted; i++) {
+      node.responded(sent, now);
+    }
+    turns.forEach(NodeTurns.Turn::release);
+    granted.clear();
+    return admitted;
+  }
+
+  private List<Long> rounds(int count, long responseTime) {
+    return IntStream.range(0, count).mapToObj(i -> round(responseTime)).toList();
+  }
+
+  private void overload() {
+    round(FAST);
+    rounds(3, SLOW);
+  }
+
+  @Test
+  void shouldNotLimitADistantNode() {
+    assertThat(rounds(10, 10 * SLOW)).containsOnly(16L);
+  }
+
+  @Test
+  void shouldHalveTheLimitOncePerSlowRound() {
+    round(FAST);
+
+    assertThat(rounds(4, SLOW)).containsExactly(16L, 8L, 4L, 2L);
+  }
+
+  @Test
+  void shouldLiftTheLimitWhenTheNodeRecovers() {
+    overload();
+
+    assertThat(rounds(20, FAST)).isSorted().startsWith(2L).endsWith(16L);
+  }
+
+  @Test
+  void shouldLiftTheLimitIfTheNodeIsAsSlowWithoutLoad() {
+    overload();
+
+    assertThat(rounds(20, SLOW)).isSorted().startsWith(2L).endsWith(16L);
+  }
+
+  @Test
+  void shouldGrantTurnsInTheOrderOfArrival() {
+    overload();
+    turns.subList(0, 4).forEach(NodeTurns.Turn::take);
+
+    assertThat(turns.get(0).take()).as("a second turn ahead of those that wait").isFalse();
+    assertThat(turns.get(2).take()).isTrue();
+    turns.get(1).release();
+    turns.get(2).release();
+
+    assertThat(granted).containsExactly(2, 3, 0);
+    assertThat(node.isContended()).isFalse();
+  }
+
+  @Test
+  void shouldPassOnATurnThatWasGrantedButNotUsed() {
+    overload();
+    turns.subList(0, 5).forEach(NodeTurns.Turn::take);
+
+    turns.get(3).release();
+    turns.get(0).release();
+    turns.get(2).release();
+
+    assertThat(granted).containsExactly(2, 4);
+  }
+
+  @Test
+  void shouldNotLetStalledPartitionsHoldUpTheOthers() {
+    overload();
+    turns.forEach(NodeTurns.Turn::take);
+
+    turns.get(0).stalled();
+    turns.get(0).stalled();
+    turns.get(1).stalled();
+
+    assertThat(granted).containsExactly(2, 3, 4, 5);
+  }
+}
