@@ -66,7 +66,8 @@ public final class RaftParity {
   private static String implementation(Settings settings) {
     return "Ratis "
         + RatisInternals.VERSION
-        + ", modified by rvi: its own client with batching, retries and deduplication; an appender that "
+        + ", modified by rvi: its own client with batching, retries and deduplication, whose"
+        + " partitions take turns at an overloaded node; an appender that "
         + (settings.get(RaftSettings.EAGER_APPENDER)
             ? "sends without Ratis's minimum wait and "
             : "")
@@ -80,7 +81,7 @@ public final class RaftParity {
             ? ""
             : "; under flush none, no fsync after each write, so appends wait for one only when a segment closes")
         + (settings.get(RaftSettings.SHARED_APPENDER)
-            ? "; with many partitions, shared heartbeats, paced retries and slower polls of a full stream"
+            ? "; with many partitions, shared heartbeats, paced retries, slower polls of a full stream and, above 24 replicas per node, longer election timeouts after pauses"
             : "")
         + ". docs/raft.md also lists the changes to elections and recovery"
         + ". Settings marked \"rvi default\" may differ from Ratis's defaults";

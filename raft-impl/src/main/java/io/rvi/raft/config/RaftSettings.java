@@ -109,7 +109,7 @@ public final class RaftSettings {
       flag(
           PacedGrpc.SHARED_KEY,
           "true",
-          "Whether many groups share heartbeats and pace their retries. Not a Ratis key.");
+          "Whether many groups share heartbeats, pace retries and stretch timeouts. Not a Ratis key.");
 
   /** Keys passed on as they are. */
   private static final List<Setting<?>> PLAIN =

@@ -1,5 +1,7 @@
 package io.rvi.raft.node;
 
+import io.rvi.raft.transport.PacedGrpc;
+import io.rvi.raft.tuning.ElectionTimers;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.conf.RaftProperties;
@@ -11,11 +13,12 @@ import org.apache.ratis.util.TimeDuration;
 
 /**
  * Lengthens a node's first-election timeout while one of its replicas keeps timing out as a
- * candidate.
+ * candidate, and its regular election timeouts as {@link TimeoutStretch} decides.
  *
- * <p>The timeout is short so that a new group gets its leader quickly. Ratis also uses this timeout
- * to limit each round of voting, and starts the next round as soon as one times out. If votes take
- * longer than the timeout, every round fails, and the rounds add to the load that delays the votes.
+ * <p>The first-election timeout is short so that a new group gets its leader quickly. Ratis also
+ * uses this timeout to limit each round of voting, and starts the next round as soon as one times
+ * out. If votes take longer than the timeout, every round fails, and the rounds add to the load
+ * that delays the votes.
  *
  * <p>Ratis rereads the timeout's lower and upper bounds for each round, but not atomically. This
  * class changes only the upper bound, so that Ratis never sees an upper bound below the lower one.
@@ -32,32 +35,62 @@ final class ElectionBackoff {
    */
   private final long limitMs;
 
+  private final long timeoutMinMs;
+  private final long timeoutMaxMs;
+  private final TimeoutStretch stretch;
+
   private long currentMs;
+  private long updatedNanos;
+  private boolean isFirstUpdate = true;
 
   /** Takes the properties that the Ratis server reads, not a copy. */
   ElectionBackoff(RaftProperties properties) {
     this.properties = properties;
     this.configuredMs =
         RaftServerConfigKeys.Rpc.firstElectionTimeoutMax(properties).toLong(TimeUnit.MILLISECONDS);
-    this.limitMs =
-        2 * RaftServerConfigKeys.Rpc.timeoutMax(properties).toLong(TimeUnit.MILLISECONDS);
+    this.timeoutMinMs =
+        RaftServerConfigKeys.Rpc.timeoutMin(properties).toLong(TimeUnit.MILLISECONDS);
+    this.timeoutMaxMs =
+        RaftServerConfigKeys.Rpc.timeoutMax(properties).toLong(TimeUnit.MILLISECONDS);
+    this.limitMs = 2 * timeoutMaxMs;
+    this.stretch = new TimeoutStretch(timeoutMinMs, GroupWatch.PERIOD_MS);
     this.currentMs = configuredMs;
+  }
+
+  /** To be called every {@link GroupWatch#PERIOD_MS}; a later call shows a pause. */
+  void update(List<RaftServer.Division> groups) {
+    List<Long> campaignsMs =
+        groups.stream()
+            .map(RaftServer.Division::getInfo)
+            .filter(DivisionInfo::isCandidate)
+            .map(DivisionInfo::getRoleInfoProto)
+            .filter(role -> role.getRole() == RaftPeerRole.CANDIDATE)
+            .map(role -> role.getRoleElapsedTimeMs())
+            .toList();
+    updateFirstElections(campaignsMs.stream().max(Long::compare).orElse(0L));
+    if (properties.getBoolean(PacedGrpc.SHARED_KEY, true)) {
+      updateRegularElections(groups, campaignsMs);
+    }
+  }
+
+  private void updateRegularElections(List<RaftServer.Division> groups, List<Long> campaignsMs) {
+    long nowNanos = System.nanoTime();
+    // The time before the first call is the node's startup, not a pause.
+    long sinceLastMs = isFirstUpdate ? 0 : TimeUnit.NANOSECONDS.toMillis(nowNanos - updatedNanos);
+    isFirstUpdate = false;
+    updatedNanos = nowNanos;
+    double factor = stretch.next(groups.size(), sinceLastMs, campaignsMs);
+    for (RaftServer.Division group : groups) {
+      ElectionTimers.set(
+          group, Math.round(factor * timeoutMinMs), Math.round(factor * timeoutMaxMs));
+    }
   }
 
   /**
    * Sets the upper bound to twice the longest time that a current candidate has been campaigning.
    * The bound stays between its configured value and {@link #limitMs}.
    */
-  void update(List<RaftServer.Division> groups) {
-    long longestMs =
-        groups.stream()
-            .map(RaftServer.Division::getInfo)
-            .filter(DivisionInfo::isCandidate)
-            .map(DivisionInfo::getRoleInfoProto)
-            .filter(role -> role.getRole() == RaftPeerRole.CANDIDATE)
-            .mapToLong(role -> role.getRoleElapsedTimeMs())
-            .max()
-            .orElse(0);
+  private void updateFirstElections(long longestMs) {
     long nextMs = Math.max(configuredMs, Math.min(2 * longestMs, limitMs));
     if (nextMs != currentMs) {
       currentMs = nextMs;

@@ -50,7 +50,7 @@ import org.slf4j.LoggerFactory;
  */
 final class GroupWatch {
   private static final Logger LOG = LoggerFactory.getLogger(GroupWatch.class);
-  private static final long PERIOD_MS = 100;
+  static final long PERIOD_MS = 100;
 
   /** The maximum number of nudges per group. Nudging stops after the first success. */
   private static final int NUDGES_MAX = 20;
@@ -98,7 +98,7 @@ final class GroupWatch {
    * @param handOver transfers the leadership of groups, blocking for a few seconds at most
    * @param note updates a group's marker file, given the monotonic time; may block indefinitely
    * @param mayHaveLostEntries false for a replica that is open for the first time
-   * @param backOff adjusts the first-election timeout to the open groups; must not block
+   * @param backOff adjusts the election timeouts to the open groups; must not block
    */
   GroupWatch(
       NodeSpec spec,

@@ -57,6 +57,7 @@ final class PacedAppender extends GrpcLogAppender {
   private final LeadershipChecks checks;
   private final ReplicaChecks replicas;
   private final boolean isEager;
+  private final long timeoutMinMs;
   private final @Nullable PeerHeartbeats shared;
 
   /** Whether the follower's last reply was a success. */
@@ -91,6 +92,7 @@ final class PacedAppender extends GrpcLogAppender {
     this.checks = checks;
     this.replicas = replicas;
     this.isEager = PacedGrpc.isEager(server.getRaftServer().getProperties());
+    this.timeoutMinMs = PacedGrpc.timeoutMinMs(server);
     this.silence = silence;
     this.shared = shared;
     this.lastSent = follower.getLastRpcSendTime();
@@ -294,7 +296,7 @@ final class PacedAppender extends GrpcLogAppender {
   @Override
   public long getHeartbeatWaitTimeMs() {
     if (!isShared()) {
-      return super.getHeartbeatWaitTimeMs();
+      return Math.min(super.getHeartbeatWaitTimeMs(), configuredHeartbeatWaitMs());
     }
     if (getFollower().getMatchIndex() == getRaftLog().getNextIndex() - 1) {
       return IDLE_WAIT_MS;
@@ -304,6 +306,13 @@ final class PacedAppender extends GrpcLogAppender {
     return hasAppendEntries()
         ? timeoutMs
         : timeoutMs - getFollower().getLastRpcSendTime().elapsedTimeMs();
+  }
+
+  /** Ratis's rule, for the configured timeout: the follower may not have lengthened its own. */
+  private long configuredHeartbeatWaitMs() {
+    return Math.max(
+        timeoutMinMs / 2 - getFollower().getLastRpcResponseTime().elapsedTimeMs(),
+        timeoutMinMs / 4 - getFollower().getLastHeartbeatSendTime().elapsedTimeMs());
   }
 
   /**

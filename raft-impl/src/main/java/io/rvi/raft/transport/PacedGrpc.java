@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
@@ -14,6 +15,7 @@ import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
@@ -27,7 +29,7 @@ public final class PacedGrpc implements RpcType {
   /** The property that, when false, keeps Ratis's waits and thread handoffs on the append path. */
   public static final String EAGER_KEY = "appender.eager";
 
-  /** The property that, when false, makes each group send its own heartbeats and retries. */
+  /** The property that, when false, leaves heartbeats, retries and timeouts to each group. */
   public static final String SHARED_KEY = "appender.shared";
 
   /** Tries to make an appender while another of the same group is being ended. */
@@ -41,6 +43,12 @@ public final class PacedGrpc implements RpcType {
 
   static boolean isEager(RaftProperties properties) {
     return properties.getBoolean(EAGER_KEY, true);
+  }
+
+  /** The configured minimum election timeout; the replica's own may have been lengthened. */
+  static long timeoutMinMs(RaftServer.Division replica) {
+    return RaftServerConfigKeys.Rpc.timeoutMin(replica.getRaftServer().getProperties())
+        .toLong(TimeUnit.MILLISECONDS);
   }
 
   @Override
@@ -104,8 +112,7 @@ public final class PacedGrpc implements RpcType {
     @Override
     public LogAppender newLogAppender(
         RaftServer.Division server, LeaderState state, FollowerInfo follower) {
-      Duration spacing =
-          Duration.ofMillis(server.properties().minRpcTimeoutMs()).dividedBy(RETRIES_PER_TIMEOUT);
+      Duration spacing = Duration.ofMillis(timeoutMinMs(server)).dividedBy(RETRIES_PER_TIMEOUT);
       PeerSilence silence =
           peers.computeIfAbsent(follower.getId(), peer -> new PeerSilence(spacing));
       PeerHeartbeats shared =

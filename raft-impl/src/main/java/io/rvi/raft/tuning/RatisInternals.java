@@ -12,9 +12,11 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.ratis.grpc.client.GrpcClientProtocolClient;
 import org.apache.ratis.grpc.server.GrpcServicesImpl;
+import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLog;
 import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLogOutputStream;
 import org.apache.ratis.thirdparty.io.grpc.stub.AbstractStub;
+import org.apache.ratis.util.TimeDuration;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +40,8 @@ public final class RatisInternals {
   final Member<ExecutorService> replyPool;
   final Member<?> peerStub;
   final Member<?> clientStub;
+  final Member<TimeDuration> timeoutMin;
+  final Member<TimeDuration> timeoutMax;
 
   private RatisInternals() throws ReflectiveOperationException {
     Class<?> worker = Class.forName(LOG_PACKAGE + ".SegmentedRaftLogWorker");
@@ -54,6 +58,10 @@ public final class RatisInternals {
     replyPool = new Member<>(GrpcServicesImpl.class, "executor", ExecutorService.class);
     peerStub = new Member<>(peer, "asyncStub", AbstractStub.class);
     clientStub = new Member<>(GrpcClientProtocolClient.class, "asyncStub", AbstractStub.class);
+    Class<?> timers =
+        Class.forName(RaftServer.class.getPackageName() + ".impl.DivisionPropertiesImpl");
+    timeoutMin = new Member<>(timers, "rpcTimeoutMin", TimeDuration.class);
+    timeoutMax = new Member<>(timers, "rpcTimeoutMax", TimeDuration.class);
   }
 
   /**

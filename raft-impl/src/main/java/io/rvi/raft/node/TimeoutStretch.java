@@ -1,0 +1,56 @@
+package io.rvi.raft.node;
+
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * The factor by which an overloaded node with many replicas lengthens its election timeouts.
+ *
+ * <p>Under load, one garbage collection can outlast the timeout and start an election in every
+ * group. These elections then delay each other's votes beyond the timeout, and repeat without end,
+ * even after the load has stopped. A node that has just been paused expects longer pauses, and one
+ * with many unfinished elections gives them longer. Pure; not thread-safe.
+ */
+final class TimeoutStretch {
+  /** With up to this many replicas, a node always keeps the configured failure detection. */
+  static final int REPLICAS_FREE = 24;
+
+  private static final double FACTOR_MAX = 8;
+
+  /** Pauses grow with the load, and a follower must also sit out those of its leader. */
+  private static final int PAUSES_PER_TIMEOUT = 6;
+
+  /** Fewer simultaneous elections do not overload a node. */
+  private static final int STORM_ELECTIONS = 8;
+
+  /** Longer than the time between two collections. */
+  private static final Duration HALF_LIFE = Duration.ofSeconds(30);
+
+  private final long timeoutMinMs;
+  private final long periodMs;
+  private double factor = 1;
+
+  /** For a node that means to call {@link #next} every {@code periodMs}. */
+  TimeoutStretch(long timeoutMinMs, long periodMs) {
+    this.timeoutMinMs = timeoutMinMs;
+    this.periodMs = periodMs;
+  }
+
+  /**
+   * The factor from now on; at least 1.
+   *
+   * @param sinceLastMs the time since the last call
+   * @param campaignsMs how long each current candidate has been campaigning
+   */
+  double next(int replicas, long sinceLastMs, List<Long> campaignsMs) {
+    long stormMs =
+        campaignsMs.size() < STORM_ELECTIONS
+            ? 0
+            : campaignsMs.stream().sorted().toList().get(campaignsMs.size() - STORM_ELECTIONS);
+    double wantedMs = Math.max(PAUSES_PER_TIMEOUT * (sinceLastMs - periodMs), stormMs);
+    double decayed = factor * Math.pow(0.5, (double) sinceLastMs / HALF_LIFE.toMillis());
+    double wanted = Math.min(FACTOR_MAX, Math.max(decayed, wantedMs / timeoutMinMs));
+    factor = replicas > REPLICAS_FREE ? Math.max(1, wanted) : 1;
+    return factor;
+  }
+}

@@ -1,0 +1,25 @@
+package io.rvi.raft.tuning;
+
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.server.DivisionProperties;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.util.TimeDuration;
+
+/** Changes the election timeouts of a running replica, which Ratis fixes when it opens. */
+public final class ElectionTimers {
+  private ElectionTimers() {}
+
+  /** Ratis reads the minimum and then the maximum without a lock, so they must never cross. */
+  public static void set(RaftServer.Division replica, long minMs, long maxMs) {
+    DivisionProperties timers = replica.properties();
+    if (timers.minRpcTimeoutMs() != minMs || timers.maxRpcTimeoutMs() != maxMs) {
+      RatisInternals ratis = RatisInternals.get();
+      ratis.timeoutMax.set(timers, millis(Math.max(maxMs, timers.minRpcTimeoutMs())));
+      ratis.timeoutMin.set(timers, millis(minMs));
+    }
+  }
+
+  private static TimeDuration millis(long ms) {
+    return TimeDuration.valueOf(ms, TimeUnit.MILLISECONDS);
+  }
+}
