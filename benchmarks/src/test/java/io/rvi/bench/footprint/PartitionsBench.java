@@ -4,6 +4,7 @@ import io.rvi.api.LogClient;
 import io.rvi.api.NodeId;
 import io.rvi.api.ReplicatedLog;
 import io.rvi.api.TopicDescription;
+import io.rvi.bench.internal.payload.Payloads;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.Lab;
@@ -42,7 +43,7 @@ final class PartitionsBench {
   private static final int RATE_PER_SECOND = 250;
   private static final Duration WINDOW = Duration.ofSeconds(5);
   private static final Duration DEADLINE = Duration.ofSeconds(10);
-  private static final byte[] RECORD = new byte[1_024];
+  private static final Payloads RECORDS = new Payloads(1_024, 1);
 
   private final Cluster cluster;
   private final LogClient client;
@@ -174,7 +175,8 @@ final class PartitionsBench {
 
   /** An append, with one retry so that a recovery longer than the deadline is still timed. */
   private static CompletableFuture<?> served(ReplicatedLog log) {
-    return log.append(RECORD).exceptionallyCompose(failure -> log.append(RECORD));
+    return log.append(RECORDS.stamped(0))
+        .exceptionallyCompose(failure -> log.append(RECORDS.stamped(0)));
   }
 
   private List<ReplicatedLog> create(String name, int partitions) throws Exception {
@@ -210,7 +212,7 @@ final class PartitionsBench {
   }
 
   private static Operation roundRobin(List<ReplicatedLog> topic) {
-    return index -> topic.get((int) (index % topic.size())).append(RECORD);
+    return index -> topic.get((int) (index % topic.size())).append(RECORDS.stamped(index));
   }
 
   private static double secondsSince(long startNanos) {

@@ -2,6 +2,7 @@ package io.rvi.bench.footprint;
 
 import io.rvi.api.LogClient;
 import io.rvi.api.ReplicatedLog;
+import io.rvi.bench.internal.payload.Payloads;
 import io.rvi.bench.internal.trial.Topics;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.JvmSpec;
@@ -30,7 +31,7 @@ final class SideBySideBench {
   private static final int NODES = 3;
   private static final int IN_FLIGHT = 2_048;
   private static final Duration WINDOW = Duration.ofSeconds(2);
-  private static final byte[] RECORD = new byte[1_024];
+  private static final Payloads RECORDS = new Payloads(1_024, 1);
 
   private SideBySideBench() {}
 
@@ -93,7 +94,7 @@ final class SideBySideBench {
   private static ClosedLoop.Result load(ReplicatedLog log, int inFlight) throws Exception {
     ClosedLoopPlan plan =
         new ClosedLoopPlan(inFlight, Duration.ofMillis(300), WINDOW, Duration.ofSeconds(10));
-    return new ClosedLoop(plan, index -> log.append(RECORD)).saturate();
+    return new ClosedLoop(plan, index -> log.append(RECORDS.stamped(index))).saturate();
   }
 
   /** Write-back left by one cluster would throttle the next. */
