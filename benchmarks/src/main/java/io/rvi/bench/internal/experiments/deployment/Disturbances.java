@@ -14,6 +14,7 @@ import io.rvi.bench.internal.trial.TopicClients;
 import io.rvi.bench.internal.trial.Waiting;
 import io.rvi.bench.internal.trial.recovery.Recovery;
 import io.rvi.bench.internal.trial.recovery.RecoveryWatch;
+import io.rvi.bench.internal.trial.recovery.StopTheory;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.fault.Harm;
 import io.rvi.bench.lab.fault.Injected;
@@ -78,7 +79,9 @@ record Disturbances(
         event == Event.ZONE_LOSS ? zones.lose(node) : Harm.kill(cluster, List.of(node));
     long watchedNs = injectedNs + DETECTIONS_WATCHED * detection.toNanos();
     waitUntil(watchedNs);
-    Recovery recovery = watch.await(() -> allServedSince(watchedNs), isStopPredicted, Set.of(node));
+    Recovery recovery =
+        watch.await(
+            () -> allServedSince(watchedNs), StopTheory.predicted(isStopPredicted), Set.of(node));
     long healedNs = load.loop().elapsedNs();
     String evidence = Clusters.evidence(fault);
     fault.heal();

@@ -1,10 +1,13 @@
 package io.rvi.bench.internal.experiments.durability;
 
+import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.DurabilityEvent;
+import io.rvi.bench.experiment.Replication;
 import io.rvi.bench.experiment.TrialException;
 import io.rvi.bench.internal.trial.recovery.Recovery;
 import io.rvi.bench.internal.trial.recovery.RecoveryWatch;
 import io.rvi.bench.internal.trial.recovery.Retried;
+import io.rvi.bench.internal.trial.recovery.StopTheory;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -15,12 +18,30 @@ record Comeback(RecoveryWatch watch, DurabilityEvent event) {
   /** So that a new leader has a history of its own. */
   private static final int APPENDS = 10;
 
+  /**
+   * What theory says about a stop once all replicas are back. Settings that may lose records do not
+   * predict one: the replicas usually serve what is left, however long they need to start.
+   */
+  static StopTheory withAllBack(DurabilityEvent event, Cell cell) {
+    return event.promise(cell) == DurabilityEvent.Promise.MAY_BE_LOST
+        ? StopTheory.PERMITTED
+        : StopTheory.EXCLUDED;
+  }
+
+  /** The same after the first restart, when an in-sync set may still lack its intact replica. */
+  static StopTheory withFirstBack(DurabilityEvent event, Cell cell) {
+    return event == DurabilityEvent.ACKER_WITH_LAGGARDS
+            && Replication.of(cell) == Replication.IN_SYNC_SET
+        ? StopTheory.PREDICTED
+        : withAllBack(event, cell);
+  }
+
   /** When the first of several appends was acknowledged; null if writes have stopped. */
-  @Nullable Long awaitAppends(Supplier<CompletableFuture<?>> append, boolean mayStop)
+  @Nullable Long awaitAppends(Supplier<CompletableFuture<?>> append, StopTheory theory)
       throws TrialException, InterruptedException {
     Retried first = new Retried(append);
     for (int i = 0; i < APPENDS; i++) {
-      if (await(i == 0 ? first : new Retried(append), mayStop) == Recovery.STOPPED) {
+      if (await(i == 0 ? first : new Retried(append), theory) == Recovery.STOPPED) {
         return null;
       }
     }
@@ -28,8 +49,8 @@ record Comeback(RecoveryWatch watch, DurabilityEvent event) {
   }
 
   /** Never returns {@link Recovery#UNDECIDED}. */
-  Recovery await(Retried request, boolean mayStop) throws TrialException, InterruptedException {
-    Recovery recovery = watch.await(request::hasSucceeded, mayStop, Set.of());
+  Recovery await(Retried request, StopTheory theory) throws TrialException, InterruptedException {
+    Recovery recovery = watch.await(request::hasSucceeded, theory, Set.of());
     if (recovery == Recovery.UNDECIDED) {
       throw new TrialException("after " + event.label() + ", " + RecoveryWatch.TOO_SLOW, null);
     }

@@ -190,13 +190,14 @@ final class DurabilityTrial {
       Map<String, Long> held = held(victims);
       List<NodeId> last = comesLast(acknowledging, victims);
       start(cluster.nodes().stream().filter(node -> isDown(node) && !last.contains(node)).toList());
-      boolean mayAwaitRest = event == DurabilityEvent.ACKER_WITH_LAGGARDS;
-      Long ackNs = comeback.awaitAppends(() -> appendOne(producer), mayAwaitRest || mayStop());
+      Long ackNs =
+          comeback.awaitAppends(() -> appendOne(producer), Comeback.withFirstBack(event, cell));
       Boolean servedWithoutRest = last.isEmpty() ? null : ackNs != null;
       if (!last.isEmpty()) {
         start(last);
         if (ackNs == null) {
-          ackNs = comeback.awaitAppends(() -> appendOne(producer), mayStop());
+          ackNs =
+              comeback.awaitAppends(() -> appendOne(producer), Comeback.withAllBack(event, cell));
         }
       }
       if (ackNs != null) {
@@ -316,11 +317,6 @@ final class DurabilityTrial {
     }
   }
 
-  /** Whether the settings allow the log to stay offline after all replicas have returned. */
-  private boolean mayStop() {
-    return event.promise(cell) == DurabilityEvent.Promise.MAY_BE_LOST;
-  }
-
   private void readBack(LogScan scan) throws StartException, TrialException, InterruptedException {
     boolean linearizable =
         cluster.backend().capabilities().contains(Capability.LINEARIZABLE_READS)
@@ -332,7 +328,7 @@ final class DurabilityTrial {
       ReplicatedLog log = reader.open(TOPIC, 0);
       Duration patience =
           comeback
-              .await(new Retried(() -> log.highWatermark(level)), mayStop())
+              .await(new Retried(() -> log.highWatermark(level)), Comeback.withAllBack(event, cell))
               .patienceForReading();
       String complaint = scan.live(log, "reader", level, patience);
       isServed = complaint.isEmpty();

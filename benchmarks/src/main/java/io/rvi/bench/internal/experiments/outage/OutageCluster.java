@@ -13,6 +13,7 @@ import io.rvi.bench.internal.trial.CheckedLoad;
 import io.rvi.bench.internal.trial.LoadedCluster;
 import io.rvi.bench.internal.trial.recovery.Recovery;
 import io.rvi.bench.internal.trial.recovery.RecoveryWatch;
+import io.rvi.bench.internal.trial.recovery.StopTheory;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.Lab;
@@ -209,7 +210,7 @@ public final class OutageCluster implements AutoCloseable {
     Recovery recovery =
         recoveries.await(
             () -> loaded.loop().committedSince(noticedNs),
-            ExpectedStops.after(event, cell),
+            StopTheory.predicted(ExpectedStops.after(event, cell)),
             event.takesTheLeader() ? Set.of(leader) : Set.of());
     loaded.requireRunning();
     if (recovery == Recovery.RESUMED) {

@@ -12,6 +12,7 @@ import io.rvi.bench.internal.trial.LoadedCluster;
 import io.rvi.bench.internal.trial.Waiting;
 import io.rvi.bench.internal.trial.recovery.Recovery;
 import io.rvi.bench.internal.trial.recovery.RecoveryWatch;
+import io.rvi.bench.internal.trial.recovery.StopTheory;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.fault.Health;
 import io.rvi.bench.load.OpenLoop;
@@ -146,7 +147,9 @@ final class CrashScene {
     long downNs = nowNs();
     int theory = machines.theory(cell);
     boolean isStopPredicted = theory != Tolerance.NO_THEORY && down.size() > theory;
-    Recovery recovery = watch.await(() -> loop.committedSince(downNs), isStopPredicted, Set.of());
+    Recovery recovery =
+        watch.await(
+            () -> loop.committedSince(downNs), StopTheory.predicted(isStopPredicted), Set.of());
     loaded.requireRunning();
     if (recovery == Recovery.UNDECIDED) {
       undecided = RecoveryWatch.TOO_SLOW;

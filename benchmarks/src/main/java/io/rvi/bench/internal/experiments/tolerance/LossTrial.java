@@ -19,6 +19,7 @@ import io.rvi.bench.internal.trial.Topics;
 import io.rvi.bench.internal.trial.recovery.Recovery;
 import io.rvi.bench.internal.trial.recovery.RecoveryWatch;
 import io.rvi.bench.internal.trial.recovery.Retried;
+import io.rvi.bench.internal.trial.recovery.StopTheory;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.fault.Harm;
 import io.rvi.bench.lab.fault.Injected;
@@ -199,7 +200,8 @@ public final class LossTrial {
               ? replicas.size() <= cell.replicas() / 2
               : isLeftBehind;
       Recovery recovery =
-          new RecoveryWatch(cluster, LEAST, window).await(end::hasSucceeded, mayStop, Set.of());
+          new RecoveryWatch(cluster, LEAST, window)
+              .await(end::hasSucceeded, StopTheory.predicted(mayStop), Set.of());
       if (recovery == Recovery.UNDECIDED) {
         throw new TrialException("after the disk losses, " + RecoveryWatch.TOO_SLOW, null);
       }

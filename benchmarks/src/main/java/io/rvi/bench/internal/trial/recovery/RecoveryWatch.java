@@ -43,15 +43,15 @@ public final class RecoveryWatch {
    * Waits until the cluster serves, or there is evidence that it will not.
    *
    * @param serves must not block
-   * @param isStopPredicted whether the declared protocol says that it will not; if not, a stop
-   *     needs far more evidence
+   * @param theory decides how much evidence a stop needs
    * @param victims running nodes that the fault keeps from responding
    */
-  public Recovery await(BooleanSupplier serves, boolean isStopPredicted, Set<NodeId> victims)
+  public Recovery await(BooleanSupplier serves, StopTheory theory, Set<NodeId> victims)
       throws InterruptedException {
     long faultNs = System.nanoTime();
+    boolean isStopPredicted = theory == StopTheory.PREDICTED;
     StopEvidence evidence = new StopEvidence(window, isStopPredicted);
-    Survivors survivors = new Survivors(cluster, topic, victims, isStopPredicted);
+    Survivors survivors = new Survivors(cluster, topic, victims, theory != StopTheory.EXCLUDED);
     // Probes take CPU time, so a recovery that is expected, and timed, runs without them at first.
     Duration pause = isStopPredicted ? Duration.ZERO : window;
     while (!Waiting.until(serves, pause)) {

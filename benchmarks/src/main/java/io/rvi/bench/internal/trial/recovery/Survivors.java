@@ -17,7 +17,7 @@ import java.util.Set;
  * Probes the nodes that a fault left running, with requests that need no quorum.
  *
  * @param victims nodes that the fault paused or cut off; stopped nodes need not be listed
- * @param mayLackQuorum whether theory predicts a stop. Some backends then refuse or delay even a
+ * @param mayLackQuorum whether theory allows a stop. Some backends then refuse or delay even a
  *     description, so only the processes have to respond.
  */
 record Survivors(Cluster cluster, String topic, Set<NodeId> victims, boolean mayLackQuorum) {

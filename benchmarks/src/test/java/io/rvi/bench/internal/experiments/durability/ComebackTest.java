@@ -1,0 +1,61 @@
+package io.rvi.bench.internal.experiments.durability;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rvi.api.Flush;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.DurabilityEvent;
+import io.rvi.bench.internal.trial.recovery.Recovery;
+import io.rvi.bench.internal.trial.recovery.RecoveryWatch;
+import io.rvi.bench.internal.trial.recovery.StopTheory;
+import io.rvi.bench.lab.Cluster;
+import io.rvi.bench.lab.ClusterSpec;
+import io.rvi.bench.lab.Lab;
+import io.rvi.bench.lab.Topology;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A slow restart is not taken for a log that stays offline. */
+final class ComebackTest {
+  @ParameterizedTest
+  @CsvSource({
+    "raft, NONE, ALL, PERMITTED, PERMITTED",
+    "isr, NONE, ALL, PERMITTED, PERMITTED",
+    "raft, GROUP, ALL, EXCLUDED, EXCLUDED",
+    "raft, GROUP, ACKER_WITH_LAGGARDS, EXCLUDED, EXCLUDED",
+    "raft, NONE, ACKER_WITH_LAGGARDS, PERMITTED, PERMITTED",
+    "isr, NONE, ACKER_WITH_LAGGARDS, PREDICTED, EXCLUDED"
+  })
+  void shouldPredictAStopOnlyWhileAnInSyncSetLacksItsIntactReplica(
+      String backend, Flush flush, DurabilityEvent event, StopTheory first, StopTheory all) {
+    Cell cell = new Cell(backend, 3, flush, 64, Topology.PROCESSES, Map.of(), false);
+
+    assertThat(Comeback.withFirstBack(event, cell)).isEqualTo(first);
+    assertThat(Comeback.withAllBack(event, cell)).isEqualTo(all);
+  }
+
+  @Test
+  void shouldAwaitARecoveryThatTakesSeveralWindowsIfAStopIsOnlyPermitted(@TempDir Path temp)
+      throws Exception {
+    Duration window = Duration.ofMillis(300);
+    ClusterSpec spec =
+        ClusterSpec.of("memory", 1, Topology.EMBEDDED)
+            .withSettings(Map.of("failureDetection", "50ms"));
+    try (Lab lab = Lab.open(temp);
+        Cluster cluster = lab.start(spec)) {
+      long servesAtNanos = System.nanoTime() + window.multipliedBy(4).toNanos();
+
+      Recovery recovery =
+          new RecoveryWatch(cluster, "t", window)
+              .await(() -> System.nanoTime() - servesAtNanos > 0, StopTheory.PERMITTED, Set.of());
+
+      assertThat(recovery).isEqualTo(Recovery.RESUMED);
+    }
+  }
+}
