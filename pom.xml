@@ -72,6 +72,8 @@
     <tests.groups/>
     <!-- After so long a JVM of tests is taken to hang. -->
     <tests.seconds>1500</tests.seconds>
+    <!-- The same for one test. It only names a hang, so it is generous. -->
+    <tests.timeout>120 s</tests.timeout>
     <!-- When the distribution and its licence lists are built; none skips them. -->
     <archive.phase>package</archive.phase>
     <tests.forks>2</tests.forks>
@@ -208,7 +210,7 @@
           <groups>${tests.groups}</groups>
           <excludedGroups>${tests.excludedGroups}</excludedGroups>
           <systemPropertyVariables>
-            <junit.jupiter.execution.timeout.default>120 s</junit.jupiter.execution.timeout.default>
+            <junit.jupiter.execution.timeout.default>${tests.timeout}</junit.jupiter.execution.timeout.default>
             <junit.jupiter.execution.timeout.thread.mode.default>SEPARATE_THREAD</junit.jupiter.execution.timeout.thread.mode.default>
           </systemPropertyVariables>
         </configuration>
@@ -332,6 +334,7 @@
       <id>slow</id>
       <properties>
         <tests.groups>slow</tests.groups>
+        <tests.timeout>6 m</tests.timeout>
         <tests.excludedGroups>clusters,nightly</tests.excludedGroups>
       </properties>
     </profile>
@@ -339,6 +342,7 @@
       <id>clusters</id>
       <properties>
         <tests.groups>clusters</tests.groups>
+        <tests.timeout>6 m</tests.timeout>
         <tests.forks>1</tests.forks>
         <tests.seconds>7200</tests.seconds>
         <tests.excludedGroups>nightly</tests.excludedGroups>
@@ -348,6 +352,7 @@
       <id>nightly</id>
       <properties>
         <tests.groups>nightly</tests.groups>
+        <tests.timeout>6 m</tests.timeout>
         <tests.forks>1</tests.forks>
         <tests.seconds>36000</tests.seconds>
         <argLine/>
