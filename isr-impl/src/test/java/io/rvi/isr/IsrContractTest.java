@@ -9,8 +9,10 @@ import java.io.IOException;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 
 /** The contract, on nodes and a ZooKeeper in this JVM. */
+@Tag("slow")
 class IsrContractTest extends LogContract {
   private static final int TICK_MS = 100;
 

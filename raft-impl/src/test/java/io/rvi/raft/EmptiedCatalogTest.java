@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the catalog, which has nothing above it, makes of a node whose directory was emptied. */
+@Tag("slow")
 final class EmptiedCatalogTest {
   private static final int PARTITIONS = 3;
   private static final String ON_APPEND = "RaftServerImpl.appendEntries";
@@ -94,7 +95,6 @@ final class EmptiedCatalogTest {
   }
 
   @Test
-  @Tag("slow")
   void shouldRegainItsVoteAfterACrashHalfwayThroughTheRejoin() throws Exception {
     // given a wiped node that was removed, and has copied only the log from before its removal
     NodeId other = cluster.nodes().get(0);

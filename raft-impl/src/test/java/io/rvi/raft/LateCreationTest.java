@@ -16,9 +16,11 @@ import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.util.CodeInjectionForTesting;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A topic creation that has spent half of its deadline waiting for the catalog. */
+@Tag("slow")
 final class LateCreationTest {
   private static final Duration DEADLINE = Duration.ofSeconds(12);
   private static final NodeId PREFERRED = new NodeId(1);

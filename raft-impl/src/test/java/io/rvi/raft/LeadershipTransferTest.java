@@ -10,9 +10,11 @@ import io.rvi.contract.ContractCluster;
 import io.rvi.contract.EmbeddedClusters;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What it costs writers that somebody else is to lead. */
+@Tag("slow")
 final class LeadershipTransferTest {
   /** Ratis refuses all writes while it hands over, whether or not the other is there. */
   @Test

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a replica that has not been sent anything yet counts for. */
+@Tag("slow")
 final class NewReplicaTest {
   private ContractCluster cluster;
   private LogClient client;
@@ -57,7 +58,6 @@ final class NewReplicaTest {
   }
 
   @Test
-  @Tag("slow")
   void shouldCountTheVoteOfAnInitialVoterThatMissedAReassignment() throws Exception {
     // given
     NodeId crashed = cluster.nodes().get(1);

@@ -15,9 +15,11 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Replicas that are wanted back while they are sent away: the group may count on them still. */
+@Tag("slow")
 final class ReturnedReplicaTest {
   private static final String TOPIC = "t";
 

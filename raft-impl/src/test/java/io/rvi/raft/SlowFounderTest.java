@@ -30,10 +30,12 @@ import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.util.CodeInjectionForTesting;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A new cluster in which one node responds to the others but has yet to hear from them. */
+@Tag("slow")
 final class SlowFounderTest {
   private static final long SEED = 39;
   private static final String CLUSTER = "founding";

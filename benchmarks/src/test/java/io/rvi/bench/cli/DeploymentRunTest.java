@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
 /** The deployment experiment and the preset three-zones, through the command line. */
+@Tag("slow")
 final class DeploymentRunTest {
   private final Shell shell = new Shell();
 

@@ -24,6 +24,7 @@ import org.apache.zookeeper.server.ServerCnxnFactory;
 import org.apache.zookeeper.server.ZooKeeperServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /**
  * A ZooKeeper server that the lab did not start, addressed with a chroot that does not exist yet.
  */
+@Tag("slow")
 final class ExternalZooKeeperTest {
   @TempDir Path temp;
   private ZooKeeperServer server;

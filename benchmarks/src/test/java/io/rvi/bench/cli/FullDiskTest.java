@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Commands whose output goes to {@code /dev/full}. */
 @EnabledOnOs(OS.LINUX)
+@Tag("slow")
 final class FullDiskTest {
   private static final Path FULL = Path.of("/dev/full");
   private static final String BUNDLE = "../results/20261220T125532Z-5922653b";

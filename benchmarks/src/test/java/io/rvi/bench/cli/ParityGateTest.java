@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.ServiceLoader;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /**
  * Backends that differ in one item do not run as a pair, or every place that shows them says so.
  */
+@Tag("slow")
 final class ParityGateTest {
   private static final String DIFFERENCE = "linger (keeps-one-copy 5ms, unreadable 0ms)";
 

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.ServiceLoader;
 import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -38,6 +39,7 @@ import tools.jackson.databind.JsonNode;
  * Rates offered to the in-memory backend, shortly. What it sustains depends on the machine, so that
  * only what does not is asked for.
  */
+@Tag("slow")
 final class RateRunTest {
   private static final String CELL = "memory-n3-none-1024";
   private static final String RAW = "raw/rate-" + CELL + "/f00/";

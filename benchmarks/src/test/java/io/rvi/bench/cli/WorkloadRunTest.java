@@ -22,11 +22,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** Partitions, producers and consumers, from the command line to a citation. */
+@Tag("slow")
 final class WorkloadRunTest {
   private static final String CELL = "memory-n3-none-1024";
   private static final String WORKLOAD = "6 partitions, 2 producers, 3 consumers";

@@ -10,10 +10,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The only times asserted here are injected delays, which no machine can undercut. */
+@Tag("slow")
 final class BaselinesTest {
   private static final Cell ISR =
       new Cell("isr", 3, Flush.NONE, 100, Topology.PROCESSES, Map.of(), false);

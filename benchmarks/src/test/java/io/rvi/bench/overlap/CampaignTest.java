@@ -11,12 +11,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The campaign fails when it should, shown on in-memory backends with deliberate flaws. */
+@Tag("slow")
 final class CampaignTest {
   private static final Fault.Kill KILL = new Fault.Kill(new NodeId(1));
 

@@ -16,9 +16,11 @@ import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.util.CodeInjectionForTesting;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Heartbeats of many groups, between real nodes. */
+@Tag("slow")
 final class SharedHeartbeatsTest {
   private static final String ON_APPEND = "RaftServerImpl.appendEntries";
   private static final int PARTITIONS = 2 * PeerHeartbeats.GROUPS_MIN;

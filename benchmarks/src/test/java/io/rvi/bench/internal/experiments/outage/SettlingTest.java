@@ -26,10 +26,12 @@ import java.util.OptionalLong;
 import java.util.Random;
 import java.util.concurrent.FutureTask;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A trial starts when nothing is left of earlier faults, and then at a seeded random phase. */
+@Tag("slow")
 final class SettlingTest {
   @TempDir private Path directory;
 
