@@ -12,7 +12,7 @@
   <suppress checks="MissingJavadocMethod" files="(?x)/src/test/java/io/rvi/(
     bench/cli/TakenPorts | bench/experiment/FlawedBackends)\.java$"/>
   <suppress checks="MissingJavadocType" files="(?x)/src/test/java/io/rvi/(
-    ArchitectureTest | bench/ArchitectureTest | bench/campaign/(FaultTrialTest | RecordedLoadTest) |
+    ArchitectureTest | bench/ArchitectureTest | bench/campaign/FaultTrialTest |
     bench/check/(CheckerTest | HistoryTest) | bench/cli/(CliTest | ExitCodeTest | PredictCommandTest) |
     bench/config/RunConfigReaderTest | bench/experiment/(CrashTrialTest | LoadConditionsTest | LossTrialTest |
     OutageTimingTest | PlanTest | ProcessorTableTest | RunnerTest) | bench/jmh/(

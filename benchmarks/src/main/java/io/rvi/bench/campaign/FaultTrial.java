@@ -1,20 +1,20 @@
 package io.rvi.bench.campaign;
 
-import io.rvi.api.Consistency;
 import io.rvi.api.LogClient;
 import io.rvi.api.NodeId;
+import io.rvi.api.ReplicatedLog;
 import io.rvi.api.RequestFailedException;
 import io.rvi.bench.check.Checker;
-import io.rvi.bench.check.HistoryClock;
-import io.rvi.bench.check.HistoryEvent;
-import io.rvi.bench.check.HistoryWriter;
 import io.rvi.bench.check.LogScan;
+import io.rvi.bench.experiment.TrialException;
+import io.rvi.bench.internal.audit.CheckedLoad;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.LabException;
 import io.rvi.bench.lab.fault.FaultOutcome;
 import io.rvi.bench.lab.fault.FaultRunner;
 import io.rvi.bench.lab.fault.Health;
+import io.rvi.bench.load.OpenLoopPlan;
 import io.rvi.spi.Capability;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.LogBackend;
@@ -24,6 +24,9 @@ import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
@@ -38,6 +41,11 @@ public final class FaultTrial {
 
   /** What a cluster may take to be whole after its last fault, with a restart among them. */
   private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+  private static final int PRODUCERS = 2;
+
+  /** Injecting, proving and healing a fault can each take up to {@link #PATIENCE}. */
+  private static final int WAITS_PER_FAULT = 3;
 
   private final FaultTrialPlan plan;
   private final LogBackend backend;
@@ -66,8 +74,7 @@ public final class FaultTrial {
    */
   public FaultTrialFinding run(Lab lab) throws StartException, IOException, InterruptedException {
     FaultOutcome outcome;
-    try (Cluster cluster = lab.start(plan.cluster());
-        HistoryWriter writer = new HistoryWriter(history, begun(cluster))) {
+    try (Cluster cluster = lab.start(plan.cluster())) {
       FaultRunner runner = new FaultRunner(cluster, TOPIC, PATIENCE);
       Optional<String> unavailable = runner.unavailable(plan.faults());
       if (unavailable.isPresent()) {
@@ -75,15 +82,12 @@ public final class FaultTrial {
       }
       createTopic(cluster);
       awaitWhole(cluster);
-      outcome = hurtUnderLoad(cluster, runner, writer);
-      scan(cluster, writer);
+      try (CheckedLoad load = startLoad(cluster)) {
+        outcome = hurt(cluster, runner, load);
+        scan(cluster, load);
+      }
     }
     return new FaultTrialFinding(outcome, Checker.check(history));
-  }
-
-  private static HistoryEvent.Begun begun(Cluster cluster) {
-    return new HistoryEvent.Begun(
-        TOPIC + "-" + PARTITION, cluster.nodes().stream().map(NodeId::toString).toList());
   }
 
   private void createTopic(Cluster cluster) throws StartException, InterruptedException {
@@ -110,41 +114,58 @@ public final class FaultTrial {
         clientId, Map.of(CommonSettings.REQUEST_DEADLINE.key(), PATIENCE.toMillis() + "ms"));
   }
 
-  private FaultOutcome hurtUnderLoad(Cluster cluster, FaultRunner runner, HistoryWriter writer)
+  private CheckedLoad startLoad(Cluster cluster)
+      throws StartException, IOException, InterruptedException {
+    List<ReplicatedLog> producers = new ArrayList<>();
+    for (int number = 0; number < PRODUCERS; number++) {
+      producers.add(cluster.connect("producer-" + number, Map.of()).open(TOPIC, PARTITION));
+    }
+    return new CheckedLoad(
+        cluster,
+        plan.recordBytes(),
+        List.of(new CheckedLoad.Partition(history, producers)),
+        new CheckedLoad.Schedule(plan.ratePerSecond(), plan.length().plus(overrunMax())));
+  }
+
+  /** How long the load can go on for faults that come late. */
+  private Duration overrunMax() {
+    Duration wanted =
+        PATIENCE.multipliedBy(2 + (long) WAITS_PER_FAULT * plan.faults().entries().size());
+    Duration room =
+        Duration.ofSeconds(OpenLoopPlan.OPERATIONS_MAX / 2 / plan.ratePerSecond())
+            .minus(plan.length());
+    return room.isNegative() ? Duration.ZERO : Collections.min(List.of(wanted, room));
+  }
+
+  /**
+   * The load lasts for its length and until the faults are over, so none meets a cluster at rest.
+   */
+  private FaultOutcome hurt(Cluster cluster, FaultRunner runner, CheckedLoad load)
       throws StartException, InterruptedException {
-    RecordedLoad load =
-        RecordedLoad.start(cluster, TOPIC, plan, writer, readLevel(), runner::isOver);
+    load.follow(cluster.connect("reader", Map.of()).open(TOPIC, PARTITION));
+    load.endWhen(() -> runner.isOver() && load.loop().elapsedNs() >= plan.length().toNanos());
     FaultOutcome outcome;
     try {
-      outcome = runner.run(plan.faults(), load.startNs());
+      outcome = runner.run(plan.faults(), System.nanoTime() - load.loop().elapsedNs());
+      load.awaitEnd("lower its rate");
+    } catch (TrialException e) {
+      throw new LabException(String.valueOf(e.getMessage()), e);
     } finally {
-      load.awaitEnd();
+      var unused = load.stop();
     }
-    if (!load.untyped().isEmpty()) {
+    Throwable untyped = load.untypedFailure().orElse(null);
+    if (untyped != null) {
       throw new LabException(
-          "an append failed with an exception outside the API contract: " + load.untyped().get(0),
-          load.untyped().get(0));
+          "an append failed with an exception outside the API contract: " + untyped, untyped);
     }
     return outcome;
   }
 
-  private Consistency readLevel() {
-    return backend.capabilities().contains(Capability.LINEARIZABLE_READS)
-        ? Consistency.LINEARIZABLE
-        : Consistency.COMMITTED;
-  }
-
   /** What the cluster serves, and then what each stopped replica holds. */
-  private void scan(Cluster cluster, HistoryWriter writer)
+  private void scan(Cluster cluster, CheckedLoad load)
       throws StartException, IOException, InterruptedException {
-    LogScan scan = new LogScan(writer, HistoryClock::nowNs);
-    // A scan that could not be finished is in the history, and limits the verdict.
-    String unused =
-        scan.live(
-            patientClient(cluster, "scanner").open(TOPIC, PARTITION),
-            "scanner",
-            readLevel(),
-            PATIENCE);
+    LogScan scan =
+        load.readBack(0, patientClient(cluster, "scanner").open(TOPIC, PARTITION), "scanner");
     if (!backend.capabilities().contains(Capability.OFFLINE_READING)) {
       return;
     }

@@ -1,13 +1,11 @@
 package io.rvi.bench.internal.trial;
 
-import io.rvi.api.Consistency;
 import io.rvi.api.NodeId;
 import io.rvi.bench.experiment.TrialException;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.fault.Health;
 import io.rvi.bench.lab.fault.Injected;
 import io.rvi.bench.lab.fault.Proof;
-import io.rvi.spi.Capability;
 import io.rvi.spi.StartException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -58,13 +56,6 @@ public final class Clusters {
       throw new TrialException(fault.what() + " did not take effect: " + proof.evidence(), null);
     }
     return proof.evidence();
-  }
-
-  /** The strongest read that the backend offers. */
-  public static Consistency strongestRead(Cluster cluster) {
-    return cluster.backend().capabilities().contains(Capability.LINEARIZABLE_READS)
-        ? Consistency.LINEARIZABLE
-        : Consistency.COMMITTED;
   }
 
   /** Starts nodes concurrently, because some protocols serve only once a majority is up. */

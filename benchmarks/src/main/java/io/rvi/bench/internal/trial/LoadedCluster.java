@@ -6,6 +6,7 @@ import io.rvi.bench.check.RecordedProducer;
 import io.rvi.bench.experiment.AckAudit;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.TrialException;
+import io.rvi.bench.internal.audit.CheckedLoad;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.fault.Scene;
 import io.rvi.bench.load.LoadResult;
@@ -57,7 +58,7 @@ public final class LoadedCluster implements AutoCloseable {
     Topics.create(client, topic, cell.replicas());
     CheckedLoad.Partition log =
         new CheckedLoad.Partition(historyFile, List.of(client.open(topic, PARTITION)));
-    this.load = new CheckedLoad(cluster, cell, List.of(log), planned);
+    this.load = new CheckedLoad(cluster, cell.recordBytes(), List.of(log), planned);
   }
 
   /** The cluster under load. */
@@ -121,7 +122,7 @@ public final class LoadedCluster implements AutoCloseable {
    * @throws IOException when the history can't be written or read
    */
   public Ended end() throws StartException, IOException, InterruptedException {
-    LoadFiles files = load.stop();
+    LoadFiles files = new LoadFiles(load.stop(), load.startEpochMs());
     Map<String, String> patient =
         Map.of(CommonSettings.REQUEST_DEADLINE.key(), CheckedLoad.READ_BACK_MAX.toMillis() + "ms");
     try (LogClient reader = cluster.connect("reader", patient)) {

@@ -14,10 +14,10 @@ import io.rvi.bench.experiment.TrialException;
 import io.rvi.bench.internal.analysis.Layouts;
 import io.rvi.bench.internal.analysis.Loads;
 import io.rvi.bench.internal.analysis.Predictions;
+import io.rvi.bench.internal.audit.CheckedLoad;
 import io.rvi.bench.internal.experiments.deployment.DeploymentFinding.CrossZoneBytes;
 import io.rvi.bench.internal.experiments.deployment.DeploymentPlan.Event;
 import io.rvi.bench.internal.trial.CellSettings;
-import io.rvi.bench.internal.trial.CheckedLoad;
 import io.rvi.bench.internal.trial.ClusterWarmUp;
 import io.rvi.bench.internal.trial.Clusters;
 import io.rvi.bench.internal.trial.LoadTrial;
@@ -145,7 +145,10 @@ final class DeploymentRun {
     List<CheckedLoad.Partition> logs = suffixes(clients);
     try (CheckedLoad load =
         new CheckedLoad(
-            cluster, cell, logs, new CheckedLoad.Schedule(shape.ratePerSecond(), lengthMax()))) {
+            cluster,
+            cell.recordBytes(),
+            logs,
+            new CheckedLoad.Schedule(shape.ratePerSecond(), lengthMax()))) {
       Disturbances faults =
           new Disturbances(
               cluster,
@@ -169,7 +172,7 @@ final class DeploymentRun {
         LoadedCluster.awaitLevel(cluster, clients.topic(), "after the last failure");
       } finally {
         OperationsFile.write(
-            load.stop().load().operations(), file(DeploymentFinding.DISTURBED + ".csv.gz"));
+            load.stop().operations(), file(DeploymentFinding.DISTURBED + ".csv.gz"));
       }
       audits = load.audit(logs.stream().map(log -> log.producers().get(0)).toList());
     }

@@ -1,5 +1,6 @@
-package io.rvi.bench.internal.trial;
+package io.rvi.bench.internal.audit;
 
+import io.rvi.api.LogException;
 import io.rvi.api.NodeId;
 import io.rvi.api.ReplicatedLog;
 import io.rvi.bench.check.HistoryClock;
@@ -7,21 +8,28 @@ import io.rvi.bench.check.HistoryEvent;
 import io.rvi.bench.check.HistoryWriter;
 import io.rvi.bench.check.LogScan;
 import io.rvi.bench.check.RecordedProducer;
+import io.rvi.bench.check.RecordedReader;
 import io.rvi.bench.experiment.AckAudit;
-import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.TrialException;
-import io.rvi.bench.internal.audit.Audits;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.load.Arrivals;
+import io.rvi.bench.load.LoadResult;
 import io.rvi.bench.load.OpenLoop;
 import io.rvi.bench.load.OpenLoopPlan;
 import io.rvi.bench.load.RunningLoad;
+import io.rvi.spi.CommonSettings;
+import io.rvi.spi.Setting;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An open loop, round robin over partitions and then producers, that keeps a history of each
@@ -38,6 +46,10 @@ public final class CheckedLoad implements AutoCloseable {
   private final List<Recorded> partitions = new ArrayList<>();
   private final long startEpochMs;
   private final RunningLoad running;
+  private final AtomicReference<@Nullable Throwable> untyped = new AtomicReference<>();
+  private volatile Runnable beforeEach = () -> {};
+  private volatile boolean hasMetItsEnd;
+  private @Nullable FollowingReader follower;
   private long lastFaultNs = Audits.NO_FAULT_NS;
 
   /**
@@ -57,7 +69,7 @@ public final class CheckedLoad implements AutoCloseable {
   private record Recorded(Path file, HistoryWriter history, List<RecordedProducer> producers) {}
 
   /** Starts the load on a running cluster. */
-  public CheckedLoad(Cluster cluster, Cell cell, List<Partition> logs, Schedule schedule)
+  public CheckedLoad(Cluster cluster, int recordBytes, List<Partition> logs, Schedule schedule)
       throws IOException, InterruptedException {
     this.cluster = cluster;
     this.schedule = schedule;
@@ -68,16 +80,21 @@ public final class CheckedLoad implements AutoCloseable {
               Duration.ZERO,
               schedule.max(),
               IN_FLIGHT_MAX,
-              CellSettings.deadline(cell));
+              deadline(cluster));
       for (Partition partition : logs) {
-        partitions.add(record(cluster, partition, cell.recordBytes()));
+        partitions.add(record(cluster, partition, recordBytes));
       }
       startEpochMs = System.currentTimeMillis();
-      running = RunningLoad.start(plan, index -> append(partitions, index));
+      running = RunningLoad.start(plan, this::send);
     } catch (IOException | InterruptedException | RuntimeException e) {
       closeAll(partitions);
       throw e;
     }
+  }
+
+  private static Duration deadline(Cluster cluster) {
+    Setting<Duration> key = CommonSettings.REQUEST_DEADLINE;
+    return key.parse(cluster.spec().settings().getOrDefault(key.key(), key.defaultText()));
   }
 
   private static Recorded record(Cluster cluster, Partition partition, int recordBytes)
@@ -104,6 +121,55 @@ public final class CheckedLoad implements AutoCloseable {
         .append(HistoryClock.nowNs());
   }
 
+  private CompletableFuture<?> send(long index) {
+    beforeEach.run();
+    return append(partitions, index).whenComplete((done, failure) -> noteUntyped(failure));
+  }
+
+  /** Lets the load end by itself once a condition holds, which the sender tests at each append. */
+  public void endWhen(BooleanSupplier condition) {
+    beforeEach =
+        () -> {
+          if (condition.getAsBoolean()) {
+            hasMetItsEnd = true;
+            loop().stop();
+          }
+        };
+  }
+
+  /** Waits for the end that {@link #endWhen} set, and fails if the load ran out first. */
+  public void awaitEnd(String remedy) throws TrialException, InterruptedException {
+    var unused = running.await();
+    if (!hasMetItsEnd) {
+      throw ranOut(remedy);
+    }
+  }
+
+  private void noteUntyped(@Nullable Throwable failure) {
+    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    if (cause != null && !(cause instanceof LogException)) {
+      untyped.compareAndSet(null, cause);
+    }
+  }
+
+  /** The first failure of an append that says nothing of its outcome, which the API forbids. */
+  public Optional<Throwable> untypedFailure() {
+    return Optional.ofNullable(untyped.get());
+  }
+
+  /** Adds a reader that follows the first partition's end, in its history, until the load stops. */
+  public void follow(ReplicatedLog log) {
+    follower =
+        FollowingReader.start(
+            new RecordedReader(log, 0, partitions.get(0).history(), HistoryClock::nowNs),
+            Audits.strongestRead(cluster));
+  }
+
+  /** When the load began, on the wall clock. */
+  public long startEpochMs() {
+    return startEpochMs;
+  }
+
   /** The running load, whose clock times all events. */
   public OpenLoop loop() {
     return running.loop();
@@ -112,13 +178,17 @@ public final class CheckedLoad implements AutoCloseable {
   /** Fails if the load has run out, because its silence would pass for a stall. */
   public void requireRunning(String remedy) throws TrialException {
     if (loop().elapsedNs() >= schedule.max().toNanos()) {
-      throw new TrialException(
-          "the load ended after "
-              + schedule.max().toSeconds()
-              + " s, before the trial did; "
-              + remedy,
-          null);
+      throw ranOut(remedy);
     }
+  }
+
+  private TrialException ranOut(String remedy) {
+    return new TrialException(
+        "the load ended after "
+            + schedule.max().toSeconds()
+            + " s, before the trial did; "
+            + remedy,
+        null);
   }
 
   /** To be called before each fault: only records acknowledged until then count as at risk. */
@@ -127,33 +197,43 @@ public final class CheckedLoad implements AutoCloseable {
   }
 
   /** One more producer in the first partition's history. Close it before {@link #audit}. */
-  RecordedProducer probe(ReplicatedLog log, int recordBytes) {
+  public RecordedProducer probe(ReplicatedLog log, int recordBytes) {
     Recorded first = partitions.get(0);
     return new RecordedProducer(
         log, first.producers().size(), recordBytes, first.history(), HistoryClock::nowNs);
   }
 
   /** Ends the load. */
-  public LoadFiles stop() throws InterruptedException {
-    return new LoadFiles(running.stop(), startEpochMs);
+  public LoadResult stop() throws InterruptedException {
+    LoadResult result = running.stop();
+    if (follower != null) {
+      follower.stop();
+    }
+    return result;
+  }
+
+  /**
+   * Reads a partition of the stopped load back into its history, and returns the means to add
+   * further scans.
+   */
+  public LogScan readBack(int index, ReplicatedLog reader, String name)
+      throws InterruptedException {
+    Recorded partition = partitions.get(index);
+    partition.producers().forEach(RecordedProducer::close);
+    LogScan scan = new LogScan(partition.history(), HistoryClock::nowNs);
+    // A scan that stops early is in the history, and what it lacks counts as unavailable.
+    String unused = scan.live(reader, name, Audits.strongestRead(cluster), READ_BACK_MAX);
+    return scan;
   }
 
   /** Reads each partition of the stopped load back through its reader, and checks its history. */
   public List<AckAudit> audit(List<ReplicatedLog> readers)
       throws IOException, InterruptedException {
     List<AckAudit> audits = new ArrayList<>();
-    for (Recorded partition : partitions) {
-      partition.producers().forEach(RecordedProducer::close);
-      // A scan that stops early is in the history, and what it lacks counts as unavailable.
-      String unused =
-          new LogScan(partition.history(), HistoryClock::nowNs)
-              .live(
-                  readers.get(audits.size()),
-                  "reader",
-                  Clusters.strongestRead(cluster),
-                  READ_BACK_MAX);
-      partition.history().close();
-      audits.add(Audits.of(partition.file(), lastFaultNs));
+    for (int i = 0; i < partitions.size(); i++) {
+      var unused = readBack(i, readers.get(i), "reader");
+      partitions.get(i).history().close();
+      audits.add(Audits.of(partitions.get(i).file(), lastFaultNs));
     }
     return audits;
   }
@@ -162,6 +242,9 @@ public final class CheckedLoad implements AutoCloseable {
   @Override
   public void close() throws IOException {
     running.close();
+    if (follower != null) {
+      follower.abort();
+    }
     closeAll(partitions);
   }
 

@@ -1,0 +1,53 @@
+package io.rvi.bench.internal.audit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rvi.api.LogClient;
+import io.rvi.api.ReplicatedLog;
+import io.rvi.bench.check.Checker;
+import io.rvi.bench.experiment.AckAudit;
+import io.rvi.bench.lab.Cluster;
+import io.rvi.bench.lab.ClusterSpec;
+import io.rvi.bench.lab.Lab;
+import io.rvi.bench.lab.Topology;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The checked load on a real in-memory cluster. */
+final class CheckedLoadTest {
+  private static final String TOPIC = "t";
+
+  @TempDir Path directory;
+
+  @Test
+  void shouldRecordAFollowingReaderAndRunUntilItsConditionHolds() throws Exception {
+    Path history = directory.resolve("history");
+    try (Lab lab = Lab.open(directory.resolve("labs"));
+        Cluster cluster = lab.start(ClusterSpec.of("memory", 1, Topology.EMBEDDED))) {
+      LogClient client = cluster.connect("load", Map.of());
+      client.createTopic(TOPIC, 1, 1).join();
+      ReplicatedLog log = client.open(TOPIC, 0);
+      try (CheckedLoad load =
+          new CheckedLoad(
+              cluster,
+              64,
+              List.of(new CheckedLoad.Partition(history, List.of(log))),
+              new CheckedLoad.Schedule(200, Duration.ofMinutes(2)))) {
+        load.follow(client.open(TOPIC, 0));
+        load.endWhen(() -> load.loop().operations().size() > 50);
+        load.awaitEnd("a bug");
+        long sent = load.stop().intended();
+
+        assertThat(load.audit(List.of(log))).singleElement().matches(AckAudit::clean);
+        assertThat(sent).isGreaterThan(50);
+        assertThat(load.untypedFailure()).isEmpty();
+        assertThat(Checker.check(history).counts().committed()).isEqualTo(sent);
+      }
+    }
+    assertThat(Checker.check(history).counts().reads()).isPositive();
+  }
+}
