@@ -1,6 +1,7 @@
 package io.rvi.bench.jmh;
 
 import io.rvi.bench.config.ConfigException;
+import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.internal.input.Problems;
 import io.rvi.spi.Settings;
 import java.io.IOException;
@@ -60,13 +61,9 @@ final class Selection {
   Map<String, String> experiments() {
     Map<String, String> experiments = new TreeMap<>();
     for (BenchmarkListEntry entry : selected) {
-      experiments.put(
-          name(entry),
-          switch (name(entry)) {
-            case "Failover" -> "outage";
-            case "FailuresTolerated" -> "tolerance";
-            default -> "latency";
-          });
+      Experiments.all().stream()
+          .filter(one -> one.benchmarks().contains(name(entry)))
+          .forEach(one -> experiments.put(name(entry), one.name()));
     }
     return experiments;
   }

@@ -10,6 +10,7 @@ import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.spi.Setting;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * One kind of measurement, from its keys to its report. Implementations are stateless and are
@@ -43,6 +44,11 @@ public interface Experiment {
   /** False if its trials need every node on the harness's own machine. */
   default boolean runsOnHosts() {
     return true;
+  }
+
+  /** The JMH benchmarks, by class name, that need of a backend what this experiment does. */
+  default Set<String> benchmarks() {
+    return Set.of();
   }
 
   /** Its configuration keys. */

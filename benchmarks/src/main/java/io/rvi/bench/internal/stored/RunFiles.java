@@ -1,20 +1,12 @@
 package io.rvi.bench.internal.stored;
 
-import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.experiment.DurabilityPlan;
-import io.rvi.bench.experiment.LoadScope;
-import io.rvi.bench.experiment.OutagePlan;
 import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.experiment.Prediction;
-import io.rvi.bench.experiment.RatePlan;
-import io.rvi.bench.experiment.Shape;
-import io.rvi.bench.experiment.SlowPlan;
 import io.rvi.bench.result.Json;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Converts a run's records to the JSON files of its bundle, and back. */
 public final class RunFiles {
@@ -59,36 +51,22 @@ public final class RunFiles {
     if (root.path("repetitions").asInt(0) < 1 || !root.path("cells").isArray()) {
       throw new IllegalArgumentException("not a plan: it needs cells and 1 or more repetitions");
     }
+    ObjectNode plan = (ObjectNode) root;
+    plan.putArray("steps");
+    plan.put("name", root.path("name").asString()).put("seed", root.path("seed").asLong());
+    // Older plans lack these.
+    plan.put("rules", root.path("rules").asInt(1));
+    Stream.of("predictions", "differences", "extras")
+        .filter(name -> !root.hasNonNull(name))
+        .forEach(plan::putArray);
     try {
-      return new Plan(
-          root.path("name").asString(),
-          root.path("seed").asLong(),
-          root.path("repetitions").asInt(),
-          MAPPER.treeToValue(root.path("shape"), Shape.class),
-          list(root, "cells", Cell[].class),
-          optional(root, "outages", OutagePlan.class),
-          optional(root, "durability", DurabilityPlan.class),
-          optional(root, "slow", SlowPlan.class),
-          optional(root, "rate", RatePlan.class),
-          optional(root, "load", LoadScope.class),
-          List.of(),
-          list(root, "predictions", Prediction[].class),
-          list(root, "differences", String[].class),
-          root.path("rules").asInt(1),
-          list(root, "extras", Plan.Extra[].class));
+      return MAPPER.treeToValue(plan, Plan.class);
     } catch (JacksonException e) {
-      throw new IllegalArgumentException("not a plan: " + e.getOriginalMessage(), e);
+      String why =
+          e.getCause() instanceof IllegalArgumentException refused
+              ? refused.getMessage()
+              : e.getOriginalMessage();
+      throw new IllegalArgumentException("not a plan: " + why, e);
     }
-  }
-
-  private static <T> List<T> list(JsonNode root, String name, Class<T[]> type) {
-    return root.hasNonNull(name) ? List.of(MAPPER.treeToValue(root.path(name), type)) : List.of();
-  }
-
-  /** A part that plans of other experiments, and older ones, lack. */
-  private static <T> @Nullable T optional(JsonNode root, String name, Class<T> type)
-      throws JacksonException {
-    JsonNode part = root.path(name);
-    return part.isObject() ? MAPPER.treeToValue(part, type) : null;
   }
 }

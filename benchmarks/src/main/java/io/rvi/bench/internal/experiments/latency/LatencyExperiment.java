@@ -134,6 +134,18 @@ public final class LatencyExperiment implements Experiment {
   }
 
   @Override
+  public Set<String> benchmarks() {
+    return Set.of(
+        "AgainstFloor",
+        "AppendLatency",
+        "AppendThroughput",
+        "OpenLoopLatency",
+        "ReadLatency",
+        "ReadThroughput",
+        "SaturationAgainstFloor");
+  }
+
+  @Override
   public List<Setting<?>> keys() {
     return List.of(SATURATION, LINK_DELAY, REPLICAS, REPETITIONS, ROUNDS, ARRIVALS);
   }

@@ -38,6 +38,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Counts the crashes and disk losses that each cell of the grid tolerates. */
@@ -95,6 +96,11 @@ public final class ToleranceExperiment implements Experiment {
   @Override
   public String summary() {
     return "crashes and disk losses";
+  }
+
+  @Override
+  public Set<String> benchmarks() {
+    return Set.of("FailuresTolerated");
   }
 
   @Override
