@@ -17,7 +17,6 @@ import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.Experiments;
-import io.rvi.bench.internal.stored.RunFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +25,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.openjdk.jmh.annotations.Benchmark;
 
 @AnalyzeClasses(packages = "io.rvi.bench", importOptions = ImportOption.DoNotIncludeTests.class)
 final class ArchitectureTest {
@@ -163,14 +163,11 @@ final class ArchitectureTest {
         Pattern.compile(
             Experiments.all().stream()
                 .map(Experiment::name)
-                .collect(Collectors.joining("|", "\"(", ")[\"/]")));
+                .collect(Collectors.joining("|", "\"/?(", ")([\"/]|, [a-z]+[\",]|\\.csv)")));
     List<String> found = new ArrayList<>();
     for (JavaClass type : all) {
-      // RunFiles reads the released fields of Plan, some of which have such names.
       if (type.isTopLevelClass()
-          && type.getPackageName()
-              .matches("io.rvi.bench.(cli|result|internal.(?!experiments|legacy).*)")
-          && !type.isEquivalentTo(RunFiles.class)) {
+          && !type.getPackageName().matches(".*internal.(experiments|legacy).*")) {
         String source =
             Files.readString(Path.of("src/main/java", type.getName().replace('.', '/') + ".java"));
         names
@@ -179,7 +176,31 @@ final class ArchitectureTest {
             .forEach(name -> found.add(type.getSimpleName() + ": " + name.group(1)));
       }
     }
-    assertThat(found).as("let the experiment declare it").isEmpty();
+    // Released step kinds, JSON fields, configuration keys and JMH result labels.
+    assertThat(found)
+        .as("let the experiment declare it")
+        .containsOnly(
+            "Step: latency",
+            "FaultFiles: faults",
+            "FaultSchedule: faults",
+            "SummaryTable: rate",
+            "SummaryTable: outage",
+            "SaturationAgainstFloor: rate",
+            "Failover: outage",
+            "FailuresTolerated: outage");
+  }
+
+  @ArchTest
+  static void everyBenchmarkBelongsToOneExperiment(JavaClasses all) {
+    assertThat(Experiments.all().stream().flatMap(one -> one.benchmarks().stream()))
+        .containsExactlyInAnyOrderElementsOf(
+            all.stream()
+                .filter(
+                    type ->
+                        type.getMethods().stream()
+                            .anyMatch(method -> method.isAnnotatedWith(Benchmark.class)))
+                .map(JavaClass::getSimpleName)
+                .toList());
   }
 
   @ArchTest

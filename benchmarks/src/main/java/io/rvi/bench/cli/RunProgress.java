@@ -2,7 +2,6 @@ package io.rvi.bench.cli;
 
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.internal.engine.Trial;
-import io.rvi.bench.stats.Mark;
 import java.util.Locale;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -86,13 +85,13 @@ final class RunProgress implements AutoCloseable {
     current.setExtraMessage(trial.name());
   }
 
-  void ended(Trial trial, String summary) {
+  void ended(Trial trial, String summary, boolean hasFailed) {
     if (silent) {
       return;
     }
     String prefix = position(trial) + ": ";
     // A trial without a step may have no table, so its line is never cut.
-    if (trial.step() == null || summary.contains(Mark.FAILED.label())) {
+    if (trial.step() == null || hasFailed) {
       say(prefix + summary);
     } else if (!(trial.step() instanceof Step.FloorStep)) {
       say(prefix + shorten(summary, width(terminal) - prefix.length()));

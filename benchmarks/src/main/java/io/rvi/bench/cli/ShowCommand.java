@@ -1,8 +1,12 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.internal.document.TextRenderer;
 import io.rvi.bench.internal.engine.RunReport;
-import io.rvi.bench.report.DecisionText;
+import io.rvi.bench.internal.legacy.LegacyQualifiers;
+import io.rvi.bench.internal.meaning.Qualifiers;
+import io.rvi.bench.internal.report.DecisionView;
+import io.rvi.bench.internal.stored.MeaningFiles;
 import io.rvi.bench.report.Provenance;
 import io.rvi.bench.report.RunJson;
 import io.rvi.bench.result.Bundle;
@@ -147,8 +151,13 @@ final class ShowCommand implements Callable<Integer> {
     }
     if (bundle.has(RunJson.TABLE_PATH)) {
       context.terminal().print("");
-      new DecisionText(RunJson.table(bundle.read(RunJson.TABLE_PATH)))
-          .lines(context.terminal().columns())
+      DecisionTable table = RunJson.table(bundle.read(RunJson.TABLE_PATH));
+      Qualifiers qualifiers =
+          MeaningFiles.qualifiers(bundle)
+              .orElseGet(() -> LegacyQualifiers.of(table, List.of(), false));
+      TextRenderer.render(
+              DecisionView.show(RunReport.reports(), table, qualifiers),
+              context.terminal().columns())
           .forEach(context.terminal()::print);
       if (bundle.has(RunJson.FINDINGS_PATH)) {
         TextRenderer.render(RunReport.of(bundle).tables(), context.terminal().columns())

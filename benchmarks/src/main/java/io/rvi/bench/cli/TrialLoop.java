@@ -8,6 +8,7 @@ import io.rvi.bench.internal.engine.Trial;
 import io.rvi.bench.internal.engine.TrialRunner;
 import io.rvi.bench.internal.fleet.Fleet;
 import io.rvi.bench.internal.resume.Journal;
+import io.rvi.bench.internal.trial.FindingsLog;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -42,22 +43,29 @@ final class TrialLoop {
       // A silent host looks like a crashed node, so nothing of this trial counts.
       if (Fleet.current().lost().isPresent()) {
         progress.say("a host was lost, so the whole step is discarded and the run ends");
+        write(journal::discardUnfinished);
         return before;
       }
       // The shutdown hooks kill the nodes, and that must not be kept as the trial's result.
       if (Interruption.isProcessEnding()) {
         return before;
       }
-      record(runner.since(before));
-      progress.ended(trial, summary);
+      Findings added = runner.since(before);
+      write(() -> journal.finish(added));
+      progress.ended(trial, summary, FindingsLog.hasFailure(added));
     }
     runner.finish();
     return runner.findings();
   }
 
-  private void record(Findings added) {
+  /** A change to the journal or its bundle. */
+  private interface Change {
+    void apply() throws IOException;
+  }
+
+  private static void write(Change change) {
     try {
-      journal.finish(added);
+      change.apply();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

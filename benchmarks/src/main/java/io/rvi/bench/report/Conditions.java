@@ -1,17 +1,14 @@
 package io.rvi.bench.report;
 
+import io.rvi.bench.internal.legacy.LegacyProblems;
 import io.rvi.bench.internal.report.Figures;
 import io.rvi.bench.result.Json;
 import io.rvi.bench.result.ResultId;
 import io.rvi.bench.result.Validity;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
@@ -51,9 +48,6 @@ public record Conditions(Standing standing, List<Fact> facts, String command) {
    * @param reasons why not more
    */
   public record Standing(String id, String digest, Validity validity, List<String> reasons) {
-    /** A mark of a cell, perhaps of its offered rates, perhaps with what explains it. */
-    private static final Pattern MARK =
-        Pattern.compile("(?:rate, )?[a-z0-9-]+: ([A-Z][A-Z ]+[A-Z])(?:: .*)?");
 
     /** Copies the list. */
     public Standing {
@@ -66,25 +60,7 @@ public record Conditions(Standing standing, List<Fact> facts, String command) {
      * cells are.
      */
     public String summary() {
-      List<Matcher> marks = reasons.stream().map(MARK::matcher).filter(Matcher::matches).toList();
-      if (!reasons.isEmpty() && marks.size() == reasons.size()) {
-        return marks.stream()
-            .map(mark -> mark.group(1))
-            .distinct()
-            .sorted()
-            .collect(
-                Collectors.joining(
-                    ", ",
-                    validity + ": latencies and rates are approximate (",
-                    "); counts of crashes and losses are not touched by that"));
-      }
-      Map<String, Integer> counts = new LinkedHashMap<>();
-      reasons.forEach(
-          reason -> counts.merge(reason.replaceFirst("^\\S+: (?=[A-Z ]+$)", ""), 1, Integer::sum));
-      List<String> words = new ArrayList<>();
-      counts.forEach(
-          (reason, count) -> words.add(count == 1 ? reason : reason + " in " + count + " cells"));
-      return words.isEmpty() ? validity.toString() : validity + ": " + String.join("; ", words);
+      return LegacyProblems.summary(validity, reasons);
     }
 
     /** {@code rvi:} and the digits that result ids begin with. */

@@ -3,6 +3,7 @@ package io.rvi.bench.report;
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.internal.document.TextRenderer;
 import io.rvi.bench.internal.engine.RunReport;
+import io.rvi.bench.internal.legacy.LegacyQualifiers;
 import io.rvi.bench.internal.report.DecisionView;
 import java.util.List;
 
@@ -17,6 +18,8 @@ public final class DecisionText {
 
   /** The measured rows. Optional columns that exceed the width are dropped and named below. */
   public List<String> lines(int width) {
-    return TextRenderer.render(DecisionView.show(RunReport.reports(), table), width);
+    return TextRenderer.render(
+        DecisionView.show(RunReport.reports(), table, LegacyQualifiers.of(table, List.of(), false)),
+        width);
   }
 }

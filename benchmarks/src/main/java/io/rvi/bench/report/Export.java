@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.HdrHistogram.Histogram;
 
 /** A bundle in the formats of other tools. */
@@ -33,7 +34,7 @@ public final class Export {
     OMB_STRICT
   }
 
-  private static final String OPERATIONS = "/latency.csv.gz";
+  private static final String OPERATIONS = ".csv.gz";
 
   /**
    * Histogram values are nanoseconds; the distribution's are milliseconds, as its readers expect.
@@ -66,9 +67,13 @@ public final class Export {
       throws BundleException {
     Map<String, String> texts = new LinkedHashMap<>();
     Plan plan = RunReport.parse(bundle, RunJson.PLAN_PATH, RunJson::plan);
+    Map<String, String> loads =
+        RunReport.reports().stream()
+            .flatMap(report -> report.exportedLoads().stream())
+            .collect(Collectors.toMap(load -> load + OPERATIONS, load -> load));
     for (String path : bundle.files("raw/")) {
       String[] parts = path.split("/", -1);
-      if (parts.length == 4 && path.endsWith(OPERATIONS)) {
+      if (parts.length == 4 && loads.containsKey(parts[3])) {
         Path raw = bundle.directory().resolve(path);
         try {
           String name = parts[1] + "-" + parts[2];
@@ -77,7 +82,11 @@ public final class Export {
           } else {
             texts.put(
                 name + ".json",
-                OmbExport.json(raw, subject(plan, parts), format == Format.OMB_STRICT));
+                OmbExport.json(
+                    raw,
+                    raw.resolveSibling(loads.get(parts[3]) + Layouts.END_TO_END_FILE),
+                    subject(plan, parts),
+                    format == Format.OMB_STRICT));
           }
         } catch (IOException e) {
           throw BundleException.damaged(

@@ -1,7 +1,6 @@
 package io.rvi.bench.report;
 
 import io.rvi.bench.experiment.Workload.Layout;
-import io.rvi.bench.internal.analysis.Layouts;
 import io.rvi.bench.internal.raw.OperationLines;
 import io.rvi.bench.result.Json;
 import java.io.IOException;
@@ -81,9 +80,11 @@ final class OmbExport {
    * The JSON text.
    *
    * @param file gzipped CSV of operations
+   * @param receipts the same operations timed to their receipt; read only if there are consumers
    * @throws IOException when it cannot be read or a line is of another form
    */
-  static String json(Path file, Subject subject, boolean isStrict) throws IOException {
+  static String json(Path file, Path receipts, Subject subject, boolean isStrict)
+      throws IOException {
     Sample all = new Sample();
     NavigableMap<Long, Sample> samples = new TreeMap<>();
     OperationLines.read(
@@ -98,9 +99,7 @@ final class OmbExport {
           }
         });
     if (subject.layout().consumers() > 0) {
-      OperationLines.read(
-          file.resolveSibling("latency" + Layouts.END_TO_END_FILE),
-          line -> addReceipt(line, all, samples, subject));
+      OperationLines.read(receipts, line -> addReceipt(line, all, samples, subject));
     }
     ObjectNode root = Json.object();
     root.put("workload", subject.workload());

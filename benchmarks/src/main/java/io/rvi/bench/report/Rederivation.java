@@ -4,6 +4,7 @@ import io.rvi.bench.experiment.Claims;
 import io.rvi.bench.internal.engine.RunReport;
 import io.rvi.bench.internal.meaning.Basis;
 import io.rvi.bench.internal.meaning.Problem;
+import io.rvi.bench.internal.meaning.Qualifiers;
 import io.rvi.bench.internal.meaning.Sample;
 import io.rvi.bench.internal.raw.StoredValues;
 import io.rvi.bench.internal.stored.MeaningFiles;
@@ -38,6 +39,7 @@ public final class Rederivation {
   private static final String DOES_NOT_FOLLOW = ": does not follow from plan and raw files";
 
   private final Bundle bundle;
+  private final StoredValues values;
 
   /**
    * A bundle to derive again.
@@ -46,6 +48,7 @@ public final class Rederivation {
    */
   public Rederivation(Bundle bundle) {
     this.bundle = bundle;
+    this.values = bundle.has(MeaningFiles.QUALIFIERS) ? StoredValues.TYPED : StoredValues.LEGACY;
   }
 
   /**
@@ -76,7 +79,7 @@ public final class Rederivation {
   /** Compares what was measured and what follows from it, not the words around it. */
   private List<String> compare(Derived derived) throws BundleException {
     List<String> complaints = new ArrayList<>();
-    if (!StoredValues.match(
+    if (!values.match(
         RunJson.TABLE_PATH,
         RunJson.write(RunJson.table(bundle.read(RunJson.TABLE_PATH))),
         RunJson.write(derived.table()))) {
@@ -98,6 +101,10 @@ public final class Rederivation {
   }
 
   private void compareMeanings(RunReport report, List<String> complaints) throws IOException {
+    Optional<Qualifiers> qualifiers = MeaningFiles.qualifiers(bundle);
+    if (qualifiers.isPresent() && !qualifiers.get().equals(report.qualifiers())) {
+      complaints.add(MeaningFiles.QUALIFIERS + DOES_NOT_FOLLOW);
+    }
     if (!bundle.has(MeaningFiles.BASIS) && !bundle.has(MeaningFiles.PROBLEMS)) {
       return;
     }
@@ -122,10 +129,10 @@ public final class Rederivation {
         .collect(Collectors.toMap(Map.Entry::getKey, one -> Facts.of(one.getValue())));
   }
 
-  private static boolean isSame(String name, String held, String derived) {
+  private boolean isSame(String name, String held, String derived) {
     return name.equals(DerivedTables.CLAIMS)
-        ? areClaimsUpheld(held, derived)
-        : StoredValues.match(name, held, derived);
+        ? areClaimsUpheld(values, held, derived)
+        : values.match(name, held, derived);
   }
 
   /**
@@ -135,7 +142,7 @@ public final class Rederivation {
    * @param held the bundle's claims, as JSON
    * @param derived claims of the same run, as JSON
    */
-  static boolean areClaimsUpheld(String held, String derived) {
+  static boolean areClaimsUpheld(StoredValues values, String held, String derived) {
     Map<String, JsonNode> now =
         Json.parse(derived)
             .path("claims")
@@ -145,7 +152,7 @@ public final class Rederivation {
         .path("claims")
         .valueStream()
         .filter(claim -> !claim.path("status").asString().equals(Claims.Status.NOT_RUN.name()))
-        .allMatch(claim -> StoredValues.match(claim, now.getOrDefault(id(claim), Json.object())));
+        .allMatch(claim -> values.match(claim, now.getOrDefault(id(claim), Json.object())));
   }
 
   private static String id(JsonNode claim) {
@@ -159,11 +166,10 @@ public final class Rederivation {
     bundle.figures(json).forEach(figure -> positions.put(figure.id(), positions.size()));
     List<CitedFigure> figures = new ArrayList<>(derived);
     figures.sort(Comparator.comparing(figure -> positions.getOrDefault(figure.id(), -1)));
-    if (!StoredValues.match(
-        json, FigureFiles.json(bundle.figures(json)), FigureFiles.json(figures))) {
+    if (!values.match(json, FigureFiles.json(bundle.figures(json)), FigureFiles.json(figures))) {
       complaints.add(json + DOES_NOT_FOLLOW);
     }
-    if (!StoredValues.match(csv, bundle.read(csv), FigureFiles.csv(figures))) {
+    if (!values.match(csv, bundle.read(csv), FigureFiles.csv(figures))) {
       complaints.add(csv + DOES_NOT_FOLLOW);
     }
   }

@@ -55,6 +55,9 @@ public final class Renewal {
     if (hasBases) {
       MeaningFiles.writeBases(writer, run.bases());
     }
+    if (bundle.has(MeaningFiles.QUALIFIERS)) {
+      MeaningFiles.writeQualifiers(writer, run.qualifiers());
+    }
     // Some tables are read from derived/, so the report that is kept must be rendered after it.
     for (Map.Entry<String, String> file : run.render(derived, standing, meanings).entrySet()) {
       writer.add(Section.REPORT, file.getKey(), file.getValue());

@@ -7,8 +7,10 @@ import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.document.Section;
 import io.rvi.bench.internal.engine.RunReport;
 import io.rvi.bench.internal.experiments.latency.report.LatencyVerdicts;
+import io.rvi.bench.internal.legacy.LegacyQualifiers;
 import io.rvi.bench.internal.meaning.Meanings;
 import io.rvi.bench.internal.meaning.Problem;
+import io.rvi.bench.internal.meaning.Qualifiers;
 import io.rvi.bench.internal.report.ReportData;
 import io.rvi.bench.internal.report.ReportDocument;
 import io.rvi.bench.internal.stored.MeaningFiles;
@@ -17,6 +19,7 @@ import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.CitedFigure;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -58,7 +61,15 @@ public final class ReportFiles {
     List<CitedFigure> figures =
         Stream.concat(derived.figures().stream(), derived.curves().stream()).toList();
     Meanings meanings = MeaningFiles.inferred(plan, figures, conditions.standing().reasons());
-    return of(ReportData.of(derived, meanings, conditions, plan, parity, tables));
+    return of(
+        ReportData.of(
+            derived,
+            meanings,
+            inferred(derived.table(), figures, conditions),
+            conditions,
+            plan,
+            parity,
+            tables));
   }
 
   /**
@@ -80,14 +91,18 @@ public final class ReportFiles {
     DecisionTable table = RunJson.table(bundle.read(RunJson.TABLE_PATH));
     Map<String, String> claims =
         bundle.has(CLAIMS_PATH) ? Map.of(DerivedTables.CLAIMS, bundle.read(CLAIMS_PATH)) : Map.of();
+    Conditions conditions =
+        Conditions.of(
+            standing(bundle),
+            bundle.read(Conditions.CONFIG_PATH),
+            bundle.read(Conditions.ENV_PATH));
+    List<CitedFigure> figures = bundle.figures();
     ReportData data =
         ReportData.of(
-            new Derived(table, bundle.figures(), List.of(), claims),
+            new Derived(table, figures, List.of(), claims),
             MeaningFiles.of(bundle),
-            Conditions.of(
-                standing(bundle),
-                bundle.read(Conditions.CONFIG_PATH),
-                bundle.read(Conditions.ENV_PATH)),
+            MeaningFiles.qualifiers(bundle).orElseGet(() -> inferred(table, figures, conditions)),
+            conditions,
             bundle.read(RunJson.PLAN_PATH),
             bundle.read(Conditions.PARITY_PATH),
             sections(bundle));
@@ -123,6 +138,13 @@ public final class ReportFiles {
 
   static Map<String, String> of(ReportData data) {
     return new ReportDocument(RunReport.reports(), data).files();
+  }
+
+  /** For results that come without qualifiers. */
+  static Qualifiers inferred(
+      DecisionTable table, List<CitedFigure> figures, Conditions conditions) {
+    return LegacyQualifiers.of(
+        table, figures, conditions.value("optimizingCompiler").equals(Optional.of("false")));
   }
 
   static Conditions.Standing standing(Bundle bundle) throws BundleException {

@@ -35,6 +35,7 @@ final class BundleSchemas {
           Map.entry("env/interruptions.json", "interruptions-1"),
           Map.entry("derived/basis.json", "basis-1"),
           Map.entry("derived/problems.json", "problems-1"),
+          Map.entry("derived/qualifiers.json", "qualifiers-1"),
           Map.entry("raw/findings.json", "findings-1"),
           Map.entry("derived/decision-table.json", "decision-table"),
           Map.entry(FigureFiles.JSON_PATH, "figures"),

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Step;
-import io.rvi.bench.internal.resume.Interruptions;
-import io.rvi.bench.internal.resume.Interruptions.Interruption;
 import io.rvi.bench.internal.resume.Journal;
+import io.rvi.bench.internal.stored.Interruptions;
+import io.rvi.bench.internal.stored.Interruptions.Interruption;
 import io.rvi.bench.internal.stored.MeaningFiles;
 import io.rvi.bench.report.Rederivation;
 import io.rvi.bench.report.RunJson;
@@ -99,6 +99,9 @@ final class ResumeTest {
         .isSorted()
         .allMatch(kept -> kept > 0);
     assertThat(Bundle.open(bundle).conditions()).contains("3 interruptions");
+    assertThat(bundle.resolve(Rederivation.MARKDOWN_PATH))
+        .content(UTF_8)
+        .contains("resumed after 3 interruptions");
     shell.run(ExitCode.USAGE, resume(bundle));
     assertThat(shell.errors()).contains("its run has ended");
 

@@ -46,7 +46,7 @@ final class RunOutputTest {
     try (RunProgress progress = new RunProgress(terminal)) {
       for (Trial trial : Trial.of(plan)) {
         progress.began(trial, 1, plan.steps().size());
-        progress.ended(trial, "a long summary; ".repeat(20));
+        progress.ended(trial, "a long summary; ".repeat(20), false);
       }
     }
 
@@ -83,7 +83,7 @@ final class RunOutputTest {
     String failure = "FAILED: " + "disk full; ".repeat(30);
     List<Trial> trials = PlanDraft.plan(config()).trials();
     try (RunProgress progress = new RunProgress(terminal)) {
-      trials.forEach(trial -> progress.ended(trial, failure));
+      trials.forEach(trial -> progress.ended(trial, failure, true));
     }
 
     assertThat(screen.toString(UTF_8).lines())

@@ -7,6 +7,7 @@ import io.rvi.bench.experiment.DecisionTable.Load;
 import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.experiment.DecisionTable.Tolerance;
 import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.internal.meaning.Qualifiers;
 import io.rvi.bench.internal.report.FigureBook;
 import io.rvi.bench.internal.report.ReportData;
 import io.rvi.bench.internal.stored.MeaningFiles;
@@ -66,10 +67,13 @@ final class Samples {
   }
 
   static ReportData data(DecisionTable table, List<CitedFigure> figures, Conditions conditions) {
+    Qualifiers qualifiers = ReportFiles.inferred(table, figures, conditions);
     return new ReportData(
         table,
-        new FigureBook(figures),
+        new FigureBook(figures, qualifiers.pooled()),
         MeaningFiles.inferred("{\"rules\": 2}", figures, conditions.standing().reasons()),
+        qualifiers,
+        "",
         conditions,
         List.of(),
         List.of(),
@@ -85,6 +89,8 @@ final class Samples {
         data.table(),
         data.book(),
         data.meanings(),
+        data.qualifiers(),
+        data.differences(),
         data.conditions(),
         data.parity(),
         data.predictions(),

@@ -63,8 +63,12 @@ public final class DecisionTables {
   }
 
   /** A sentence on the method of these rows' p99; empty unless one is pooled. */
-  public static Optional<String> pooling(List<DecisionTable.Row> rows) {
-    return PooledPercentile.inWords(rows.stream().map(row -> row.load().p99().remark()))
+  public static Optional<String> pooling(Findings findings, List<DecisionTable.Row> rows) {
+    return PooledPercentile.inWords(
+            rows.stream()
+                .filter(row -> row.load().p99().value() != null)
+                .mapToLong(
+                    row -> PooledPercentile.operations(0.99, Loads.found(findings, row.cell()))))
         .map(words -> "p99: " + words + " of all repetitions, as one alone has too few.");
   }
 
@@ -85,17 +89,28 @@ public final class DecisionTables {
     return plan.cells().contains(cell) && Repetitions.of(plan).has(cell, 0);
   }
 
+  /** Whether a plan repeats its loads too rarely for intervals. */
+  public static boolean isPreview(Plan plan) {
+    boolean hasLoad = Loads.hasLoad(plan.shape()) || plan.rate() != null;
+    return hasLoad && Repetitions.of(plan).underLoad() < Tables.FORKS_FOR_INTERVAL;
+  }
+
+  /** The part of the stamp that says how the backends differ; empty if they do not. */
+  public static String differences(Plan plan) {
+    return plan.differences().isEmpty()
+        ? ""
+        : DecisionTable.DEGRADED_PAIR
+            + ", backends differ in "
+            + String.join("; ", plan.differences());
+  }
+
   private String stamp() {
     List<String> stamps = new ArrayList<>();
-    boolean hasLoad = Loads.hasLoad(plan.shape()) || plan.rate() != null;
-    if (hasLoad && repetitions.underLoad() < Tables.FORKS_FOR_INTERVAL) {
+    if (isPreview(plan)) {
       stamps.add(DecisionTable.PREVIEW);
     }
     if (!plan.differences().isEmpty()) {
-      stamps.add(
-          DecisionTable.DEGRADED_PAIR
-              + ", backends differ in "
-              + String.join("; ", plan.differences()));
+      stamps.add(differences(plan));
     }
     return String.join(". ", stamps);
   }
@@ -114,7 +129,7 @@ public final class DecisionTables {
     }
     if (Loads.hasLoad(shape)) {
       notes.addAll(LoadNotes.of(plan, findings));
-      pooling(rows).ifPresent(notes::add);
+      pooling(findings, rows).ifPresent(notes::add);
     }
     notes.add(
         "W: writes resumed by themselves after so many kills (SIGKILL), in turn or at once by"

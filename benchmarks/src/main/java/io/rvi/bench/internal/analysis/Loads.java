@@ -1,12 +1,16 @@
 package io.rvi.bench.internal.analysis;
 
 import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Findings;
+import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Workload;
 import io.rvi.bench.lab.link.Delay;
 import io.rvi.bench.load.Arrivals;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Interprets a {@link Shape}, whose optional components are null in older plans. */
 public final class Loads {
@@ -103,5 +107,13 @@ public final class Loads {
       case POISSON -> new Arrivals.Poisson(shape.ratePerSecond(), seed);
       case BURSTS -> new Arrivals.Bursts(shape.ratePerSecond(), BURST);
     };
+  }
+
+  /** The loads of a cell, one for each repetition that has one. */
+  public static List<LoadFinding> found(Findings findings, String cell) {
+    return findings.cells().stream()
+        .filter(found -> found.cell().equals(cell))
+        .flatMap(found -> Stream.ofNullable(found.load()))
+        .toList();
   }
 }

@@ -16,8 +16,7 @@ import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -25,11 +24,28 @@ import java.util.stream.Stream;
  * their own. Its interval resamples whole repetitions, whose operations are not independent.
  */
 public final class PooledPercentile {
-  private static final Pattern REMARK = Pattern.compile("pooled over (\\d+) operations");
   private static final double NS_PER_MS = 1e6;
   private static final long FAILED = Long.MAX_VALUE;
 
   private PooledPercentile() {}
+
+  /**
+   * The operations that a percentile of these loads is pooled over; 0 where {@link #of} is empty.
+   */
+  public static long operations(double quantile, List<LoadFinding> loads) {
+    long[] each =
+        loads.stream()
+            .flatMap(load -> Stream.ofNullable(load.slowest()))
+            .mapToLong(SlowestTimes::operations)
+            .toArray();
+    long all = Arrays.stream(each).sum();
+    boolean isPooled =
+        each.length == loads.size()
+            && loads.stream().noneMatch(LoadFinding::saturated)
+            && !Arrays.stream(each).allMatch(count -> SampleSize.carries(quantile, count))
+            && SampleSize.carries(quantile, all);
+    return isPooled ? all : 0;
+  }
 
   /** The p99 from the times that the findings store; empty where {@link #of} is. */
   public static Optional<Figure> p99(List<LoadFinding> loads, long seed) {
@@ -48,10 +64,8 @@ public final class PooledPercentile {
    */
   public static Optional<Figure> of(
       double quantile, List<LoadFinding> loads, List<SlowestTimes> times, long seed) {
-    long operations = times.stream().mapToLong(SlowestTimes::operations).sum();
-    if (loads.stream().anyMatch(load -> load.saturated() || load.slowest() == null)
-        || times.stream().allMatch(one -> SampleSize.carries(quantile, one.operations()))
-        || !SampleSize.carries(quantile, operations)) {
+    long operations = operations(quantile, loads);
+    if (operations == 0) {
       return Optional.empty();
     }
     int forks = loads.size();
@@ -104,14 +118,9 @@ public final class PooledPercentile {
         .orElse(Figure.missing("ms", "lies among operations that failed"));
   }
 
-  /** Such as {@code pooled over 6000 to 6600 operations}; empty if no figure's remark says so. */
-  public static Optional<String> inWords(Stream<String> remarks) {
-    LongSummaryStatistics sizes =
-        remarks
-            .map(REMARK::matcher)
-            .filter(Matcher::lookingAt)
-            .mapToLong(match -> Long.parseLong(match.group(1)))
-            .summaryStatistics();
+  /** Such as {@code pooled over 6000 to 6600 operations}; empty if no count is above 0. */
+  public static Optional<String> inWords(LongStream operations) {
+    LongSummaryStatistics sizes = operations.filter(count -> count > 0).summaryStatistics();
     String least = sizes.getMin() == sizes.getMax() ? "" : sizes.getMin() + " to ";
     return sizes.getCount() == 0
         ? Optional.empty()

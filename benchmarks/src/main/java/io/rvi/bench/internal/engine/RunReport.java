@@ -2,13 +2,17 @@ package io.rvi.bench.internal.engine;
 
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.analysis.CellWarnings;
+import io.rvi.bench.internal.analysis.DecisionTables;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.document.Block;
 import io.rvi.bench.internal.document.Section;
 import io.rvi.bench.internal.document.TextRenderer;
+import io.rvi.bench.internal.marks.Warning;
 import io.rvi.bench.internal.meaning.Basis;
 import io.rvi.bench.internal.meaning.Meanings;
 import io.rvi.bench.internal.meaning.Problem;
+import io.rvi.bench.internal.meaning.Qualifiers;
 import io.rvi.bench.internal.raw.RawCheck;
 import io.rvi.bench.internal.report.Bases;
 import io.rvi.bench.internal.report.DecisionView;
@@ -16,6 +20,7 @@ import io.rvi.bench.internal.report.Described;
 import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.report.ReportData;
 import io.rvi.bench.internal.report.ReportDocument;
+import io.rvi.bench.internal.stored.Interruptions;
 import io.rvi.bench.internal.stored.MeaningFiles;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.report.Conditions;
@@ -26,9 +31,11 @@ import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.BundleWriter;
 import io.rvi.bench.result.FigureId;
 import io.rvi.bench.result.Json;
+import io.rvi.bench.stats.Mark;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -95,6 +102,25 @@ public final class RunReport {
     return all;
   }
 
+  /** What the table and the notes say in words, as values. */
+  public Qualifiers qualifiers() throws IOException {
+    Map<String, List<Mark>> marks = new HashMap<>();
+    CellWarnings.of(run.plan(), run.findings())
+        .forEach(
+            (cell, warnings) ->
+                marks.put(cell, warnings.stream().map(Warning::mark).distinct().toList()));
+    marks.values().removeIf(List::isEmpty);
+    return new Qualifiers(
+        Qualifiers.VERSION,
+        DecisionTables.isPreview(run.plan()),
+        new Bases(run).isCold(),
+        run.read(Interruptions.PATH, Interruptions.class)
+            .map(all -> all.interruptions().size())
+            .orElse(0),
+        marks,
+        Described.pooled(Stream.concat(headline().stream(), others().stream()).toList()));
+  }
+
   private List<Described> headline() {
     if (headline == null) {
       headline = reports.stream().flatMap(report -> report.headlineFigures(run).stream()).toList();
@@ -138,6 +164,7 @@ public final class RunReport {
         ReportData.of(
             derived,
             meanings,
+            qualifiers(),
             conditions,
             read(RunFiles.PLAN),
             read(Conditions.PARITY_PATH),
@@ -160,6 +187,7 @@ public final class RunReport {
     Map<FigureId, Basis> bases = bases();
     MeaningFiles.writeBases(writer, bases);
     MeaningFiles.writeProblems(writer, problems);
+    MeaningFiles.writeQualifiers(writer, qualifiers());
     for (Map.Entry<String, String> file :
         render(derived, standing, MeaningFiles.of(bases, problems)).entrySet()) {
       writer.add(io.rvi.bench.result.Section.REPORT, file.getKey(), file.getValue());

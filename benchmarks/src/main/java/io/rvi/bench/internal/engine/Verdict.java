@@ -4,6 +4,7 @@ import io.rvi.api.Flush;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.internal.analysis.CellWarnings;
+import io.rvi.bench.internal.analysis.DecisionTables;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.marks.Warning;
 import io.rvi.bench.internal.meaning.Problem;
@@ -28,7 +29,7 @@ public final class Verdict {
     Verdict verdict = new Verdict();
     DecisionTable table = run.table();
     verdict.addIf(!run.findings().complete(), Severity.INVALID, "not every step was run");
-    if (!table.stamp().isEmpty()) {
+    if (DecisionTables.isPreview(run.plan()) || !run.plan().differences().isEmpty()) {
       // Too few repetitions limit only the loads; unequal backends limit everything.
       boolean isEqual = run.plan().differences().isEmpty();
       String text = table.stamp() + ", preset " + config.preset().label();

@@ -1,18 +1,14 @@
 package io.rvi.bench.internal.raw;
 
+import io.rvi.bench.internal.legacy.LegacyQualifiers;
 import io.rvi.bench.result.Json;
-import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.NullNode;
@@ -23,7 +19,12 @@ import tools.jackson.databind.node.ObjectNode;
  * bundle. Every field counts as a value unless it is listed here. An empty field equals an absent
  * one, which lets a later format add optional fields.
  */
-public final class StoredValues {
+public enum StoredValues {
+  /** For a bundle that stores its qualifiers: no sentence counts. */
+  TYPED,
+  /** For an older bundle, whose sentences are the only record of some marks and numbers. */
+  LEGACY;
+
   /** The first part of the ids of figures whose note is a verdict, and therefore a value. */
   public static final String VERDICT = "verdict";
 
@@ -35,54 +36,49 @@ public final class StoredValues {
   private static final Set<String> PROSE =
       Set.of("note", "notes", "remark", "remarks", "claim", "expected", "text");
 
-  /** Sentences that quote evidence: their marks and numbers count. */
+  /** Sentences that quote evidence, except that the marks of a figure are names. */
   private static final Set<String> EVIDENCE = Set.of("marks", "seen", "stamp");
-
-  private static final Pattern MARK_OR_NUMBER =
-      Pattern.compile(
-          Stream.of(Mark.values())
-              .map(mark -> mark.name().replace("_", "[ _]"))
-              .sorted(Comparator.comparingInt(String::length).reversed())
-              .collect(Collectors.joining("|", "", "|PREVIEW|(?<!\\w)-?\\d+(\\.\\d+)?")));
 
   private static final Pattern CSV_FIELD =
       Pattern.compile("\\G((?:\"[^\"]*+\")++|[^,\"\r\n]*+)(,|\r\n)");
 
-  private StoredValues() {}
-
   /** Whether two versions of a JSON or CSV file hold the same values. */
-  public static boolean match(String path, String stored, String derived) {
+  public boolean match(String path, String stored, String derived) {
     return path.endsWith(".csv")
         ? match(csv(stored), csv(derived))
         : match(Json.parse(stored), Json.parse(derived));
   }
 
   /** Whether two JSON trees hold the same values. */
-  public static boolean match(JsonNode stored, JsonNode derived) {
+  public boolean match(JsonNode stored, JsonNode derived) {
     return values("", stored).equals(values("", derived));
   }
 
-  private static Object values(String field, JsonNode node) {
+  private Object values(String field, JsonNode node) {
     if (node.isArray()) {
       return node.valueStream().map(element -> values(field, element)).toList();
     }
-    if (node.isString() && EVIDENCE.contains(field)) {
-      Stream<String> found =
-          MARK_OR_NUMBER.matcher(node.asString()).results().map(MatchResult::group);
+    if (this == LEGACY && node.isString() && EVIDENCE.contains(field)) {
+      List<String> found = LegacyQualifiers.evidence(node.asString());
       // In a claim's evidence, only its position ties a number to a backend.
-      return field.equals("seen") ? found.toList() : found.sorted().toList();
+      return field.equals("seen") ? found : found.stream().sorted().toList();
     }
     if (!node.isObject()) {
       return node;
     }
     Map<String, Object> values = new HashMap<>();
     for (Map.Entry<String, JsonNode> entry : node.properties()) {
-      if (!PROSE.contains(entry.getKey()) || isVerdict(node)) {
+      if (!isWording(entry.getKey(), node) || isVerdict(node)) {
         values.put(entry.getKey(), values(entry.getKey(), entry.getValue()));
       }
     }
     values.values().removeIf(StoredValues::isEmpty);
     return values;
+  }
+
+  private boolean isWording(String field, JsonNode parent) {
+    boolean isOfFigure = field.equals("marks") && parent.has("unit");
+    return PROSE.contains(field) || (this == TYPED && EVIDENCE.contains(field) && !isOfFigure);
   }
 
   private static boolean isEmpty(Object value) {

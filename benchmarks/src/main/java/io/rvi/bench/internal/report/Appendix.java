@@ -75,7 +75,7 @@ record Appendix(List<ExperimentReport> reports, ReportData data) {
         .problems()
         .forEach(problem -> Optional.ofNullable(problem.mark()).ifPresent(marks::add));
     for (Row row : data.table().rows()) {
-      Caveats.stored(row).forEach(marks::add);
+      marks.addAll(data.marks(row));
       row.marks().forEach(mark -> warnings.add(row.cell() + ": " + mark));
     }
     List<String> lines = new ArrayList<>(LIMITS);
@@ -103,6 +103,7 @@ record Appendix(List<ExperimentReport> reports, ReportData data) {
             reports,
             rows,
             data.book(),
+            data::marks,
             data::usesInSyncSet,
             backend -> data.has(backend, Cell.Trait.CONTROLLERS));
     return new Section(

@@ -53,6 +53,11 @@ public final class Bases {
     return run.read(path, JsonNode.class).orElseGet(Json::object);
   }
 
+  /** Whether the nodes ran without the optimizing compiler. */
+  public boolean isCold() {
+    return isCold;
+  }
+
   /** The basis to store for a figure. */
   public Basis of(Described described) {
     Measurement how = described.measurement();

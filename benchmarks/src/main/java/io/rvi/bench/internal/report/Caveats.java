@@ -30,7 +30,7 @@ record Caveats(ReportData data) {
 
   /** Rules version 1 did not check that a warm-up had reached a steady state. */
   private Optional<String> cold() {
-    if (data.conditions().value("optimizingCompiler").equals(Optional.of("false"))) {
+    if (data.qualifiers().coldJvms()) {
       return Optional.of("cold JVMs");
     }
     return data.marksFigures() ? Optional.empty() : Optional.of("unverified warm-up");
@@ -53,18 +53,10 @@ record Caveats(ReportData data) {
   /** The marks of a cell as a whole, including a violation in any of its trials. */
   List<String> marks(Row row) {
     Stream<String> broken = Stream.of(Mark.PROMISE_BROKEN.label()).filter(label -> isUnsafe(row));
-    return Stream.concat(stored(row).filter(Problem::isOfCell).map(Mark::label), broken)
+    return Stream.concat(
+            data.marks(row).stream().filter(Problem::isOfCell).map(Mark::label), broken)
         .distinct()
         .toList();
-  }
-
-  /** A row stores each mark as its label, which never changes, and then any evidence. */
-  static Stream<Mark> stored(Row row) {
-    return row.marks().stream()
-        .flatMap(
-            text ->
-                Stream.of(Mark.values())
-                    .filter(mark -> text.split(":", 2)[0].equals(mark.label())));
   }
 
   /** A violation leaves a run DEGRADED, not INVALID. */
@@ -86,7 +78,7 @@ record Caveats(ReportData data) {
   String warning(List<CitedFigure> figures) {
     Set<String> words = new LinkedHashSet<>(of(figures));
 
-    String pair = data.table().stamp().replaceFirst("^" + DecisionTable.PREVIEW + "(\\. )?", "");
+    String pair = data.differences();
     if (!pair.isEmpty()) {
       words.remove(DecisionTable.DEGRADED_PAIR);
       words.add(pair);
@@ -106,7 +98,7 @@ record Caveats(ReportData data) {
     } else if (problems.removeIf(Problem::marksLoad)) {
       text.say(" Marked figures are unreliable.");
     }
-    if (data.table().stamp().startsWith(DecisionTable.PREVIEW)) {
+    if (data.qualifiers().preview()) {
       text.say(" PREVIEW: too few repetitions for latency intervals, so do not cite differences.");
       problems.removeIf(problem -> problem.scope().equals(Problem.Scope.LOADS));
     }
@@ -118,6 +110,13 @@ record Caveats(ReportData data) {
                     " Measured with "
                         + words
                         + ": do not cite loopback latencies, rates or their ratios."));
+    int interruptions = data.qualifiers().interruptions();
+    if (interruptions > 0) {
+      text.say(
+          " The run was resumed after "
+              + Figures.count(interruptions, "interruption", "interruptions")
+              + ", so its trials did not all run in one sitting.");
+    }
     List<String> reasons = problems.stream().map(Problem::text).distinct().toList();
     if (!reasons.isEmpty()) {
       int shown = Math.min(REASONS_MAX, reasons.size());

@@ -9,6 +9,8 @@ import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.document.Block;
 import io.rvi.bench.internal.document.Block.Items;
 import io.rvi.bench.internal.document.Block.Paragraph;
+import io.rvi.bench.internal.meaning.Qualifiers;
+import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -29,6 +31,7 @@ public enum DecisionView {
       List<ExperimentReport> reports,
       List<Row> rows,
       FigureBook book,
+      Function<Row, List<Mark>> marks,
       Predicate<String> usesInSyncSet,
       Predicate<String> hasControllers) {
     Columns<Row> columns = new Columns<>();
@@ -54,7 +57,7 @@ public enum DecisionView {
       columns.removeUnmeasured(1, rows);
     }
     if (this == SHOW || (this == REPORT && rows.stream().anyMatch(row -> !row.marks().isEmpty()))) {
-      columns.show("marks", row -> Figures.markNames(row.marks()));
+      columns.show("marks", row -> Figures.markNames(marks.apply(row)));
     }
     return columns;
   }
@@ -65,7 +68,8 @@ public enum DecisionView {
   }
 
   /** The table with its stamp, marks and notes; nothing if no row was measured. */
-  public static List<Block> show(List<ExperimentReport> reports, DecisionTable table) {
+  public static List<Block> show(
+      List<ExperimentReport> reports, DecisionTable table, Qualifiers qualifiers) {
     List<Row> rows = table.rows().stream().filter(Row::tried).toList();
     if (rows.isEmpty()) {
       return List.of();
@@ -75,8 +79,16 @@ public enum DecisionView {
       blocks.addAll(List.of(new Paragraph(table.stamp()), new Paragraph("")));
     }
     // A stored table does not hold the declared protocols.
-    SHOW.addTable(
-        reports, rows, new FigureBook(List.of()), "isr"::equals, backend -> false, blocks);
+    addTable(
+        SHOW.columns(
+            reports,
+            rows,
+            new FigureBook(List.of()),
+            row -> qualifiers.marksOf(row.cell()),
+            "isr"::equals,
+            backend -> false),
+        rows,
+        blocks);
     for (Row row : rows) {
       row.marks().forEach(mark -> blocks.add(new Paragraph("! " + row.cell() + ": " + mark)));
     }
@@ -97,18 +109,19 @@ public enum DecisionView {
             .toList();
     List<Row> rows = run.table().rows().stream().filter(Row::tried).toList();
     if (!rows.isEmpty() && !run.findings().cells().isEmpty()) {
-      FigureBook book =
-          new FigureBook(
-              reports.stream()
-                  .flatMap(one -> one.headlineFigures(run).stream())
-                  .map(Described::figure)
-                  .toList());
+      List<Described> headline =
+          reports.stream().flatMap(one -> one.headlineFigures(run).stream()).toList();
+      FigureBook book = new FigureBook(Described.figures(headline), Described.pooled(headline));
       List<String> withControllers =
           DecisionTables.tabled(run.plan()).stream()
               .filter(cell -> cell.has(Cell.Trait.CONTROLLERS))
               .map(Cell::backend)
               .toList();
-      SUMMARY.addTable(reports, rows, book, inSync::contains, withControllers::contains, blocks);
+      addTable(
+          SUMMARY.columns(
+              reports, rows, book, row -> List.of(), inSync::contains, withControllers::contains),
+          rows,
+          blocks);
       reports.forEach(
           one -> one.summaryNotes(run).forEach(note -> blocks.add(new Paragraph(note))));
     }
@@ -120,14 +133,7 @@ public enum DecisionView {
     return blocks;
   }
 
-  private void addTable(
-      List<ExperimentReport> reports,
-      List<Row> rows,
-      FigureBook book,
-      Predicate<String> usesInSyncSet,
-      Predicate<String> hasControllers,
-      List<Block> blocks) {
-    Columns<Row> columns = columns(reports, rows, book, usesInSyncSet, hasControllers);
+  private static void addTable(Columns<Row> columns, List<Row> rows, List<Block> blocks) {
     blocks.addAll(List.of(columns.table("", rows), new Paragraph("")));
     columns.markLegend(rows).ifPresent(legend -> blocks.add(new Paragraph(legend)));
   }

@@ -2,6 +2,8 @@ package io.rvi.bench.internal.report;
 
 import io.rvi.bench.result.CitedFigure;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * A figure with what its experiment knows about it. {@link Measurement} makes these.
@@ -20,5 +22,13 @@ public record Described(CitedFigure figure, String meaning, Measurement measurem
   /** The figures alone. */
   public static List<CitedFigure> figures(List<Described> described) {
     return described.stream().map(Described::figure).toList();
+  }
+
+  /** The operations behind each pooled percentile that has a value, by figure id. */
+  public static Map<String, Long> pooled(List<Described> described) {
+    return described.stream()
+        .filter(one -> one.measurement.pooled > 0 && one.figure.value() != null)
+        .collect(
+            Collectors.toMap(one -> one.figure.id().toString(), one -> one.measurement.pooled));
   }
 }

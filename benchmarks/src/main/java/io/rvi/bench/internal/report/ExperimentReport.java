@@ -47,6 +47,14 @@ public interface ExperimentReport {
     return List.of();
   }
 
+  /**
+   * The names, without extension, of its files of the plan's steady load, which {@code export}
+   * converts.
+   */
+  default List<String> exportedLoads() {
+    return List.of();
+  }
+
   /** Sections for the report, {@code show} and the summary of a run. */
   default List<Section> tables(RunData run) {
     return List.of();

@@ -179,7 +179,7 @@ record Families(ReportData data, Headlines headlines) {
                     ? figure.shortInterval()
                     : Figures.sample(List.of(figure), metric.sample()))
                 + marks,
-            Figures.pooling(List.of(figure)).orElse(""),
+            data.book().pooling(List.of(figure)).orElse(""),
             conditions(metric, List.of(reading.row()))));
   }
 

@@ -1,6 +1,7 @@
 package io.rvi.bench.internal.report;
 
 import io.rvi.bench.experiment.DecisionTable.Row;
+import io.rvi.bench.internal.analysis.PooledPercentile;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
 import java.util.Collection;
@@ -19,9 +20,16 @@ public final class FigureBook {
   private static final Pattern OF_ONE_TRIAL = Pattern.compile("(^|\\.)f\\d\\d+\\.");
 
   private final Map<FigureId, CitedFigure> byId = new LinkedHashMap<>();
+  private final Map<String, Long> pooled;
 
   /** Of two figures with one id, the later one counts. */
   public FigureBook(Collection<CitedFigure> figures) {
+    this(figures, Map.of());
+  }
+
+  /** With the operations behind each pooled percentile, by figure id. */
+  public FigureBook(Collection<CitedFigure> figures, Map<String, Long> pooled) {
+    this.pooled = Map.copyOf(pooled);
     figures.forEach(figure -> byId.put(figure.id(), figure));
   }
 
@@ -94,5 +102,11 @@ public final class FigureBook {
         .distinct()
         .sorted()
         .toList();
+  }
+
+  /** Such as {@code pooled over 6600 operations}; empty if none is a pooled percentile. */
+  public Optional<String> pooling(Collection<CitedFigure> figures) {
+    return PooledPercentile.inWords(
+        figures.stream().mapToLong(one -> pooled.getOrDefault(one.id().toString(), 0L)));
   }
 }

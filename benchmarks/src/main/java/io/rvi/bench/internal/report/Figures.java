@@ -1,13 +1,12 @@
 package io.rvi.bench.internal.report;
 
 import io.rvi.bench.experiment.Figure;
-import io.rvi.bench.internal.analysis.PooledPercentile;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
+import io.rvi.bench.stats.Mark;
 import java.math.BigDecimal;
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -71,11 +70,6 @@ public final class Figures {
     return (least == most ? "" : least + " to ") + most + " " + noun + (most == 1 ? "" : "s");
   }
 
-  /** Such as {@code pooled over 6600 operations}; empty if none is a pooled percentile. */
-  public static Optional<String> pooling(Collection<CitedFigure> figures) {
-    return PooledPercentile.inWords(figures.stream().map(CitedFigure::note));
-  }
-
   /** Such as {@code 1 crash} or {@code 2 crashes}. */
   public static String count(int count, String one, String several) {
     return count + " " + (count == 1 ? one : several);
@@ -93,12 +87,9 @@ public final class Figures {
         : List.of(cell + ", cluster " + (fork + 1) + ": " + what + ": " + reason);
   }
 
-  /** The names of a cell's marks, without their explanations. */
-  public static String markNames(List<String> marks) {
-    return marks.stream()
-        .map(mark -> mark.split(":", 2)[0])
-        .distinct()
-        .collect(Collectors.joining(", "));
+  /** The labels of marks. */
+  public static String markNames(List<Mark> marks) {
+    return marks.stream().map(Mark::label).collect(Collectors.joining(", "));
   }
 
   /** A number without an exponent or trailing zeros. */

@@ -38,6 +38,9 @@ public final class Measurement {
   /** Null if each observation had a cluster of its own. */
   @Nullable Long clusters;
 
+  /** The operations that its percentile is pooled over; 0 if it is not pooled. */
+  long pooled;
+
   /** Whether a sample says how many of the trials made entered a figure. */
   boolean showsShare;
 
@@ -84,6 +87,12 @@ public final class Measurement {
   /** Its figures may rest on only some of the trials, and then say so. */
   public Measurement showingShare() {
     showsShare = true;
+    return this;
+  }
+
+  /** Its figure is a percentile of this many operations of all repetitions; 0 if it is not. */
+  public Measurement pooledOver(long operations) {
+    pooled = operations;
     return this;
   }
 

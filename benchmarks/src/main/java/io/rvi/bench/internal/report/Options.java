@@ -196,7 +196,7 @@ record Options(ReportData data, Headlines headlines) {
         .anyMatch(
             one ->
                 one.cell().equals(Headlines.loaded(row))
-                    && one.marks().contains(Mark.SATURATED.label()));
+                    && data.marks(one).contains(Mark.SATURATED));
   }
 
   /** What rules a cell out whatever the requirements are; empty if nothing does. */
@@ -225,7 +225,7 @@ record Options(ReportData data, Headlines headlines) {
         .orElse(missing());
   }
 
-  private static Table.Cell time(CitedFigure figure, String sample, String remark) {
+  private Table.Cell time(CitedFigure figure, String sample, String remark) {
     String marks = Mark.suffix(figure.marks());
 
     String spread =
@@ -235,7 +235,7 @@ record Options(ReportData data, Headlines headlines) {
     return new Table.Cell(
         figure.shortText().replace(marks, ""),
         List.of(figure.id()),
-        Setup.join(spread, Figures.pooling(List.of(figure)).orElse(""), remark) + marks);
+        Setup.join(spread, data.book().pooling(List.of(figure)).orElse(""), remark) + marks);
   }
 
   private Map<String, String> facts(Choice choice) {
@@ -293,7 +293,7 @@ record Options(ReportData data, Headlines headlines) {
         + " acknowledged record."
         + (data.backends().stream().anyMatch(data::usesInSyncSet) ? minIsr : "")
         + (data.backends().stream().anyMatch(data::needsZooKeeper) ? zooKeeper : "")
-        + (data.services().contains("controllers")
+        + (data.hasControllers()
             ? " Controllers take three more machines and are assumed to stay up."
             : "")
         + " Ranges are 95% confidence intervals.";

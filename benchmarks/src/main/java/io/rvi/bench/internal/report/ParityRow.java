@@ -1,6 +1,9 @@
 package io.rvi.bench.internal.report;
 
+import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.backend.SyncLimit;
+import io.rvi.bench.internal.legacy.LegacyQualifiers;
+import io.rvi.bench.report.Conditions;
 import io.rvi.spi.ParityItem;
 import java.util.Collections;
 import java.util.Comparator;
@@ -94,5 +97,19 @@ public record ParityRow(
       return "no; a product cannot match it";
     }
     return isInherent ? "no, by design" : "NO";
+  }
+
+  /**
+   * Whether a run's backends differ in an item that they could share. Released entry points have no
+   * bundle, only the plan's words.
+   */
+  public static boolean isAllowedToDiffer(RunData run, String key) {
+    return run.read(Conditions.PARITY_PATH, JsonNode.class)
+        .map(
+            sheet ->
+                sheet.properties().stream()
+                    .map(ParityRow::of)
+                    .anyMatch(row -> row.key.equals(key) && !row.isEqual && !row.isInherent))
+        .orElseGet(() -> LegacyQualifiers.differsIn(run.plan().differences(), key));
   }
 }

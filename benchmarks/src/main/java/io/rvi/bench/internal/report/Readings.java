@@ -132,7 +132,7 @@ public record Readings(ReportData data, List<Reading> all) {
       words.add(
           all.size() > 2 ? "some intervals overlap" : "no clear difference: the intervals overlap");
     }
-    Figures.pooling(figures).ifPresent(words::add);
+    data.book().pooling(figures).ifPresent(words::add);
     new Caveats(data).of(figures).forEach(words::add);
     return words.toString();
   }

@@ -10,12 +10,14 @@ import io.rvi.bench.internal.analysis.DecisionTables;
 import io.rvi.bench.internal.document.Section;
 import io.rvi.bench.internal.document.Sentence;
 import io.rvi.bench.internal.meaning.Meanings;
+import io.rvi.bench.internal.meaning.Qualifiers;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.report.Conditions;
 import io.rvi.bench.report.Derived;
 import io.rvi.bench.report.DerivedTables;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.Json;
+import io.rvi.bench.stats.Mark;
 import io.rvi.spi.ReplicationProtocol;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -29,6 +31,7 @@ import tools.jackson.databind.JsonNode;
 /**
  * The stored results that a report is made of.
  *
+ * @param differences how the backends differ, in words; empty if they do not
  * @param claims empty for a bundle that predates claims
  * @param tables the experiments' own sections
  * @param marksFigures whether figures have their own marks, as they do from rules version 2
@@ -39,6 +42,8 @@ public record ReportData(
     DecisionTable table,
     FigureBook book,
     Meanings meanings,
+    Qualifiers qualifiers,
+    String differences,
     Conditions conditions,
     List<ParityRow> parity,
     List<Prediction> predictions,
@@ -60,6 +65,7 @@ public record ReportData(
   public static ReportData of(
       Derived derived,
       Meanings meanings,
+      Qualifiers qualifiers,
       Conditions conditions,
       String plan,
       String parity,
@@ -69,8 +75,11 @@ public record ReportData(
     return new ReportData(
         derived.table(),
         new FigureBook(
-            Stream.concat(derived.figures().stream(), derived.curves().stream()).toList()),
+            Stream.concat(derived.figures().stream(), derived.curves().stream()).toList(),
+            qualifiers.pooled()),
         meanings,
+        qualifiers,
+        DecisionTables.differences(planned),
         conditions,
         Json.parse(parity).properties().stream().map(ParityRow::of).toList(),
         planned.predictions(),
@@ -98,6 +107,8 @@ public record ReportData(
         table,
         book,
         meanings,
+        qualifiers,
+        differences,
         new Conditions(conditions.standing(), facts, conditions.command()),
         parity,
         predictions,
@@ -106,6 +117,16 @@ public record ReportData(
         marksFigures,
         declarations,
         root.path("notes").valueStream().map(JsonNode::asString).toList());
+  }
+
+  /** The marks of a row. */
+  public List<Mark> marks(Row row) {
+    return qualifiers.marksOf(row.cell());
+  }
+
+  /** Whether some backend has controllers. */
+  public boolean hasControllers() {
+    return backends().stream().anyMatch(backend -> has(backend, Cell.Trait.CONTROLLERS));
   }
 
   /** The backends by name. */

@@ -155,7 +155,7 @@ public final class ReportDocument {
                 ? " To survive f failures, ZooKeeper needs 2f + 1 servers; one ensemble can"
                     + " serve many logs."
                 : "")
-            + (data.services().contains("controllers")
+            + (data.hasControllers()
                 ? " Surviving f controller failures takes 2f + 1 controllers."
                 : "");
     return List.of(

@@ -167,12 +167,13 @@ public record Setup(ReportData data) {
   }
 
   /** Such as {@code "p98 and p99: pooled over 6600 operations. "}; may be empty. */
-  private static String pooling(List<CitedFigure> figures) {
+  private String pooling(List<CitedFigure> figures) {
     Stream<String> names =
         figures.stream()
-            .filter(one -> Figures.pooling(List.of(one)).isPresent())
+            .filter(one -> data.book().pooling(List.of(one)).isPresent())
             .map(one -> one.id().metric().replace("append.response.", ""));
-    return Figures.pooling(figures)
+    return data.book()
+        .pooling(figures)
         .map(words -> Sentence.names(names) + ": " + words + ". ")
         .orElse("");
   }

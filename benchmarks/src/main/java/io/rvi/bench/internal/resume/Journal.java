@@ -4,7 +4,8 @@ import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.internal.engine.Trial;
-import io.rvi.bench.internal.resume.Interruptions.Interruption;
+import io.rvi.bench.internal.stored.Interruptions;
+import io.rvi.bench.internal.stored.Interruptions.Interruption;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -177,6 +179,11 @@ public final class Journal implements AutoCloseable {
     append(kept.keepNew(bundle), added, null);
   }
 
+  /** Removes the files of the trial that was running. Some findings are files, and would count. */
+  public void discardUnfinished() throws IOException {
+    kept.removeOthers(bundle, Set.of(Interruptions.PATH));
+  }
+
   /**
    * The plan that the run continues with. Its predictions depend on the first calibration, so they
    * are the stored ones.
@@ -228,7 +235,7 @@ public final class Journal implements AutoCloseable {
       bundle = copy;
     }
     BundleWriter writer = BundleWriter.resume(bundle, Instant.parse(start.started()));
-    kept.removeOthers(bundle);
+    kept.removeOthers(bundle, Set.of());
     writer.add(
         Section.ENV, Interruptions.NAME, RunFiles.write(new Interruptions(1, interruptions)));
     return writer;

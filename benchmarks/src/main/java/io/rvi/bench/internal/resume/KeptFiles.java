@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.resume;
 
+import io.rvi.bench.internal.stored.Interruptions;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
@@ -60,9 +61,9 @@ final class KeptFiles {
   }
 
   /** Removes what an unfinished trial or report left behind. */
-  void removeOthers(Path bundle) throws IOException {
+  void removeOthers(Path bundle, Set<String> spared) throws IOException {
     for (String path : list(bundle)) {
-      if (!hashes.containsKey(path)) {
+      if (!hashes.containsKey(path) && !spared.contains(path)) {
         Files.delete(bundle.resolve(path));
       }
     }

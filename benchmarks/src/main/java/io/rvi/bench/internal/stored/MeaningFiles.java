@@ -5,6 +5,7 @@ import io.rvi.bench.internal.legacy.LegacyProblems;
 import io.rvi.bench.internal.meaning.Basis;
 import io.rvi.bench.internal.meaning.Meanings;
 import io.rvi.bench.internal.meaning.Problem;
+import io.rvi.bench.internal.meaning.Qualifiers;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.BundleWriter;
@@ -18,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -30,6 +32,9 @@ public final class MeaningFiles {
 
   /** The path of the problems in a bundle. */
   public static final String PROBLEMS = "derived/problems.json";
+
+  /** The path of the qualifiers in a bundle. */
+  public static final String QUALIFIERS = "derived/qualifiers.json";
 
   private static final int VERSION = 1;
 
@@ -60,6 +65,19 @@ public final class MeaningFiles {
       throws BundleException {
     writer.add(
         Section.DERIVED, "problems.json", RunFiles.write(new StoredProblems(VERSION, problems)));
+  }
+
+  /** Writes {@link #QUALIFIERS}. */
+  public static void writeQualifiers(BundleWriter writer, Qualifiers qualifiers)
+      throws BundleException {
+    writer.add(Section.DERIVED, "qualifiers.json", RunFiles.write(qualifiers));
+  }
+
+  /** The qualifiers that a bundle stores; empty in an older one. */
+  public static Optional<Qualifiers> qualifiers(Bundle bundle) throws BundleException {
+    return bundle.has(QUALIFIERS)
+        ? Optional.of(read(bundle, QUALIFIERS, Qualifiers.class))
+        : Optional.empty();
   }
 
   /** The bases that a bundle stores; none in an older one. */

@@ -107,4 +107,17 @@ public final class FindingsLog {
             later.loss() == null ? earlier.loss() : later.loss(),
             failure));
   }
+
+  /** Whether any of these findings records a failure. */
+  public static boolean hasFailure(Findings found) {
+    return Stream.of(
+            found.cells().stream().map(one -> one.failure() != null),
+                found.floors().stream().map(one -> one.failure() != null),
+            found.outages().stream().map(one -> one.failure() != null),
+                found.durability().stream().map(one -> one.failure() != null),
+            found.slow().stream().map(one -> one.failure() != null),
+                found.rate().stream().map(one -> one.failure() != null))
+        .flatMap(failed -> failed)
+        .anyMatch(failed -> failed);
+  }
 }

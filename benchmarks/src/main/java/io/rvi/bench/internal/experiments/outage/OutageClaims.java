@@ -11,10 +11,13 @@ import io.rvi.bench.experiment.OutagePlan;
 import io.rvi.bench.experiment.OutageTable;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Replication;
+import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.analysis.Tally;
 import io.rvi.bench.internal.analysis.Verdicts;
+import io.rvi.bench.internal.report.ParityRow;
 import io.rvi.bench.stats.Bootstrap;
 import io.rvi.bench.stats.Interval;
+import io.rvi.spi.CommonSettings;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -47,10 +50,13 @@ final class OutageClaims {
   private final Plan plan;
   private final Findings findings;
   private final OutageTable table;
+  private final boolean detectsUnequally;
 
-  OutageClaims(Plan plan, Findings findings) {
-    this.plan = plan;
-    this.findings = findings;
+  OutageClaims(RunData run) {
+    this.plan = run.plan();
+    this.findings = run.findings();
+    this.detectsUnequally =
+        ParityRow.isAllowedToDiffer(run, CommonSettings.FAILURE_DETECTION.key());
     this.table = OutageTables.of(plan, findings);
   }
 
@@ -66,7 +72,7 @@ final class OutageClaims {
 
   /** A claim in detection times says nothing where the backends have different ones. */
   private Claim ofDetection(Claim claim) {
-    return plan.differences().stream().noneMatch(one -> one.startsWith("failureDetection "))
+    return !detectsUnequally
         ? claim
         : Verdicts.notRun(
             claim.id(), claim.claim(), "the backends detect failures in unequal times");

@@ -136,6 +136,11 @@ public final class OutageExperiment implements Experiment {
   }
 
   @Override
+  public Set<String> benchmarks() {
+    return Set.of("Failover");
+  }
+
+  @Override
   public List<Setting<?>> keys() {
     return List.of(TRIALS, TRIALS_ELSEWHERE, REPLICAS, RATE, EVENTS, EVENTS_ELSEWHERE);
   }
@@ -310,7 +315,7 @@ public final class OutageExperiment implements Experiment {
 
   @Override
   public List<Claim> claims(RunData run) {
-    List<Claim> claims = new ArrayList<>(new OutageClaims(run.plan(), run.findings()).judge());
+    List<Claim> claims = new ArrayList<>(new OutageClaims(run).judge());
     claims.addAll(new OldLeaderClaims(run.plan(), run.findings()).judge());
     return claims;
   }

@@ -7,7 +7,7 @@ import io.rvi.bench.experiment.CrashFinding;
 import io.rvi.bench.experiment.CrashVariant;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.TrialException;
-import io.rvi.bench.internal.trial.CheckedLoad;
+import io.rvi.bench.internal.audit.CheckedLoad;
 import io.rvi.bench.internal.trial.LoadedCluster;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.load.OpenLoopPlan;

@@ -12,6 +12,7 @@ import io.rvi.bench.experiment.OutageFinding.Trial;
 import io.rvi.bench.experiment.OutagePlan;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.report.DerivedTables;
 import java.time.Duration;
@@ -105,7 +106,7 @@ final class OverheadsTest {
   }
 
   private static String seen(Plan plan, Findings found) {
-    return new OutageClaims(plan, found)
+    return new OutageClaims(new RunData(plan, found, null))
         .judge().stream()
             .filter(claim -> claim.id().equals("C34"))
             .map(Claims.Claim::seen)

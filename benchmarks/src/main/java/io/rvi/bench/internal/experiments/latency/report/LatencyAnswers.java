@@ -40,7 +40,7 @@ record LatencyAnswers(ReportData data, Outline outline) {
         Readings.of(data, "latency", LatencyReporter.P50).where(one -> one.value() > 0);
     List<Row> saturated =
         data.table().rows().stream()
-            .filter(row -> row.marks().contains(Mark.SATURATED.label()))
+            .filter(row -> data.marks(row).contains(Mark.SATURATED))
             .toList();
     if (!saturated.isEmpty()) {
       String names = Sentence.names(saturated.stream().map(Row::backend));

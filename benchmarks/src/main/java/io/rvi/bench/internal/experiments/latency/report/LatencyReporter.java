@@ -10,6 +10,8 @@ import io.rvi.bench.internal.analysis.CellFilter;
 import io.rvi.bench.internal.analysis.DecisionTables;
 import io.rvi.bench.internal.analysis.Layouts;
 import io.rvi.bench.internal.analysis.LoadNotes;
+import io.rvi.bench.internal.analysis.Loads;
+import io.rvi.bench.internal.analysis.PooledPercentile;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.document.Section;
 import io.rvi.bench.internal.meaning.Basis;
@@ -49,6 +51,10 @@ public final class LatencyReporter implements ExperimentReport {
 
   /** The figures of a row of the decision table; {@code isNoisy} takes a percentile such as p50. */
   public static List<Described> rowFigures(Row row, Predicate<String> isNoisy) {
+    return rowFigures(row, isNoisy, 0);
+  }
+
+  private static List<Described> rowFigures(Row row, Predicate<String> isNoisy, long pooled) {
     String cell = "/" + row.cell() + "/";
     DecisionTable.Load load = row.load();
     Supplier<Measurement> how = () -> loads(row.cell(), load.achievedPerSecond().forks());
@@ -58,6 +64,7 @@ public final class LatencyReporter implements ExperimentReport {
             .statistic(Figures.cite(NAME + cell + P50, load.p50()), PercentileFigures.meaning(0.5)),
         how.get()
             .caveatIf(isNoisy.test("p99"), NOISY)
+            .pooledOver(pooled)
             .statistic(
                 Figures.cite(NAME + cell + P99, load.p99()), PercentileFigures.meaning(0.99)),
         how.get()
@@ -95,7 +102,12 @@ public final class LatencyReporter implements ExperimentReport {
     LatencyVerdicts verdicts = run.derived(LatencyVerdicts.class, LatencyVerdicts::new);
     return run.table().rows().stream()
         .flatMap(
-            row -> rowFigures(row, percentile -> verdicts.isNoisy(row.cell(), percentile)).stream())
+            row ->
+                rowFigures(
+                    row,
+                    percentile -> verdicts.isNoisy(row.cell(), percentile),
+                    PooledPercentile.operations(0.99, Loads.found(run.findings(), row.cell())))
+                    .stream())
         .toList();
   }
 
@@ -145,7 +157,7 @@ public final class LatencyReporter implements ExperimentReport {
         .legend("median response time of an append from its intended start, open loop");
     Column<Row> p99 =
         c.show("p99", row -> row.load().p99()).links(row -> book.find("latency", row, P99));
-    Figures.pooling(book.matching("latency", Pattern.quote(P99)).toList())
+    book.pooling(book.matching("latency", Pattern.quote(P99)).toList())
         .ifPresent(words -> p99.legend(words + " of all repetitions"));
     if (view != DecisionView.SUMMARY) {
       c.show("p50/floor", row -> row.load().floorRatio())
@@ -183,7 +195,7 @@ public final class LatencyReporter implements ExperimentReport {
             + (shape.linkDelay() == null ? "." : ", links delayed by " + shape.linkDelay() + ".");
     List<String> notes =
         new ArrayList<>(List.of(conditions, LoadNotes.warmUp(run.plan(), run.findings())));
-    DecisionTables.pooling(rows).ifPresent(notes::add);
+    DecisionTables.pooling(run.findings(), rows).ifPresent(notes::add);
     return notes;
   }
 
@@ -203,6 +215,11 @@ public final class LatencyReporter implements ExperimentReport {
   @Override
   public Map<String, String> predictedMetrics() {
     return Map.of("p50", P50, "p99", P99);
+  }
+
+  @Override
+  public List<String> exportedLoads() {
+    return List.of(NAME);
   }
 
   @Override

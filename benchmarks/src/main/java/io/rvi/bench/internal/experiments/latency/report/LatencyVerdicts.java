@@ -45,6 +45,7 @@ public final class LatencyVerdicts {
   private static final String AGAINST = ".against-";
 
   private final Plan plan;
+  private final Findings findings;
   private final List<Ratio> ratios = new ArrayList<>();
 
   /** A cell's percentile over that of another backend, or of its own other half. */
@@ -68,6 +69,7 @@ public final class LatencyVerdicts {
   /** Compares all cells that have enough repetitions for an interval. */
   public LatencyVerdicts(Plan plan, Findings findings) {
     this.plan = plan;
+    this.findings = findings;
     Map<FigureId, double[]> latencies = ForkLatencies.of(findings);
     for (Map.Entry<FigureId, double[]> own : latencies.entrySet()) {
       FigureId id = own.getKey();
@@ -196,7 +198,7 @@ public final class LatencyVerdicts {
     String finding =
         "Median append: " + (medians.isEmpty() ? "no other backend to compare with" : medians);
     List<String> legend = new ArrayList<>(LEGEND);
-    if (DecisionTables.pooling(table.rows()).isPresent()) {
+    if (DecisionTables.pooling(findings, table.rows()).isPresent()) {
       legend.add("A pooled p99 gets no verdict, which needs a p99 from each repetition.");
     }
     return ratios.isEmpty()

@@ -61,6 +61,7 @@ final class PercentileFigures {
                 .orElseGet(() -> percentile(run.plan(), quantile, forks, loads));
         figures.add(
             LatencyReporter.loads(cell.name(), loads.size())
+                .pooledOver(PooledPercentile.operations(quantile, loads))
                 .statistic(Figures.cite(id, figure), meaning(quantile)));
       }
     }

@@ -163,7 +163,7 @@ record OutageAnswers(ReportData data, Outline outline) {
         "The timer is a setting: the mean time until the detector that writes wait for fires."
             + " For a lost leader that is a session or election timeout. For a lost follower it is"
             + " the lag limit of an in-sync set"
-            + (data.services().contains("controllers") ? ", or a broker's session" : "")
+            + (data.hasControllers() ? ", or a broker's session" : "")
             + "; a majority waits for none. The overhead is the"
             + " measured rest: election, metadata writes, the client's retry and the usual gap"
             + " between appends.";

@@ -10,6 +10,7 @@ import io.rvi.bench.experiment.RateTable;
 import io.rvi.bench.experiment.RateTable.Row;
 import io.rvi.bench.experiment.RungVerdict;
 import io.rvi.bench.internal.csv.Csv;
+import io.rvi.bench.internal.legacy.LegacyQualifiers;
 import io.rvi.bench.internal.report.Columns;
 import io.rvi.bench.internal.report.Figures;
 import io.rvi.bench.internal.report.TrialRow;
@@ -80,7 +81,7 @@ final class RateColumns {
     }
     c.show("marks", row -> String.join("; ", row.marks()))
         .csv("marks")
-        .text(row -> Figures.markNames(row.marks()))
+        .text(row -> Figures.markNames(LegacyQualifiers.marks(row.marks())))
         .wide();
     c.show("remark", Row::remark).csv("remark");
     return c;

@@ -124,7 +124,7 @@ record ToleranceAnswers(ReportData data, Outline outline) {
                 + Deployments.ZOOKEEPER_MACHINES
                 + " for "
                 + data.services().replace(" and ", " or ")
-                + (data.services().contains("controllers")
+                + (data.hasControllers()
                     ? " (kept running; controllers are counted as three machines, and these trials ran one)"
                     : " (kept running)"),
         hasColocated ? "or none if co-located" : "");

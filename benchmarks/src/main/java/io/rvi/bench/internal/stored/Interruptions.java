@@ -1,11 +1,12 @@
-package io.rvi.bench.internal.resume;
+package io.rvi.bench.internal.stored;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The contents of {@code env/interruptions.json}, which only a resumed run has. */
 public record Interruptions(int version, List<Interruption> interruptions) {
-  static final String NAME = "interruptions.json";
+  /** Its name in {@code env/}. */
+  public static final String NAME = "interruptions.json";
 
   /** Its path in a bundle. */
   public static final String PATH = "env/" + NAME;
