@@ -167,7 +167,7 @@ final class ArchitectureTest {
     List<String> found = new ArrayList<>();
     for (JavaClass type : all) {
       if (type.isTopLevelClass()
-          && !type.getPackageName().matches(".*internal.(experiments|legacy).*")) {
+          && !type.getPackageName().matches(".*(internal.(experiments|legacy).*|jmh_generated)")) {
         String source =
             Files.readString(Path.of("src/main/java", type.getName().replace('.', '/') + ".java"));
         names
@@ -176,11 +176,14 @@ final class ArchitectureTest {
             .forEach(name -> found.add(type.getSimpleName() + ": " + name.group(1)));
       }
     }
-    // Released step kinds, JSON fields, configuration keys and JMH result labels.
+    // Released step kinds, file names, JSON fields, configuration keys and JMH result labels.
     assertThat(found)
         .as("let the experiment declare it")
         .containsOnly(
             "Step: latency",
+            "DerivedTables: tolerance",
+            "DerivedTables: durability",
+            "DerivedTables: slow",
             "FaultFiles: faults",
             "FaultSchedule: faults",
             "SummaryTable: rate",
