@@ -11,6 +11,7 @@ import io.rvi.isr.protocol.ReplicaEvent;
 import io.rvi.isr.protocol.TopicPartition;
 import io.rvi.isr.protocol.WriteOutcome;
 import io.rvi.isr.wire.ReplicaMessage;
+import io.rvi.spi.TruncatedRecords;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -324,18 +325,16 @@ final class EffectWorker {
   private void logLoss(ReplicaEffect.CommittedRecordsLost lost) {
     if (lost.toOffset() > lost.fromOffset()) {
       LOG.error(
-          "{}: records {} to {} were committed and are lost by an unclean election",
+          "{}: committed records are lost by an unclean election {}",
           partition,
-          lost.fromOffset(),
-          lost.toOffset() - 1);
+          new TruncatedRecords(lost.fromOffset(), lost.toOffset() - 1, true).field());
     }
     if (lost.cutToOffset() > lost.toOffset()) {
       LOG.warn(
-          "{}: records {} to {} are truncated with unclean election enabled; they are"
-              + " lost if they were acknowledged and the new leader lacks them",
+          "{}: records are truncated with unclean election enabled; they are"
+              + " lost if they were acknowledged and the new leader lacks them {}",
           partition,
-          lost.toOffset(),
-          lost.cutToOffset() - 1);
+          new TruncatedRecords(lost.toOffset(), lost.cutToOffset() - 1, false).field());
     }
   }
 

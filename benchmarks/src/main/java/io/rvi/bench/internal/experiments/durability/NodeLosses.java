@@ -2,15 +2,13 @@ package io.rvi.bench.internal.experiments.durability;
 
 import io.rvi.api.NodeId;
 import io.rvi.bench.lab.Cluster;
+import io.rvi.spi.TruncatedRecords;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -20,12 +18,6 @@ import org.jspecify.annotations.Nullable;
  * was: so what it cuts is at the least what it knows to be lost, and at the most all of it.
  */
 final class NodeLosses {
-  private static final Pattern LOST =
-      Pattern.compile("records (\\d+) to (\\d+) were committed and are lost");
-
-  private static final Pattern CUT =
-      Pattern.compile("records (\\d+) to (\\d+) are truncated with unclean election enabled");
-
   // Offsets, each once whoever said it.
   private final Set<Long> lost = new HashSet<>();
   private final Set<Long> cut = new HashSet<>();
@@ -54,15 +46,15 @@ final class NodeLosses {
 
   /** Adds what one line of a log says. */
   void collect(String line) {
-    collect(LOST.matcher(line), lost);
-    collect(LOST.matcher(line), cut);
-    collect(CUT.matcher(line), cut);
+    TruncatedRecords.in(line).ifPresent(this::add);
   }
 
-  private static void collect(Matcher matcher, Set<Long> offsets) {
-    if (matcher.find()) {
-      LongStream.rangeClosed(Long.parseLong(matcher.group(1)), Long.parseLong(matcher.group(2)))
-          .forEach(offsets::add);
+  private void add(TruncatedRecords records) {
+    for (long offset = records.first(); offset <= records.last(); offset++) {
+      cut.add(offset);
+      if (records.wasCommitted()) {
+        lost.add(offset);
+      }
     }
   }
 

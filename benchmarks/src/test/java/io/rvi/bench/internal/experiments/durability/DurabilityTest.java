@@ -19,6 +19,7 @@ import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.lab.Topology;
+import io.rvi.spi.TruncatedRecords;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -213,9 +214,9 @@ class DurabilityTest {
   void shouldReadWhatNodesSayTheyCut() {
     NodeLosses said = new NodeLosses();
 
-    said.collect("ERROR d-0: records 5 to 7 were committed and are lost by an unclean election");
-    said.collect("WARN d-0: records 8 to 9 are truncated with unclean election enabled, and are");
-    said.collect("WARN d-0: records 7 to 8 are truncated with unclean election enabled, and are");
+    said.collect("ERROR d-0: in any words " + new TruncatedRecords(5, 7, true).field());
+    said.collect(new TruncatedRecords(8, 9, false).field() + " and in others");
+    said.collect("WARN d-0: [truncated=7..8 committed=false]");
     said.collect("INFO records 5 to 99 were read");
 
     assertThat(said.least()).isEqualTo(3);
