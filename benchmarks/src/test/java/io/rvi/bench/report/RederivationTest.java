@@ -2,7 +2,6 @@ package io.rvi.bench.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.internal.raw.StoredValues;
 import java.util.Locale;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,9 +20,7 @@ final class RederivationTest {
           """)
   void shouldUpholdWhatABundleClaimsThoughALaterVersionJudgesMore(
       String held, String seen, String now, String seenNow, boolean isUpheld) {
-    assertThat(
-            Rederivation.areClaimsUpheld(
-                StoredValues.LEGACY, claims("C01", held, seen), claims("C01", now, seenNow)))
+    assertThat(Rederivation.areClaimsUpheld(claims("C01", held, seen), claims("C01", now, seenNow)))
         .isEqualTo(isUpheld);
   }
 
@@ -32,9 +29,7 @@ final class RederivationTest {
   void shouldMissAJudgedClaimThatIsGone(String held, boolean isUpheld) {
     assertThat(
             Rederivation.areClaimsUpheld(
-                StoredValues.LEGACY,
-                claims("C01", held, "2 of 2"),
-                claims("C02", "CONFIRMED", "2 of 2")))
+                claims("C01", held, "2 of 2"), claims("C02", "CONFIRMED", "2 of 2")))
         .isEqualTo(isUpheld);
   }
 

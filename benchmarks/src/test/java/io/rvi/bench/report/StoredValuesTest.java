@@ -81,31 +81,28 @@ final class StoredValuesTest {
     String csv = "experiment,note\r\nverdict,slower\r\n";
     String json = "{\"id\": \"verdict/c/p50\", \"note\": \"slower\"}";
 
-    assertThat(StoredValues.LEGACY.match("a.csv", csv, csv.replace("slower", "faster"))).isFalse();
-    assertThat(StoredValues.LEGACY.match("a.json", json, json.replace("slower", "faster")))
-        .isFalse();
+    assertThat(StoredValues.match("a.csv", csv, csv.replace("slower", "faster"))).isFalse();
+    assertThat(StoredValues.match("a.json", json, json.replace("slower", "faster"))).isFalse();
   }
 
   @Test
   void shouldRejectSwappedEvidence() {
     String json = "{\"seen\": \"isr 1 ms, raft 2 ms\"}";
 
-    assertThat(StoredValues.LEGACY.match("a.json", json, "{\"seen\": \"isr 2 ms, raft 1 ms\"}"))
-        .isFalse();
-    assertThat(StoredValues.LEGACY.match("a.json", json, json.replace(",", " and"))).isTrue();
+    assertThat(StoredValues.match("a.json", json, "{\"seen\": \"isr 2 ms, raft 1 ms\"}")).isFalse();
+    assertThat(StoredValues.match("a.json", json, json.replace(",", " and"))).isTrue();
   }
 
   @Test
   void shouldTreatEmptyFieldsAsAbsent() {
-    assertThat(StoredValues.LEGACY.match("a.json", "{}", "{\"low\": null, \"marks\": []}"))
-        .isTrue();
-    assertThat(StoredValues.LEGACY.match("a.json", "{}", "{\"low\": 0}")).isFalse();
+    assertThat(StoredValues.match("a.json", "{}", "{\"low\": null, \"marks\": []}")).isTrue();
+    assertThat(StoredValues.match("a.json", "{}", "{\"low\": 0}")).isFalse();
   }
 
   @Test
   void shouldAcceptAFormulaThatAnEarlierVersionStoredUnguarded() {
-    assertThat(StoredValues.LEGACY.match("a.csv", "proof\r\n-x\r\n", "proof\r\n'-x\r\n")).isTrue();
-    assertThat(StoredValues.LEGACY.match("a.csv", "proof\r\nx\r\n", "proof\r\n'x\r\n")).isFalse();
+    assertThat(StoredValues.match("a.csv", "proof\r\n-x\r\n", "proof\r\n'-x\r\n")).isTrue();
+    assertThat(StoredValues.match("a.csv", "proof\r\nx\r\n", "proof\r\n'x\r\n")).isFalse();
   }
 
   @Test

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 /**
  * Lets a client's partitions take turns at one node while that node is overloaded.
@@ -21,6 +22,7 @@ final class NodeTurns {
   private static final int LIMIT_MIN = 2;
 
   private final long toleranceNanos;
+  private final BooleanSupplier mayLimit;
   private final Set<Turn> waiting = new LinkedHashSet<>();
 
   /** Turns that are granted or in use. Below the limit only while nobody waits. */
@@ -39,13 +41,9 @@ final class NodeTurns {
   }
 
   /** The node counts as overloaded when a response takes {@code tolerance} longer than usual. */
-  NodeTurns(Duration tolerance) {
+  NodeTurns(Duration tolerance, BooleanSupplier mayLimit) {
     this.toleranceNanos = tolerance.toNanos();
-  }
-
-  /** Whether some partition waits for a turn. The others then let their batches drain. */
-  synchronized boolean isContended() {
-    return !waiting.isEmpty();
+    this.mayLimit = mayLimit;
   }
 
   /** Adjusts the limit to the response time of a stored batch. */
@@ -58,7 +56,7 @@ final class NodeTurns {
     if (tookNanos - unloadedNanos <= toleranceNanos) {
       limit += 1 / limit;
       grant();
-    } else if (held <= LIMIT_MIN) {
+    } else if (held <= LIMIT_MIN || !mayLimit.getAsBoolean()) {
       unloadedNanos = tookNanos; // Too few partitions are busy to be the cause.
     } else {
       limit = Math.max(LIMIT_MIN, Math.min(limit, held) / 2);
@@ -104,6 +102,13 @@ final class NodeTurns {
       }
     }
 
+    /** Whether a partition may add to its batches in flight, or must let them drain first. */
+    boolean mayPipeline() {
+      synchronized (NodeTurns.this) {
+        return !wasCut || (state == State.IN_USE && waiting.isEmpty() && held <= limit);
+      }
+    }
+
     /** Gives up the turn, or the place in the queue. */
     void release() {
       synchronized (NodeTurns.this) {
@@ -123,7 +128,7 @@ final class NodeTurns {
      */
     void stalled() {
       synchronized (NodeTurns.this) {
-        if (state == State.IN_USE) {
+        if (wasCut && state == State.IN_USE) {
           limit++;
           release();
         }

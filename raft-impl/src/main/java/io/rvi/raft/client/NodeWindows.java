@@ -9,12 +9,17 @@ import org.jspecify.annotations.Nullable;
 
 /** What a client's partitions share per node: the count of batches in flight, and the turns. */
 final class NodeWindows {
+  /** Up to this many partitions never take turns: they cannot start enough threads on a node. */
+  private static final int PARTITIONS_FREE = 24;
+
+  private final AtomicInteger partitions = new AtomicInteger();
   private final Map<NodeId, AtomicInteger> batches = new ConcurrentHashMap<>();
   private final Map<NodeId, NodeTurns> turns = new ConcurrentHashMap<>();
 
   /** The turns at a node; {@code tolerance} is the same in every call. */
   NodeTurns turnsAt(NodeId node, Duration tolerance) {
-    return turns.computeIfAbsent(node, unused -> new NodeTurns(tolerance));
+    return turns.computeIfAbsent(
+        node, unused -> new NodeTurns(tolerance, () -> partitions.get() > PARTITIONS_FREE));
   }
 
   /**
@@ -24,6 +29,10 @@ final class NodeWindows {
   final class Share {
     private AtomicInteger total = new AtomicInteger();
     private int own;
+
+    Share() {
+      partitions.incrementAndGet();
+    }
 
     /** Sets this partition's count. If {@code leader} is null, the batches count toward no node. */
     void set(@Nullable NodeId leader, int inFlight) {

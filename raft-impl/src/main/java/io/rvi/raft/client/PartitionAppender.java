@@ -136,7 +136,7 @@ final class PartitionAppender {
     share.set(to.leader().node(), window.size());
     boolean crowded = share.others() >= limits.inFlight();
     while (!queue.isEmpty() && window.size() < limits.inFlight() && isDue(crowded)) {
-      if (window.isEmpty() ? !to.turn().take() : to.turns().isContended()) {
+      if (!(window.isEmpty() ? to.turn().take() : to.turn().mayPipeline())) {
         return;
       }
       List<PendingRecord> records = queue.takeBatch();

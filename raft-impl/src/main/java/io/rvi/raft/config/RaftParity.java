@@ -66,8 +66,8 @@ public final class RaftParity {
   private static String implementation(Settings settings) {
     return "Ratis "
         + RatisInternals.VERSION
-        + ", modified by rvi: its own client with batching, retries and deduplication, whose"
-        + " partitions take turns at an overloaded node; an appender that "
+        + ", modified by rvi: its own client with batching, retries and deduplication, which"
+        + " lets more than 24 partitions take turns at an overloaded node; an appender that "
         + (settings.get(RaftSettings.EAGER_APPENDER)
             ? "sends without Ratis's minimum wait and "
             : "")

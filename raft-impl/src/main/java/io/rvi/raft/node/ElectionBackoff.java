@@ -40,8 +40,6 @@ final class ElectionBackoff {
   private final TimeoutStretch stretch;
 
   private long currentMs;
-  private long updatedNanos;
-  private boolean isFirstUpdate = true;
 
   /** Takes the properties that the Ratis server reads, not a copy. */
   ElectionBackoff(RaftProperties properties) {
@@ -57,8 +55,8 @@ final class ElectionBackoff {
     this.currentMs = configuredMs;
   }
 
-  /** To be called every {@link GroupWatch#PERIOD_MS}; a later call shows a pause. */
-  void update(List<RaftServer.Division> groups) {
+  /** {@code sleptMs} beyond {@link GroupWatch#PERIOD_MS} shows a pause. */
+  void update(List<RaftServer.Division> groups, long sleptMs) {
     List<Long> campaignsMs =
         groups.stream()
             .map(RaftServer.Division::getInfo)
@@ -69,17 +67,16 @@ final class ElectionBackoff {
             .toList();
     updateFirstElections(campaignsMs.stream().max(Long::compare).orElse(0L));
     if (properties.getBoolean(PacedGrpc.SHARED_KEY, true)) {
-      updateRegularElections(groups, campaignsMs);
+      updateRegularElections(groups, sleptMs, campaignsMs);
     }
   }
 
-  private void updateRegularElections(List<RaftServer.Division> groups, List<Long> campaignsMs) {
-    long nowNanos = System.nanoTime();
-    // The time before the first call is the node's startup, not a pause.
-    long sinceLastMs = isFirstUpdate ? 0 : TimeUnit.NANOSECONDS.toMillis(nowNanos - updatedNanos);
-    isFirstUpdate = false;
-    updatedNanos = nowNanos;
-    double factor = stretch.next(groups.size(), sinceLastMs, campaignsMs);
+  private void updateRegularElections(
+      List<RaftServer.Division> groups, long sleptMs, List<Long> campaignsMs) {
+    // A node that knows no leader at all is cut off, not overloaded.
+    boolean isConnected = groups.stream().anyMatch(group -> group.getInfo().getLeaderId() != null);
+    int replicas = groups.size() - 1; // Without the catalog.
+    double factor = stretch.next(replicas, sleptMs, isConnected ? campaignsMs : List.of());
     for (RaftServer.Division group : groups) {
       ElectionTimers.set(
           group, Math.round(factor * timeoutMinMs), Math.round(factor * timeoutMaxMs));

@@ -69,12 +69,15 @@ final class GroupWatch {
   private final Consumer<List<RaftServer.Division>> handOver;
   private final ObjLongConsumer<RaftServer.Division> note;
   private final Predicate<RaftGroupId> mayHaveLostEntries;
-  private final Consumer<List<RaftServer.Division>> backOff;
+  private final ObjLongConsumer<List<RaftServer.Division>> backOff;
   private final long stallMaxNanos;
   private final long gapMaxNanos;
 
   /** Accessed only by the monitoring thread. */
   private final Map<RaftGroupId, Watched> watched = new HashMap<>();
+
+  /** When the last check ended, or the watch started. */
+  private long idleSinceNanos;
 
   private final ScheduledThreadPoolExecutor timer;
   private final ScheduledThreadPoolExecutor notes;
@@ -98,7 +101,8 @@ final class GroupWatch {
    * @param handOver transfers the leadership of groups, blocking for a few seconds at most
    * @param note updates a group's marker file, given the monotonic time; may block indefinitely
    * @param mayHaveLostEntries false for a replica that is open for the first time
-   * @param backOff adjusts the election timeouts to the open groups; must not block
+   * @param backOff adjusts the election timeouts to the open groups and to the milliseconds since
+   *     the last check ended; must not block
    */
   GroupWatch(
       NodeSpec spec,
@@ -106,7 +110,7 @@ final class GroupWatch {
       Consumer<List<RaftServer.Division>> handOver,
       ObjLongConsumer<RaftServer.Division> note,
       Predicate<RaftGroupId> mayHaveLostEntries,
-      Consumer<List<RaftServer.Division>> backOff) {
+      ObjLongConsumer<List<RaftServer.Division>> backOff) {
     this.spec = spec;
     this.open = open;
     this.handOver = handOver;
@@ -120,6 +124,7 @@ final class GroupWatch {
   }
 
   void start() {
+    idleSinceNanos = System.nanoTime();
     var unusedWatch =
         timer.scheduleWithFixedDelay(this::look, PERIOD_MS, PERIOD_MS, TimeUnit.MILLISECONDS);
     var unusedNotes =
@@ -148,7 +153,7 @@ final class GroupWatch {
     try {
       long now = System.nanoTime();
       List<RaftServer.Division> groups = open.get();
-      backOff.accept(groups);
+      backOff.accept(groups, TimeUnit.NANOSECONDS.toMillis(now - idleSinceNanos));
       List<RaftServer.Division> stalled = new ArrayList<>();
       for (RaftServer.Division division : groups) {
         if (isStalled(division, now)) {
@@ -162,6 +167,7 @@ final class GroupWatch {
     } catch (RuntimeException e) {
       LOG.warn("{}: monitoring its groups: {}", spec.id(), e.toString());
     }
+    idleSinceNanos = System.nanoTime();
   }
 
   private boolean isStalled(RaftServer.Division division, long now) {

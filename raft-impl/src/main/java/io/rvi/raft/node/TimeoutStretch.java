@@ -49,8 +49,9 @@ final class TimeoutStretch {
             : campaignsMs.stream().sorted().toList().get(campaignsMs.size() - STORM_ELECTIONS);
     double wantedMs = Math.max(PAUSES_PER_TIMEOUT * (sinceLastMs - periodMs), stormMs);
     double decayed = factor * Math.pow(0.5, (double) sinceLastMs / HALF_LIFE.toMillis());
-    double wanted = Math.min(FACTOR_MAX, Math.max(decayed, wantedMs / timeoutMinMs));
-    factor = replicas > REPLICAS_FREE ? Math.max(1, wanted) : 1;
+    double wanted = replicas > REPLICAS_FREE ? Math.min(FACTOR_MAX, wantedMs / timeoutMinMs) : 1;
+    // Never a sudden drop: Ratis may combine the old minimum with the new maximum.
+    factor = Math.max(1, Math.max(decayed, wanted));
     return factor;
   }
 }

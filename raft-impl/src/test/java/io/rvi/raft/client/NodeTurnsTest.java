@@ -14,7 +14,8 @@ final class NodeTurnsTest {
   private static final long FAST = 1;
   private static final long SLOW = 100;
 
-  private final NodeTurns node = new NodeTurns(Duration.ofNanos(TOLERANCE));
+  private boolean mayLimit = true;
+  private final NodeTurns node = new NodeTurns(Duration.ofNanos(TOLERANCE), () -> mayLimit);
   private final List<Integer> granted = new ArrayList<>();
   private final List<NodeTurns.Turn> turns =
       IntStream.range(0, 16).mapToObj(i -> node.new Turn(() -> granted.add(i))).toList();
@@ -45,6 +46,28 @@ final class NodeTurnsTest {
   @Test
   void shouldNotLimitADistantNode() {
     assertThat(rounds(10, 10 * SLOW)).containsOnly(16L);
+  }
+
+  @Test
+  void shouldNotLimitAClientWithFewPartitions() {
+    mayLimit = false;
+    overload();
+
+    assertThat(round(SLOW)).isEqualTo(16);
+    assertThat(turns).allMatch(NodeTurns.Turn::mayPipeline);
+  }
+
+  @Test
+  void shouldPipelineOnlyWithATurnThatNobodyWaitsFor() {
+    overload();
+    turns.subList(0, 2).forEach(NodeTurns.Turn::take);
+    assertThat(turns.subList(0, 3))
+        .map(NodeTurns.Turn::mayPipeline)
+        .containsExactly(true, true, false);
+
+    turns.get(2).take();
+
+    assertThat(turns).noneMatch(NodeTurns.Turn::mayPipeline);
   }
 
   @Test
@@ -79,7 +102,7 @@ final class NodeTurnsTest {
     turns.get(2).release();
 
     assertThat(granted).containsExactly(2, 3, 0);
-    assertThat(node.isContended()).isFalse();
+    assertThat(turns.get(0).take()).isTrue();
   }
 
   @Test

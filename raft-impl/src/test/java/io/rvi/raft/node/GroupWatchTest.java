@@ -109,7 +109,8 @@ final class GroupWatchTest {
     NodeSpec spec =
         new NodeSpec(
             "c", ONE, endpoint, Map.of(ONE, endpoint), Path.of("unused"), Map.of(), settings);
-    return new GroupWatch(spec, () -> List.of(division), handOver, note, group -> true, open -> {});
+    return new GroupWatch(
+        spec, () -> List.of(division), handOver, note, group -> true, (open, sleptMs) -> {});
   }
 
   /** A group that is led here, of whose five entries two are written. */
