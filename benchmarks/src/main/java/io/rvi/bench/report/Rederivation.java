@@ -39,7 +39,6 @@ public final class Rederivation {
   private static final String DOES_NOT_FOLLOW = ": does not follow from plan and raw files";
 
   private final Bundle bundle;
-  private final StoredValues values;
 
   /**
    * A bundle to derive again.
@@ -48,7 +47,6 @@ public final class Rederivation {
    */
   public Rederivation(Bundle bundle) {
     this.bundle = bundle;
-    this.values = bundle.has(MeaningFiles.QUALIFIERS) ? StoredValues.TYPED : StoredValues.LEGACY;
   }
 
   /**
@@ -79,7 +77,7 @@ public final class Rederivation {
   /** Compares what was measured and what follows from it, not the words around it. */
   private List<String> compare(Derived derived) throws BundleException {
     List<String> complaints = new ArrayList<>();
-    if (!values.match(
+    if (!StoredValues.match(
         RunJson.TABLE_PATH,
         RunJson.write(RunJson.table(bundle.read(RunJson.TABLE_PATH))),
         RunJson.write(derived.table()))) {
@@ -129,10 +127,10 @@ public final class Rederivation {
         .collect(Collectors.toMap(Map.Entry::getKey, one -> Facts.of(one.getValue())));
   }
 
-  private boolean isSame(String name, String held, String derived) {
+  private static boolean isSame(String name, String held, String derived) {
     return name.equals(DerivedTables.CLAIMS)
-        ? areClaimsUpheld(values, held, derived)
-        : values.match(name, held, derived);
+        ? areClaimsUpheld(held, derived)
+        : StoredValues.match(name, held, derived);
   }
 
   /**
@@ -142,7 +140,7 @@ public final class Rederivation {
    * @param held the bundle's claims, as JSON
    * @param derived claims of the same run, as JSON
    */
-  static boolean areClaimsUpheld(StoredValues values, String held, String derived) {
+  static boolean areClaimsUpheld(String held, String derived) {
     Map<String, JsonNode> now =
         Json.parse(derived)
             .path("claims")
@@ -152,7 +150,7 @@ public final class Rederivation {
         .path("claims")
         .valueStream()
         .filter(claim -> !claim.path("status").asString().equals(Claims.Status.NOT_RUN.name()))
-        .allMatch(claim -> values.match(claim, now.getOrDefault(id(claim), Json.object())));
+        .allMatch(claim -> StoredValues.match(claim, now.getOrDefault(id(claim), Json.object())));
   }
 
   private static String id(JsonNode claim) {
@@ -166,10 +164,11 @@ public final class Rederivation {
     bundle.figures(json).forEach(figure -> positions.put(figure.id(), positions.size()));
     List<CitedFigure> figures = new ArrayList<>(derived);
     figures.sort(Comparator.comparing(figure -> positions.getOrDefault(figure.id(), -1)));
-    if (!values.match(json, FigureFiles.json(bundle.figures(json)), FigureFiles.json(figures))) {
+    if (!StoredValues.match(
+        json, FigureFiles.json(bundle.figures(json)), FigureFiles.json(figures))) {
       complaints.add(json + DOES_NOT_FOLLOW);
     }
-    if (!values.match(csv, bundle.read(csv), FigureFiles.csv(figures))) {
+    if (!StoredValues.match(csv, bundle.read(csv), FigureFiles.csv(figures))) {
       complaints.add(csv + DOES_NOT_FOLLOW);
     }
   }

@@ -32,7 +32,10 @@ final class RewordingTest {
   private static final Path STORED = Path.of("../results/20261220T125532Z-5922653b");
 
   private static final Set<String> SENTENCES =
-      Set.of("note", "notes", "remark", "stamp", "marks", "seen", "expected", "claim", "meaning");
+      Set.of("note", "notes", "remark", "expected", "claim", "meaning");
+
+  /** Nothing is decided from these either, but verification checks what they quote. */
+  private static final Set<String> EVIDENCE = Set.of("stamp", "marks", "seen");
 
   /** Holds what a parser of the former wordings would act on. */
   private static final String MISLEADING =
@@ -45,20 +48,17 @@ final class RewordingTest {
     Bundle bundle = current();
     String before = firstScreen(bundle);
 
-    Bundle reworded =
-        edit(
-            bundle,
-            (name, tree) -> {
-              if (!name.equals("qualifiers.json")) {
-                reword(tree);
-              }
-            });
-
-    assertThat(reworded.read(RunJson.TABLE_PATH))
-        .contains(MISLEADING)
-        .doesNotContain("PREVIEW", "LINKS DELAYED");
+    Bundle reworded = reword(bundle, SENTENCES);
     assertThat(new Rederivation(reworded).verify()).isEmpty();
     assertThat(firstScreen(reworded)).contains("PREVIEW").isEqualTo(before);
+
+    Bundle misquoted = reword(reworded, EVIDENCE);
+    assertThat(misquoted.read(RunJson.TABLE_PATH))
+        .contains(MISLEADING)
+        .doesNotContain("PREVIEW", "LINKS DELAYED");
+    assertThat(firstScreen(misquoted)).isEqualTo(before);
+    assertThat(new Rederivation(misquoted).verify())
+        .anyMatch(complaint -> complaint.startsWith(RunJson.TABLE_PATH));
   }
 
   @Test
@@ -88,7 +88,7 @@ final class RewordingTest {
   void shouldTreatTheMarksOfAFigureAsValues() {
     String figure = "{\"unit\": \"ms\", \"marks\": [\"NOT_STEADY\"]}";
 
-    assertThat(StoredValues.TYPED.match("a.json", figure, figure.replace("NOT_STEADY", "FAILED")))
+    assertThat(StoredValues.match("a.json", figure, figure.replace("NOT_STEADY", "FAILED")))
         .isFalse();
   }
 
@@ -131,10 +131,20 @@ final class RewordingTest {
     return Bundle.open(bundle.directory());
   }
 
-  private static void reword(JsonNode node) {
-    node.forEach(RewordingTest::reword);
+  private static Bundle reword(Bundle bundle, Set<String> fields) throws IOException {
+    return edit(
+        bundle,
+        (name, tree) -> {
+          if (!name.equals("qualifiers.json")) {
+            reword(tree, fields);
+          }
+        });
+  }
+
+  private static void reword(JsonNode node, Set<String> fields) {
+    node.forEach(child -> reword(child, fields));
     if (node instanceof ObjectNode object) {
-      for (String field : SENTENCES) {
+      for (String field : fields) {
         JsonNode value = object.path(field);
         if (value.isString() && !value.asString().isEmpty()) {
           object.put(field, MISLEADING);

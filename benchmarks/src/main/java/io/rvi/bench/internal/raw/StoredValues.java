@@ -19,12 +19,7 @@ import tools.jackson.databind.node.ObjectNode;
  * bundle. Every field counts as a value unless it is listed here. An empty field equals an absent
  * one, which lets a later format add optional fields.
  */
-public enum StoredValues {
-  /** For a bundle that stores its qualifiers: no sentence counts. */
-  TYPED,
-  /** For an older bundle, whose sentences are the only record of some marks and numbers. */
-  LEGACY;
-
+public final class StoredValues {
   /** The first part of the ids of figures whose note is a verdict, and therefore a value. */
   public static final String VERDICT = "verdict";
 
@@ -36,29 +31,31 @@ public enum StoredValues {
   private static final Set<String> PROSE =
       Set.of("note", "notes", "remark", "remarks", "claim", "expected", "text");
 
-  /** Sentences that quote evidence, except that the marks of a figure are names. */
+  /** Sentences that are shown as stored, so the numbers and marks that they quote must be right. */
   private static final Set<String> EVIDENCE = Set.of("marks", "seen", "stamp");
 
   private static final Pattern CSV_FIELD =
       Pattern.compile("\\G((?:\"[^\"]*+\")++|[^,\"\r\n]*+)(,|\r\n)");
 
+  private StoredValues() {}
+
   /** Whether two versions of a JSON or CSV file hold the same values. */
-  public boolean match(String path, String stored, String derived) {
+  public static boolean match(String path, String stored, String derived) {
     return path.endsWith(".csv")
         ? match(csv(stored), csv(derived))
         : match(Json.parse(stored), Json.parse(derived));
   }
 
   /** Whether two JSON trees hold the same values. */
-  public boolean match(JsonNode stored, JsonNode derived) {
+  public static boolean match(JsonNode stored, JsonNode derived) {
     return values("", stored).equals(values("", derived));
   }
 
-  private Object values(String field, JsonNode node) {
+  private static Object values(String field, JsonNode node) {
     if (node.isArray()) {
       return node.valueStream().map(element -> values(field, element)).toList();
     }
-    if (this == LEGACY && node.isString() && EVIDENCE.contains(field)) {
+    if (node.isString() && EVIDENCE.contains(field)) {
       List<String> found = LegacyQualifiers.evidence(node.asString());
       // In a claim's evidence, only its position ties a number to a backend.
       return field.equals("seen") ? found : found.stream().sorted().toList();
@@ -68,17 +65,12 @@ public enum StoredValues {
     }
     Map<String, Object> values = new HashMap<>();
     for (Map.Entry<String, JsonNode> entry : node.properties()) {
-      if (!isWording(entry.getKey(), node) || isVerdict(node)) {
+      if (!PROSE.contains(entry.getKey()) || isVerdict(node)) {
         values.put(entry.getKey(), values(entry.getKey(), entry.getValue()));
       }
     }
     values.values().removeIf(StoredValues::isEmpty);
     return values;
-  }
-
-  private boolean isWording(String field, JsonNode parent) {
-    boolean isOfFigure = field.equals("marks") && parent.has("unit");
-    return PROSE.contains(field) || (this == TYPED && EVIDENCE.contains(field) && !isOfFigure);
   }
 
   private static boolean isEmpty(Object value) {
