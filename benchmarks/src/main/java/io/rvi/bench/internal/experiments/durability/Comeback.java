@@ -28,10 +28,15 @@ record Comeback(RecoveryWatch watch, DurabilityEvent event) {
         : StopTheory.EXCLUDED;
   }
 
-  /** The same after the first restart, when an in-sync set may still lack its intact replica. */
+  /**
+   * The same after the first restart, while replicas that acknowledged may still be down: an
+   * in-sync set needs one of them, and a quorum needs a majority.
+   */
   static StopTheory withFirstBack(DurabilityEvent event, Cell cell) {
-    return event == DurabilityEvent.ACKER_WITH_LAGGARDS
-            && Replication.of(cell) == Replication.IN_SYNC_SET
+    int back = cell.replicas() - (DurabilityTrial.acknowledging(event, cell) - 1);
+    boolean mustWait =
+        Replication.of(cell) == Replication.IN_SYNC_SET || back <= cell.replicas() / 2;
+    return event == DurabilityEvent.ACKER_WITH_LAGGARDS && mustWait
         ? StopTheory.PREDICTED
         : withAllBack(event, cell);
   }

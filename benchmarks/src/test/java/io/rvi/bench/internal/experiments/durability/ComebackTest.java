@@ -25,16 +25,22 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class ComebackTest {
   @ParameterizedTest
   @CsvSource({
-    "raft, NONE, ALL, PERMITTED, PERMITTED",
-    "isr, NONE, ALL, PERMITTED, PERMITTED",
-    "raft, GROUP, ALL, EXCLUDED, EXCLUDED",
-    "raft, GROUP, ACKER_WITH_LAGGARDS, EXCLUDED, EXCLUDED",
-    "raft, NONE, ACKER_WITH_LAGGARDS, PERMITTED, PERMITTED",
-    "isr, NONE, ACKER_WITH_LAGGARDS, PREDICTED, EXCLUDED"
+    "raft, 3, NONE, ALL, PERMITTED, PERMITTED",
+    "isr, 3, NONE, ALL, PERMITTED, PERMITTED",
+    "raft, 3, GROUP, ALL, EXCLUDED, EXCLUDED",
+    "raft, 3, GROUP, ACKER_WITH_LAGGARDS, EXCLUDED, EXCLUDED",
+    "raft, 3, NONE, ACKER_WITH_LAGGARDS, PERMITTED, PERMITTED",
+    "raft, 4, GROUP, ACKER_WITH_LAGGARDS, PREDICTED, EXCLUDED",
+    "isr, 3, NONE, ACKER_WITH_LAGGARDS, PREDICTED, EXCLUDED"
   })
-  void shouldPredictAStopOnlyWhileAnInSyncSetLacksItsIntactReplica(
-      String backend, Flush flush, DurabilityEvent event, StopTheory first, StopTheory all) {
-    Cell cell = new Cell(backend, 3, flush, 64, Topology.PROCESSES, Map.of(), false);
+  void shouldPredictAStopOnlyWhileANeededReplicaIsDown(
+      String backend,
+      int replicas,
+      Flush flush,
+      DurabilityEvent event,
+      StopTheory first,
+      StopTheory all) {
+    Cell cell = new Cell(backend, replicas, flush, 64, Topology.PROCESSES, Map.of(), false);
 
     assertThat(Comeback.withFirstBack(event, cell)).isEqualTo(first);
     assertThat(Comeback.withAllBack(event, cell)).isEqualTo(all);
