@@ -6,7 +6,6 @@ import io.rvi.api.ReplicatedLog;
 import io.rvi.api.RequestFailedException;
 import io.rvi.bench.check.Checker;
 import io.rvi.bench.check.LogScan;
-import io.rvi.bench.experiment.TrialException;
 import io.rvi.bench.internal.audit.CheckedLoad;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.Lab;
@@ -30,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
@@ -43,9 +43,6 @@ public final class FaultTrial {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   private static final int PRODUCERS = 2;
-
-  /** Injecting, proving and healing a fault can each take up to {@link #PATIENCE}. */
-  private static final int WAITS_PER_FAULT = 3;
 
   private final FaultTrialPlan plan;
   private final LogBackend backend;
@@ -120,21 +117,13 @@ public final class FaultTrial {
     for (int number = 0; number < PRODUCERS; number++) {
       producers.add(cluster.connect("producer-" + number, Map.of()).open(TOPIC, PARTITION));
     }
+    Duration loadMax = Duration.ofSeconds(OpenLoopPlan.OPERATIONS_MAX / 2 / plan.ratePerSecond());
     return new CheckedLoad(
         cluster,
         plan.recordBytes(),
         List.of(new CheckedLoad.Partition(history, producers)),
-        new CheckedLoad.Schedule(plan.ratePerSecond(), plan.length().plus(overrunMax())));
-  }
-
-  /** How long the load can go on for faults that come late. */
-  private Duration overrunMax() {
-    Duration wanted =
-        PATIENCE.multipliedBy(2 + (long) WAITS_PER_FAULT * plan.faults().entries().size());
-    Duration room =
-        Duration.ofSeconds(OpenLoopPlan.OPERATIONS_MAX / 2 / plan.ratePerSecond())
-            .minus(plan.length());
-    return room.isNegative() ? Duration.ZERO : Collections.min(List.of(wanted, room));
+        new CheckedLoad.Schedule(
+            plan.ratePerSecond(), Collections.min(List.of(plan.length().plus(PATIENCE), loadMax))));
   }
 
   /**
@@ -143,13 +132,16 @@ public final class FaultTrial {
   private FaultOutcome hurt(Cluster cluster, FaultRunner runner, CheckedLoad load)
       throws StartException, InterruptedException {
     load.follow(cluster.connect("reader", Map.of()).open(TOPIC, PARTITION));
-    load.endWhen(() -> runner.isOver() && load.loop().elapsedNs() >= plan.length().toNanos());
+    long startNs = System.nanoTime() - load.loop().elapsedNs();
+    Future<?> end =
+        load.continueUntil(
+            () -> runner.isOver() && System.nanoTime() - startNs >= plan.length().toNanos());
     FaultOutcome outcome;
     try {
-      outcome = runner.run(plan.faults(), System.nanoTime() - load.loop().elapsedNs());
-      load.awaitEnd("lower its rate");
-    } catch (TrialException e) {
-      throw new LabException(String.valueOf(e.getMessage()), e);
+      outcome = runner.run(plan.faults(), startNs);
+      var unused = end.get();
+    } catch (ExecutionException e) {
+      throw new LabException("the load failed: " + e.getCause(), e);
     } finally {
       var unused = load.stop();
     }

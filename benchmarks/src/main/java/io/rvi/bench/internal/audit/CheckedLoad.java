@@ -27,6 +27,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -45,10 +47,11 @@ public final class CheckedLoad implements AutoCloseable {
   private final Schedule schedule;
   private final List<Recorded> partitions = new ArrayList<>();
   private final long startEpochMs;
-  private final RunningLoad running;
+  private final OpenLoopPlan plan;
+  private volatile RunningLoad running;
   private final AtomicReference<@Nullable Throwable> untyped = new AtomicReference<>();
   private volatile Runnable beforeEach = () -> {};
-  private volatile boolean hasMetItsEnd;
+  private boolean isEnding;
   private @Nullable FollowingReader follower;
   private long lastFaultNs = Audits.NO_FAULT_NS;
 
@@ -74,7 +77,7 @@ public final class CheckedLoad implements AutoCloseable {
     this.cluster = cluster;
     this.schedule = schedule;
     try {
-      OpenLoopPlan plan =
+      plan =
           new OpenLoopPlan(
               new Arrivals.Constant(schedule.ratePerSecond()),
               Duration.ZERO,
@@ -126,23 +129,42 @@ public final class CheckedLoad implements AutoCloseable {
     return append(partitions, index).whenComplete((done, failure) -> noteUntyped(failure));
   }
 
-  /** Lets the load end by itself once a condition holds, which the sender tests at each append. */
-  public void endWhen(BooleanSupplier condition) {
+  /**
+   * Lets the load end by itself once a condition holds, which the sender tests at each append.
+   * Until then the schedule is repeated, with a new {@link #loop} each time.
+   *
+   * @return completes when the last append has ended
+   */
+  public Future<?> continueUntil(BooleanSupplier condition) {
     beforeEach =
         () -> {
           if (condition.getAsBoolean()) {
-            hasMetItsEnd = true;
-            loop().stop();
+            end().loop().stop();
           }
         };
+    FutureTask<?> repeats = new FutureTask<>(this::repeat);
+    Thread thread = new Thread(repeats, "load-repeater");
+    thread.setDaemon(true);
+    thread.start();
+    return repeats;
   }
 
-  /** Waits for the end that {@link #endWhen} set, and fails if the load ran out first. */
-  public void awaitEnd(String remedy) throws TrialException, InterruptedException {
-    var unused = running.await();
-    if (!hasMetItsEnd) {
-      throw ranOut(remedy);
+  private LoadResult repeat() throws InterruptedException {
+    while (true) {
+      LoadResult last = running.await();
+      synchronized (this) {
+        if (isEnding) {
+          return last;
+        }
+        running = RunningLoad.start(plan, this::send);
+      }
     }
+  }
+
+  /** Prevents another repetition, and returns the last. */
+  private synchronized RunningLoad end() {
+    isEnding = true;
+    return running;
   }
 
   private void noteUntyped(@Nullable Throwable failure) {
@@ -178,17 +200,13 @@ public final class CheckedLoad implements AutoCloseable {
   /** Fails if the load has run out, because its silence would pass for a stall. */
   public void requireRunning(String remedy) throws TrialException {
     if (loop().elapsedNs() >= schedule.max().toNanos()) {
-      throw ranOut(remedy);
+      throw new TrialException(
+          "the load ended after "
+              + schedule.max().toSeconds()
+              + " s, before the trial did; "
+              + remedy,
+          null);
     }
-  }
-
-  private TrialException ranOut(String remedy) {
-    return new TrialException(
-        "the load ended after "
-            + schedule.max().toSeconds()
-            + " s, before the trial did; "
-            + remedy,
-        null);
   }
 
   /** To be called before each fault: only records acknowledged until then count as at risk. */
@@ -205,7 +223,7 @@ public final class CheckedLoad implements AutoCloseable {
 
   /** Ends the load. */
   public LoadResult stop() throws InterruptedException {
-    LoadResult result = running.stop();
+    LoadResult result = end().stop();
     if (follower != null) {
       follower.stop();
     }
@@ -241,7 +259,7 @@ public final class CheckedLoad implements AutoCloseable {
   /** Ends the load, and throws if a history could not be written to its end. */
   @Override
   public void close() throws IOException {
-    running.close();
+    end().close();
     if (follower != null) {
       follower.abort();
     }

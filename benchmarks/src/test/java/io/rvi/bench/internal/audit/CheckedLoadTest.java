@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,7 +25,7 @@ final class CheckedLoadTest {
   @TempDir Path directory;
 
   @Test
-  void shouldRecordAFollowingReaderAndRunUntilItsConditionHolds() throws Exception {
+  void shouldRecordAFollowingReaderAndRepeatItsScheduleUntilItsConditionHolds() throws Exception {
     Path history = directory.resolve("history");
     try (Lab lab = Lab.open(directory.resolve("labs"));
         Cluster cluster = lab.start(ClusterSpec.of("memory", 1, Topology.EMBEDDED))) {
@@ -36,16 +37,15 @@ final class CheckedLoadTest {
               cluster,
               64,
               List.of(new CheckedLoad.Partition(history, List.of(log))),
-              new CheckedLoad.Schedule(200, Duration.ofMinutes(2)))) {
+              new CheckedLoad.Schedule(200, Duration.ofMillis(100)))) {
         load.follow(client.open(TOPIC, 0));
-        load.endWhen(() -> load.loop().operations().size() > 50);
-        load.awaitEnd("a bug");
-        long sent = load.stop().intended();
+        AtomicInteger appends = new AtomicInteger();
+        var unusedEnd = load.continueUntil(() -> appends.incrementAndGet() > 50).get();
+        assertThat(load.stop().intended()).as("appends of one schedule").isLessThan(50);
 
         assertThat(load.audit(List.of(log))).singleElement().matches(AckAudit::clean);
-        assertThat(sent).isGreaterThan(50);
         assertThat(load.untypedFailure()).isEmpty();
-        assertThat(Checker.check(history).counts().committed()).isEqualTo(sent);
+        assertThat(Checker.check(history).counts().committed()).isGreaterThan(50);
       }
     }
     assertThat(Checker.check(history).counts().reads()).isPositive();
