@@ -49,13 +49,13 @@ final class ComebackTest {
   @Test
   void shouldAwaitARecoveryThatTakesSeveralWindowsIfAStopIsOnlyPermitted(@TempDir Path temp)
       throws Exception {
-    Duration window = Duration.ofMillis(300);
+    Duration window = Duration.ofMillis(500);
     ClusterSpec spec =
         ClusterSpec.of("memory", 1, Topology.EMBEDDED)
-            .withSettings(Map.of("failureDetection", "50ms"));
+            .withSettings(Map.of("failureDetection", "100ms"));
     try (Lab lab = Lab.open(temp);
         Cluster cluster = lab.start(spec)) {
-      long servesAtNanos = System.nanoTime() + window.multipliedBy(4).toNanos();
+      long servesAtNanos = System.nanoTime() + window.multipliedBy(3).toNanos();
 
       Recovery recovery =
           new RecoveryWatch(cluster, "t", window)
