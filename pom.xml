@@ -63,8 +63,6 @@
     <!-- Two thirds of a compilation. The launcher, which only wants the jar, replaces it by -g, which
          is on anyway. -->
     <javac.plugin>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-(test-)?sources/.* -XepOpt:NullAway:CustomInitializerAnnotations=org.openjdk.jmh.annotations.Setup,org.junit.jupiter.api.BeforeEach -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -Xep:TimeUnitMismatch:ERROR -Xep:JavaTimeDefaultTimeZone:ERROR -Xep:Var:OFF</javac.plugin>
-    <!-- Most runs of javac end before C2 pays off. -->
-    <javac.tier>1</javac.tier>
     <gjf.version>1.28.0</gjf.version>
     <checkstyle.version>12.3.1</checkstyle.version>
 
@@ -231,7 +229,8 @@
             <arg>-XDcompilePolicy=simple</arg>
             <arg>--should-stop=ifError=FLOW</arg>
             <arg>${javac.plugin}</arg>
-            <arg>-J-XX:TieredStopAtLevel=${javac.tier}</arg>
+            <!-- A forked javac ends before C2 pays off. -->
+            <arg>-J-XX:TieredStopAtLevel=1</arg>
             <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
             <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
             <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>

@@ -5,11 +5,6 @@
   <artifactId>benchmarks</artifactId>
   <name>rvi benchmarks</name>
 
-  <properties>
-    <!-- This module compiles last and for minutes, so C2 has a core of its own and pays off. -->
-    <javac.tier>4</javac.tier>
-  </properties>
-
   <dependencies>
     <dependency><groupId>io.rvi</groupId><artifactId>common-api</artifactId></dependency>
     <dependency><groupId>io.rvi</groupId><artifactId>isr-impl</artifactId><scope>runtime</scope></dependency>
