@@ -2,9 +2,11 @@ package io.rvi.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rvi.bench.experiment.DurabilityFinding;
 import io.rvi.bench.lab.LoopVolume;
 import io.rvi.bench.lab.Waits;
 import io.rvi.bench.report.Rederivation;
+import io.rvi.bench.report.RunJson;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleShelf;
 import io.rvi.bench.result.FigureId;
@@ -117,9 +119,13 @@ final class FailureRunsTest {
     durability("run", "none", "2s").expect(ExitCode.FINE, "Kafka");
 
     Bundle bundle = verified();
-    // The first 200 records precede the write-back.
+    // The first 200 records precede the write-back. Figure all.acked would omit the records that
+    // were acknowledged while the power was being cut, although they count as lost.
+    DurabilityFinding.Trial trial =
+        Objects.requireNonNull(
+            RunJson.findings(bundle.read(RunJson.FINDINGS_PATH)).durability().get(0).trial());
     assertThat(value(bundle, "durability" + ISR + "all.lost"))
-        .isBetween(1.0, value(bundle, "durability" + ISR + "all.acked") - 200);
+        .isBetween(1.0, trial.acked() - 200.0);
     assertThat(value(bundle, "durability" + ISR + "all.lost-seconds.max")).isPositive();
     assertThat(bundle.read(Rederivation.HTML_PATH))
         .contains("simulated write-back after 2 s", "unclean.leader.election.enable=true");
