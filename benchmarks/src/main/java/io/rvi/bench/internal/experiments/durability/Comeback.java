@@ -41,6 +41,12 @@ record Comeback(RecoveryWatch watch, DurabilityEvent event) {
         : withAllBack(event, cell);
   }
 
+  /** Once appends have shown a permitted stop, reads need not prove it a second time. */
+  static StopTheory forReads(DurabilityEvent event, Cell cell, boolean haveAppendsStopped) {
+    StopTheory theory = withAllBack(event, cell);
+    return haveAppendsStopped && theory == StopTheory.PERMITTED ? StopTheory.PREDICTED : theory;
+  }
+
   /** When the first of several appends was acknowledged; null if writes have stopped. */
   @Nullable Long awaitAppends(Supplier<CompletableFuture<?>> append, StopTheory theory)
       throws TrialException, InterruptedException {

@@ -28,6 +28,7 @@ import io.rvi.bench.internal.trial.Waiting;
 import io.rvi.bench.internal.trial.recovery.Recovery;
 import io.rvi.bench.internal.trial.recovery.RecoveryWatch;
 import io.rvi.bench.internal.trial.recovery.Retried;
+import io.rvi.bench.internal.trial.recovery.StopTheory;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.fault.Harm;
 import io.rvi.bench.lab.fault.Health;
@@ -125,7 +126,7 @@ final class DurabilityTrial {
       requireLevel();
       seen = harm(client, history);
       LogScan scan = new LogScan(history, HistoryClock::nowNs);
-      readBack(scan);
+      readBack(scan, Comeback.forReads(event, cell, seen.outageMs() == null));
       readDisks(scan);
     }
     Path ledger = directory.resolve("acked.csv");
@@ -317,7 +318,8 @@ final class DurabilityTrial {
     }
   }
 
-  private void readBack(LogScan scan) throws StartException, TrialException, InterruptedException {
+  private void readBack(LogScan scan, StopTheory theory)
+      throws StartException, TrialException, InterruptedException {
     boolean linearizable =
         cluster.backend().capabilities().contains(Capability.LINEARIZABLE_READS)
             && event != DurabilityEvent.UNCLEAN_ELECTION; // Refused where such elections may be.
@@ -327,9 +329,7 @@ final class DurabilityTrial {
         cluster.connect("reader", Map.of(CommonSettings.REQUEST_DEADLINE.key(), deadline))) {
       ReplicatedLog log = reader.open(TOPIC, 0);
       Duration patience =
-          comeback
-              .await(new Retried(() -> log.highWatermark(level)), Comeback.withAllBack(event, cell))
-              .patienceForReading();
+          comeback.await(new Retried(() -> log.highWatermark(level)), theory).patienceForReading();
       String complaint = scan.live(log, "reader", level, patience);
       isServed = complaint.isEmpty();
       remark(complaint);

@@ -44,6 +44,8 @@ final class ComebackTest {
 
     assertThat(Comeback.withFirstBack(event, cell)).isEqualTo(first);
     assertThat(Comeback.withAllBack(event, cell)).isEqualTo(all);
+    assertThat(Comeback.forReads(event, cell, false)).isEqualTo(all);
+    assertThat(Comeback.forReads(event, cell, true)).isNotEqualTo(StopTheory.PERMITTED);
   }
 
   @Test
