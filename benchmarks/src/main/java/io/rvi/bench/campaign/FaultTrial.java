@@ -80,7 +80,7 @@ public final class FaultTrial {
       createTopic(cluster);
       awaitWhole(cluster);
       try (CheckedLoad load = startLoad(cluster)) {
-        outcome = hurt(cluster, runner, load);
+        outcome = injectFaults(cluster, runner, load);
         scan(cluster, load);
       }
     }
@@ -129,7 +129,7 @@ public final class FaultTrial {
   /**
    * The load lasts for its length and until the faults are over, so none meets a cluster at rest.
    */
-  private FaultOutcome hurt(Cluster cluster, FaultRunner runner, CheckedLoad load)
+  private FaultOutcome injectFaults(Cluster cluster, FaultRunner runner, CheckedLoad load)
       throws StartException, InterruptedException {
     load.follow(cluster.connect("reader", Map.of()).open(TOPIC, PARTITION));
     long startNs = System.nanoTime() - load.loop().elapsedNs();

@@ -58,7 +58,8 @@ public final class CheckedLoad implements AutoCloseable {
   /**
    * The load's rate and limit.
    *
-   * @param max bounds its memory; a trial that outlasts it fails
+   * @param max bounds its memory; a trial that outlasts it fails, unless it uses {@link
+   *     #continueUntil}
    */
   public record Schedule(double ratePerSecond, Duration max) {}
 
