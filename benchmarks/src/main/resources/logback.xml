@@ -10,7 +10,7 @@
   <!-- ZooKeeper clients log every lost connection as an error, also during shutdown. -->
   <logger name="org.apache.curator" level="OFF"/>
   <logger name="org.apache.zookeeper.ClientCnxn" level="OFF"/>
-  <!-- Waiting for a quiet host can take half an hour, which would look like a hang. -->
-  <logger name="io.rvi.bench.internal.trial.StealBudget" level="WARN"/>
+  <!-- Says when clusters do not fit into memory together. -->
+  <logger name="io.rvi.bench.internal.trial.Room" level="WARN"/>
   <root level="ERROR"><appender-ref ref="stderr"/></root>
 </configuration>

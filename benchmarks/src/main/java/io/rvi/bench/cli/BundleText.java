@@ -1,5 +1,6 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.internal.stored.MeaningFiles;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.ResultId;
@@ -18,7 +19,12 @@ final class BundleText {
 
   /** The line with what applies to every figure: the bundle's successor, if it has one. */
   static String lineWithSuccessor(Bundle bundle) throws BundleException {
-    return line(bundle) + bundle.supersededBy().map(key -> "; superseded by " + key).orElse("");
+    return bundle.id()
+        + "  "
+        + key(bundle)
+        + "  "
+        + (bundle.isComplete() ? MeaningFiles.standing(bundle) : "INCOMPLETE")
+        + bundle.supersededBy().map(key -> "; superseded by " + key).orElse("");
   }
 
   /** The line that stands for the whole bundle. */

@@ -7,6 +7,7 @@ import io.rvi.bench.internal.backend.BackendPath;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.fleet.Fleet;
 import io.rvi.bench.internal.host.ChildJvm;
+import io.rvi.bench.internal.trial.Room;
 import io.rvi.bench.lab.ExternalZooKeeper;
 import io.rvi.bench.lab.LoopVolume;
 import io.rvi.bench.lab.Topology;
@@ -42,9 +43,6 @@ final class Checkup {
 
   /** One thing that was looked at. */
   record Result(String check, Grade grade, String text) {}
-
-  /** A JVM takes this much beside its heap, roughly: code, threads, buffers. */
-  private static final long BESIDE_HEAP_BYTES = 200L << 20;
 
   /** Sockets, segments and libraries of one node; a low limit shows as odd failures later. */
   private static final long OPEN_FILES_MIN = 1_024;
@@ -115,7 +113,7 @@ final class Checkup {
 
   private Result memory(OperatingSystemMXBean system) {
     long processes = config.topology() == Topology.PROCESSES ? servers() : 1;
-    long needed = processes * (config.heapBytes() + BESIDE_HEAP_BYTES);
+    long needed = processes * (config.heapBytes() + Room.BESIDE_HEAP_BYTES);
     long total = system.getTotalMemorySize();
     String text =
         (total >> 20)

@@ -10,6 +10,7 @@ final class Heartbeat {
   static final Duration SILENCE_MAX = Duration.ofSeconds(25);
 
   private String activity = "preparing";
+  private String phase = "";
   private long activitySinceNs;
   private long lastLineNs;
 
@@ -20,7 +21,12 @@ final class Heartbeat {
 
   synchronized void began(String what, long nowNs) {
     activity = what;
+    phase = "";
     activitySinceNs = nowNs;
+  }
+
+  synchronized void phase(String what) {
+    phase = "; " + what;
   }
 
   synchronized void printed(long nowNs) {
@@ -36,6 +42,6 @@ final class Heartbeat {
     long seconds = Duration.ofNanos(nowNs - activitySinceNs).toSeconds();
     return Optional.of(
         String.format(
-            Locale.ROOT, "%s: running for %d:%02d", activity, seconds / 60, seconds % 60));
+            Locale.ROOT, "%s: running for %d:%02d%s", activity, seconds / 60, seconds % 60, phase));
   }
 }

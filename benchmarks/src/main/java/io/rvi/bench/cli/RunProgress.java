@@ -54,6 +54,14 @@ final class RunProgress implements AutoCloseable {
     heartbeat.began(activity, System.nanoTime());
   }
 
+  /** Names the phase of the current trial. */
+  void phase(String phase) {
+    heartbeat.phase(phase);
+    if (bar != null) {
+      bar.setExtraMessage(phase);
+    }
+  }
+
   /** The width of everything that a run prints. */
   static int width(Terminal terminal) {
     return Math.min(WIDTH_MAX, terminal.columns());

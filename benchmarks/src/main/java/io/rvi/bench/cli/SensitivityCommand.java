@@ -9,6 +9,7 @@ import io.rvi.bench.internal.analysis.DecisionTables;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.fleet.Fleet;
 import io.rvi.bench.internal.input.HostKeys;
+import io.rvi.bench.internal.input.OneJvm;
 import io.rvi.bench.internal.input.UserPaths;
 import io.rvi.bench.report.RunJson;
 import io.rvi.bench.result.Bundle;
@@ -93,8 +94,15 @@ final class SensitivityCommand implements Callable<Integer> {
   }
 
   private RunConfig config(String variation) {
-    RunConfig config =
-        options.read(context, variation.equals(AS_CONFIGURED) ? List.of() : List.of(variation));
+    List<String> keys = new ArrayList<>();
+    if (!options.read(context, List.of()).origin(OneJvm.KEY).isUsers()) {
+      // Otherwise only the run without a variation would be a first look, in one JVM.
+      keys.add(OneJvm.KEY.key() + "=false");
+    }
+    if (!variation.equals(AS_CONFIGURED)) {
+      keys.add(variation);
+    }
+    RunConfig config = options.read(context, keys);
     if (config.grid().backends().size() != 2 || config.grid().points().size() != 2) {
       throw new ConfigException(
           variation

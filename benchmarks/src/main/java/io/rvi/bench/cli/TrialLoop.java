@@ -39,7 +39,7 @@ final class TrialLoop {
         progress.say("");
       }
       progress.began(trial, i + 1, trials.size());
-      String summary = runner.run(plan.seed(), trial);
+      String summary = runner.run(plan.seed(), trial, progress::phase);
       // A silent host looks like a crashed node, so nothing of this trial counts.
       if (Fleet.current().lost().isPresent()) {
         progress.say("a host was lost, so the whole step is discarded and the run ends");

@@ -2,6 +2,7 @@ package io.rvi.bench.config;
 
 import io.rvi.bench.config.Origin.Kind;
 import io.rvi.bench.internal.backend.BackendPath;
+import io.rvi.bench.internal.cell.Support;
 import io.rvi.bench.internal.input.GivenValues;
 import io.rvi.bench.internal.input.GivenValues.Sourced;
 import io.rvi.bench.internal.input.HostKeys;
@@ -11,6 +12,7 @@ import io.rvi.bench.internal.input.Problems;
 import io.rvi.bench.internal.input.UserPaths;
 import io.rvi.bench.internal.input.WorkloadKeys;
 import io.rvi.bench.internal.input.YamlNode;
+import io.rvi.bench.lab.Topology;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.Setting;
@@ -29,12 +31,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Lays the sources over each other: for each key the strongest text and its origin. */
 final class ConfigLayers implements HostKeys.Values {
   /** The settings that a run sets once for all backends; {@code flush} is an axis instead. */
   static final List<Setting<?>> COMMON = withoutFlush(CommonSettings.all());
+
+  /** For the ten nodes of the default run. */
+  private static final long ONE_JVM_HEAP_BYTES = 1_000L << 20;
 
   private static final String KEY_ADVICE = "\"rvi config\" lists the keys";
   private static final Origin DEFAULT = new Origin(Kind.DEFAULT, "");
@@ -81,6 +88,9 @@ final class ConfigLayers implements HostKeys.Values {
     }
     Preset preset = value(RunKeys.PRESET);
     Map<String, String> presets = new TreeMap<>(preset.texts());
+    if (preset == Preset.QUICK && overridden.isEmpty() && isFirstLook(BackendPath.addTo(builtIn))) {
+      presets.putAll(Preset.firstLook());
+    }
     Origin origin = new Origin(Kind.PRESET, preset.label());
     presets.forEach((key, text) -> given.putIfAbsent(key, new Sourced(text, origin)));
     loadWorkload(overridden, problems);
@@ -88,6 +98,25 @@ final class ConfigLayers implements HostKeys.Values {
       // The user's warm-up length wins over the preset's automatic warm-up.
       given.remove(RunKeys.WARMUP_MAX.key());
     }
+  }
+
+  /** Any further setting asks a question that needs processes, and so do some backends. */
+  private boolean isFirstLook(Collection<LogBackend> all) {
+    Set<String> harmless =
+        Stream.of(
+                RunKeys.PRESET,
+                RunKeys.BACKEND,
+                RunKeys.REPLICAS,
+                RunKeys.SEED,
+                RunKeys.OUTPUT,
+                RunKeys.WORK)
+            .map(Setting::key)
+            .collect(Collectors.toSet());
+    return Runtime.getRuntime().maxMemory() >= ONE_JVM_HEAP_BYTES
+        && harmless.containsAll(given.keySet())
+        && all.stream()
+            .filter(one -> value(RunKeys.BACKEND).contains(one.name()))
+            .allMatch(one -> new Support(one).lacks(Topology.EMBEDDED).isEmpty());
   }
 
   /** A reference backend that is not selected must not make a key of another ambiguous. */

@@ -50,6 +50,11 @@ public enum Preset {
     };
   }
 
+  /** The texts that replace those of {@link #QUICK} in a first look. */
+  static Map<String, String> firstLook() {
+    return read("presets/first-look.properties");
+  }
+
   private static Map<String, String> read(String resource) {
     Properties values = new Properties();
     try (InputStream in = Preset.class.getResourceAsStream(resource)) {

@@ -122,7 +122,7 @@ public final class RunKeys {
           "duration",
           SettingType.DURATION,
           "8s",
-          "Measured load per replica count and repetition, split into interleaved rounds.",
+          "Measured load per replica count and repetition, split into slices.",
           value -> value.toMillis() < 1_000 || value.toHours() > 24 ? "must be 1s to 24h" : "");
 
   static final Setting<Duration> RESUME_MAX =

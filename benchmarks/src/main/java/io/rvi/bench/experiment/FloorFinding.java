@@ -1,12 +1,13 @@
 package io.rvi.bench.experiment;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What one repetition of a floor showed.
  *
- * @param floor the floor's name, followed by {@code -delayed} or a slow level where one applied;
- *     neither applies to the closed loop
+ * @param floor the floor's name, followed by {@code -delayed}, {@code -jitter} or a slow level
+ *     where one applied; none applies to the closed loop
  * @param fork repetition, from 0
  * @param closedP50Ns median, one operation after the other
  * @param closedP99Ns 99th percentile of the same
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param pacedP99Ns 99th percentile of the open loop; null in older bundles
  * @param pacedOperations timed in the open loop; null in older bundles, whose baseline had only one
  *     append in flight
+ * @param slices null if it ran alone
  */
 public record FloorFinding(
     String floor,
@@ -26,7 +28,32 @@ public record FloorFinding(
     long operations,
     @Nullable String failure,
     @Nullable Long pacedP99Ns,
-    @Nullable Long pacedOperations) {
+    @Nullable Long pacedOperations,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Slices slices) {
+  /** A finding of a baseline that ran alone. */
+  public FloorFinding(
+      String floor,
+      int fork,
+      long closedP50Ns,
+      long closedP99Ns,
+      long pacedP50Ns,
+      long operations,
+      @Nullable String failure,
+      @Nullable Long pacedP99Ns,
+      @Nullable Long pacedOperations) {
+    this(
+        floor,
+        fork,
+        closedP50Ns,
+        closedP99Ns,
+        pacedP50Ns,
+        operations,
+        failure,
+        pacedP99Ns,
+        pacedOperations,
+        null);
+  }
+
   /** A finding with only the median of its open loop. */
   public FloorFinding(
       String floor,

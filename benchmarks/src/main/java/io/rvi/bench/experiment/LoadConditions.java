@@ -43,9 +43,29 @@ public record LoadConditions(
    * Steal time during a load.
    *
    * @param share of all CPU time, in the rounds that count
-   * @param repeatedRounds further rounds, which had too much of it and do not count
+   * @param repeatedRounds further rounds, which had too much of it and do not count; 0 from rules
+   *     version 7
+   * @param ticks on the CPUs that the harness may use; null before rules version 7
    */
-  public record Steal(double share, int repeatedRounds) {}
+  public record Steal(
+      double share,
+      int repeatedRounds,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Ticks ticks) {
+    /** Without ticks. */
+    public Steal(double share, int repeatedRounds) {
+      this(share, repeatedRounds, null);
+    }
+  }
+
+  /**
+   * CPU time that was wanted and withheld.
+   *
+   * @param stolen clock ticks that the hypervisor took
+   * @param busy clock ticks in which the CPUs ran something
+   * @param throttledPeriods scheduling periods in which a cgroup's CPU quota ran out
+   * @param quotaCores the tightest such quota; null without one
+   */
+  public record Ticks(long stolen, long busy, long throttledPeriods, @Nullable Double quotaCores) {}
 
   /** Copies the lists. */
   public LoadConditions {

@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param counts the open loop's operations by outcome
  * @param saturated whether the rate was missed
  * @param senderLate whether the sender's lateness shows in the response times
- * @param unsteady whether the response time was still falling or rising while it was measured
+ * @param unsteady whether the response time was still falling or rising while it was measured; with
+ *     slices, this alone marks nothing
  * @param throughputPerSecond committed a second, pipelined at full speed; 0 when not measured
  * @param throughputCounts that load's operations by outcome
  * @param conditions what else went on meanwhile; null where that was not recorded, as in bundles of
@@ -41,6 +42,7 @@ import org.jspecify.annotations.Nullable;
  *     not recorded
  * @param audit of the open loop; null if it was not checked
  * @param throughputAudit of the throughput load, by a sample of its records; null likewise
+ * @param slices null if the load ran alone, or before rules version 7
  */
 public record LoadFinding(
     double targetPerSecond,
@@ -64,7 +66,8 @@ public record LoadFinding(
     @Nullable LoadFinding endToEnd,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable SlowestTimes slowest,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Audit audit,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Audit throughputAudit) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Audit throughputAudit,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Slices slices) {
   /**
    * Whether a load ran on all replicas and its records were kept.
    *
@@ -137,6 +140,7 @@ public record LoadFinding(
         throughputWarmUp,
         endToEnd,
         slowest,
+        null,
         null,
         null);
   }

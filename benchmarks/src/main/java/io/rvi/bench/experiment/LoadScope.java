@@ -1,6 +1,8 @@
 package io.rvi.bench.experiment;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Which cells have a part under load, and how often, where that is not as often as all else: an
@@ -8,8 +10,17 @@ import java.util.List;
  *
  * @param cells their names
  * @param repetitions fresh clusters of each under load, 1 or more
+ * @param oneJvm true if their nodes run in the client's JVM while under load; otherwise null
  */
-public record LoadScope(List<String> cells, int repetitions) {
+public record LoadScope(
+    List<String> cells,
+    int repetitions,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean oneJvm) {
+  /** With each cell's own topology. */
+  public LoadScope(List<String> cells, int repetitions) {
+    this(cells, repetitions, null);
+  }
+
   /** Copies the list and checks the range. */
   public LoadScope {
     cells = List.copyOf(cells);

@@ -33,11 +33,12 @@ public sealed interface Step {
   }
 
   /**
-   * Measure latency and throughput of several cells on one fresh cluster.
+   * Measure latency and throughput of several cells. From rules version 7 these are all cells of a
+   * repetition, on clusters that are alive together; before, they share one cluster.
    *
-   * @param cell the one with the most replicas, which determines the cluster
+   * @param cell the one with the most replicas
    * @param fork repetition, from 0
-   * @param cells all of them, {@code cell} first; they differ only in replica count and flush class
+   * @param cells all of them, {@code cell} first
    */
   record LoadStep(Cell cell, int fork, List<Cell> cells) implements Step {
     /** Copies the list. */
@@ -52,7 +53,8 @@ public sealed interface Step {
 
     @Override
     public String name() {
-      return "latency-" + cell.name();
+      List<String> backends = cells.stream().map(Cell::backend).distinct().sorted().toList();
+      return "latency-" + (backends.size() > 1 ? String.join("-", backends) : cell.name());
     }
   }
 

@@ -5,12 +5,15 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.rvi.bench.internal.host.Linux;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -22,8 +25,12 @@ import org.jspecify.annotations.Nullable;
 public final class ThreadTimes {
   @JsonProperty private final Map<String, Spent> threads;
 
+  /** The threads of a JVM's JIT compilers. */
+  @JsonProperty private final Set<String> compilers;
+
   @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
-  private ThreadTimes(Map<String, Spent> threads) {
+  private ThreadTimes(Map<String, Spent> threads, Set<String> compilers) {
+    this.compilers = Set.copyOf(compilers);
     this.threads = Map.copyOf(threads);
   }
 
@@ -44,11 +51,15 @@ public final class ThreadTimes {
    */
   static Optional<ThreadTimes> of(Path tasks) {
     Map<String, Spent> threads = new HashMap<>();
+    Set<String> compilers = new HashSet<>();
     try (Stream<Path> directories = Files.list(tasks)) {
       for (Path thread : (Iterable<Path>) directories::iterator) {
         Spent spent = spent(thread.resolve("schedstat"));
         if (spent != null) {
           threads.put(thread.getFileName().toString(), spent);
+          if (isCompiler(thread)) {
+            compilers.add(thread.getFileName().toString());
+          }
         }
       }
     } catch (IOException | UncheckedIOException e) {
@@ -56,7 +67,24 @@ public final class ThreadTimes {
     }
     // A kernel that does not count gives zeros.
     boolean isCounted = threads.values().stream().anyMatch(spent -> spent.ranNs() > 0);
-    return isCounted ? Optional.of(new ThreadTimes(threads)) : Optional.empty();
+    return isCounted ? Optional.of(new ThreadTimes(threads, compilers)) : Optional.empty();
+  }
+
+  /** The kernel keeps 15 characters of a name such as {@code C2 CompilerThread0}. */
+  private static boolean isCompiler(Path thread) {
+    try {
+      return Files.readString(thread.resolve("comm"), StandardCharsets.ISO_8859_1)
+          .contains(" CompilerThre");
+    } catch (IOException gone) {
+      return false;
+    }
+  }
+
+  /** This look without the threads of JIT compilers. */
+  public ThreadTimes withoutCompilers() {
+    Map<String, Spent> others = new HashMap<>(threads);
+    others.keySet().removeAll(compilers);
+    return new ThreadTimes(others, Set.of());
   }
 
   private static @Nullable Spent spent(Path schedstat) {

@@ -10,8 +10,11 @@ import java.util.List;
  * @param results in order; at least one
  */
 public record Rounds(List<LoadResult> results) {
-  /** Ignoring a round this short forgives no more than the 5% that a 12 s load may miss. */
+  /** Ignoring rounds for this long forgives no more than the 5% that a 12 s load may miss. */
   private static final Duration SHORT_ROUND = Duration.ofMillis(600);
+
+  /** Of many short rounds, at most one in so many is ignored. */
+  private static final int IGNORED_PART = 5;
 
   /** Copies the list. */
   public Rounds {
@@ -74,11 +77,12 @@ public record Rounds(List<LoadResult> results) {
     }
     // One stall at its end empties a short round, whereas an overload shows in every round.
     boolean areShort = results.size() > 3 && plan.measured().compareTo(SHORT_ROUND) <= 0;
+    long ignored = Math.min(results.size() / IGNORED_PART, SHORT_ROUND.dividedBy(plan.measured()));
     double achieved =
         results.stream()
             .mapToDouble(LoadResult::achievedPerSecond)
             .sorted()
-            .skip(areShort ? 1 : 0)
+            .skip(areShort ? Math.max(1, ignored) : 0)
             .average()
             .orElseThrow();
     return achieved < LoadResult.SATURATED_BELOW * due

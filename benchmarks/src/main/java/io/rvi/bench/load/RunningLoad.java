@@ -27,7 +27,13 @@ public final class RunningLoad implements AutoCloseable {
    */
   public static RunningLoad start(OpenLoopPlan plan, Operation operation)
       throws InterruptedException {
-    RunningLoad running = new RunningLoad(new OpenLoop(plan, operation, LoadClock.system()));
+    return start(plan, operation, LoadClock.system());
+  }
+
+  /** The same on another clock. */
+  public static RunningLoad start(OpenLoopPlan plan, Operation operation, LoadClock clock)
+      throws InterruptedException {
+    RunningLoad running = new RunningLoad(new OpenLoop(plan, operation, clock));
     running.thread.start();
     running.loop.awaitBegin();
     return running;

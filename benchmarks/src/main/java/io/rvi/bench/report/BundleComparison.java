@@ -1,5 +1,6 @@
 package io.rvi.bench.report;
 
+import io.rvi.bench.internal.analysis.FewRepetitions;
 import io.rvi.bench.internal.engine.RunReport;
 import io.rvi.bench.internal.experiments.latency.report.ForkLatencies;
 import io.rvi.bench.internal.input.WorkloadKeys;
@@ -103,9 +104,7 @@ public record BundleComparison(List<String> differences, List<Row> rows) {
 
   private static @Nullable Comparison comparison(
       double @Nullable [] first, double @Nullable [] second) {
-    return first == null || second == null
-        ? null
-        : Comparison.of(second, first, Comparison.DEFAULT_BAND, SEED);
+    return first == null || second == null ? null : FewRepetitions.compare(second, first, SEED);
   }
 
   private static List<String> differences(Map<String, String> a, Map<String, String> b) {

@@ -26,8 +26,9 @@ final class CitationText {
                 .toList());
     List<String> conditions = phrases(bundle.conditions());
     String notes = superseded(bundle) + (bundle.hasColdJvms() ? "; latencies from cold JVMs" : "");
+    String validity = validity(bundle);
     return fit(
-        () -> validity(bundle) + list(": ", "; ", caveats) + notes + list("; ", "; ", conditions),
+        () -> validity + list(": ", "; ", caveats) + notes + list("; ", "; ", conditions),
         List.of(conditions, caveats),
         lengthMax);
   }
@@ -70,8 +71,9 @@ final class CitationText {
         lengthMax);
   }
 
-  private static String validity(Bundle bundle) {
-    return bundle.validity() + (bundle.validity() == Validity.INVALID ? " (do not cite)" : "");
+  private static String validity(Bundle bundle) throws BundleException {
+    return MeaningFiles.standing(bundle)
+        + (bundle.validity() == Validity.INVALID ? " (do not cite)" : "");
   }
 
   private static String superseded(Bundle bundle) throws BundleException {

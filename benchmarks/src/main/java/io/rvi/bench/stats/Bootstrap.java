@@ -16,6 +16,7 @@ public final class Bootstrap {
   private static final double TAIL = 0.025;
 
   private final long seed;
+  private final double tail;
 
   /**
    * A bootstrap.
@@ -23,7 +24,16 @@ public final class Bootstrap {
    * @param seed of the resampling; to be recorded with the result
    */
   public Bootstrap(long seed) {
+    this(seed, TAIL);
+  }
+
+  /** A bootstrap whose intervals leave out this share of the resamples at each end. */
+  public Bootstrap(long seed, double tail) {
+    if (!(tail >= 0 && tail < 0.5)) {
+      throw new IllegalArgumentException("a tail is at least 0 and below 0.5, not " + tail);
+    }
     this.seed = seed;
+    this.tail = tail;
   }
 
   /**
@@ -144,11 +154,11 @@ public final class Bootstrap {
         () -> over.draw(random, drawsClusters) / under.draw(random, drawsClusters));
   }
 
-  private static Interval interval(double estimate, DoubleSupplier once) {
+  private Interval interval(double estimate, DoubleSupplier once) {
     double[] resampled = new double[RESAMPLES];
     Arrays.setAll(resampled, i -> once.getAsDouble());
     Arrays.sort(resampled);
-    int low = (int) Math.floor(TAIL * RESAMPLES);
+    int low = (int) Math.floor(tail * RESAMPLES);
     return new Interval(resampled[low], estimate, resampled[RESAMPLES - 1 - low]);
   }
 

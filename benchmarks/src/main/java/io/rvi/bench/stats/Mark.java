@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * Constants are in display order.
  */
 public enum Mark {
-  /** The warm-up did not reach a steady state, or latency drifted during the measurement. */
+  /** The warm-up did not reach a steady state, or latency had a trend during the measurement. */
   NOT_STEADY('n'),
   /** The load generator's own lateness accounts for more than a tenth of a percentile. */
   SENDER_LATE('l'),
@@ -44,7 +44,9 @@ public enum Mark {
   /** A replica dropped out during the measurement, so the figure is partly of fewer replicas. */
   REPLICA_DROPPED('o'),
   /** Acknowledged records could not be read back in time, so a loss cannot be ruled out. */
-  NOT_READ_BACK('v');
+  NOT_READ_BACK('v'),
+  /** A tail percentile comes from one or two slices, so it describes an incident. */
+  FEW_SLICES('w');
 
   private final char letter;
 

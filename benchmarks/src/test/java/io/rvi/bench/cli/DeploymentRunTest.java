@@ -56,7 +56,7 @@ final class DeploymentRunTest {
   }
 
   private static List<String> cells(String plan) {
-    return Pattern.compile("(\\S+) under deployment")
+    return Pattern.compile("(\\S+)(?=( and \\S+)* under deployment)")
         .matcher(plan)
         .results()
         .map(one -> one.group(1))

@@ -24,6 +24,17 @@ class HeartbeatTest {
   }
 
   @Test
+  void shouldNameThePhaseUntilTheNextStep() {
+    Heartbeat heartbeat = new Heartbeat(at(0));
+    heartbeat.began("latency", at(0));
+    heartbeat.phase("warming up raft");
+
+    assertThat(heartbeat.due(at(25))).contains("latency: running for 0:25; warming up raft");
+    heartbeat.began("outage", at(30));
+    assertThat(heartbeat.due(at(50))).contains("outage: running for 0:20");
+  }
+
+  @Test
   void shouldNotBePostponedByStepsThatPrintNothing() {
     Heartbeat heartbeat = new Heartbeat(at(0));
     heartbeat.began("baseline", at(24));

@@ -48,7 +48,7 @@ final class PortInUseRunTest {
     assertThat(
             err.toString(UTF_8)
                 .lines()
-                .filter(line -> line.startsWith("[ 1/") || line.startsWith("[ 3/")))
+                .filter(line -> line.startsWith("[ 1/") || line.startsWith("[ 2/")))
         .as("the crash trial and the load")
         .hasSize(2)
         .allSatisfy(line -> assertThat(line).contains("127.0.0.1:", "in use"));

@@ -12,9 +12,11 @@ import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.SlowLevel;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.internal.analysis.RunData;
+import io.rvi.bench.internal.analysis.SharedClusters;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.internal.experiments.tolerance.report.ToleranceReporter;
+import io.rvi.bench.internal.trial.Room;
 import io.rvi.bench.jmh.JmhCommand;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.report.RunJson;
@@ -121,9 +123,13 @@ final class ReferencePlanTest {
 
   @Test
   void shouldGiveEachReplicaCountItsOwnClusterWithoutPlacement() {
-    assertThat(planned("backend=kafka,etcd", "replicas=1,3", "experiment=latency").steps())
-        .filteredOn(Step.LoadStep.class::isInstance)
-        .map(step -> ((Step.LoadStep) step).cells().stream().map(Cell::name).toList())
+    Plan plan = planned("backend=kafka,etcd", "replicas=1,3", "experiment=latency");
+
+    assertThat(
+            Room.group(
+                ((Step.LoadStep) plan.steps().get(plan.steps().size() - 1)).cells(),
+                new SharedClusters(plan)::clusterOf))
+        .map(cells -> cells.stream().map(Cell::name).toList())
         .containsExactlyInAnyOrder(
             List.of("kafka-n3-none-1024", "kafka-n1-none-1024"),
             List.of("etcd-n1-none-1024"),

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.experiment.Findings;
+import io.rvi.bench.experiment.FloorFinding;
 import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.experiment.Step;
 import io.rvi.bench.internal.resume.Journal;
 import io.rvi.bench.internal.stored.Interruptions;
 import io.rvi.bench.internal.stored.Interruptions.Interruption;
@@ -54,6 +54,7 @@ final class ResumeTest {
     backend: memory
     topology: embedded
     replicas: 1
+    repetitions: 2
     warmup: 200ms
     duration: 1s
     saturation: 0ms
@@ -183,13 +184,7 @@ final class ResumeTest {
     Findings findings = RunJson.findings(opened.read(RunJson.FINDINGS_PATH));
 
     assertThat(findings.complete()).isTrue();
-    assertThat(findings.floors())
-        .extracting(floor -> floor.floor() + floor.fork())
-        .containsExactlyElementsOf(
-            plan.steps().stream()
-                .filter(Step.FloorStep.class::isInstance)
-                .map(step -> step.name() + step.fork())
-                .toList());
+    assertThat(findings.floors()).extracting(FloorFinding::fork).containsExactly(0, 1);
     assertThat(findings.cells())
         .hasSize(plan.repetitions())
         .allMatch(cell -> cell.load() != null && cell.crash() != null && cell.failure() == null);

@@ -14,10 +14,12 @@ import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.RunReport;
 import io.rvi.bench.internal.engine.Trial;
 import io.rvi.bench.internal.engine.Verdict;
+import io.rvi.bench.internal.meaning.Problem;
 import io.rvi.bench.internal.meaning.Severity;
 import io.rvi.bench.report.SampleRun;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.Validity;
+import io.rvi.bench.stats.Mark;
 import io.rvi.spi.LogBackend;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -66,7 +68,7 @@ final class RunOutputTest {
             "backend",
             "p50",
             "p99",
-            "records/s",
+            "burst/s",
             "crashes",
             "machines",
             "co-located",
@@ -157,5 +159,17 @@ final class RunOutputTest {
         terminal,
         Map.of(),
         ServiceLoader.load(LogBackend.class).stream().map(ServiceLoader.Provider::get).toList());
+  }
+
+  @Test
+  void shouldCallACleanPreviewOneAndStoreItAsDegraded() {
+    Verdict verdict = new Verdict();
+    verdict.add(
+        new Problem(Severity.DEGRADED, Problem.Scope.LOADS, null, "any", "PREVIEW, preset quick"));
+
+    assertThat(verdict.lines()).containsExactly("PREVIEW, preset quick");
+    assertThat(verdict.validity()).isEqualTo(Validity.DEGRADED);
+    verdict.cell("any", "cell", "cell").addMarks(List.of(Mark.NOT_STEADY));
+    assertThat(verdict.lines()).singleElement().asString().startsWith("DEGRADED");
   }
 }

@@ -2,6 +2,7 @@ package io.rvi.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Claims;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.FlawedBackends;
@@ -9,6 +10,7 @@ import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.internal.analysis.RunData;
+import io.rvi.bench.internal.analysis.SharedClusters;
 import io.rvi.bench.internal.engine.RunReport;
 import io.rvi.bench.report.Export;
 import io.rvi.bench.report.RunJson;
@@ -145,10 +147,10 @@ final class WorkloadRunTest {
   void shouldPlanAClusterPerReplicaCountAndNameWhatIgnoresTheKeys() {
     String both = "replicas=1,3 experiment=latency,tolerance ";
 
-    assertThat(loadSteps(both + "partitions=2")).hasSize(2);
+    assertThat(clusters(both + "partitions=2")).hasSize(2);
     assertThat(shell.errors()).contains("do not apply to tolerance:", "no baseline");
-    assertThat(loadSteps(both + "producers=2")).hasSize(1);
-    assertThat(loadSteps(both + "partitions=1")).hasSize(1);
+    assertThat(clusters(both + "producers=2")).hasSize(1);
+    assertThat(clusters(both + "partitions=1")).hasSize(1);
     assertThat(shell.errors()).isEmpty();
   }
 
@@ -165,7 +167,12 @@ final class WorkloadRunTest {
 
     shell.run(0, "verify", pooled.directory());
     assertThat(new RunReport(edited).check()).singleElement().asString().contains("slowest times");
-    assertThat(bundle.read(RunJson.FINDINGS_PATH)).doesNotContain("slowest");
+    Findings sliced = RunJson.findings(findings.replaceFirst("(\"slowestNs\" : \\[\\s+)", "$11"));
+    assertThat(new RunReport(new RunData(edited.plan(), sliced, pooled.directory())).check())
+        .singleElement()
+        .asString()
+        .contains("slices");
+    assertThat(bundle.read(RunJson.FINDINGS_PATH)).doesNotContain("\"slowest\"");
     // A stall of the machine can saturate a load.
     for (String metric : List.of("p98", "p99")) {
       assertThat(figure(pooled, "latency/" + CELL + "/append.response." + metric).note())
@@ -180,9 +187,9 @@ final class WorkloadRunTest {
     assertThat(shell.errors()).contains("consumers (command line): 3 exceeds partitions, 2");
   }
 
-  private List<Step> loadSteps(String keys) {
+  private List<Cell> clusters(String keys) {
     Plan plan = RunJson.plan(rvi(shell, "plan --json", "unused", keys));
-    return plan.steps().stream().filter(Step.LoadStep.class::isInstance).toList();
+    return plan.cells().stream().map(new SharedClusters(plan)::clusterOf).distinct().toList();
   }
 
   private static List<String> check(String text) throws IOException {

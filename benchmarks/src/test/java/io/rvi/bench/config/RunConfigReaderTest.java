@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rvi.api.Flush;
 import io.rvi.bench.config.Grid.Point;
+import io.rvi.bench.internal.input.OneJvm;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingType;
@@ -63,10 +64,24 @@ final class RunConfigReaderTest {
   }
 
   @Test
-  void shouldLoadEveryReplicaCountTenTimesInPresetStandard() {
+  void shouldShareOneJvmOnlyInTheDefaultRunOrOnRequest() {
+    assertThat(read("replicas=3", "seed=2").value(OneJvm.KEY)).isTrue();
+    assertThat(read("repetitions=5", "latencyInOneJvm=true").value(OneJvm.KEY)).isTrue();
+    assertThat(List.of("repetitions=5", "topology=processes", "nodeHeap=1GiB", "preset=standard"))
+        .noneMatch(key -> read(key).value(OneJvm.KEY));
+  }
+
+  @Test
+  void shouldSendEnoughAppendsForP99WithAndWithoutOneJvm() {
+    assertThat(List.of(read("seed=2").load(), read("repetitions=2").load()))
+        .allMatch(load -> load.ratePerSecond() * load.duration().toSeconds() >= 3_000);
+  }
+
+  @Test
+  void shouldLoadEveryReplicaCountSixTimesInPresetStandard() {
     ExperimentChoice.Latency asPlanned = read("preset=standard").experiments().latency();
     assertThat(asPlanned.replicas()).containsExactly(1, 2, 3, 4, 5);
-    assertThat(asPlanned.repetitions()).isEqualTo(10);
+    assertThat(asPlanned.repetitions()).isEqualTo(6);
 
     assertThat(read("preset=standard", "replicas=2").experiments().latency().has(2)).isTrue();
   }

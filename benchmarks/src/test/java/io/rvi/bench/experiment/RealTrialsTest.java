@@ -233,6 +233,7 @@ class RealTrialsTest {
   }
 
   private TrialContext context(Lab lab, RawFiles raw) {
-    return new TrialContext(lab, directory, UnaryOperator.identity(), raw, 5, new FindingsLog());
+    return new TrialContext(
+        lab, directory, UnaryOperator.identity(), raw, 5, new FindingsLog(), phase -> {});
   }
 }

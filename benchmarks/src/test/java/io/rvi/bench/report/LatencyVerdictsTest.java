@@ -8,8 +8,11 @@ import io.rvi.bench.experiment.CellFinding;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.SampleLoads;
 import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.experiment.Slices;
 import io.rvi.bench.internal.analysis.DecisionTables;
+import io.rvi.bench.internal.analysis.Loads;
 import io.rvi.bench.internal.experiments.latency.report.LatencyVerdicts;
 import io.rvi.bench.internal.report.Described;
 import io.rvi.bench.lab.Topology;
@@ -18,8 +21,10 @@ import io.rvi.bench.load.Percentile;
 import io.rvi.bench.result.CitedFigure;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.IntToDoubleFunction;
 import org.junit.jupiter.api.Test;
 
@@ -81,6 +86,40 @@ final class LatencyVerdictsTest {
 
     assertThat(ReportFiles.doubts(PLAN, findings)).isEmpty();
     assertThat(verdict(findings, "verdict/raft-n3-none-100/p50.against-isr")).isEqualTo("slower");
+  }
+
+  @Test
+  void shouldJudgeSixPairedRepetitionsAlthoughTheHostDoublesEveryOther() {
+    Plan plan = Plan.of("test", 1, 6, Loads.withRounds(PLAN.shape(), 5), PLAN.cells(), null);
+    List<CellFinding> sliced =
+        both(fork -> 1 + fork % 2, fork -> 1.2 * (1 + fork % 2)).cells().stream()
+            .filter(found -> found.fork() < 6)
+            .map(LatencyVerdictsTest::sliced)
+            .toList();
+    Findings findings = new Findings(sliced, List.of(), List.of(), true);
+    LatencyVerdicts verdicts = new LatencyVerdicts(plan, findings);
+
+    assertThat(verdicts.problems()).isEmpty();
+    assertThat(verdicts.figures(DecisionTables.of(plan, findings)))
+        .map(Described::figure)
+        .map(figure -> figure.id() + " " + figure.note())
+        .contains(
+            "verdict/raft-n3-none-100/p50.against-isr slower",
+            "verdict/raft-n3-none-100/p50.against-itself faster",
+            "verdict/raft-n3-none-100/p99.against-isr not judged");
+  }
+
+  private static CellFinding sliced(CellFinding found) {
+    LoadFinding load = Objects.requireNonNull(found.load());
+    Slices.Slice slice = new Slices.Slice(1_000, load.p50().valueNs(), List.of());
+    Slices slices = new Slices(0, Collections.nCopies(5, slice), null);
+    return new CellFinding(
+        found.cell(),
+        found.fork(),
+        SampleLoads.with(load, Map.of("slices", slices)),
+        null,
+        null,
+        null);
   }
 
   @Test

@@ -91,8 +91,9 @@ public final class DecisionTables {
 
   /** Whether a plan repeats its loads too rarely for intervals. */
   public static boolean isPreview(Plan plan) {
-    boolean hasLoad = Loads.hasLoad(plan.shape()) || plan.rate() != null;
-    return hasLoad && Repetitions.of(plan).underLoad() < Tables.FORKS_FOR_INTERVAL;
+    int repetitions = Repetitions.of(plan).underLoad();
+    return (Loads.hasLoad(plan.shape()) && repetitions < Pairing.repetitionsNeeded(plan))
+        || (plan.rate() != null && repetitions < Tables.FORKS_FOR_INTERVAL);
   }
 
   /** The part of the stamp that says how the backends differ; empty if they do not. */
@@ -144,10 +145,10 @@ public final class DecisionTables {
             + " loss. The total counts records acknowledged "
             + (plan.rules() >= 5 ? "before the last kill." : "after the last kill too."));
     notes.add(
-        repetitions.underLoad() < Tables.FORKS_FOR_INTERVAL
+        repetitions.underLoad() < Pairing.repetitionsNeeded(plan)
             ? repetitions.underLoad()
                 + " repetition(s) a cell: no intervals, do not cite differences."
-            : "Intervals: 95 %, bootstrap over repetitions.");
+            : "Intervals: 95 %, over repetitions.");
     return notes;
   }
 

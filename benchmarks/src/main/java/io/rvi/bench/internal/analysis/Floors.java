@@ -11,9 +11,16 @@ import io.rvi.bench.lab.link.Delay;
 import io.rvi.bench.load.floor.FloorSpec;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Which floor lies under which cell. */
 public final class Floors {
+  /**
+   * The links of the second protocol comparison, each way. Waiting for all costs more only where
+   * followers differ.
+   */
+  public static final String JITTER = "lognormal(0.5ms, 0.3)";
+
   private Floors() {}
 
   /** The floor under a cell. */
@@ -29,6 +36,22 @@ public final class Floors {
   /** The name of a baseline's findings in the latency experiment. */
   public static String name(FloorSpec spec, Shape shape) {
     return spec.name() + (delay(spec, shape).isPresent() ? "-delayed" : "");
+  }
+
+  /** The name of a baseline's findings over {@link #JITTER}. */
+  public static String jitterName(FloorSpec spec) {
+    return spec.name() + "-jitter";
+  }
+
+  /**
+   * A cell's baselines under both rules, the one that waits for all first; one if they are the
+   * same.
+   */
+  public static List<FloorSpec> rules(Cell cell) {
+    return Stream.of(Replication.IN_SYNC_SET, Replication.MAJORITY)
+        .map(rule -> of(rule, cell.replicas(), cell.flush(), cell.recordBytes()))
+        .distinct()
+        .toList();
   }
 
   /** The name of a baseline's findings with slow followers. */

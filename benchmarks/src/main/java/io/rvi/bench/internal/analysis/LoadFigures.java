@@ -4,10 +4,12 @@ import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Tables;
+import io.rvi.bench.internal.marks.SliceMarks;
 import io.rvi.bench.load.Percentile;
 import io.rvi.bench.stats.Bootstrap;
 import io.rvi.bench.stats.Interval;
 import io.rvi.bench.stats.Mark;
+import io.rvi.bench.stats.RankInterval;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -20,8 +22,13 @@ import java.util.function.ToDoubleFunction;
  *
  * @param seed of the intervals' resampling
  * @param marksFigures {@link Plan#marksFigures}
+ * @param ranksFew whether too few repetitions for a bootstrap may still get an interval from their
+ *     ranks
  */
-public record LoadFigures(long seed, boolean marksFigures) {
+public record LoadFigures(long seed, boolean marksFigures, boolean ranksFew) {
+  /** The fewest repetitions whose range holds their median with 95% confidence. */
+  public static final int FORKS_FOR_RANKS = 6;
+
   /** Fewer trials than this carry no interval. */
   private static final int TRIALS_FOR_INTERVAL = 5;
 
@@ -35,7 +42,7 @@ public record LoadFigures(long seed, boolean marksFigures) {
 
   /** With a plan's seed and rules. */
   public LoadFigures(Plan plan) {
-    this(plan.seed(), plan.marksFigures());
+    this(plan.seed(), plan.marksFigures(), plan.rules() >= Pairing.RULES);
   }
 
   /** Adds the marks of the loads that a figure summarizes. */
@@ -69,11 +76,12 @@ public record LoadFigures(long seed, boolean marksFigures) {
     Figure figure = median(percentiles, percentile -> percentile.valueNs() / NS_PER_MS, "ms");
     boolean atLeast = percentiles.stream().anyMatch(Percentile::atLeast);
     return marked(
-        atLeast && figure.value() != null
-            ? Figure.atLeast(figure.value(), "ms", figure.forks())
-            : figure,
-        loads,
-        load -> load.marks(which.apply(load)));
+            atLeast && figure.value() != null
+                ? Figure.atLeast(figure.value(), "ms", figure.forks())
+                : figure,
+            loads,
+            load -> load.marks(which.apply(load)))
+        .withMarks(SliceMarks.ofTrend(loads));
   }
 
   /** The median over forks, with a bootstrap interval where there are forks enough. */
@@ -83,6 +91,18 @@ public record LoadFigures(long seed, boolean marksFigures) {
     }
     double[] values = forks.stream().mapToDouble(value).toArray();
     Interval interval = new Bootstrap(seed).median(values);
+    if (ranksFew && values.length >= FORKS_FOR_RANKS && values.length < Tables.FORKS_FOR_INTERVAL) {
+      Arrays.sort(values);
+      int low = (int) RankInterval.of(values.length, 0.5).low();
+      return new Figure(
+          interval.estimate(),
+          unit,
+          values[low - 1],
+          values[values.length - low],
+          false,
+          values.length,
+          "");
+    }
     return forks.size() < Tables.FORKS_FOR_INTERVAL
         ? Figure.of(interval.estimate(), unit, forks.size())
         : new Figure(

@@ -38,7 +38,7 @@ public final class LoadNotes {
     Workload.Layout layout = Layouts.of(shape);
     if (!Layouts.isSingle(shape)) {
       notes.add(
-          "Latency and throughput: "
+          "Latency and burst throughput: "
               + Layouts.inWords(layout)
               + ". Crash trials use one partition and one producer.");
     }
@@ -48,7 +48,7 @@ public final class LoadNotes {
               .mapToInt(cell -> Layouts.inFlight(LoadFigures.PIPELINE_DEPTH, layout, cell))
               .max()
               .orElse(LoadFigures.PIPELINE_DEPTH);
-      notes.add("Throughput: closed loop with " + inFlight + " appends in flight.");
+      notes.add("Burst throughput: closed loop with " + inFlight + " appends in flight.");
     }
     if (Loads.delay(shape).isPresent()) {
       notes.add("Delayed links apply to latency and throughput, not to crash trials.");
@@ -70,7 +70,7 @@ public final class LoadNotes {
               + ".");
     }
     notes.add(warmUp(plan, findings));
-    notes.addAll(sharing(plan, layout));
+    notes.addAll(Pairing.applies(plan) ? pairing(plan, findings) : sharing(plan, layout));
     repeats(findings).ifPresent(notes::add);
     return notes;
   }
@@ -91,6 +91,25 @@ public final class LoadNotes {
                 "Latency rounds repeated because the hypervisor took over %.0f %% of the CPU time: %d.",
                 100 * ConditionMarks.STOLEN_MAX,
                 repeated));
+  }
+
+  private static List<String> pairing(Plan plan, Findings findings) {
+    List<String> notes = new ArrayList<>();
+    notes.add(
+        "A repetition starts fresh clusters that are alive together. Each load takes "
+            + Loads.rounds(plan.shape())
+            + " slices, in random order with the others. Crash trials use separate clusters.");
+    if (Pairing.isInOneJvm(plan)) {
+      notes.add(
+          "Under load, the nodes of all backends and the client shared one JVM; crash trials use processes.");
+    }
+    if (findings.cells().stream()
+        .flatMap(found -> Stream.ofNullable(found.load()))
+        .anyMatch(load -> load.slices() != null && load.slices().set() > 0)) {
+      notes.add(
+          "For lack of memory, or because of several partitions, some clusters ran one after another. Loads that did not run together have no paired ratio.");
+    }
+    return notes;
   }
 
   /** Which measurements share a cluster. */

@@ -48,6 +48,36 @@ public final class Loads {
         shape.rounds());
   }
 
+  /** The same at another rate. */
+  public static Shape withRate(Shape shape, double ratePerSecond) {
+    return new Shape(
+        ratePerSecond,
+        shape.warmUp(),
+        shape.measured(),
+        shape.saturation(),
+        shape.resumeMax(),
+        shape.lossRecords(),
+        shape.linkDelay(),
+        shape.warmUpMax(),
+        shape.workload(),
+        shape.rounds());
+  }
+
+  /** The same in another number of rounds. */
+  public static Shape withRounds(Shape shape, int rounds) {
+    return new Shape(
+        shape.ratePerSecond(),
+        shape.warmUp(),
+        shape.measured(),
+        shape.saturation(),
+        shape.resumeMax(),
+        shape.lossRecords(),
+        shape.linkDelay(),
+        shape.warmUpMax(),
+        shape.workload(),
+        rounds);
+  }
+
   /** What the open loop asks for. */
   public static Workload workload(Shape shape) {
     return shape.workload() == null ? Workload.APPENDS : shape.workload();

@@ -2,10 +2,9 @@ package io.rvi.bench.internal.analysis;
 
 import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.experiment.LoadFinding;
-import io.rvi.bench.experiment.Tables;
+import io.rvi.bench.internal.marks.SliceMarks;
 import io.rvi.bench.load.Percentile;
 import io.rvi.bench.load.SlowestTimes;
-import io.rvi.bench.stats.Bootstrap;
 import io.rvi.bench.stats.Interval;
 import io.rvi.bench.stats.Mark;
 import io.rvi.bench.stats.SampleSize;
@@ -75,15 +74,22 @@ public final class PooledPercentile {
     Ranking services = new Ranking(quantile, times, SlowestTimes::serviceNs);
     long valueNs = responses.at(once);
     String remark = "pooled over " + operations + " operations";
-    // Lateness is judged on the pooled times, so this percentile has no service time.
-    Percentile punctual = new Percentile(quantile, valueNs, false, true, operations);
-    List<Mark> marks = marks(loads.stream().map(load -> load.marks(punctual)).toList());
+    // Lateness and slices are judged on the pooled times, so this percentile has no service time
+    // and no single load carries it.
+    Percentile punctual = new Percentile(quantile, valueNs, false, false, operations);
+    List<Mark> marks =
+        Mark.union(
+            marks(loads.stream().map(load -> load.marks(punctual)).toList()),
+            SliceMarks.ofTrend(loads));
+    if (SliceMarks.isFromFewSlices(SliceMarks.of(loads), quantile, valueNs)) {
+      marks = Mark.union(marks, List.of(Mark.FEW_SLICES));
+    }
     if (valueNs == FAILED) {
       return Optional.of(amongFailed(quantile, loads, remark, marks));
     }
     Figure figure = Figure.of(valueNs / NS_PER_MS, "ms", forks).withRemark(remark);
-    if (forks >= Tables.FORKS_FOR_INTERVAL) {
-      Interval interval = new Bootstrap(seed).ofForks(forks, responses::at);
+    if (forks >= Pairing.repetitionsNeeded(loads)) {
+      Interval interval = FewRepetitions.bootstrap(seed, forks).ofForks(forks, responses::at);
       double low = interval.low() / NS_PER_MS;
       double high = interval.high() / NS_PER_MS;
       figure =

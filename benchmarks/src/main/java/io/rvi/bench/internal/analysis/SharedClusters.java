@@ -8,7 +8,10 @@ import java.util.stream.Collectors;
 
 /** Which of a plan's cells are loaded on the same cluster. */
 public record SharedClusters(Plan plan) {
-  /** From these rules on, flush classes share JVMs and baselines follow {@code repetitions}. */
+  /**
+   * From these rules until those of {@link Pairing}, flush classes share JVMs and baselines follow
+   * {@code repetitions}.
+   */
   public static final int SHARED_JVMS_RULES = 5;
 
   /**
@@ -47,6 +50,7 @@ public record SharedClusters(Plan plan) {
   /** Whether flush classes follow each other in the same JVMs. */
   private boolean renewsNodes(Cell cell) {
     return plan.rules() >= SHARED_JVMS_RULES
+        && plan.rules() < Pairing.RULES
         && cell.topology() != Topology.EMBEDDED
         && !cell.has(Cell.Trait.EXTERNAL);
   }

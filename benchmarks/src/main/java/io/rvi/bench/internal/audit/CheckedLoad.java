@@ -47,6 +47,7 @@ public final class CheckedLoad implements AutoCloseable {
   private final Schedule schedule;
   private final List<Recorded> partitions = new ArrayList<>();
   private final long startEpochMs;
+  private final HoldableClock clock = new HoldableClock();
   private final OpenLoopPlan plan;
   private volatile RunningLoad running;
   private final AtomicReference<@Nullable Throwable> untyped = new AtomicReference<>();
@@ -89,7 +90,7 @@ public final class CheckedLoad implements AutoCloseable {
         partitions.add(record(cluster, partition, recordBytes));
       }
       startEpochMs = System.currentTimeMillis();
-      running = RunningLoad.start(plan, this::send);
+      running = RunningLoad.start(plan, this::send, clock);
     } catch (IOException | InterruptedException | RuntimeException e) {
       closeAll(partitions);
       throw e;
@@ -157,7 +158,7 @@ public final class CheckedLoad implements AutoCloseable {
         if (isEnding) {
           return last;
         }
-        running = RunningLoad.start(plan, this::send);
+        running = RunningLoad.start(plan, this::send, clock);
       }
     }
   }
@@ -186,6 +187,16 @@ public final class CheckedLoad implements AutoCloseable {
         FollowingReader.start(
             new RecordedReader(log, 0, partitions.get(0).history(), HistoryClock::nowNs),
             Audits.strongestRead(cluster));
+  }
+
+  /** Sends nothing until {@link #release}, and stops the load's clock meanwhile. */
+  public void hold() {
+    clock.hold();
+  }
+
+  /** Goes on where the load was held. */
+  public void release() {
+    clock.release();
   }
 
   /** When the load began, on the wall clock. */
@@ -224,6 +235,7 @@ public final class CheckedLoad implements AutoCloseable {
 
   /** Ends the load. */
   public LoadResult stop() throws InterruptedException {
+    release();
     LoadResult result = end().stop();
     if (follower != null) {
       follower.stop();

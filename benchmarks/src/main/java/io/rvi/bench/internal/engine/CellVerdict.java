@@ -36,6 +36,15 @@ public final class CellVerdict {
     addIf(applies, severity, label, "");
   }
 
+  /** Degrades a cell whose backend did not take turns with the others. */
+  public void addIfApart(boolean wasApart) {
+    addIf(
+        wasApart,
+        Severity.DEGRADED,
+        "not paired",
+        "memory was short, so clusters ran one after another");
+  }
+
   /** The same with evidence, which only the reason quotes. */
   public void addIf(boolean applies, Severity severity, String label, @Nullable String evidence) {
     if (applies) {

@@ -5,6 +5,7 @@ import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.internal.analysis.CellFilter;
 import io.rvi.bench.internal.analysis.Layouts;
 import io.rvi.bench.internal.analysis.Loads;
+import io.rvi.bench.internal.analysis.Pairing;
 import io.rvi.bench.lab.Topology;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,9 +33,12 @@ public final class Circumstances {
                     delay == null
                         ? links
                         : links + ", delayed by " + delay + " each way under load"));
+    if (!inOneJvm && Pairing.isInOneJvm(plan)) {
+      phrases.add("latency and burst throughput with all nodes in one JVM");
+    }
     if (!Layouts.isSingle(shape)
         && (Loads.hasLoad(shape) || plan.rate() != null || hasWorkloadExtras(plan))) {
-      phrases.add("latency and throughput with " + Layouts.inWords(Layouts.of(shape)));
+      phrases.add("latency and burst throughput with " + Layouts.inWords(Layouts.of(shape)));
     }
     return List.copyOf(phrases);
   }

@@ -7,6 +7,7 @@ import io.rvi.bench.experiment.Replication;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.internal.analysis.Floors;
 import io.rvi.bench.internal.analysis.Layouts;
+import io.rvi.bench.internal.analysis.Pairing;
 import io.rvi.bench.internal.analysis.Repetitions;
 import io.rvi.bench.internal.analysis.SharedClusters;
 import io.rvi.bench.load.floor.FloorSpec;
@@ -31,12 +32,14 @@ public final class StepOrder {
   private static final int FAILURES_FIRST_RULES = 6;
 
   private final int rules;
+  private final boolean isPaired;
   private final Random random;
   private final Repetitions repetitions;
   private final SharedClusters sharing;
 
   private StepOrder(Plan plan) {
     this.rules = plan.rules();
+    this.isPaired = Pairing.applies(plan);
     this.random = new Random(plan.seed());
     this.repetitions = Repetitions.of(plan);
     this.sharing = new SharedClusters(plan);
@@ -92,6 +95,16 @@ public final class StepOrder {
         if (repetitions.crashes(cell, fork)) {
           crashes.add(new Step.CellStep(cell, fork));
         }
+      }
+      if (isPaired) {
+        // One step has all clusters, and runs the baselines among them.
+        List<Cell> all = clusters.values().stream().flatMap(List::stream).toList();
+        if (!all.isEmpty()) {
+          addFloors(floors, fork, steps);
+          steps.add(loadStep(all, fork));
+        }
+        steps.addAll(crashes);
+        continue;
       }
       if (rules >= SharedClusters.SHARED_JVMS_RULES && !repetitions.hasBaselines(fork)) {
         floors.clear();
@@ -157,7 +170,7 @@ public final class StepOrder {
     }
   }
 
-  /** The step for cells that share a cluster. */
+  /** The step for cells that are loaded together. */
   public static Step.LoadStep loadStep(List<Cell> cells, int fork) {
     // ABBA: balanced, and not aligned with the comparison of odd and even repetitions.
     Comparator<Cell> flush = Comparator.comparing(Cell::flush);

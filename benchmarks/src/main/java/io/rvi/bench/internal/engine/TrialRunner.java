@@ -13,23 +13,31 @@ import io.rvi.bench.lab.Lab;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.LongFunction;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /** Runs trials one by one. A failed trial leaves a finding, and the others go on. */
 public final class TrialRunner {
   private final FindingsLog found = new FindingsLog();
-  private final LongFunction<TrialContext> contexts;
+  private final BiFunction<Long, Consumer<String>, TrialContext> contexts;
   private volatile boolean complete;
 
   /** The arguments are those of {@link TrialContext}. */
   public TrialRunner(Lab lab, Path work, UnaryOperator<ClusterSpec> tuning, RawFiles raw) {
-    this.contexts = seed -> new TrialContext(lab, work, tuning, raw, seed, found);
+    this.contexts = (seed, phases) -> new TrialContext(lab, work, tuning, raw, seed, found, phases);
   }
 
   /** Runs a trial of a plan with this seed, and returns its progress line. */
   public String run(long planSeed, Trial trial) throws InterruptedException {
-    return trial.task().work().run(contexts.apply(Objects.hash(planSeed, trial.position())));
+    return run(planSeed, trial, phase -> {});
+  }
+
+  /** The same, and reports the trial's phases. */
+  public String run(long planSeed, Trial trial, Consumer<String> phases)
+      throws InterruptedException {
+    long seed = Objects.hash(planSeed, trial.position());
+    return trial.task().work().run(contexts.apply(seed, phases));
   }
 
   /** Runs one repetition of one cell, without baselines. */

@@ -115,15 +115,18 @@ public final class Verdict {
     return Problem.reasons(problems());
   }
 
-  /** Such as {@code DEGRADED: PREVIEW, preset quick}. */
+  /** Such as {@code PREVIEW, preset quick}, or the validity and its reasons. */
   public String sentence() {
+    if (Problem.onlyPreview(problems())) {
+      return String.join("; ", reasons());
+    }
     return validity() + (reasons().isEmpty() ? "" : ": " + String.join("; ", reasons()));
   }
 
   /** For the terminal: every problem if the run failed, otherwise the first and a count. */
   public List<String> lines() {
     List<String> all = problems().stream().map(Problem::text).distinct().toList();
-    if (all.size() <= 1 && all.equals(reasons())) {
+    if (Problem.onlyPreview(problems()) || (all.size() <= 1 && all.equals(reasons()))) {
       return List.of(sentence());
     }
     return failure().isEmpty()

@@ -61,7 +61,7 @@ public interface Host extends Remote {
    * @param id equal for containers of one machine
    * @param cores the CPUs that the host may use
    */
-  record Kernel(String id, int cores) {}
+  record Kernel(String id, int cores, long memoryBytes) {}
 
   /**
    * A file of a listing.

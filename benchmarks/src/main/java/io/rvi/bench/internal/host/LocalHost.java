@@ -1,10 +1,12 @@
 package io.rvi.bench.internal.host;
 
+import com.sun.management.OperatingSystemMXBean;
 import io.rvi.bench.lab.ThreadTimes;
 import io.rvi.spi.Endpoint;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
@@ -61,7 +63,10 @@ public final class LocalHost implements Host, AutoCloseable {
       Optional<Path> bootId = Linux.file("/proc/sys/kernel/random/boot_id");
       String id =
           bootId.isPresent() ? Files.readAllLines(bootId.get()).get(0) : address.getHostAddress();
-      return new Host.Kernel(id, Runtime.getRuntime().availableProcessors());
+      return new Host.Kernel(
+          id,
+          Runtime.getRuntime().availableProcessors(),
+          ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

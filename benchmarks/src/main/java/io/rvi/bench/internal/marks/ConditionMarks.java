@@ -22,6 +22,14 @@ public final class ConditionMarks {
   /** Above this share of CPU time, steal time shows in a median. */
   public static final double STOLEN_MAX = 0.05;
 
+  /**
+   * The same as a share of the time that the CPUs had work, which does not fade with their number.
+   */
+  private static final double STOLEN_OF_BUSY_MAX = 0.20;
+
+  /** The kernel counts in ticks of 10 ms, so fewer say little. */
+  private static final long STOLEN_TICKS_MIN = 5;
+
   private static final double PERCENT = 100;
 
   /** Above this CPU utilization, queueing for a CPU dominates latency. */
@@ -62,6 +70,9 @@ public final class ConditionMarks {
           (mark, detail) -> details.computeIfAbsent(mark, key -> new ArrayList<>()).add(detail));
     }
     List<Warning> warnings = new ArrayList<>();
+    SliceMarks.ofTrend(loads)
+        .forEach(
+            mark -> warnings.add(new Warning(mark, "latency had the same trend across " + what)));
     details.forEach(
         (mark, all) -> {
           String example = all.get(0);
@@ -77,7 +88,7 @@ public final class ConditionMarks {
     List<Warning> warnings = new ArrayList<>();
     ofWarmUp(load.warmUp())
         .forEach(mark -> warnings.add(new Warning(mark, "latency warm-up too short")));
-    if (load.unsteady() && !load.saturated()) {
+    if (drifted(load) && !load.saturated()) {
       warnings.add(new Warning(Mark.NOT_STEADY, "latency drift during the measurement"));
     }
     ofWarmUp(load.throughputWarmUp())
@@ -86,6 +97,14 @@ public final class ConditionMarks {
     addLateness("p99", load.p99(), warnings);
     addLateness("p99.9", load.p999(), warnings);
     return warnings;
+  }
+
+  /**
+   * One sliced load cannot tell drift from the host's noise; {@link SliceMarks} asks all
+   * repetitions.
+   */
+  private static boolean drifted(LoadFinding load) {
+    return load.unsteady() && load.slices() == null;
   }
 
   private static void addLateness(String name, Percentile percentile, List<Warning> warnings) {
@@ -158,13 +177,36 @@ public final class ConditionMarks {
   }
 
   private static Optional<Warning> steal(LoadConditions.@Nullable Steal steal) {
-    if (steal == null || steal.share() <= STOLEN_MAX) {
+    if (steal == null) {
       return Optional.empty();
+    }
+    Optional<Warning> withheld =
+        Optional.ofNullable(steal.ticks()).flatMap(ConditionMarks::withheld);
+    if (withheld.isPresent() || steal.share() <= STOLEN_MAX) {
+      return withheld;
     }
     String detail =
         String.format(
             Locale.ROOT, "the hypervisor took %.0f %% of the CPU time", PERCENT * steal.share());
     return Optional.of(new Warning(Mark.CPU_STARVED, detail));
+  }
+
+  private static Optional<Warning> withheld(LoadConditions.Ticks ticks) {
+    if (ticks.throttledPeriods() > 0) {
+      return Optional.of(
+          new Warning(
+              Mark.CPU_STARVED,
+              "a cgroup's CPU quota ran out in " + ticks.throttledPeriods() + " periods"));
+    }
+    double share = (double) ticks.stolen() / Math.max(1, ticks.stolen() + ticks.busy());
+    String detail =
+        String.format(
+            Locale.ROOT,
+            "the hypervisor took %.0f %% of the time in which the CPUs had work",
+            PERCENT * share);
+    return ticks.stolen() >= STOLEN_TICKS_MIN && share > STOLEN_OF_BUSY_MAX
+        ? Optional.of(new Warning(Mark.CPU_STARVED, detail))
+        : Optional.empty();
   }
 
   private static Optional<Warning> starvation(LoadConditions seen) {
@@ -217,11 +259,16 @@ public final class ConditionMarks {
     List<Mark> marks = new ArrayList<>();
     if (load.saturated()) {
       marks.add(Mark.SATURATED);
-    } else if (load.unsteady()) {
+    } else if (drifted(load)) {
       marks.add(Mark.NOT_STEADY);
     }
     if (percentile.senderLate()) {
       marks.add(Mark.SENDER_LATE);
+    }
+    if (percentile.carried()
+        && SliceMarks.isFromFewSlices(
+            SliceMarks.of(List.of(load)), percentile.quantile(), percentile.valueNs())) {
+      marks.add(Mark.FEW_SLICES);
     }
     return Mark.union(marks, ofConditions(load, percentile.quantile()));
   }

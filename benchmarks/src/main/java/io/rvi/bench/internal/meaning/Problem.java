@@ -56,6 +56,21 @@ public record Problem(
         .toList();
   }
 
+  /**
+   * Whether too few repetitions are all that limits a run. It is then shown as a preview, and
+   * stored as DEGRADED.
+   */
+  public static boolean onlyPreview(List<Problem> problems) {
+    return !problems.isEmpty()
+        && problems.stream()
+            .allMatch(
+                one ->
+                    one.severity == Severity.DEGRADED
+                        && one.mark == null
+                        && one.scope.cell().isEmpty()
+                        && one.scope.onlyUnderLoad());
+  }
+
   /** Whether a mark describes a whole cell. */
   public static boolean isOfCell(Mark mark) {
     return OF_CELLS.contains(mark);

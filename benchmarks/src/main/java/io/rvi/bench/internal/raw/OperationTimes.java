@@ -1,6 +1,8 @@
 package io.rvi.bench.internal.raw;
 
+import io.rvi.bench.experiment.Slices;
 import io.rvi.bench.experiment.SlowFinding;
+import io.rvi.bench.internal.marks.SliceMarks;
 import io.rvi.bench.load.LoadResult;
 import io.rvi.bench.load.SlowestTimes;
 import java.io.IOException;
@@ -147,5 +149,20 @@ public final class OperationTimes {
 
   private long rank(double quantile) {
     return Math.max(1, (long) Math.ceil(quantile * intended()));
+  }
+
+  /** Whether these are the operations of those slices, in their order. */
+  public boolean matches(Slices slices) {
+    int from = 0;
+    for (Slices.Slice stored : slices.each()) {
+      long to = from + stored.operations();
+      if (to < from
+          || to > responsesNs.length
+          || !SliceMarks.slice(Arrays.copyOfRange(responsesNs, from, (int) to)).equals(stored)) {
+        return false;
+      }
+      from = (int) to;
+    }
+    return from == responsesNs.length;
   }
 }

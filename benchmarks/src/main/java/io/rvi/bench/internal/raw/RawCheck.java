@@ -116,6 +116,9 @@ public final class RawCheck {
     if (load.slowest() != null && !load.slowest().equals(times.slowest().stored())) {
       return List.of("the slowest times in " + RunFiles.FINDINGS + " do not match");
     }
+    if (load.slices() != null && !times.matches(load.slices())) {
+      return List.of("the slices in " + RunFiles.FINDINGS + " do not match");
+    }
     if (run.plan().marksFigures() && load.unsteady() == times.isSteady()) {
       return List.of("the drift recorded in " + RunFiles.FINDINGS + " does not match");
     }

@@ -42,13 +42,20 @@ record Appendix(List<ExperimentReport> reports, ReportData data) {
   /** The marks whose names do not explain them. */
   private static final Map<Mark, String> MARKS =
       Map.of(
-          Mark.SENDER_LATE, "the load generator sent late, so part of the latency is its own",
-          Mark.CPU_STARVED, "the CPUs were overloaded, so latency includes waiting for one",
-          Mark.SENDER_BUSY, "the load generator used more than 15% of a core",
+          Mark.SENDER_LATE,
+          "the load generator sent late, so part of the latency is its own",
+          Mark.CPU_STARVED,
+          "the CPUs were overloaded, so latency includes waiting for one",
+          Mark.SENDER_BUSY,
+          "the load generator used more than 15% of a core",
           Mark.NOT_STEADY,
-              "the warm-up did not reach a steady state, or latency drifted afterwards",
-          Mark.JVM_PAUSES, "a JVM was paused for more than 1% of the time",
-          Mark.SATURATED, "the offered rate was not reached, so no latency is reported");
+          "the warm-up did not reach a steady state, or latency drifted afterwards",
+          Mark.FEW_SLICES,
+          "one or two slices of the load decide this percentile",
+          Mark.JVM_PAUSES,
+          "a JVM was paused for more than 1% of the time",
+          Mark.SATURATED,
+          "the offered rate was not reached, so no latency is reported");
 
   Section section() {
     String citing =

@@ -5,10 +5,12 @@ import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.internal.analysis.CellFilter;
 import io.rvi.bench.internal.analysis.Layouts;
 import io.rvi.bench.internal.analysis.Loads;
+import io.rvi.bench.internal.analysis.Pairing;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.meaning.Basis;
 import io.rvi.bench.internal.meaning.Sample;
 import io.rvi.bench.internal.report.Measurement.Condition;
+import io.rvi.bench.lab.Topology;
 import io.rvi.bench.report.Conditions;
 import io.rvi.bench.result.Json;
 import io.rvi.spi.CommonSettings;
@@ -132,7 +134,9 @@ public final class Bases {
               : "");
       conditions.add(isCold ? "C2 off" : "");
       conditions.add(
-          switch (cell.topology()) {
+          switch (how.conditions.contains(Condition.GRID_LOAD) && Pairing.isInOneJvm(run.plan())
+              ? Topology.EMBEDDED
+              : cell.topology()) {
             case EMBEDDED -> "one JVM (not citable)";
             case HOSTS -> sharesKernel ? "hosts that share a kernel" : "one host per node";
             case PROCESSES -> "one host";

@@ -91,6 +91,7 @@ record Caveats(ReportData data) {
     Conditions.Standing standing = data.conditions().standing();
     Sentence text = new Sentence();
     List<Problem> problems = new ArrayList<>(data.meanings().problems());
+    boolean isPreview = standing.validity() == Validity.DEGRADED && Problem.onlyPreview(problems);
     if (isInvalid()) {
       text.say(" Do not use these figures.");
     } else if (isGrave()) {
@@ -99,7 +100,9 @@ record Caveats(ReportData data) {
       text.say(" Marked figures are unreliable.");
     }
     if (data.qualifiers().preview()) {
-      text.say(" PREVIEW: too few repetitions for latency intervals, so do not cite differences.");
+      text.say(
+          (isPreview ? " Too" : " PREVIEW: too")
+              + " few repetitions for latency intervals, so do not cite differences.");
       problems.removeIf(problem -> problem.scope().equals(Problem.Scope.LOADS));
     }
     cold()
@@ -126,6 +129,9 @@ record Caveats(ReportData data) {
     Style style = isGrave() ? Style.WARNING : text.isEmpty() ? Style.SOFT : Style.CAUTION;
     return new Paragraph(
         style,
-        Sentence.of("Status: " + standing.validity() + ".").append(text).link("Details", "limits"));
+        Sentence.of(
+                "Status: " + (isPreview ? DecisionTable.PREVIEW : standing.validity().name()) + ".")
+            .append(text)
+            .link("Details", "limits"));
   }
 }

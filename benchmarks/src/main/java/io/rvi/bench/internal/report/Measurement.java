@@ -53,6 +53,8 @@ public final class Measurement {
     WORKLOAD,
     LINK_DELAY,
     FAILURE_DETECTION,
+    /** The plan may have put the nodes into the client's JVM. */
+    GRID_LOAD,
     /** A separate ZooKeeper or controllers were never failed. */
     SERVICE_KEPT_RUNNING
   }

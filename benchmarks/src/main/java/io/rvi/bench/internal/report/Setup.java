@@ -8,6 +8,7 @@ import io.rvi.bench.internal.document.Plot;
 import io.rvi.bench.internal.document.Sentence;
 import io.rvi.bench.result.CitedFigure;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -21,6 +22,13 @@ public record Setup(ReportData data) {
   /** The load of the latency experiment, with the link delay that applies to it alone. */
   public String latencyLoad() {
     return join(rate("ratePerSecond"), workload(), linkDelay());
+  }
+
+  /** Says so if the latency experiment's nodes shared the client's JVM; otherwise empty. */
+  public String oneJvm() {
+    return data.conditions().value("latencyInOneJvm").equals(Optional.of("true"))
+        ? "all nodes in one JVM"
+        : "";
   }
 
   /** Such as {@code 12 partitions, 2 producers}; empty for one of each and no consumer. */
@@ -74,7 +82,11 @@ public record Setup(ReportData data) {
     return "Conditions: "
         + join(
             host(),
-            hasLatency && !latencyLoad().isEmpty() ? "latency test at " + latencyLoad() : "",
+            hasLatency && !latencyLoad().isEmpty()
+                ? "latency test at "
+                    + latencyLoad()
+                    + (oneJvm().isEmpty() ? "" : " with " + oneJvm())
+                : "",
             records(rows),
             minInSync(rows),
             detection()

@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.stored;
 
+import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.internal.legacy.LegacyBases;
 import io.rvi.bench.internal.legacy.LegacyProblems;
 import io.rvi.bench.internal.meaning.Basis;
@@ -96,6 +97,16 @@ public final class MeaningFiles {
     return bundle.isComplete() && bundle.has(PROBLEMS)
         ? read(bundle, PROBLEMS, StoredProblems.class).problems()
         : LegacyProblems.of(bundle.reasons());
+  }
+
+  /**
+   * The word for a bundle's validity. One without stored problems keeps the word that it was
+   * published with.
+   */
+  public static String standing(Bundle bundle) throws BundleException {
+    return bundle.isComplete() && bundle.has(PROBLEMS) && Problem.onlyPreview(problems(bundle))
+        ? DecisionTable.PREVIEW
+        : bundle.validity().toString();
   }
 
   /** What a bundle says of its figures. */

@@ -34,9 +34,9 @@ import org.HdrHistogram.Histogram;
  * proxies and slow followers. No cluster may run meanwhile. Failures are recorded in the findings.
  */
 public final class Baselines {
-  private static final Duration WARM_UP = Duration.ofMillis(300);
-  private static final Duration PROXIED_WARM_UP = Duration.ofMillis(1_500);
-  private static final Duration CLOSED = Duration.ofMillis(200);
+  static final Duration WARM_UP = Duration.ofMillis(300);
+  static final Duration PROXIED_WARM_UP = Duration.ofMillis(1_500);
+  static final Duration CLOSED = Duration.ofMillis(200);
 
   /** Beside JMH's longer measurements. A baseline is a few loops, which compile quickly. */
   private static final Duration LONG_WARM_UP = Duration.ofSeconds(3);
@@ -44,12 +44,12 @@ public final class Baselines {
   private static final Duration LONG_WARM_UP_MAX = Duration.ofSeconds(15);
 
   /** Takes the proxies through their timer path during the warm-up, at nearly full speed. */
-  private static final Delay WARM_DELAY = new Delay.Constant(20_000);
+  static final Delay WARM_DELAY = new Delay.Constant(20_000);
 
   /** Typical time to start and warm the processes, without and with proxies. */
-  private static final double SETUP_S = 1.7;
+  static final double SETUP_S = 1.7;
 
-  private static final double PROXIED_SETUP_S = 3;
+  static final double PROXIED_SETUP_S = 3;
 
   /** Samples to take where latencies spread widely: under random delays or slow followers. */
   private static final int SPREAD_SAMPLES = 500;
@@ -63,7 +63,7 @@ public final class Baselines {
     this.base = base;
   }
 
-  /** The baseline of the latency experiment. */
+  /** The baseline of a plan without rounds; otherwise see {@link SlicedBaseline}. */
   public FloorFinding measure(Step.FloorStep step, Shape shape, long seed)
       throws InterruptedException {
     FloorSpec spec = step.spec();
@@ -239,14 +239,27 @@ public final class Baselines {
 
   private static FloorFinding finding(
       String name, int fork, Histogram closed, LoadResult paced, double injectedNs) {
+    return finding(
+        name, fork, closed, paced, injectedNs, paced.plan().measured(), paced.saturated());
+  }
+
+  /** {@code stretch} is how long the load ran at a time, and so how long a queue could grow. */
+  static FloorFinding finding(
+      String name,
+      int fork,
+      Histogram closed,
+      LoadResult paced,
+      double injectedNs,
+      Duration stretch,
+      boolean missedRate) {
     if (paced.intended() == 0) {
       return failed(name, fork, "no append was due; raise the rate or the duration");
     }
     long p50Ns = paced.percentile(0.5).valueNs();
     // A short load also looks saturated when it merely ends with a round trip in flight. A real
     // shortfall builds a queue, and the median append waits for half of it.
-    double queueNs = (1 - LoadResult.SATURATED_BELOW) * paced.plan().measured().toNanos() / 2;
-    if (paced.saturated() && p50Ns > 2 * injectedNs + queueNs) {
+    double queueNs = (1 - LoadResult.SATURATED_BELOW) * stretch.toNanos() / 2;
+    if (missedRate && p50Ns > 2 * injectedNs + queueNs) {
       return failed(name, fork, "could not sustain the rate; lower it");
     }
     return new FloorFinding(

@@ -26,6 +26,9 @@ public final class ClusterWarmUp {
   private final Cluster cluster;
   private final WarmUp warmUp;
 
+  /** Nodes in one JVM all count towards the same thresholds. */
+  private static final double SHARED_JVM_SCALING = 1 / 3.0;
+
   private boolean isPrimed;
   private boolean isWarm;
 
@@ -78,9 +81,9 @@ public final class ClusterWarmUp {
     warmUp.scaleThresholds(cluster.spec().jvm().thresholdScaling());
   }
 
-  /** Counts the operations of an earlier warm-up in the same JVMs and roles. */
-  public void continueFrom(ClusterWarmUp earlier) {
-    warmUp.continueFrom(earlier.warmUp);
+  /** Needs fewer operations, for a preview whose nodes share the client's JVM. */
+  public void inOneJvm() {
+    warmUp.scaleThresholds(SHARED_JVM_SCALING);
   }
 
   /**

@@ -16,6 +16,9 @@ public final class Estimates {
   /** Reading everything back, and closing the cluster. */
   public static final double READ_BACK_S = 1;
 
+  /** The checks and counters around one slice of a load. */
+  public static final double SLICE_S = 0.05;
+
   /** More watching where it may take a while until an event is noticed. */
   public static final double UNNOTICED_S = 0.6;
 
@@ -29,6 +32,8 @@ public final class Estimates {
 
   private static final double MAJORITY_WARM_JVM_S = 45;
   private static final double EXTERNAL_WARM_JVM_S = 40;
+  private static final double ONE_JVM_S = 30;
+  private static final double MAJORITY_ONE_JVM_S = 60;
 
   /** As for Kafka, whose servers first format their directories and then register. */
   private static final double BROKER_S = 3.5;
@@ -64,6 +69,13 @@ public final class Estimates {
     }
     double jvm = Replication.of(cell) == Replication.MAJORITY ? MAJORITY_WARM_JVM_S : WARM_JVM_S;
     return within(shape.warmUpLimits(), jvm * (cell.replicas() + 1));
+  }
+
+  /** The same with all nodes in the client's JVM, which compiles their code once. */
+  public static double warmUpInOneJvm(Shape shape, Cell cell) {
+    return within(
+        shape.warmUpLimits(),
+        Replication.of(cell) == Replication.MAJORITY ? MAJORITY_ONE_JVM_S : ONE_JVM_S);
   }
 
   /** Warming a warm cluster for another load. */

@@ -21,7 +21,6 @@ import io.rvi.bench.load.OpenLoop;
 import io.rvi.bench.load.OpenLoopPlan;
 import io.rvi.bench.load.Operation;
 import io.rvi.bench.load.OperationLog;
-import io.rvi.bench.load.OperationsFile;
 import io.rvi.bench.load.Outcome;
 import io.rvi.bench.load.OutcomeCounts;
 import io.rvi.bench.load.Rounds;
@@ -30,7 +29,6 @@ import io.rvi.bench.load.warmup.WarmUpCurve;
 import io.rvi.bench.load.warmup.WarmUpLoad;
 import io.rvi.spi.StartException;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -85,10 +83,12 @@ public final class LoadTrial implements AutoCloseable {
   private final List<LoadResult> receipts = new ArrayList<>();
   private final List<ClosedLoop.Result> saturations = new ArrayList<>();
   private long startEpochMs;
+  private long sent;
   private Duration pipelineWait = Duration.ZERO;
   private @Nullable List<Long> ownNs;
   private LoadFinding.@Nullable Audit latencyFound;
   private boolean keepsSlowest;
+  private @Nullable Integer set;
 
   /** Prepares loads on an existing topic. */
   public LoadTrial(Cluster cluster, TopicClients clients, Cell cell, Shape shape, long seed)
@@ -112,6 +112,21 @@ public final class LoadTrial implements AutoCloseable {
   /** Stores its slowest times if they carry no p99, so that repetitions can be pooled. */
   public void keepSlowest() {
     keepsSlowest = true;
+  }
+
+  /** Stores its rounds as slices of a set of loads that take turns. */
+  public void joinSet(int number) {
+    set = number;
+  }
+
+  /** Starts a period without load, after the last round. */
+  public void beginIdle() throws IOException {
+    watch.start();
+  }
+
+  /** Ends that period, and records the replicas' CPU time in it. */
+  public void endIdle() throws IOException {
+    watch.countIdle();
   }
 
   /** A warm-up load with one operation in flight. */
@@ -160,29 +175,23 @@ public final class LoadTrial implements AutoCloseable {
             .toList();
   }
 
-  /** Runs one round of the open loop, and returns the operations of the attempt that counts. */
+  /**
+   * Runs one round of the open loop, and repeats it within a limit if a replica drops out. Returns
+   * the operations of the attempt that counts.
+   */
   public OperationLog latencyRound() throws TrialException, IOException, InterruptedException {
-    latencyRound(new StealBudget(Duration.ZERO));
+    for (int before = rounds.size(); rounds.size() == before; ) {
+      sent += attemptRound().size();
+    }
     return rounds.get(rounds.size() - 1).operations();
   }
 
-  /**
-   * Runs one round, and repeats it while steal time disturbs it and the budget lasts. A round that
-   * a replica dropped out of is repeated too, within a limit of its own.
-   *
-   * @return the appends sent, in all attempts
-   */
-  public long latencyRound(StealBudget budget)
-      throws TrialException, IOException, InterruptedException {
-    long appends = 0;
-    for (int before = rounds.size(); rounds.size() == before; ) {
-      appends += attemptRound(budget).size();
-    }
-    return appends;
+  /** The appends of all latency rounds, repeated ones included. */
+  public long sent() {
+    return sent;
   }
 
-  private OperationLog attemptRound(StealBudget budget)
-      throws TrialException, IOException, InterruptedException {
+  private OperationLog attemptRound() throws TrialException, IOException, InterruptedException {
     clients.awaitConsumers(deadline);
     if (rounds.isEmpty()) {
       watch.beforeFirstRound();
@@ -190,22 +199,22 @@ public final class LoadTrial implements AutoCloseable {
     }
     OpenLoopPlan plan = plan(perRound(shape.warmUp()), perRound(shape.measured()));
     clients.startTiming();
+    boolean isLeadInShort = plan.warmUp().toNanos() < WATCH_AHEAD_NS;
+    if (isLeadInShort) {
+      watch.start();
+    }
     try (LoadAudit.Round audited = latencyAudit.begin();
         RunningLoad running = RunningLoad.start(plan, asked)) {
-      LoadClock clock = LoadClock.system();
-      long leadInLeftNs = plan.warmUp().toNanos() - running.loop().elapsedNs();
-      clock.parkUntil(clock.nowNs() + leadInLeftNs - WATCH_AHEAD_NS);
-      watch.start();
+      int unwatched = isLeadInShort ? 0 : watchBeforeCounting(running.loop(), plan);
       LoadResult round = running.await();
       LoadWatch.End end = watch.end();
       List<String> dropouts = audited.finish();
       // A failed append always counts, whatever caused it.
       boolean counts =
           round.counts().of(Outcome.COMMITTED) < round.intended()
-              || !(latencyAudit.repeats(dropouts)
-                  || watch.repeats(end, budget, plan.warmUp().plus(plan.measured())));
+              || !latencyAudit.repeats(dropouts);
       if (counts) {
-        watch.count(end);
+        watch.count(end, round.operations().size() - unwatched);
         rounds.add(round);
         latencyAudit.keep(dropouts);
       }
@@ -219,6 +228,15 @@ public final class LoadTrial implements AutoCloseable {
       }
       return round.operations();
     }
+  }
+
+  /** Starts the watch late in the lead-in, and returns the number of appends before that. */
+  private int watchBeforeCounting(OpenLoop loop, OpenLoopPlan plan)
+      throws IOException, InterruptedException {
+    LoadClock clock = LoadClock.system();
+    clock.parkUntil(clock.nowNs() + plan.warmUp().toNanos() - loop.elapsedNs() - WATCH_AHEAD_NS);
+    watch.start();
+    return loop.operations().size();
   }
 
   /** Runs one round at full speed, and repeats it within a limit if a replica drops out. */
@@ -309,31 +327,17 @@ public final class LoadTrial implements AutoCloseable {
         ownNs,
         warmUp,
         throughputWarmUp,
-        receipts.isEmpty() ? null : endToEnd(raw.file(step, name + Layouts.END_TO_END_FILE)),
+        receipts.isEmpty()
+            ? null
+            : LoadFindings.endToEnd(
+                new Rounds(receipts),
+                load.plan(),
+                set,
+                raw.file(step, name + Layouts.END_TO_END_FILE)),
         keepsSlowest && !load.percentile(0.99).carried() ? load.slowest().stored() : null,
         readLatencyBack(),
-        saturations.isEmpty() ? null : throughputAudit.readBack());
-  }
-
-  private LoadFinding endToEnd(Path file) throws IOException {
-    Rounds all = new Rounds(receipts);
-    LoadResult load = all.joined(plan(shape.warmUp(), shape.measured()));
-    OperationsFile.write(load.operations(), file);
-    return new LoadFinding(
-        load.plan().arrivals().ratePerSecond(),
-        all.achievedPerSecond(),
-        load.percentile(0.5),
-        load.percentile(0.99),
-        load.percentile(0.999),
-        load.service(Outcome.COMMITTED).getValueAtPercentile(50),
-        load.latenessNs(0.99),
-        load.counts(),
-        all.saturated(),
-        load.senderLate(),
-        !load.steady(),
-        0,
-        new OutcomeCounts(Map.of()),
-        null);
+        saturations.isEmpty() ? null : throughputAudit.readBack(),
+        LoadFindings.slices(set, all, watch.cpu()));
   }
 
   private static TrialException nothingCommitted(String load, OutcomeCounts counts) {

@@ -6,6 +6,8 @@ import io.rvi.api.TopicDescription;
 import io.rvi.bench.experiment.JvmPauses;
 import io.rvi.bench.experiment.LoadConditions;
 import io.rvi.bench.experiment.ProcessorUse;
+import io.rvi.bench.experiment.Slices;
+import io.rvi.bench.internal.host.CpuQuota;
 import io.rvi.bench.internal.host.CpuTicks;
 import io.rvi.bench.internal.host.Host;
 import io.rvi.bench.internal.host.LocalHost;
@@ -22,7 +24,6 @@ import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -64,7 +65,12 @@ final class LoadWatch {
   private long collectorNs;
   private CpuTicks startTicks = CpuTicks.ZERO;
   private CpuTicks ticks = CpuTicks.ZERO;
-  private int repeatedRounds;
+  private long startThrottled;
+  private long throttled;
+  private long appends;
+  private long nodesWorkNs;
+  private long idleNs;
+  private long idleLengthNs;
 
   LoadWatch(Cluster cluster, String topic) {
     this.cluster = cluster;
@@ -98,7 +104,8 @@ final class LoadWatch {
       logOffsets.put(node, NodeHosts.of(cluster, node).size(PauseLog.of(cluster, node)));
     }
     threads.clear();
-    processes.forEach((name, times) -> times.get().ifPresent(now -> threads.put(name, now)));
+    threads.putAll(look());
+    startThrottled = CpuQuota.now().throttledPeriods();
     startCollectorMs = collectorMs();
     startCpuNs = processorNs();
     startTicks = CpuTicks.now();
@@ -107,27 +114,58 @@ final class LoadWatch {
 
   /** The counters at the end of a round. */
   record End(
-      long atNs, long cpuNs, CpuTicks ticks, long collectorMs, Map<String, ThreadTimes> threads) {}
+      long atNs,
+      long cpuNs,
+      CpuTicks ticks,
+      long throttled,
+      long collectorMs,
+      Map<String, ThreadTimes> threads) {}
 
   /** Called as soon as a round has ended, so that the checks that follow do not count. */
   End end() throws IOException {
     long atNs = System.nanoTime();
     long endCpuNs = processorNs();
     CpuTicks endTicks = CpuTicks.now();
-    Map<String, ThreadTimes> endThreads = new LinkedHashMap<>();
-    processes.forEach((name, times) -> times.get().ifPresent(now -> endThreads.put(name, now)));
-    return new End(atNs, endCpuNs, endTicks, collectorMs(), endThreads);
+    return new End(
+        atNs, endCpuNs, endTicks, CpuQuota.now().throttledPeriods(), collectorMs(), look());
   }
 
-  /** Whether steal time requires a repeat of the round; if so, {@link #count} must not follow. */
-  boolean repeats(End end, StealBudget budget, Duration round) {
-    boolean repeats = budget.repeats(end.ticks().since(startTicks).stolenShare(), round);
-    repeatedRounds += repeats ? 1 : 0;
-    return repeats;
+  private Map<String, ThreadTimes> look() {
+    Map<String, ThreadTimes> all = new LinkedHashMap<>();
+    processes.forEach((name, times) -> times.get().ifPresent(now -> all.put(name, now)));
+    return all;
   }
 
-  /** Adds a round to the totals. */
-  void count(End end) throws IOException {
+  /** Records the time since {@link #start} as one without load. */
+  void countIdle() throws IOException {
+    End end = end();
+    idleLengthNs = end.atNs() - startNs;
+    idleNs = nodesWorkNs(end);
+  }
+
+  private long nodesWorkNs(End end) {
+    long sum = 0;
+    for (Map.Entry<String, ThreadTimes> now : end.threads().entrySet()) {
+      ThreadTimes before = threads.get(now.getKey());
+      if (before != null && !now.getKey().equals(JvmPauses.HARNESS)) {
+        sum += now.getValue().withoutCompilers().since(before).ranNs();
+      }
+    }
+    return sum;
+  }
+
+  /** Null unless every replica's time was counted, under load and idle. */
+  Slices.@Nullable Cpu cpu() {
+    return isCpuTimeComplete && nodesWorkNs > 0 && idleLengthNs > 0
+        ? new Slices.Cpu(appends, nodesWorkNs, idleNs, idleLengthNs)
+        : null;
+  }
+
+  /** Adds a round to the totals, with the appends that were sent since {@link #start}. */
+  void count(End end, long sent) throws IOException {
+    appends += sent;
+    nodesWorkNs += nodesWorkNs(end);
+    throttled += end.throttled() - startThrottled;
     measuredNs += end.atNs() - startNs;
     long roundCpuNs = end.cpuNs() - startCpuNs;
     ticks = ticks.plus(end.ticks().since(startTicks));
@@ -164,7 +202,13 @@ final class LoadWatch {
         isCpuTimeComplete ? List.copyOf(uses.values()) : null,
         Runtime.getRuntime().availableProcessors(),
         cluster.spec().topology() == Topology.HOSTS ? machines() : null,
-        ticks.total() == 0 ? null : new LoadConditions.Steal(ticks.stolenShare(), repeatedRounds));
+        ticks.total() == 0
+            ? null
+            : new LoadConditions.Steal(
+                ticks.stolenShare(),
+                0,
+                new LoadConditions.Ticks(
+                    ticks.stolen(), ticks.busy(), throttled, CpuQuota.now().cores())));
   }
 
   /** Hosts that share a kernel compete for its CPUs. */

@@ -86,6 +86,16 @@ public final class LoadedCluster implements AutoCloseable {
     load.faultBegins();
   }
 
+  /** Leaves the cluster idle until {@link #release}; the load's clock stands still meanwhile. */
+  public void hold() {
+    load.hold();
+  }
+
+  /** Lets the load go on. */
+  public void release() {
+    load.release();
+  }
+
   /** A second producer in the same history, for one caller. Close it before {@link #end}. */
   public RecordedProducer probe(ReplicatedLog log, int recordBytes) {
     return load.probe(log, recordBytes);

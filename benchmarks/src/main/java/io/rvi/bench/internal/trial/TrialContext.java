@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
@@ -19,6 +20,7 @@ import java.util.function.UnaryOperator;
  *
  * @param work an existing directory on the file system of the nodes' data
  * @param tuning applies the run's JVM and service settings to a cluster
+ * @param phases told what a long trial does from now on, for progress lines
  */
 public record TrialContext(
     Lab lab,
@@ -26,7 +28,8 @@ public record TrialContext(
     UnaryOperator<ClusterSpec> tuning,
     RawFiles raw,
     long seed,
-    FindingsLog found) {
+    FindingsLog found,
+    Consumer<String> phases) {
   /** The cluster to start for a cell. */
   public ClusterSpec spec(Cell cell) {
     return tuning.apply(CellCluster.spec(cell));

@@ -39,6 +39,7 @@ final class FloorChain implements AutoCloseable {
   private final ByteBuffer record;
   private final ByteBuffer answer = ByteBuffer.allocateDirect(Long.BYTES);
   private final FloorSocket client;
+  private volatile byte spared;
   private long sent;
   private long answered;
 
@@ -146,7 +147,7 @@ final class FloorChain implements AutoCloseable {
 
   /** Sends the next payload; one thread sends. */
   void send() throws IOException {
-    client.write(record.clear().put(0, payloads.stamped(sent++)));
+    client.write(record.clear().put(0, payloads.stamped(sent++)).put(0, spared));
   }
 
   /** Waits for the answer to the oldest payload without one; one thread receives. */
@@ -197,5 +198,10 @@ final class FloorChain implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** From now on the leader waits for so many followers fewer than its spec says. */
+  void spare(int followers) {
+    spared = (byte) followers;
   }
 }

@@ -19,6 +19,9 @@ final class FloorNode {
   /** Bounds a group commit, so that a continuous stream of records is still acknowledged. */
   private static final int GROUP_MAX = 1_024;
 
+  /** A message's first byte is not part of its number. */
+  private static final long NUMBER_MASK = -1L >>> Byte.SIZE;
+
   private final ByteBuffer record;
   private final FloorFile file;
   private final int acks;
@@ -67,7 +70,8 @@ final class FloorNode {
         }
       }
     }
-    while (committed < upstream.received && acksOf(committed) >= acks) {
+    int needed = acks - upstream.spared;
+    while (committed < upstream.received && acksOf(committed) >= needed) {
       committed++;
     }
     upstream.sendUpTo(committed);
@@ -110,6 +114,9 @@ final class FloorNode {
     private long sent;
     private long received;
 
+    /** From the latest message: how many fewer acknowledgements the sender asks for. */
+    private int spared;
+
     Peer(SelectionKey key, ByteBuffer in, ByteBuffer body) {
       this.key = key;
       this.channel = (SocketChannel) key.channel();
@@ -126,7 +133,8 @@ final class FloorNode {
       if (in.hasRemaining()) {
         return false;
       }
-      if (in.getLong(0) != received) {
+      spared = in.get(0);
+      if ((in.getLong(0) & NUMBER_MASK) != received) {
         throw new IOException("received message " + in.getLong(0) + " instead of " + received);
       }
       received++;

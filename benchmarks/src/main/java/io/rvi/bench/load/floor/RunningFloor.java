@@ -19,8 +19,8 @@ import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The client of a baseline: {@link #warmUp} and {@link #closed} once each, then any number of
- * {@link #paced} loads in turn.
+ * The client of a baseline: {@link #warmUp} and {@link #backToBack}, {@link #closed} once, then any
+ * number of {@link #paced} loads in turn.
  */
 public final class RunningFloor implements AutoCloseable {
   /** No proxies. */
@@ -39,6 +39,7 @@ public final class RunningFloor implements AutoCloseable {
   private static final double WARM_RATE_MAX = 10_000;
 
   private final FloorChain chain;
+  private final int acksMax;
   private final Thread receiver = new Thread(this::receive, "floor-receiver");
   // Bounded by the open loop's IN_FLIGHT_MAX.
   private final Queue<CompletableFuture<Void>> inFlight = new ConcurrentLinkedQueue<>();
@@ -53,6 +54,7 @@ public final class RunningFloor implements AutoCloseable {
    */
   public RunningFloor(FloorSpec spec, List<Place> places, Route route) throws IOException {
     chain = FloorChain.start(spec, places, route);
+    acksMax = spec.acks();
     receiver.setDaemon(true);
   }
 
@@ -73,19 +75,28 @@ public final class RunningFloor implements AutoCloseable {
     return chain.followers();
   }
 
+  /** Changes the acknowledgement rule of the same processes. No append may be in flight. */
+  public void waitFor(int followers) {
+    if (followers < 0 || followers > acksMax) {
+      throw new IllegalArgumentException(
+          "this floor waits for 0 to " + acksMax + " followers, not " + followers);
+    }
+    chain.spare(acksMax - followers);
+  }
+
   /** Warms the nodes for at least this long, and waits for their JIT compilers to finish. */
   public void warmUp(Duration least) throws IOException, InterruptedException {
-    long operations = closedLoop(least).getTotalCount();
+    long operations = backToBack(least).getTotalCount();
     long limitNs = System.nanoTime() + WARM_EXTENSION_MAX.toNanos();
     while (operations < WARM_OPERATIONS && System.nanoTime() < limitNs) {
-      operations += closedLoop(WARM_STEP).getTotalCount();
+      operations += backToBack(WARM_STEP).getTotalCount();
     }
     chain.awaitIdle();
   }
 
   /** Returns a closed loop's latencies in nanoseconds, after warming the open-loop path too. */
   public Histogram closed(Duration length) throws IOException, InterruptedException {
-    Histogram latencies = closedLoop(length);
+    Histogram latencies = backToBack(length);
     receiver.start();
     double halfCapacity = 0.5e9 / latencies.getMean();
     paced(new Arrivals.Constant(Math.min(WARM_RATE_MAX, halfCapacity)), WARM_STEP, () -> {});
@@ -93,7 +104,8 @@ public final class RunningFloor implements AutoCloseable {
     return latencies;
   }
 
-  private Histogram closedLoop(Duration length) throws IOException {
+  /** Returns a closed loop's latencies in nanoseconds. */
+  public Histogram backToBack(Duration length) throws IOException {
     CompletableFuture<Void> watchdog = chain.killAfter(length.plus(Floor.STALL_MAX));
     try {
       Histogram histogram = new Histogram(DIGITS);
@@ -115,9 +127,14 @@ public final class RunningFloor implements AutoCloseable {
    */
   public LoadResult paced(Arrivals arrivals, Duration length, Meanwhile meanwhile)
       throws IOException, InterruptedException {
-    OpenLoopPlan plan =
-        new OpenLoopPlan(arrivals, Duration.ZERO, length, IN_FLIGHT_MAX, Floor.STALL_MAX);
-    CompletableFuture<Void> watchdog = chain.killAfter(length.plus(Floor.STALL_MAX));
+    return paced(arrivals, Duration.ZERO, length, meanwhile);
+  }
+
+  /** The same after a lead-in that is not counted. */
+  public LoadResult paced(Arrivals arrivals, Duration leadIn, Duration length, Meanwhile meanwhile)
+      throws IOException, InterruptedException {
+    OpenLoopPlan plan = new OpenLoopPlan(arrivals, leadIn, length, IN_FLIGHT_MAX, Floor.STALL_MAX);
+    CompletableFuture<Void> watchdog = chain.killAfter(leadIn.plus(length).plus(Floor.STALL_MAX));
     try (RunningLoad load = RunningLoad.start(plan, index -> send())) {
       meanwhile.run();
       LoadResult result = load.await();

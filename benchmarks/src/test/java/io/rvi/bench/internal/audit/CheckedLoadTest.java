@@ -1,11 +1,13 @@
 package io.rvi.bench.internal.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.rvi.api.LogClient;
 import io.rvi.api.ReplicatedLog;
 import io.rvi.bench.check.Checker;
 import io.rvi.bench.experiment.AckAudit;
+import io.rvi.bench.internal.trial.Waiting;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.Lab;
@@ -49,5 +51,26 @@ final class CheckedLoadTest {
       }
     }
     assertThat(Checker.check(history).counts().reads()).isPositive();
+  }
+
+  @Test
+  void shouldSendNothingAndLoseNoTimeWhileItsClockIsHeld() throws Exception {
+    HoldableClock clock = new HoldableClock();
+    clock.hold();
+    long heldNs = clock.nowNs();
+    Thread sender =
+        new Thread(
+            () -> assertThatCode(() -> clock.parkUntil(heldNs + 1)).doesNotThrowAnyException());
+    sender.start();
+
+    assertThat(
+            Waiting.until(() -> sender.getState() == Thread.State.WAITING, Duration.ofMinutes(1)))
+        .isTrue();
+    assertThat(clock.nowNs()).isEqualTo(heldNs);
+    long realNs = System.nanoTime();
+    clock.release();
+    sender.join();
+
+    assertThat(clock.nowNs() - heldNs).isPositive().isLessThanOrEqualTo(System.nanoTime() - realNs);
   }
 }

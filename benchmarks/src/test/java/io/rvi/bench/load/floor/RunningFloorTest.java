@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.rvi.api.Flush;
+import io.rvi.bench.internal.host.Child;
 import io.rvi.bench.internal.host.LocalHost;
 import io.rvi.bench.internal.host.Place;
+import io.rvi.bench.internal.host.Posix;
 import io.rvi.bench.lab.link.Delay;
 import io.rvi.bench.load.Arrivals;
 import io.rvi.bench.load.LoadResult;
@@ -69,6 +71,30 @@ final class RunningFloorTest {
       floor.closed(SHORT);
 
       assertAllCommitted(floor);
+    }
+  }
+
+  @Test
+  void shouldSwitchTheSameProcessesBetweenAllAndAMajority() throws Exception {
+    Duration delay = Duration.ofMillis(200);
+    try (BaselineFaults faults = new BaselineFaults(1);
+        RunningFloor floor =
+            new RunningFloor(new FloorSpec(3, 2, Flush.NONE, 100), places(), faults::proxy)) {
+      floor.closed(SHORT);
+      floor.waitFor(1);
+      Child follower = floor.followers().get(0);
+      follower.signal(Posix.Signal.STOP);
+      try {
+        assertAllCommitted(floor);
+      } finally {
+        follower.signal(Posix.Signal.CONT);
+      }
+
+      floor.waitFor(2);
+      faults.delay(1, new Delay.Constant(delay.toNanos()));
+      // The injected delay is a lower bound on any machine.
+      assertThat(floor.paced(ARRIVALS, SHORT, () -> {}).percentile(0.5).valueNs())
+          .isGreaterThan(delay.toNanos());
     }
   }
 

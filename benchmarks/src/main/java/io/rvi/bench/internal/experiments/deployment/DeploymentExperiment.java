@@ -9,7 +9,8 @@ import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
-import io.rvi.bench.experiment.Tables;
+import io.rvi.bench.internal.analysis.LoadFigures;
+import io.rvi.bench.internal.analysis.Loads;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.engine.CellVerdict;
 import io.rvi.bench.internal.engine.Experiment;
@@ -29,6 +30,7 @@ import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.trial.CellSettings;
 import io.rvi.bench.internal.trial.Clusters;
 import io.rvi.bench.internal.trial.Estimates;
+import io.rvi.bench.internal.trial.Room;
 import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.stats.Mark;
@@ -76,6 +78,11 @@ public final class DeploymentExperiment implements Experiment {
           0,
           30,
           "Zone losses, and as many node kills, on each cluster of the deployment experiment.");
+
+  /** Several for each partition of a usual deployment. */
+  private static final int SLICE_APPENDS = 100;
+
+  private static final int SLICES_MAX = 30;
 
   @Override
   public String name() {
@@ -161,22 +168,24 @@ public final class DeploymentExperiment implements Experiment {
   public void plan(PlanDraft draft) {
     RunConfig config = draft.config();
     DeploymentPlan plan = parameters(draft);
-    Shape shape = draft.shape(config.load().duration());
+    Shape shape = sliced(draft.shape(config.load().duration()));
     draft.parameters(RunFiles.write(plan));
     List<Cell> cells = cells(draft);
     Random order = new Random(config.seed());
-    for (int fork = 0; fork < config.repetitions(); fork++) {
+    String size =
+        plan.events().size() * plan.trials() + " failures" + (cells.size() > 1 ? " each" : "");
+    double seconds = cells.stream().mapToDouble(cell -> seconds(cell, shape, plan)).sum();
+    for (int fork = 0; fork < config.repetitions() && !cells.isEmpty(); fork++) {
       Collections.shuffle(cells, order);
-      for (Cell cell : cells) {
-        String size = plan.events().size() * plan.trials() + " failures";
-        draft.trial(
-            cell,
-            fork,
-            place ->
-                new Task(
-                    size, seconds(cell, shape, plan), trial -> run(trial, place, shape, plan)));
-      }
+      draft.trial(
+          cells, fork, places -> new Task(size, seconds, trial -> run(trial, places, shape, plan)));
     }
+  }
+
+  private static Shape sliced(Shape shape) {
+    double appends = shape.ratePerSecond() * Estimates.seconds(shape.measured());
+    return Loads.withRounds(
+        shape, (int) Math.max(Loads.rounds(shape), Math.min(SLICES_MAX, appends / SLICE_APPENDS)));
   }
 
   private static DeploymentPlan parameters(PlanDraft draft) {
@@ -234,10 +243,23 @@ public final class DeploymentExperiment implements Experiment {
         + Estimates.READ_BACK_S;
   }
 
-  private static String run(TrialContext trial, Plan.Extra place, Shape shape, DeploymentPlan plan)
+  private static String run(
+      TrialContext trial, List<Plan.Extra> places, Shape shape, DeploymentPlan plan)
       throws InterruptedException {
-    DeploymentFinding found = new DeploymentRun(trial, place, shape, plan).run();
-    trial.store(place, found);
+    List<DeploymentFinding> found =
+        DeploymentRun.run(
+            places.stream().map(place -> new DeploymentRun(trial, place, shape, plan)).toList(),
+            Room.here(),
+            new Random(trial.seed()));
+    List<String> lines = new ArrayList<>();
+    for (int i = 0; i < places.size(); i++) {
+      trial.store(places.get(i), found.get(i));
+      lines.add((places.size() > 1 ? found.get(i).cell() + " " : "") + progress(found.get(i)));
+    }
+    return String.join("; ", lines);
+  }
+
+  private static String progress(DeploymentFinding found) {
     LoadFinding load = found.load();
     if (load == null || found.failure() != null) {
       return "FAILED: " + found.failure();
@@ -262,7 +284,7 @@ public final class DeploymentExperiment implements Experiment {
       found.audits().forEach(audit -> cell.addTrial(null, audit));
     }
     for (Deployed row : Deployed.of(run)) {
-      if (run.plan().repetitions() < Tables.FORKS_FOR_INTERVAL) {
+      if (run.plan().repetitions() < LoadFigures.FORKS_FOR_RANKS) {
         String text = DecisionTable.PREVIEW + ", too few repetitions for latency intervals";
         verdict.add(
             new Problem(
@@ -272,6 +294,9 @@ public final class DeploymentExperiment implements Experiment {
       verdict
           .cell(name(), cell, name() + ", " + cell)
           .addMarks(row.latency(LoadFinding::p50).marks());
+      verdict
+          .cell(name(), cell, name() + ", " + cell)
+          .addIfApart(Deployed.of(run).stream().anyMatch(row::wasApartFrom));
     }
   }
 

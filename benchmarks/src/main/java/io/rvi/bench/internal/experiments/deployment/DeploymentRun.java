@@ -20,10 +20,11 @@ import io.rvi.bench.internal.experiments.deployment.DeploymentPlan.Event;
 import io.rvi.bench.internal.trial.CellSettings;
 import io.rvi.bench.internal.trial.ClusterWarmUp;
 import io.rvi.bench.internal.trial.Clusters;
+import io.rvi.bench.internal.trial.Held;
 import io.rvi.bench.internal.trial.LoadTrial;
 import io.rvi.bench.internal.trial.LoadedCluster;
-import io.rvi.bench.internal.trial.StealBudget;
-import io.rvi.bench.internal.trial.StepWork;
+import io.rvi.bench.internal.trial.Room;
+import io.rvi.bench.internal.trial.Together;
 import io.rvi.bench.internal.trial.TopicClients;
 import io.rvi.bench.internal.trial.Topics;
 import io.rvi.bench.internal.trial.TrialContext;
@@ -42,14 +43,16 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** One fresh cluster: warm-up, steady load, pauses, then failures. */
-final class DeploymentRun {
+final class DeploymentRun implements Together.Member {
   private final TrialContext context;
   private final Plan.Extra place;
   private final Cell cell;
@@ -57,10 +60,18 @@ final class DeploymentRun {
   private final DeploymentPlan plan;
 
   private final List<DeploymentFinding.Trial> trials = new ArrayList<>();
+  private final Held held = new Held();
+  private @Nullable Started started;
+  private @Nullable WarmUpCurve curve;
+  private long serverBytes;
+  private long clientBytes;
   private @Nullable LoadFinding steady;
   private @Nullable CrossZoneBytes bytes;
   private DeploymentFinding.@Nullable Pauses pauses;
   private List<AckAudit> audits = List.of();
+
+  private record Started(
+      Cluster cluster, TopicClients clients, Zones zones, LoadTrial trial, ClusterWarmUp warmUp) {}
 
   DeploymentRun(TrialContext context, Plan.Extra place, Shape shape, DeploymentPlan plan) {
     this.context = context;
@@ -70,70 +81,115 @@ final class DeploymentRun {
     this.plan = plan;
   }
 
-  /** A failure keeps what was measured before it. */
-  DeploymentFinding run() throws InterruptedException {
-    String failure = StepWork.failure(this::measure);
+  /**
+   * Runs the clusters of one repetition. They are alive together and take their steady loads in
+   * turn; then each is disturbed while the others are idle. A failure keeps what was measured
+   * before it.
+   */
+  static List<DeploymentFinding> run(List<DeploymentRun> runs, Room room, Random order)
+      throws InterruptedException {
+    Map<DeploymentRun, String> failures = new HashMap<>();
+    int number = 0;
+    for (List<DeploymentRun> set :
+        room.split(
+            runs, run -> Room.Need.of(run.spec(), run.cell), List.of(run -> run.cell.replicas()))) {
+      int own = number++;
+      failures.putAll(
+          Together.run(
+              set,
+              order,
+              together -> {
+                together.each(run -> run.start(own));
+                together.each(DeploymentRun::settle);
+                together.inRounds(Loads.rounds(set.get(0).shape), run -> List.of(run::slice));
+                together.each(DeploymentRun::finishSteady);
+                together.each(
+                    run ->
+                        run.disturb(
+                            run.started().cluster(),
+                            run.started().clients(),
+                            run.started().zones()));
+              }));
+    }
+    return runs.stream().map(run -> run.finding(failures.get(run))).toList();
+  }
+
+  private DeploymentFinding finding(@Nullable String failure) {
     return new DeploymentFinding(
         cell.name(), place.fork(), steady, bytes, pauses, trials, audits, failure);
   }
 
-  private void measure() throws StartException, TrialException, IOException, InterruptedException {
+  private ClusterSpec spec() {
     ClusterSpec spec = context.spec(cell).withWiring(Wiring.PROXIED);
-    spec =
-        spec.withServices(spec.services().withServers(Clusters.zooKeeperServers(cell.replicas())));
-    try (Cluster cluster = context.lab().start(spec);
-        LogClient first = cluster.connect("load", Map.of())) {
-      Topics.create(first, LoadTrial.TOPIC, plan.partitions(), cell.replicas());
-      try (TopicClients clients =
-          new TopicClients(
-              cluster,
-              first,
-              LoadTrial.TOPIC,
-              Layouts.of(shape),
-              cell.recordBytes(),
-              context.seed())) {
-        Zones zones = new Zones(cluster);
-        measureSteady(cluster, clients, zones);
-        disturb(cluster, clients, zones);
-      }
-    }
+    return spec.withServices(
+        spec.services().withServers(Clusters.zooKeeperServers(cell.replicas())));
   }
 
-  private void measureSteady(Cluster cluster, TopicClients clients, Zones zones)
-      throws StartException, TrialException, IOException, InterruptedException {
-    try (LoadTrial trial = new LoadTrial(cluster, clients, cell, shape, context.seed())) {
-      ClusterWarmUp warmUp = new ClusterWarmUp(cluster, shape.warmUpLimits(), clients.partitions());
-      warmUp.prepare(trial.openLoop(), trial.closedLoop());
+  private Started started() {
+    return Objects.requireNonNull(started);
+  }
 
-      Loads.delay(shape, cell).ifPresent(zones::delay);
-      clients.spreadLeaders();
-      WarmUpCurve curve = warmUp.apply(trial.openLoop());
-      LoadedCluster.awaitLevel(cluster, clients.topic(), "after the warm-up");
-      clients.spreadLeaders();
-      DirtyPages.writeBack(cluster);
+  private void start(int set) throws StartException, TrialException, InterruptedException {
+    Cluster cluster = held.add(context.lab().start(spec()));
+    LogClient first = held.add(cluster.connect("load", Map.of()));
+    Topics.create(first, LoadTrial.TOPIC, plan.partitions(), cell.replicas());
+    TopicClients clients =
+        held.add(
+            new TopicClients(
+                cluster,
+                first,
+                LoadTrial.TOPIC,
+                Layouts.of(shape),
+                cell.recordBytes(),
+                context.seed()));
+    Zones zones = new Zones(cluster);
+    LoadTrial trial = held.add(new LoadTrial(cluster, clients, cell, shape, context.seed()));
+    trial.joinSet(set);
+    ClusterWarmUp warmUp = new ClusterWarmUp(cluster, shape.warmUpLimits(), clients.partitions());
+    started = new Started(cluster, clients, zones, trial, warmUp);
+    warmUp.prepare(trial.openLoop(), trial.closedLoop());
+  }
 
-      long servers = zones.serverBytes();
-      long ofClients = zones.clientBytes();
-      long appends = 0;
-      StealBudget budget = StealBudget.of(shape);
-      for (int round = 0; round < Loads.rounds(shape); round++) {
-        appends += trial.latencyRound(budget);
-      }
-      bytes =
-          new CrossZoneBytes(
-              zones.serverBytes() - servers,
-              zones.clientBytes() - ofClients,
-              appends * cell.recordBytes());
-      steady =
-          trial.finish(
-              context.raw(),
-              new Step.CellStep(cell, place.fork()),
-              DeploymentFinding.STEADY,
-              name -> file(DeploymentFinding.STEADY + "." + name),
-              curve,
-              null,
-              null);
-    }
+  private void settle() throws TrialException, IOException, InterruptedException {
+    Started own = started();
+    Loads.delay(shape, cell).ifPresent(own.zones()::delay);
+    LoadedCluster.awaitLevel(own.cluster(), own.clients().topic(), "after priming");
+    own.clients().spreadLeaders();
+    curve = own.warmUp().apply(own.trial().openLoop());
+    LoadedCluster.awaitLevel(own.cluster(), own.clients().topic(), "after the warm-up");
+    own.clients().spreadLeaders();
+    DirtyPages.writeBack(own.cluster());
+  }
+
+  /**
+   * Traffic is counted only during the cluster's own slices, or the others' would add heartbeats.
+   */
+  private void slice() throws TrialException, IOException, InterruptedException {
+    Zones zones = started().zones();
+    serverBytes -= zones.serverBytes();
+    clientBytes -= zones.clientBytes();
+    var unused = started().trial().latencyRound();
+    serverBytes += zones.serverBytes();
+    clientBytes += zones.clientBytes();
+  }
+
+  private void finishSteady() throws TrialException, IOException, InterruptedException {
+    LoadTrial trial = started().trial();
+    bytes = new CrossZoneBytes(serverBytes, clientBytes, trial.sent() * cell.recordBytes());
+    steady =
+        trial.finish(
+            context.raw(),
+            new Step.CellStep(cell, place.fork()),
+            DeploymentFinding.STEADY,
+            name -> file(DeploymentFinding.STEADY + "." + name),
+            Objects.requireNonNull(curve),
+            null,
+            null);
+  }
+
+  @Override
+  public void close() {
+    held.close();
   }
 
   private void disturb(Cluster cluster, TopicClients clients, Zones zones)

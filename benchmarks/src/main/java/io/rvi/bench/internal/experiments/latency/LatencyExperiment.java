@@ -15,11 +15,16 @@ import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.Workload;
 import io.rvi.bench.internal.analysis.CellFilter;
+import io.rvi.bench.internal.analysis.CellWarnings;
+import io.rvi.bench.internal.analysis.DecisionTables;
 import io.rvi.bench.internal.analysis.Layouts;
 import io.rvi.bench.internal.analysis.Loads;
+import io.rvi.bench.internal.analysis.Pairing;
 import io.rvi.bench.internal.analysis.Repetitions;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.analysis.Verdicts;
+import io.rvi.bench.internal.cell.Support;
+import io.rvi.bench.internal.engine.CellVerdict;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.internal.engine.PlanDraft;
@@ -29,13 +34,17 @@ import io.rvi.bench.internal.engine.Verdict;
 import io.rvi.bench.internal.experiments.latency.report.LatencyReporter;
 import io.rvi.bench.internal.experiments.latency.report.LatencyVerdicts;
 import io.rvi.bench.internal.input.KeyChecks;
+import io.rvi.bench.internal.input.OneJvm;
 import io.rvi.bench.internal.input.WorkloadKeys;
 import io.rvi.bench.internal.marks.AuditMarks;
 import io.rvi.bench.internal.marks.Warning;
+import io.rvi.bench.internal.meaning.Severity;
 import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.trial.Baselines;
 import io.rvi.bench.internal.trial.Estimates;
+import io.rvi.bench.internal.trial.Room;
 import io.rvi.bench.internal.trial.TrialContext;
+import io.rvi.bench.lab.Topology;
 import io.rvi.bench.lab.link.Delay;
 import io.rvi.bench.stats.Mark;
 import io.rvi.spi.CommonSettings;
@@ -44,13 +53,14 @@ import io.rvi.spi.Setting;
 import io.rvi.spi.SettingType;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Open-loop latency and saturation throughput of the grid, between runs of the baseline. */
+/** Open-loop latency and burst throughput of the grid, in turns with the baseline. */
 public final class LatencyExperiment implements Experiment {
   /** The text for every replica count of the run. */
   public static final String EVERY = "every";
@@ -70,7 +80,7 @@ public final class LatencyExperiment implements Experiment {
           0,
           100,
           "Repetitions of the latency experiment; 0 uses repetitions. Confidence"
-              + " intervals need 10.");
+              + " intervals need 6.");
 
   public static final Setting<Integer> ROUNDS =
       KeyChecks.range(
@@ -78,8 +88,7 @@ public final class LatencyExperiment implements Experiment {
           3,
           3,
           30,
-          "Interleaved rounds into which duration is split. More rounds average out a noisy"
-              + " machine; each adds about 0.1 s per replica count.");
+          "Slices into which duration is split; all loads of a repetition take them in turn. A preset's number is lowered for short loads and slow links.");
 
   /** Of {@code io.rvi.bench.experiment.Workload.Rhythm}. */
   private static final Set<String> RHYTHMS = Set.of("constant", "poisson", "bursts");
@@ -98,7 +107,7 @@ public final class LatencyExperiment implements Experiment {
           "saturation",
           SettingType.DURATION,
           "4s",
-          "Length of the full-speed load that measures throughput; 0ms skips it.",
+          "Length of the full-speed load that measures burst throughput; 0ms skips it.",
           value -> value.toHours() >= 1 ? "must be below 1h" : "");
 
   public static final Setting<String> LINK_DELAY =
@@ -120,7 +129,7 @@ public final class LatencyExperiment implements Experiment {
 
   @Override
   public String summary() {
-    return "with throughput";
+    return "with burst throughput";
   }
 
   @Override
@@ -147,7 +156,7 @@ public final class LatencyExperiment implements Experiment {
 
   @Override
   public List<Setting<?>> keys() {
-    return List.of(SATURATION, LINK_DELAY, REPLICAS, REPETITIONS, ROUNDS, ARRIVALS);
+    return List.of(SATURATION, LINK_DELAY, REPLICAS, REPETITIONS, ROUNDS, OneJvm.KEY, ARRIVALS);
   }
 
   private static String complainOfReplicas(List<String> values) {
@@ -192,6 +201,13 @@ public final class LatencyExperiment implements Experiment {
           "only experiment latency has another rhythm than constant; add latency or drop the key");
     }
     config.grid().backends().forEach(name -> checkDelay(config, name));
+    if (config.value(OneJvm.KEY)
+        && (config.topology() == Topology.HOSTS
+            || config.grid().backends().stream()
+                .anyMatch(name -> Support.of(name).lacks(Topology.EMBEDDED).isPresent()))) {
+      throw config.refusal(
+          OneJvm.KEY, "these hosts or backends need processes of their own; drop the key");
+    }
   }
 
   /**
@@ -232,7 +248,7 @@ public final class LatencyExperiment implements Experiment {
     List<String> plain = draft.grid().stream().map(Cell::name).toList();
     int forks = chosen.repetitions() == 0 ? config.repetitions() : chosen.repetitions();
     draft.load(
-        config.value(ROUNDS),
+        rounds(config),
         cells -> {
           // A selection omits variants of min.insync.replicas: they wait for the same replicas.
           List<String> names =
@@ -241,56 +257,83 @@ public final class LatencyExperiment implements Experiment {
                   .map(Cell::name)
                   .filter(name -> chosen.isOfAll() || plain.contains(name))
                   .toList();
+          if (config.value(OneJvm.KEY)) {
+            return Optional.of(new LoadScope(names, forks, true));
+          }
           return chosen.isOfAll() && names.size() == cells.size()
               ? Optional.empty()
               : Optional.of(new LoadScope(names, forks));
         });
   }
 
+  private static int rounds(RunConfig config) {
+    if (config.origin(ROUNDS).isUsers()) {
+      return config.value(ROUNDS);
+    }
+    double appends = config.load().ratePerSecond() * Estimates.seconds(config.load().duration());
+    return Slicing.rounds(
+        config.value(ROUNDS),
+        appends,
+        config.load().warmup(),
+        config.load().linkDelay().map(Delay::parse));
+  }
+
   @Override
   public Optional<Task> task(Plan plan, Step step) {
     Shape shape = plan.shape();
-    if (step instanceof Step.FloorStep own) {
+    // A paired plan lists its baselines, but they take their slices in the step of the loads.
+    if (step instanceof Step.FloorStep own && !Pairing.applies(plan)) {
       return Optional.of(
           new Task("", Baselines.seconds(own, shape), trial -> baseline(trial, shape, own)));
     }
     if (step instanceof Step.CellStep own && Loads.hasLoad(Repetitions.of(plan).shape(own))) {
       return task(plan, StepOrder.loadStep(List.of(own.cell()), own.fork()));
     }
-    return step instanceof Step.LoadStep own
-        ? Optional.of(
-            new Task(
-                "",
-                seconds(shape, own),
-                scalableSeconds(shape, own),
-                trial -> run(trial, plan, own)))
-        : Optional.empty();
+    if (!(step instanceof Step.LoadStep own)) {
+      return Optional.empty();
+    }
+    LatencyRun run = new LatencyRun(plan, own);
+    return Optional.of(
+        new Task("", run.seconds(), run.scalableSeconds(), trial -> run(trial, run)));
   }
 
-  private static String run(TrialContext trial, Plan plan, Step.LoadStep step)
-      throws InterruptedException {
-    Shape shape = plan.shape();
-    List<CellFinding> found =
-        new LatencyRun(trial, shape, Repetitions.of(plan).underLoad(), step).run();
-    found.forEach(trial.found()::add);
-    List<String> parts = new ArrayList<>();
-    for (int i = 0; i < found.size(); i++) {
-      LoadFinding load = found.get(i).load();
-      if (load == null || found.get(i).failure() != null) {
-        return "FAILED: " + found.get(i).failure();
-      }
-      Cell cell = step.cells().get(i);
-      String flush = cell.flush().name().toLowerCase(Locale.ROOT);
-      String count =
-          (shape.rounds() == null ? "" : "n=" + cell.replicas() + " ")
-              + (LatencyRun.byFlush(step).size() == 1 ? "" : flush + " ");
-      List<Mark> marks =
-          Mark.union(
-              load.marks(load.p50()),
-              AuditMarks.warnings(load).stream().map(Warning::mark).toList());
-      parts.add(count + "p50 " + load.p50().text() + Mark.suffix(marks));
+  private static String run(TrialContext trial, LatencyRun run) throws InterruptedException {
+    int floorsBefore = trial.found().floors.size();
+    run.run(trial, Room.here());
+    Set<String> parts = new LinkedHashSet<>();
+    for (Cell cell : run.step().cells()) {
+      trial.found().cells.stream()
+          .filter(found -> found.cell().equals(cell.name()) && found.fork() == run.step().fork())
+          .forEach(found -> parts.add(progress(run, cell, found)));
     }
+    trial.found().floors.stream()
+        .skip(floorsBefore)
+        .filter(found -> found.failure() != null)
+        .forEach(found -> parts.add(found.floor() + " FAILED: " + found.failure()));
     return String.join("; ", parts);
+  }
+
+  private static String progress(LatencyRun run, Cell cell, CellFinding found) {
+    List<Cell> cells = run.step().cells();
+    String backend =
+        cells.stream().allMatch(one -> one.backend().equals(cell.backend()))
+            ? ""
+            : cell.backend() + " ";
+    LoadFinding load = found.load();
+    if (load == null || (AuditMarks.hasLoss(load) && found.failure() != null)) {
+      return backend + "FAILED: " + found.failure();
+    }
+    List<Mark> marks =
+        Mark.union(
+            load.marks(load.p50()), AuditMarks.warnings(load).stream().map(Warning::mark).toList());
+    return backend
+        + (run.plan().shape().rounds() == null ? "" : "n=" + cell.replicas() + " ")
+        + (cells.stream().allMatch(one -> one.flush() == cell.flush())
+            ? ""
+            : cell.flush().name().toLowerCase(Locale.ROOT) + " ")
+        + "p50 "
+        + load.p50().text()
+        + Mark.suffix(marks);
   }
 
   private static String baseline(TrialContext trial, Shape shape, Step.FloorStep step)
@@ -304,29 +347,6 @@ public final class LatencyExperiment implements Experiment {
             "p50 %.3f ms back to back, %.3f ms at the rate",
             finding.closedP50Ns() / 1e6,
             finding.pacedP50Ns() / 1e6);
-  }
-
-  private static double scalableSeconds(Shape shape, Step.LoadStep step) {
-    return step.fork() == 0 || step.cell().has(Cell.Trait.EXTERNAL)
-        ? 0
-        : Estimates.warmUp(shape, step.cell()) - Estimates.seconds(shape.warmUpLimits().min());
-  }
-
-  private static double seconds(Shape shape, Step.LoadStep step) {
-    double seconds = Estimates.start(step.cell(), 1) + Estimates.warmUp(shape, step.cell());
-    int flushes = LatencyRun.byFlush(step).size();
-    seconds += (flushes - 1) * Estimates.furtherWarmUp(shape);
-    seconds += shape.saturation().isZero() ? 0 : flushes * Estimates.furtherWarmUp(shape);
-    for (Cell cell : step.cells()) {
-      seconds +=
-          Estimates.READ_BACK_S
-              + Estimates.seconds(shape.warmUp().plus(shape.measured()).plus(shape.saturation()));
-      seconds +=
-          Loads.delay(shape, cell).isPresent()
-              ? Estimates.seconds(shape.warmUp().plus(Loads.ownTime(shape)))
-              : 0;
-    }
-    return seconds;
   }
 
   @Override
@@ -349,7 +369,16 @@ public final class LatencyExperiment implements Experiment {
     }
     for (Cell cell : run.plan().cells()) {
       List<LoadFinding> loads = CellFilter.found(run.findings(), cell, CellFinding::load);
-      verdict.cell(name(), cell.name(), cell.name()).addAudits(loads, "repetitions");
+      CellVerdict own = verdict.cell(name(), cell.name(), cell.name());
+      own.addAudits(loads, "repetitions");
+      own.addIfApart(Pairing.wasApart(run.plan(), run.findings(), cell));
+      // A preview cannot be cited anyway.
+      own.addIf(
+          !loads.isEmpty()
+              && Pairing.isInOneJvm(run.plan())
+              && !DecisionTables.isPreview(run.plan()),
+          Severity.DEGRADED,
+          CellWarnings.ONE_JVM);
     }
   }
 

@@ -6,7 +6,9 @@ import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.LoadConditions;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.analysis.Loads;
 import io.rvi.bench.internal.marks.ConditionMarks;
+import io.rvi.bench.internal.marks.SliceMarks;
 import io.rvi.bench.internal.marks.Warning;
 import io.rvi.bench.load.Percentile;
 import io.rvi.bench.stats.Mark;
@@ -48,12 +50,16 @@ public record Measured(Cell cell, String metric, List<Double> ms, List<String> d
       Function<LoadFinding, Percentile> which) {
     List<Double> ms = new ArrayList<>();
     List<String> disturbed = new ArrayList<>();
+    boolean hasTrend = !SliceMarks.ofTrend(Loads.found(findings, cell.name())).isEmpty();
     for (CellFinding finding : findings.cells()) {
       LoadFinding load = finding.load();
       // Some repetitions have no part under load, and nothing is wrong with them.
       boolean isLoaded = load != null || finding.failure() != null;
       if (finding.cell().equals(cell.name()) && isLoaded) {
         String why = load == null ? "failed" : disturbance(plan, load, which.apply(load));
+        if (why.isEmpty() && hasTrend) {
+          why = Mark.NOT_STEADY.label();
+        }
         if (why.isEmpty()) {
           ms.add(which.apply(Objects.requireNonNull(load)).valueNs() / NS_PER_MS);
         } else {
@@ -77,7 +83,10 @@ public record Measured(Cell cell, String metric, List<Double> ms, List<String> d
     }
     List<Mark> marks = load.marks(percentile);
     for (Mark mark : marks) {
-      if (mark == Mark.NOT_STEADY || mark == Mark.SENDER_LATE || mark == Mark.REPLICA_DROPPED) {
+      if (mark == Mark.NOT_STEADY
+          || mark == Mark.SENDER_LATE
+          || mark == Mark.REPLICA_DROPPED
+          || mark == Mark.FEW_SLICES) {
         return mark.label();
       }
     }

@@ -14,9 +14,12 @@ import io.rvi.bench.experiment.ProcessorTable;
 import io.rvi.bench.experiment.ProcessorUse;
 import io.rvi.bench.internal.analysis.CellFilter;
 import io.rvi.bench.internal.analysis.LoadFigures;
+import io.rvi.bench.internal.analysis.Loads;
+import io.rvi.bench.internal.analysis.Pairing;
 import io.rvi.bench.load.Outcome;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /** Summarizes the resources that each cell used under load. */
 public final class ResourceTables {
@@ -59,9 +62,21 @@ public final class ResourceTables {
     LoadFigures figures = new LoadFigures(plan);
     return new ProcessorTable(
         plan.cells().stream()
-            .filter(cell -> !counted(plan, findings, cell).isEmpty())
-            .map(cell -> row(cell.name(), counted(plan, findings, cell), figures))
+            .flatMap(cell -> cpu(plan, findings, cell, figures).stream())
             .toList());
+  }
+
+  private static Optional<ProcessorTable.Row> cpu(
+      Plan plan, Findings findings, Cell cell, LoadFigures figures) {
+    if (Pairing.isInOneJvm(plan) && !Loads.found(findings, cell.name()).isEmpty()) {
+      String why = "nodes and client share one JVM; set latencyInOneJvm=false";
+      Figure time = Figure.missing(TIME, why);
+      return Optional.of(
+          new ProcessorTable.Row(
+              cell.name(), plan.shape().ratePerSecond(), time, time, Figure.missing("x", why)));
+    }
+    List<Load> loads = counted(plan, findings, cell);
+    return loads.isEmpty() ? Optional.empty() : Optional.of(row(cell.name(), loads, figures));
   }
 
   private static List<Load> counted(Plan plan, Findings findings, Cell cell) {

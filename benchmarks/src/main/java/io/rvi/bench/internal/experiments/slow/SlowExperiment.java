@@ -11,6 +11,7 @@ import io.rvi.bench.experiment.SlowFinding;
 import io.rvi.bench.experiment.SlowLevel;
 import io.rvi.bench.experiment.SlowPlan;
 import io.rvi.bench.experiment.Step;
+import io.rvi.bench.internal.analysis.Pairing;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.cell.SlowLevels;
 import io.rvi.bench.internal.engine.CellVerdict;
@@ -19,6 +20,7 @@ import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.StepOrder;
 import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.internal.engine.Verdict;
+import io.rvi.bench.internal.experiments.slow.report.SlowRatios;
 import io.rvi.bench.internal.experiments.slow.report.SlowReporter;
 import io.rvi.bench.internal.input.KeyChecks;
 import io.rvi.bench.internal.meaning.Severity;
@@ -26,6 +28,7 @@ import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.trial.Baselines;
 import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.bench.internal.trial.LoadedCluster;
+import io.rvi.bench.internal.trial.Room;
 import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.stats.Mark;
 import io.rvi.spi.Feature;
@@ -38,6 +41,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.Collectors;
 
 /** Delays, pauses or partitions followers under load while no node dies. */
 public final class SlowExperiment implements Experiment {
@@ -166,28 +170,52 @@ public final class SlowExperiment implements Experiment {
                   draft.note(
                       cell.backend()
                           + " skips matched windows: it has no replication window to set"));
-      for (int fork = 0; fork < own.clusters(); fork++) {
-        for (Cell cell : cells) {
-          draft.trial(cell, fork, extra -> matchedTask(shape, own, extra));
-        }
+      for (int fork = 0; fork < own.clusters() && !cells.isEmpty(); fork++) {
+        draft.trial(cells, fork, extras -> matchedTask(shape, own, extras));
       }
     }
   }
 
-  private static Task matchedTask(Shape shape, SlowPlan slow, Plan.Extra extra) {
-    List<SlowLevel> levels = MatchedWindows.levels(slow, extra.cell());
+  private static Task matchedTask(Shape shape, SlowPlan slow, List<Plan.Extra> extras) {
+    List<SlowLevel> levels =
+        extras.stream()
+            .flatMap(extra -> MatchedWindows.levels(slow, extra.cell()).stream())
+            .distinct()
+            .toList();
     return new Task(
         levels.size() + " levels with matched windows",
-        seconds(shape, slow, extra.cell(), levels),
+        extras.stream()
+            .mapToDouble(
+                extra ->
+                    seconds(shape, slow, extra.cell(), MatchedWindows.levels(slow, extra.cell())))
+            .sum(),
         trial -> {
+          Random random = new Random(trial.seed());
           List<SlowLevel> order = new ArrayList<>(levels);
-          Collections.shuffle(order, new Random(trial.seed()));
-          Step.SlowStep step = new Step.SlowStep(extra.cell(), extra.fork(), order);
-          Step place = new Step.CellStep(extra.cell(), extra.fork());
-          SlowFinding found = new SlowRun(trial, step, place, slow, shape.warmUpLimits()).run();
-          trial.store(extra, found);
+          Collections.shuffle(order, random);
+          List<SlowRun> runs =
+              extras.stream()
+                  .map(
+                      extra ->
+                          new SlowRun(
+                              trial,
+                              step(extra.cell(), extra.fork(), order),
+                              new Step.CellStep(extra.cell(), extra.fork()),
+                              slow,
+                              shape.warmUpLimits()))
+                  .toList();
+          List<SlowFinding> found = SlowRun.run(runs, Room.here(), random);
+          for (int i = 0; i < extras.size(); i++) {
+            trial.store(extras.get(i), found.get(i));
+          }
           return "matched windows, " + progress(found);
         });
+  }
+
+  /** Those of these levels that a cell can have, in their order. */
+  private static Step.SlowStep step(Cell cell, int fork, List<SlowLevel> levels) {
+    return new Step.SlowStep(
+        cell, fork, levels.stream().filter(one -> SlowLevels.appliesTo(one, cell)).toList());
   }
 
   private static void addLevel(SlowLevel.Kind kind, Duration time, List<SlowLevel> levels) {
@@ -199,6 +227,9 @@ public final class SlowExperiment implements Experiment {
   @Override
   public List<Step> steps(Plan plan, StepOrder order) {
     SlowPlan own = plan.slow();
+    if (own != null && plan.rules() >= Pairing.RULES) {
+      return pairedSteps(own, order);
+    }
     return own == null
         ? List.of()
         : order.repeated(
@@ -214,16 +245,55 @@ public final class SlowExperiment implements Experiment {
             });
   }
 
+  /** The cells of a repetition have their levels in the same order. */
+  private static List<Step> pairedSteps(SlowPlan slow, StepOrder order) {
+    List<Step> steps = new ArrayList<>();
+    for (int fork = 0; fork < slow.clusters(); fork++) {
+      List<SlowLevel> levels = order.shuffled(slow.levels());
+      for (Cell cell : order.shuffled(slow.cells())) {
+        Step.SlowStep step = step(cell, fork, levels);
+        if (!step.levels().isEmpty()) {
+          steps.add(step);
+        }
+      }
+    }
+    return steps;
+  }
+
+  /** The first step of a repetition runs the others with it. */
   @Override
   public Optional<Task> task(Plan plan, Step step) {
     if (!(step instanceof Step.SlowStep own)) {
       return Optional.empty();
     }
+    List<Step.SlowStep> together =
+        plan.rules() < Pairing.RULES || !plan.steps().contains(own)
+            ? List.of(own)
+            : plan.steps().stream()
+                .filter(one -> one instanceof Step.SlowStep && one.fork() == own.fork())
+                .map(Step.SlowStep.class::cast)
+                .toList();
+    if (!together.get(0).equals(own)) {
+      return Optional.empty();
+    }
     SlowPlan slow = Objects.requireNonNull(plan.slow());
     double seconds =
-        seconds(plan.shape(), slow, own.cell(), own.levels()) + Baselines.seconds(own, slow);
+        together.stream()
+            .mapToDouble(
+                one ->
+                    seconds(plan.shape(), slow, one.cell(), one.levels())
+                        + Baselines.seconds(one, slow))
+            .sum();
+    String others =
+        together.stream()
+            .skip(1)
+            .map(one -> ", in turn with " + one.cell().name())
+            .collect(Collectors.joining());
     return Optional.of(
-        new Task(own.levels().size() + " levels", seconds, trial -> run(trial, plan, own)));
+        new Task(
+            own.levels().size() + " levels" + others,
+            seconds,
+            trial -> run(trial, plan, together)));
   }
 
   private static double seconds(Shape shape, SlowPlan slow, Cell cell, List<SlowLevel> levels) {
@@ -240,13 +310,27 @@ public final class SlowExperiment implements Experiment {
     return seconds;
   }
 
-  private static String run(TrialContext trial, Plan plan, Step.SlowStep step)
+  private static String run(TrialContext trial, Plan plan, List<Step.SlowStep> steps)
       throws InterruptedException {
     SlowPlan slow = Objects.requireNonNull(plan.slow());
-    SlowFinding found = new SlowRun(trial, step, slow, plan.shape().warmUpLimits()).run();
-    trial.found().slow.add(found);
-    trial.found().floors.addAll(new Baselines(trial.work()).measure(step, slow, trial.seed()));
+    List<SlowFinding> found =
+        SlowRun.run(
+            steps.stream()
+                .map(step -> new SlowRun(trial, step, slow, plan.shape().warmUpLimits()))
+                .toList(),
+            Room.here(),
+            new Random(trial.seed()));
+    trial.found().slow.addAll(found);
+    for (Step.SlowStep step : steps) {
+      trial.found().floors.addAll(new Baselines(trial.work()).measure(step, slow, trial.seed()));
+    }
     return progress(found);
+  }
+
+  private static String progress(List<SlowFinding> found) {
+    return found.stream()
+        .map(one -> (found.size() > 1 ? one.cell() + ": " : "") + progress(one))
+        .collect(Collectors.joining("; "));
   }
 
   private static String progress(SlowFinding found) {
@@ -282,6 +366,12 @@ public final class SlowExperiment implements Experiment {
                 label + " void",
                 level.voidBecause());
       }
+    }
+    SlowPlan plan = run.plan().slow();
+    for (Cell cell : plan == null ? List.<Cell>of() : plan.cells()) {
+      verdict
+          .cell(name(), cell.name(), "slow, " + cell.name())
+          .addIfApart(SlowRatios.wasApart(run, cell));
     }
     // These trials only explain the others, so a mark or a void level stays with their figures.
     for (SlowFinding found : SlowReporter.matched(run)) {

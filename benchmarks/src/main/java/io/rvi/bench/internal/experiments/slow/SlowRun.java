@@ -13,12 +13,15 @@ import io.rvi.bench.experiment.TrialException;
 import io.rvi.bench.internal.audit.CheckedLoad;
 import io.rvi.bench.internal.cell.SlowLevels;
 import io.rvi.bench.internal.payload.Payloads;
+import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.trial.CellSettings;
 import io.rvi.bench.internal.trial.ClusterWarmUp;
+import io.rvi.bench.internal.trial.Held;
 import io.rvi.bench.internal.trial.LoadTrial;
 import io.rvi.bench.internal.trial.LoadedCluster;
 import io.rvi.bench.internal.trial.Looks;
-import io.rvi.bench.internal.trial.StepWork;
+import io.rvi.bench.internal.trial.Room;
+import io.rvi.bench.internal.trial.Together;
 import io.rvi.bench.internal.trial.Topics;
 import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.lab.Cluster;
@@ -41,14 +44,18 @@ import io.rvi.bench.load.warmup.WarmUpLimits;
 import io.rvi.bench.load.warmup.WarmUpLoad;
 import io.rvi.spi.StartException;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
 /** One step of levels: a fresh cluster, its levels in order, the verdict, and the raw files. */
-public final class SlowRun {
+public final class SlowRun implements Together.Member {
   private static final String TOPIC = "slow";
 
   /** Sets and leaders change by detection times; more looks would be a load of their own. */
@@ -65,6 +72,13 @@ public final class SlowRun {
   private @Nullable AckAudit audit;
   private @Nullable OutcomeCounts counts;
   private @Nullable WarmUpCurve curve;
+  private final Held held = new Held();
+  private @Nullable Primed primed;
+  private @Nullable LoadedCluster loaded;
+  private @Nullable Scene scene;
+
+  private record Primed(
+      Cluster cluster, LogClient client, ClusterWarmUp warmUp, WarmUpLoad paced) {}
 
   /** Prepares the step. */
   public SlowRun(TrialContext context, Step.SlowStep step, SlowPlan plan, WarmUpLimits limits) {
@@ -108,7 +122,41 @@ public final class SlowRun {
 
   /** Runs the step; whatever fails is in the finding, beside the levels made before. */
   public SlowFinding run() throws InterruptedException {
-    String failure = StepWork.failure(this::measure);
+    return run(List.of(this), Room.here(), new Random(context.seed())).get(0);
+  }
+
+  /**
+   * Runs steps on clusters that are alive together. Each level is applied to one after the other,
+   * while the others are idle, so that it meets about the same host on all of them.
+   */
+  static List<SlowFinding> run(List<SlowRun> runs, Room room, Random order)
+      throws InterruptedException {
+    List<SlowLevel> levels =
+        runs.stream().flatMap(run -> run.step.levels().stream()).distinct().toList();
+    Map<SlowRun, String> failures = new HashMap<>();
+    int number = 0;
+    for (List<SlowRun> set :
+        room.split(
+            runs,
+            run -> Room.Need.of(run.spec(), run.step.cell()),
+            List.of(run -> run.step.cell().replicas()))) {
+      SlowSet own = new SlowSet(number++);
+      failures.putAll(
+          Together.run(
+              set,
+              order,
+              together -> {
+                together.each(run -> run.prime(own));
+                together.each(SlowRun::startLoad);
+                for (SlowLevel level : levels) {
+                  together.shuffled(run -> run.takeTurn(level));
+                }
+              }));
+    }
+    return runs.stream().map(run -> run.finding(failures.get(run))).toList();
+  }
+
+  private SlowFinding finding(@Nullable String failure) {
     return new SlowFinding(
         step.cell().name(),
         step.fork(),
@@ -121,25 +169,15 @@ public final class SlowRun {
         curve);
   }
 
-  private void measure() throws StartException, TrialException, IOException, InterruptedException {
-    ClusterSpec spec = context.spec(step.cell()).withWiring(Wiring.PROXIED);
-    try (Cluster cluster = context.lab().start(spec);
-        LoadedCluster loaded = warmAndLoad(cluster)) {
-      Scene scene = loaded.scene(context.seed());
-      try {
-        Thread.sleep(limits.min().toMillis());
-        for (SlowLevel level : step.levels()) {
-          made.add(make(level, loaded, scene));
-        }
-      } finally {
-        conclude(loaded.end());
-      }
-    }
+  private ClusterSpec spec() {
+    return context.spec(step.cell()).withWiring(Wiring.PROXIED);
   }
 
   /** Warms on another topic, because the history must hold every record of the measured one. */
-  private LoadedCluster warmAndLoad(Cluster cluster)
+  private void prime(SlowSet set)
       throws StartException, TrialException, IOException, InterruptedException {
+    Files.writeString(context.raw().file(place, SlowSet.FILE), RunFiles.write(set));
+    Cluster cluster = held.add(context.lab().start(spec()));
     Cell cell = step.cell();
     // One client for both loads: a new connection would deoptimize the nodes' network code.
     LogClient client = cluster.connect("load", Map.of());
@@ -153,15 +191,48 @@ public final class SlowRun {
         WarmUpLoad.openLoop(append, new Arrivals.Constant(plan.ratePerSecond()), deadline);
     ClusterWarmUp warmUp = new ClusterWarmUp(cluster, limits, List.of(log));
     warmUp.prepare(paced, WarmUpLoad.closedLoop(append, deadline));
-    curve = warmUp.apply(paced);
+    primed = new Primed(cluster, client, warmUp, paced);
+  }
+
+  private void startLoad() throws TrialException, IOException, InterruptedException {
+    Primed own = Objects.requireNonNull(primed);
+    curve = own.warmUp().apply(own.paced());
     Duration length = limits.min().plus(lengthMax(step.levels()));
-    return new LoadedCluster(
-        cluster,
-        client,
-        cell,
-        TOPIC,
-        new CheckedLoad.Schedule(plan.ratePerSecond(), length),
-        context.raw().file(place, "slow.history"));
+    LoadedCluster running =
+        held.add(
+            new LoadedCluster(
+                own.cluster(),
+                own.client(),
+                step.cell(),
+                TOPIC,
+                new CheckedLoad.Schedule(plan.ratePerSecond(), length),
+                context.raw().file(place, "slow.history")));
+    loaded = running;
+    scene = running.scene(context.seed());
+    Thread.sleep(limits.min().toMillis());
+    running.hold();
+  }
+
+  private void takeTurn(SlowLevel level)
+      throws TrialException, StartException, InterruptedException {
+    if (step.levels().contains(level)) {
+      LoadedCluster running = Objects.requireNonNull(loaded);
+      running.release();
+      made.add(make(level, running, Objects.requireNonNull(scene)));
+      running.hold();
+    }
+  }
+
+  /** Judges the levels that were made, also after a failure. */
+  @Override
+  public void close() throws StartException, IOException, InterruptedException {
+    try {
+      if (loaded != null) {
+        conclude(loaded.end());
+      }
+    } finally {
+      held.close();
+    }
   }
 
   private Made make(SlowLevel level, LoadedCluster loaded, Scene scene)

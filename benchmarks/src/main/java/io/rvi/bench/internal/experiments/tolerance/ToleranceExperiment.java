@@ -12,6 +12,8 @@ import io.rvi.bench.experiment.Prediction;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.ToleranceTable;
+import io.rvi.bench.internal.analysis.Loads;
+import io.rvi.bench.internal.analysis.Pairing;
 import io.rvi.bench.internal.analysis.Predictions;
 import io.rvi.bench.internal.analysis.Repetitions;
 import io.rvi.bench.internal.analysis.RunData;
@@ -24,6 +26,7 @@ import io.rvi.bench.internal.engine.Verdict;
 import io.rvi.bench.internal.experiments.tolerance.report.ToleranceFigures;
 import io.rvi.bench.internal.experiments.tolerance.report.ToleranceReporter;
 import io.rvi.bench.internal.input.KeyChecks;
+import io.rvi.bench.internal.input.OneJvm;
 import io.rvi.bench.internal.marks.Warning;
 import io.rvi.bench.internal.meaning.Severity;
 import io.rvi.bench.internal.report.ExperimentReport;
@@ -81,6 +84,8 @@ public final class ToleranceExperiment implements Experiment {
           "Replica counts at which crashes are also measured with ZooKeeper on the replicas'"
               + " machines: numbers, every or none.",
           ToleranceExperiment::complainOfColocated);
+
+  private static final double COLD_RATE_PER_SECOND_MAX = 150;
 
   /** A kill after which writes resume, with the load around it. */
   private static final double KILL_S = 1.2;
@@ -178,7 +183,7 @@ public final class ToleranceExperiment implements Experiment {
     }
     Shape shape =
         new Shape(
-            config.load().ratePerSecond(),
+            crashRate(config.load().ratePerSecond(), config.value(OneJvm.KEY)),
             Duration.ZERO,
             Duration.ZERO,
             Duration.ZERO,
@@ -243,7 +248,10 @@ public final class ToleranceExperiment implements Experiment {
       return Optional.empty();
     }
     Step.CellStep own = Repetitions.of(plan).step(planned);
-    Shape shape = Repetitions.of(plan).shape(planned);
+    Shape shape =
+        Loads.withRate(
+            Repetitions.of(plan).shape(planned),
+            crashRate(plan.shape().ratePerSecond(), Pairing.isInOneJvm(plan)));
     Cell cell = own.cell();
     double seconds =
         Estimates.start(cell, 1)
@@ -258,6 +266,11 @@ public final class ToleranceExperiment implements Experiment {
             "",
             cell.crashes() ? seconds : 0,
             trial -> TrialLines.of(new CellTrial(trial, shape, own).run())));
+  }
+
+  /** A rate that suits warm nodes in one JVM would overload cold processes. */
+  private static double crashRate(double ratePerSecond, boolean isForOneJvm) {
+    return isForOneJvm ? Math.min(ratePerSecond, COLD_RATE_PER_SECOND_MAX) : ratePerSecond;
   }
 
   private static double crash(Shape shape, Cell cell, int writesResume) {

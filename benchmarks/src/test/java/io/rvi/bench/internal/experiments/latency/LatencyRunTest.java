@@ -15,16 +15,23 @@ import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Progress;
 import io.rvi.bench.experiment.Runner;
 import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.experiment.Slices;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.Workload.Layout;
 import io.rvi.bench.internal.analysis.Repetitions;
+import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.engine.StepOrder;
 import io.rvi.bench.internal.engine.Trial;
 import io.rvi.bench.internal.engine.TrialRunner;
+import io.rvi.bench.internal.engine.Verdict;
+import io.rvi.bench.internal.meaning.Problem;
 import io.rvi.bench.internal.trial.ClusterWarmUp;
+import io.rvi.bench.internal.trial.FindingsLog;
 import io.rvi.bench.internal.trial.LoadTrial;
+import io.rvi.bench.internal.trial.Room;
 import io.rvi.bench.internal.trial.TopicClients;
 import io.rvi.bench.internal.trial.Topics;
+import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.Heaps;
@@ -50,7 +57,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Replica counts that share one warm cluster. */
+/** Clusters and baselines that are alive together, and replica counts that share a cluster. */
 @SuppressWarnings("deprecation") // Also covers the released facade.
 @Tag("slow")
 final class LatencyRunTest {
@@ -67,8 +74,8 @@ final class LatencyRunTest {
     Cell strict = cell("isr", 3, Map.of(Cell.MIN_IN_SYNC, "2"));
     Cell raft = cell("raft", 3, Map.of());
 
-    List<Step> steps =
-        Plan.of("test", 1, 2, SHAPE, List.of(isr1, isr3, strict, raft), null).steps();
+    Plan plan = Plan.of("test", 1, 2, SHAPE, List.of(isr1, isr3, strict, raft), null);
+    List<Step> steps = plan.withRules(6).steps();
 
     assertThat(steps).filteredOn(Step.CellStep.class::isInstance).hasSize(8);
     assertThat(steps)
@@ -78,13 +85,29 @@ final class LatencyRunTest {
             StepOrder.loadStep(List.of(isr1, isr3), 1),
             StepOrder.loadStep(List.of(strict), 1),
             StepOrder.loadStep(List.of(raft), 1));
+    List<Step.LoadStep> paired =
+        plan.steps().stream()
+            .filter(Step.LoadStep.class::isInstance)
+            .map(Step.LoadStep.class::cast)
+            .toList();
+    assertThat(paired)
+        .hasSize(2)
+        .allSatisfy(
+            step ->
+                assertThat(new LatencyRun(plan, step).clusters())
+                    .containsExactlyInAnyOrder(
+                        List.of(isr3, isr1), List.of(strict), List.of(raft)));
+    assertThat(paired)
+        .extracting(step -> new LatencyRun(plan, step).clusters().get(0))
+        .doesNotHaveDuplicates();
+    assertThat(plan.steps()).noneMatch(Step.FloorStep.class::isInstance);
   }
 
   @Test
   void shouldShareJvmsBetweenFlushClassesOnlyUnderRulesThatDo() {
     Plan plan = Plan.of("test", 1, 1, SHAPE, bothFlushClasses("isr"), null);
 
-    assertThat(plan.steps()).filteredOn(Step.LoadStep.class::isInstance).hasSize(1);
+    assertThat(plan.withRules(6).steps()).filteredOn(Step.LoadStep.class::isInstance).hasSize(1);
     assertThat(plan.withRules(4).steps()).filteredOn(Step.LoadStep.class::isInstance).hasSize(2);
   }
 
@@ -101,15 +124,15 @@ final class LatencyRunTest {
     Cell cell = cell("isr", 1, Map.of());
     LoadScope ten = new LoadScope(List.of(cell.name()), 10);
     Plan plan =
-        Plan.ofAll(
-            "test", 1, 2, SHAPE, List.of(cell), new Plan.Trials(null, null, null, null, ten));
+        Plan.ofAll("test", 1, 2, SHAPE, List.of(cell), new Plan.Trials(null, null, null, null, ten))
+            .withRules(6);
 
     assertThat(plan.steps().stream().filter(Step.FloorStep.class::isInstance).map(Step::fork))
         .containsExactly(2, 2, 7, 7);
   }
 
   @Test
-  void shouldMeasureEachFlushClassAfterItsOwnWarmUp() throws Exception {
+  void shouldMeasureEachFlushClassOnItsOwnClusterAfterItsOwnWarmUp() throws Exception {
     Step step = StepOrder.loadStep(bothFlushClasses("isr"), 0);
     Plan plan = Plan.of("test", 1, 1, SHAPE, bothFlushClasses("isr"), null);
     try (Lab lab = Lab.open(directory.resolve("lab"))) {
@@ -125,10 +148,43 @@ final class LatencyRunTest {
           .extracting(one -> Objects.requireNonNull(one.load()).warmUp())
           .doesNotHaveDuplicates();
       assertThat(started)
-          .singleElement()
-          .satisfies(
-              cluster -> assertThat(cluster.spec().settings()).containsEntry("flush", "group"));
+          .extracting(cluster -> cluster.spec().settings().get("flush"))
+          .containsExactlyInAnyOrder("none", "group");
+      assertThat(found).extracting(one -> slices(one).set()).containsOnly(0);
+      assertThat(found).extracting(one -> slices(one).cpu()).doesNotContainNull();
+      assertThat(runner.findings().floors())
+          .hasSize(2)
+          .allSatisfy(floor -> assertThat(floor.pacedOperations()).isEqualTo(60));
     }
+  }
+
+  private static Slices slices(CellFinding found) {
+    return Objects.requireNonNull(Objects.requireNonNull(found.load()).slices());
+  }
+
+  @Test
+  void shouldRunBackendsOneAfterAnotherAndSaySoIfMemoryIsShort() throws Exception {
+    List<Cell> cells =
+        Stream.of("memory", "isr")
+            .map(backend -> Repetitions.withCrashes(cell(backend, 1, Map.of()), false))
+            .toList();
+    Plan plan = Plan.of("test", 1, 1, SHAPE, cells, null);
+    FindingsLog found = new FindingsLog();
+    try (Lab lab = Lab.open(directory.resolve("lab"))) {
+      new LatencyRun(plan, (Step.LoadStep) plan.steps().get(0))
+          .run(
+              new TrialContext(
+                  lab, directory, UnaryOperator.identity(), this::raw, 1, found, phase -> {}),
+              new Room(Room.here().kernels(), 150 << 20));
+    }
+    Verdict verdict = new Verdict();
+
+    new LatencyExperiment().judge(new RunData(plan, found.snapshot(true), null), verdict);
+
+    assertThat(found.cells).hasSize(2).extracting(one -> slices(one).set()).doesNotHaveDuplicates();
+    assertThat(verdict.problems())
+        .extracting(Problem::label)
+        .containsExactly("backends not paired", "backends not paired");
   }
 
   private static List<Cell> bothFlushClasses(String backend) {

@@ -6,6 +6,7 @@ import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.analysis.LoadFigures;
+import io.rvi.bench.internal.analysis.PairedRatio;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.experiments.deployment.DeploymentFinding;
 import io.rvi.bench.internal.experiments.deployment.DeploymentFinding.CrossZoneBytes;
@@ -199,5 +200,21 @@ public final class Deployed {
         .map(event -> Failures.of(this, event, clusters, thresholdNs, figures.seed()))
         .filter(one -> one.trials() > 0)
         .toList();
+  }
+
+  /** The medians of the steady load's slices, by repetition. */
+  List<PairedRatio.Series> medians() {
+    return found().stream()
+        .flatMap(
+            one ->
+                Stream.ofNullable(one.load())
+                    .flatMap(load -> PairedRatio.Series.of(one.fork(), load.slices())))
+        .toList();
+  }
+
+  /** Whether another deployment of the same size was not alive together with this one. */
+  public boolean wasApartFrom(Deployed other) {
+    return cell.replicas() == other.cell.replicas()
+        && PairedRatio.wereApart(medians(), other.medians());
   }
 }

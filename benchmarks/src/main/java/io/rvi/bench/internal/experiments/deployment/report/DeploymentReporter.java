@@ -20,8 +20,10 @@ import io.rvi.bench.internal.report.Figures;
 import io.rvi.bench.internal.report.Headlines.Role;
 import io.rvi.bench.internal.report.Measurement;
 import io.rvi.bench.internal.report.Outline;
+import io.rvi.bench.internal.report.RatioTable;
 import io.rvi.bench.internal.report.ReportData;
 import io.rvi.bench.result.FigureId;
+import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -141,10 +143,40 @@ public final class DeploymentReporter implements ExperimentReport {
     return table;
   }
 
+  /** Each deployment against every earlier one of its size. */
+  private static RatioTable ratios(RunData run) {
+    RatioTable table = new RatioTable();
+    List<Deployed> rows =
+        Deployed.of(run).stream()
+            .filter(row -> row.latency(LoadFinding::p50).value() != null)
+            .toList();
+    for (Deployed row : rows) {
+      for (Deployed other : rows.subList(0, rows.indexOf(row))) {
+        String name = other.cell().name();
+        if (other.cell().replicas() == row.cell().replicas()) {
+          table.add(
+              new RatioTable.Terms(
+                  prefix(row) + "append.p50.against-" + name,
+                  row.cell().name() + " p50",
+                  name,
+                  "Median append latency over another deployment's, in slices that took turns.",
+                  Mark.union(
+                      row.latency(LoadFinding::p50).marks(),
+                      other.latency(LoadFinding::p50).marks())),
+              row.medians(),
+              other.medians(),
+              forks -> loads(row).comparing(List.of(name)));
+        }
+      }
+    }
+    return table;
+  }
+
   @Override
   public List<Described> figures(RunData run) {
     return Stream.of(
             steady().described(Deployed.of(run), DeploymentReporter::loads),
+            ratios(run).figures(),
             endToEnd(run).figures(),
             failures().described(failures(run), DeploymentReporter::trials),
             losses()
@@ -176,6 +208,10 @@ public final class DeploymentReporter implements ExperimentReport {
             + " bytes per payload byte. n/a: too few appends, or not measured.");
     List<Section> sections = new ArrayList<>();
     sections.add(steady().section("Deployments", "Append latency and traffic", rows, notes));
+    sections.addAll(
+        ratios(run)
+            .sections(
+                "Deployments in pairs", "Median append latency, one deployment over the other"));
     sections.addAll(endToEnd(run).sections("End-to-end latency of deployments"));
     List<Failures> failures = failures(run);
     if (!failures.isEmpty()) {

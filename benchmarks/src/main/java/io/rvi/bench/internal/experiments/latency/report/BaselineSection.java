@@ -24,7 +24,7 @@ final class BaselineSection {
           "Baseline: bare sockets and files under the backend's acknowledgement rule (all replicas,"
               + " or a majority), with the same rate, arrivals, flush class, link delays and slow"
               + " followers. Both rules run the same code.",
-          "Overhead: latency minus baseline. They are measured separately, so the overhead has the"
+          "Overhead: latency minus baseline. The overhead has the"
               + " noise of both and can be negative, above all at p99 and under random delays.");
 
   private BaselineSection() {}

@@ -3,7 +3,7 @@ package io.rvi.bench.internal.experiments.latency.report;
 import io.rvi.bench.experiment.CellFinding;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.LoadFinding;
-import io.rvi.bench.experiment.Tables;
+import io.rvi.bench.internal.analysis.Pairing;
 import io.rvi.bench.load.Percentile;
 import io.rvi.bench.result.FigureId;
 import java.util.LinkedHashMap;
@@ -33,7 +33,7 @@ public final class ForkLatencies {
       forks.put(
           new FigureId("latency", cell, LatencyReporter.P99), values(loads, LoadFinding::p99));
     }
-    forks.values().removeIf(values -> values.length < Tables.FORKS_FOR_INTERVAL);
+    forks.values().removeIf(values -> values.length == 0);
     return forks;
   }
 
@@ -45,6 +45,8 @@ public final class ForkLatencies {
             .filter(one -> one.carried() && !one.atLeast() && one.valueNs() > 0)
             .mapToDouble(Percentile::valueNs)
             .toArray();
-    return values.length == loads.size() ? values : new double[0];
+    return values.length == loads.size() && values.length >= Pairing.repetitionsNeeded(loads)
+        ? values
+        : new double[0];
   }
 }

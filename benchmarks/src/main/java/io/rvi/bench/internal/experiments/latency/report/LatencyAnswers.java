@@ -1,7 +1,7 @@
 package io.rvi.bench.internal.experiments.latency.report;
 
 import io.rvi.bench.experiment.DecisionTable.Row;
-import io.rvi.bench.experiment.Tables;
+import io.rvi.bench.internal.analysis.LoadFigures;
 import io.rvi.bench.internal.document.BarPlot;
 import io.rvi.bench.internal.document.Chart;
 import io.rvi.bench.internal.document.LinePlot;
@@ -58,6 +58,7 @@ record LatencyAnswers(ReportData data, Outline outline) {
       outline.unmeasured("Append latency by replica count", RUN);
     } else {
       overview(medians);
+      new RatioAnswers(data, outline).add(medians);
       endToEnd();
       percentiles(medians);
       baseline(medians);
@@ -67,7 +68,8 @@ record LatencyAnswers(ReportData data, Outline outline) {
 
   private Chart chart(String id, Sentence finding, String title, Plot plot) {
     Setup setup = new Setup(data);
-    return setup.chart(id, finding, title, plot, CLUSTER, setup.latencyLoad());
+    return setup.chart(
+        id, finding, title, plot, CLUSTER, Setup.join(setup.latencyLoad(), setup.oneJvm()));
   }
 
   private static String under(Readings readings) {
@@ -83,7 +85,8 @@ record LatencyAnswers(ReportData data, Outline outline) {
     }
     if (plot.figures().stream().noneMatch(Figures::hasInterval)) {
       outline.unmeasured(
-          "Confidence intervals for latency", RUN + " -P repetitions=" + Tables.FORKS_FOR_INTERVAL);
+          "Confidence intervals for latency",
+          RUN + " -P repetitions=" + LoadFigures.FORKS_FOR_RANKS);
     }
     if (data.rows(plot.figures()).stream().allMatch(row -> row.flush().equals("none"))) {
       outline.unmeasured("Latency with fsync", RUN + " -P flush=group");
@@ -189,8 +192,8 @@ record LatencyAnswers(ReportData data, Outline outline) {
           tail.statement(
               "The p" + Figures.percent(highest) + " latency" + under(tail) + " was", CLUSTER);
       String text =
-          "Appends are sent on a schedule and timed from when they were due, so stalls"
-              + " count in full. Each curve ends at the highest percentile that its sample"
+          "Appends are sent on a schedule and timed from when they were due, so a stall"
+              + " counts for every append that was due in its slice. Each curve ends at the highest percentile that its sample"
               + " supports."
               + (data.conditions().value("placement").isPresent()
                   ? ""
@@ -255,13 +258,17 @@ record LatencyAnswers(ReportData data, Outline outline) {
   private void throughput() {
     Readings rates = Readings.of(data, "throughput", SATURATION).where(one -> one.value() > 0);
     if (rates.isEmpty()) {
-      outline.unmeasured("Throughput", RUN + " -P saturation=4s");
+      outline.unmeasured("Burst throughput", RUN + " -P saturation=4s");
       return;
     }
     LinePlot plot = new LinePlot(data.backends(), REPLICAS, new LinePlot.Axis("records/s", true));
-    byReplicas(plot, "Throughput", "throughput", SATURATION);
+    byReplicas(plot, "Burst throughput", "throughput", SATURATION);
     Sentence finding = rates.statement("Burst throughput" + under(rates) + " was", CLUSTER);
-    String length = data.conditions().value("saturation").map(time -> " for " + time).orElse("");
+    String length =
+        data.conditions()
+            .value("saturation")
+            .map(time -> " in bursts that total " + time + " with their lead-ins")
+            .orElse("");
     Setup setup = new Setup(data);
     boolean isSingle = setup.workload().isEmpty();
     Chart chart =
@@ -271,7 +278,7 @@ record LatencyAnswers(ReportData data, Outline outline) {
             isSingle ? "Burst throughput of one producer" : "Burst throughput",
             plot,
             CLUSTER,
-            Setup.join("full speed" + length, setup.workload(), setup.linkDelay()));
+            Setup.join("full speed" + length, setup.workload(), setup.linkDelay(), setup.oneJvm()));
     String text =
         (isSingle
                 ? "One pipelined producer wrote to one partition at full speed"

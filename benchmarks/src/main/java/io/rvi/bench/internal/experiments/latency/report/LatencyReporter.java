@@ -11,6 +11,7 @@ import io.rvi.bench.internal.analysis.DecisionTables;
 import io.rvi.bench.internal.analysis.Layouts;
 import io.rvi.bench.internal.analysis.LoadNotes;
 import io.rvi.bench.internal.analysis.Loads;
+import io.rvi.bench.internal.analysis.Pairing;
 import io.rvi.bench.internal.analysis.PooledPercentile;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.document.Section;
@@ -89,12 +90,14 @@ public final class LatencyReporter implements ExperimentReport {
 
   /** Loads whose figures carry their own marks. */
   static Measurement loads(String cell, int repetitions) {
-    return Measurement.ofLoads(NAME, cell, repetitions).with(Basis.Trait.OWN_MARKS);
+    return Measurement.ofLoads(NAME, cell, repetitions)
+        .with(Basis.Trait.OWN_MARKS)
+        .under(Measurement.Condition.GRID_LOAD);
   }
 
-  private static String fullSpeed(RunData run) {
+  static String fullSpeed(RunData run) {
     return (Layouts.isSingle(run.plan().shape()) ? "one producer at " : "")
-        + "full speed (not a capacity)";
+        + "full speed (a burst, not a capacity)";
   }
 
   @Override
@@ -116,15 +119,19 @@ public final class LatencyReporter implements ExperimentReport {
     List<Described> figures = new ArrayList<>(PercentileFigures.of(run));
     figures.addAll(endToEnd(run).figures());
     figures.addAll(BaselineSection.figures(run));
+    figures.addAll(WorkSection.figures(run));
     figures.addAll(ResourceSections.figures(run));
     figures.addAll(run.derived(LatencyVerdicts.class, LatencyVerdicts::new).figures(run.table()));
+    figures.addAll(new LatencyRatios(run).figures());
     return figures;
   }
 
   @Override
   public List<Section> tables(RunData run) {
     List<Section> sections = new ArrayList<>(endToEnd(run).sections("End-to-end latency"));
-    sections.addAll(run.derived(LatencyVerdicts.class, LatencyVerdicts::new).sections(run.table()));
+    sections.addAll(new LatencyRatios(run).mainSections());
+    LatencyVerdicts unpaired = run.derived(LatencyVerdicts.class, LatencyVerdicts::new);
+    sections.addAll(unpaired.isSuperseded() ? List.of() : unpaired.sections(run.table()));
     return sections;
   }
 
@@ -143,8 +150,12 @@ public final class LatencyReporter implements ExperimentReport {
 
   @Override
   public List<Section> supportingTables(RunData run) {
-    List<Section> sections = new ArrayList<>(BaselineSection.of(run));
+    List<Section> sections = new ArrayList<>(new LatencyRatios(run).otherSections());
+    LatencyVerdicts unpaired = run.derived(LatencyVerdicts.class, LatencyVerdicts::new);
+    sections.addAll(unpaired.isSuperseded() ? unpaired.sections(run.table()) : List.of());
+    sections.addAll(BaselineSection.of(run));
     sections.addAll(WarmUpSection.of(run.findings()));
+    sections.addAll(WorkSection.of(run));
     sections.addAll(ResourceSections.of(run));
     return sections;
   }
@@ -165,10 +176,10 @@ public final class LatencyReporter implements ExperimentReport {
           .legend("as a multiple of what bare sockets and files take")
           .dropOrder(3);
     }
-    c.show("records/s", row -> row.load().throughput())
+    c.show("burst/s", row -> row.load().throughput())
         .text(row -> row.load().throughput().briefText().replace(" records/s", ""))
         .links(row -> book.find("throughput", row, "append.saturation"))
-        .legend("pipelined appends at full speed, not a capacity")
+        .legend("burst throughput: records per second at full speed, not a capacity")
         .dropOrder(1);
   }
 
@@ -181,13 +192,15 @@ public final class LatencyReporter implements ExperimentReport {
     Row first = rows.get(0);
     Shape shape = run.plan().shape();
     String conditions =
-        ("Latency at " + Figures.plain(shape.ratePerSecond()) + "/s, records/s at full speed; ")
+        ("Latency at "
+                + Figures.plain(shape.ratePerSecond())
+                + "/s, burst throughput in records/s; ")
             + (Layouts.isSingle(shape) ? "" : Layouts.inWords(Layouts.of(shape)) + ", ")
             + (DecisionView.varies(rows, Row::recordBytes)
                 ? ""
                 : first.recordBytes() + " B records, ")
             + (DecisionView.varies(rows, Row::flush) ? "" : "flush " + first.flush() + ", ")
-            + switch (first.topology()) {
+            + switch (Pairing.isInOneJvm(run.plan()) ? "embedded" : first.topology()) {
               case "embedded" -> "one JVM (not citable)";
               case "hosts" -> "one host per node";
               default -> "one host";
@@ -226,7 +239,7 @@ public final class LatencyReporter implements ExperimentReport {
   public List<String> sources(FigureId id) {
     List<String> cells =
         switch (id.experiment()) {
-          case "throughput", "floor" -> List.of(id.cell());
+          case "throughput", "floor", LatencyRatios.RATIO -> List.of(id.cell());
           case StoredValues.VERDICT -> LatencyVerdicts.cells(id);
           default -> List.of();
         };

@@ -5,6 +5,9 @@ import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.analysis.DecisionTables;
+import io.rvi.bench.internal.analysis.FewRepetitions;
+import io.rvi.bench.internal.analysis.PairedRatio;
+import io.rvi.bench.internal.analysis.Pairing;
 import io.rvi.bench.internal.document.Section;
 import io.rvi.bench.internal.meaning.Problem;
 import io.rvi.bench.internal.meaning.Severity;
@@ -21,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -33,11 +37,11 @@ import java.util.stream.IntStream;
 public final class LatencyVerdicts {
   private static final List<String> LEGEND =
       List.of(
-          "Each ratio compares medians over clusters and has a bootstrap interval. A"
+          "Each ratio compares medians over clusters, in pairs if they took turns. A"
               + " verdict requires the whole interval to lie above, below or within a 10%"
               + " band around 1.",
           "itself: odd repetitions against even ones. A difference there is noise, and"
-              + " the cell is then not compared with others.",
+              + " the cell is then compared with others only in pairs.",
           "Use rvi sensitivity to see how a ratio depends on other settings.");
 
   private static final String ITSELF = "itself";
@@ -50,7 +54,12 @@ public final class LatencyVerdicts {
 
   /** A cell's percentile over that of another backend, or of its own other half. */
   private record Ratio(
-      String cell, String percentile, String against, Comparison comparison, int forks) {
+      String cell,
+      String percentile,
+      String against,
+      Comparison comparison,
+      int forks,
+      boolean isPaired) {
     String id() {
       return StoredValues.VERDICT + "/" + cell + "/" + percentile + AGAINST + against;
     }
@@ -86,9 +95,29 @@ public final class LatencyVerdicts {
   }
 
   private void add(FigureId id, String against, double[] own, double[] other) {
-    Comparison comparison = Comparison.of(own, other, Comparison.DEFAULT_BAND, plan.seed());
+    Comparison unpaired =
+        Pairing.applies(plan)
+            ? FewRepetitions.compare(own, other, plan.seed())
+            : Comparison.of(own, other, Comparison.DEFAULT_BAND, plan.seed());
+    Optional<Comparison> paired =
+        against.equals(ITSELF) || !id.metric().equals(LatencyReporter.P50)
+            ? Optional.empty()
+            : paired(id.cell(), against + conditions(id))
+                .map(ratio -> new Comparison(ratio, unpaired.band(), unpaired.a12()));
     String percentile = id.metric().replaceAll(".*\\.", "");
-    ratios.add(new Ratio(id.cell(), percentile, against, comparison, own.length));
+    ratios.add(
+        new Ratio(
+            id.cell(),
+            percentile,
+            against,
+            paired.orElse(unpaired),
+            own.length,
+            paired.isPresent()));
+  }
+
+  private Optional<Interval> paired(String cell, String other) {
+    return PairedRatio.of(Pairing.medians(findings, cell), Pairing.medians(findings, other))
+        .flatMap(PairedRatio::acrossRepetitions);
   }
 
   private static double[] half(double[] forks, int from) {
@@ -116,6 +145,7 @@ public final class LatencyVerdicts {
 
   private boolean isDoubted(Ratio ratio) {
     return !ratio.against().equals(ITSELF)
+        && !ratio.isPaired()
         && ratios.stream()
             .filter(noise -> noise.isNoise() && noise.percentile().equals(ratio.percentile()))
             .anyMatch(noise -> ratio.involves(noise.cell()));
@@ -127,11 +157,21 @@ public final class LatencyVerdicts {
         : ratio.comparison().verdict().name().toLowerCase(Locale.ROOT);
   }
 
+  /**
+   * Whether the backends took turns. The host's drift between repetitions then cancels in {@link
+   * LatencyRatios}, and is no problem of the run.
+   */
+  boolean isSuperseded() {
+    return findings.cells().stream()
+            .anyMatch(found -> found.load() != null && found.load().slices() != null)
+        && plan.cells().stream().noneMatch(cell -> Pairing.wasApart(plan, findings, cell));
+  }
+
   /** One problem per cell and percentile whose repetitions differ among themselves. */
   public List<Problem> problems() {
 
     return ratios.stream()
-        .filter(Ratio::isNoise)
+        .filter(ratio -> ratio.isNoise() && !isSuperseded())
         // A noisy tail is left unjudged, but does not degrade the bundle.
         .filter(ratio -> !plan.marksFigures() || ratio.percentile().equals("p50"))
         .map(

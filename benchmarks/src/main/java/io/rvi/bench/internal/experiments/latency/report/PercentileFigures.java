@@ -8,6 +8,7 @@ import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.analysis.LoadFigures;
 import io.rvi.bench.internal.analysis.PooledPercentile;
 import io.rvi.bench.internal.analysis.RunData;
+import io.rvi.bench.internal.marks.SliceMarks;
 import io.rvi.bench.internal.raw.OperationTimes;
 import io.rvi.bench.internal.raw.RawCheck;
 import io.rvi.bench.internal.report.Described;
@@ -89,8 +90,9 @@ final class PercentileFigures {
           new Percentile(quantile, ns, false, true, times.intended(), times.serviceNs(quantile));
       marks.add(loads.get(i).marks(percentile));
     }
-    Figure median =
-        new LoadFigures(plan.seed(), plan.marksFigures()).median(valuesNs, ns -> ns / 1e6, "ms");
-    return plan.marksFigures() ? median.withMarks(Mark.ofMedian(marks)) : median;
+    Figure median = new LoadFigures(plan).median(valuesNs, ns -> ns / 1e6, "ms");
+    return plan.marksFigures()
+        ? median.withMarks(Mark.ofMedian(marks)).withMarks(SliceMarks.ofTrend(loads))
+        : median;
   }
 }

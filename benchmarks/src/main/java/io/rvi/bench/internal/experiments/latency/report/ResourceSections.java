@@ -83,8 +83,14 @@ final class ResourceSections {
           bytes().section("Bytes stored and sent", "Bytes per byte of payload", bytes, BYTES));
     }
     List<ProcessorTable.Row> cpu = run.derived(ProcessorTable.class, ResourceTables::cpu).rows();
-    if (!cpu.isEmpty()) {
-      sections.add(cpu().section("Processor time", "CPU time per append", cpu, CPU));
+    if (cpu.stream().anyMatch(row -> row.nodes().value() != null)) {
+      sections.add(
+          cpu()
+              .section(
+                  "Processor time",
+                  "All CPU time per append, with idle work and JIT compilers",
+                  cpu,
+                  CPU));
     }
     return sections;
   }

@@ -25,7 +25,7 @@ final class WarmUpSection {
     for (CellFinding finding : findings.cells()) {
       if (finding.load() != null) {
         report.add(finding.cell(), "latency", finding.load().warmUp());
-        report.add(finding.cell(), "throughput", finding.load().throughputWarmUp());
+        report.add(finding.cell(), "bursts", finding.load().throughputWarmUp());
       }
     }
     findings.slow().forEach(one -> report.add(one.cell(), "slow follower", one.warmUp()));

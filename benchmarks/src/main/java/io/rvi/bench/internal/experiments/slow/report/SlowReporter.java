@@ -79,6 +79,7 @@ public final class SlowReporter implements ExperimentReport {
             .described(
                 WindowSplit.of(run.plan(), rows(run), matched),
                 split -> how(run, split.configured())));
+    figures.addAll(SlowRatios.of(run).figures());
     return figures;
   }
 
@@ -119,6 +120,9 @@ public final class SlowReporter implements ExperimentReport {
     notes.addAll(LEGEND);
     List<Section> sections = new ArrayList<>();
     sections.add(SlowColumns.levels("").section("Slow followers", finding(rows), rows, notes));
+    sections.addAll(
+        SlowRatios.of(run)
+            .sections("Slow followers in pairs", "Settled median, one backend over the other"));
     if (!matched(run).isEmpty()) {
       List<SlowTable.Row> matched = matchedRows(run);
       sections.add(

@@ -1,0 +1,341 @@
+package io.rvi.bench.internal.experiments.latency;
+
+import io.rvi.api.Flush;
+import io.rvi.api.LogClient;
+import io.rvi.api.NodeId;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.CellFinding;
+import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.experiment.Step;
+import io.rvi.bench.experiment.TrialException;
+import io.rvi.bench.experiment.Workload;
+import io.rvi.bench.internal.analysis.Layouts;
+import io.rvi.bench.internal.analysis.Loads;
+import io.rvi.bench.internal.analysis.Pairing;
+import io.rvi.bench.internal.marks.AuditMarks;
+import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.internal.trial.ClusterWarmUp;
+import io.rvi.bench.internal.trial.Clusters;
+import io.rvi.bench.internal.trial.FindingsLog;
+import io.rvi.bench.internal.trial.Held;
+import io.rvi.bench.internal.trial.LoadTrial;
+import io.rvi.bench.internal.trial.LoadedCluster;
+import io.rvi.bench.internal.trial.Room;
+import io.rvi.bench.internal.trial.StepWork;
+import io.rvi.bench.internal.trial.TopicClients;
+import io.rvi.bench.internal.trial.Topics;
+import io.rvi.bench.internal.trial.TrialContext;
+import io.rvi.bench.lab.Cluster;
+import io.rvi.bench.lab.ClusterSpec;
+import io.rvi.bench.lab.DirtyPages;
+import io.rvi.bench.lab.Topology;
+import io.rvi.bench.lab.Wiring;
+import io.rvi.bench.lab.fault.Harm;
+import io.rvi.bench.lab.fault.Injected;
+import io.rvi.bench.lab.link.Delay;
+import io.rvi.bench.load.warmup.WarmUpCurve;
+import io.rvi.bench.load.warmup.WarmUpLoad;
+import io.rvi.spi.Capability;
+import io.rvi.spi.StartException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One fresh cluster with a topic for each of its cells, which differ only in their replica count.
+ * One node leads them all, so that JVMs keep their roles and one warm-up serves every topic.
+ */
+final class ClusterContender implements Contender {
+  /** Counting bytes lists every file, so only so many slices of a topic do it. */
+  private static final int COUNTED_SLICES = 3;
+
+  /** Fewer dirty bytes do not get a later slice throttled. */
+  private static final long UNWRITTEN_BYTES_MAX = 1 << 20;
+
+  private final TrialContext context;
+  private final Plan plan;
+  private final Shape shape;
+  private final List<Cell> cells;
+  private final int fork;
+  private final ClusterSpec spec;
+  private final Held held = new Held();
+  private final List<Topic> topics = new ArrayList<>();
+  private final Map<Cell, LoadFinding> loads = new HashMap<>();
+  private @Nullable Started started;
+  private @Nullable Injected delayed;
+  private @Nullable WarmUpCurve latencyCurve;
+  private @Nullable WarmUpCurve throughputCurve;
+
+  private record Started(Cluster cluster, LogClient client, ClusterWarmUp warmUp) {}
+
+  /** {@code cells} start with the widest. */
+  ClusterContender(TrialContext context, Plan plan, List<Cell> cells, int fork) {
+    this.context = context;
+    this.plan = plan;
+    this.shape = plan.shape();
+    this.cells = List.copyOf(cells);
+    this.fork = fork;
+    ClusterSpec own = context.spec(cells.get(0));
+    this.spec =
+        new ClusterSpec(
+            own.backend(),
+            own.nodes(),
+            Pairing.isInOneJvm(plan) ? Topology.EMBEDDED : own.topology(),
+            own.settings(),
+            own.services(),
+            own.jvm(),
+            delay().isPresent() ? Wiring.PROXIED : own.wiring(),
+            own.volumes());
+  }
+
+  private Optional<Delay> delay() {
+    return Loads.delay(shape, cells.get(0));
+  }
+
+  private Started started() {
+    return Objects.requireNonNull(started);
+  }
+
+  @Override
+  public String name() {
+    return cells.get(0).backend();
+  }
+
+  @Override
+  public Flush flush() {
+    return cells.get(0).flush();
+  }
+
+  @Override
+  public int replicas() {
+    return spec.nodes();
+  }
+
+  @Override
+  public Room.Need need() {
+    return Room.Need.of(spec, cells.get(0));
+  }
+
+  @Override
+  public void start(int set) throws StartException, TrialException, InterruptedException {
+    Cluster cluster = held.add(context.lab().start(spec));
+    LogClient client = held.add(cluster.connect("load", Map.of()));
+    createTopics(cluster, client);
+    if (Pairing.applies(plan)) {
+      topics.forEach(topic -> topic.trial.joinSet(set));
+    }
+    ClusterWarmUp warmUp =
+        new ClusterWarmUp(
+            cluster,
+            shape.warmUpLimits(),
+            topics.stream().map(topic -> topic.clients.partitions().get(0)).toList());
+    if (Pairing.isInOneJvm(plan)) {
+      warmUp.inOneJvm();
+    } else if (context.found().hasWarmClient(fork)) {
+      warmUp.withWarmClient();
+    }
+    started = new Started(cluster, client, warmUp);
+    // With a common leader, the widest topic alone exercises every node in its role.
+    WarmUpLoad closedLoop =
+        cluster.backend().capabilities().contains(Capability.REASSIGNMENT)
+            ? topics.get(0).trial.closedLoop()
+            : onAllTopics(LoadTrial::closedLoop);
+    warmUp.prepare(onAllTopics(LoadTrial::openLoop), closedLoop);
+  }
+
+  private void createTopics(Cluster cluster, LogClient client)
+      throws StartException, TrialException, InterruptedException {
+    Workload.Layout layout = Layouts.of(shape);
+    List<NodeId> placement = List.of();
+    for (Cell cell : cells) {
+      String name = topics.isEmpty() ? LoadTrial.TOPIC : LoadTrial.TOPIC + "-" + topics.size();
+      if (placement.isEmpty()) {
+        Topics.create(client, name, layout.partitions(), cell.replicas());
+        placement = Topics.placement(client, name);
+        Topics.spreadLeaders(cluster, client, name);
+      } else {
+        Topics.createOn(cluster, client, name, placement.subList(0, cell.replicas()));
+      }
+      TopicClients clients =
+          held.add(
+              new TopicClients(cluster, client, name, layout, cell.recordBytes(), context.seed()));
+      LoadTrial trial = held.add(new LoadTrial(cluster, clients, cell, shape, context.seed()));
+      trial.keepSlowest();
+      topics.add(new Topic(cell, clients, trial));
+    }
+  }
+
+  private WarmUpLoad onAllTopics(Function<LoadTrial, WarmUpLoad> load) {
+    return WarmUpLoad.inTurn(topics.stream().map(topic -> load.apply(topic.trial)).toList());
+  }
+
+  @Override
+  public void settle() throws TrialException, IOException, InterruptedException {
+    level();
+    if (delay().isPresent()) {
+      for (Topic topic : topics) {
+        if (Loads.delay(shape, topic.cell).isPresent()) {
+          topic.trial.measureOwnTime();
+        }
+      }
+      delayed = Harm.delayLinks(started().cluster(), delay().get());
+    }
+    latencyCurve = warm(LoadTrial::openLoop, "warm-up.json");
+  }
+
+  /** A curve that several cells share is stored once, with the widest; findings get its stages. */
+  private WarmUpCurve warm(Function<LoadTrial, WarmUpLoad> load, String file)
+      throws TrialException, IOException, InterruptedException {
+    WarmUpCurve curve = started().warmUp().apply(onAllTopics(load));
+    if (topics.size() == 1) {
+      return curve;
+    }
+    Files.writeString(
+        context.raw().file(new Step.CellStep(cells.get(0), fork), file), RunFiles.write(curve));
+    return curve.byStage();
+  }
+
+  @Override
+  public void level() throws TrialException, IOException, InterruptedException {
+    Cluster cluster = started().cluster();
+    for (Topic topic : topics) {
+      LoadedCluster.awaitLevel(cluster, topic.clients.topic(), "after the warm-up");
+      Topics.spreadLeaders(cluster, started().client(), topic.clients.topic());
+    }
+    DirtyPages.writeBack(cluster);
+  }
+
+  @Override
+  public List<StepWork> latencySlices() {
+    return topics.stream().<StepWork>map(topic -> () -> slice(topic)).toList();
+  }
+
+  private void slice(Topic topic)
+      throws StartException, TrialException, IOException, InterruptedException {
+    turn(topic, topic.slices++ < COUNTED_SLICES, topic.trial::latencyRound);
+    if ((topic.trial.sent() - topic.written) * topic.cell.recordBytes() > UNWRITTEN_BYTES_MAX) {
+      DirtyPages.writeBack(started().cluster());
+      topic.written = topic.trial.sent();
+    }
+  }
+
+  private void turn(Topic topic, boolean countsBytes, StepWork load)
+      throws StartException, TrialException, IOException, InterruptedException {
+    Cluster cluster = started().cluster();
+    ByteCount before = countsBytes ? ByteCount.of(cluster, topic.clients) : null;
+    load.run();
+    // A follower that is still catching up would work during the next turn.
+    LoadedCluster.awaitLevel(cluster, topic.clients.topic(), "after load on " + topic.cell.name());
+    if (countsBytes) {
+      topic.bytes = topic.bytes.plusGrowth(before, ByteCount.of(cluster, topic.clients));
+    }
+  }
+
+  @Override
+  public void beginIdle() throws IOException {
+    for (Topic topic : topics) {
+      topic.trial.beginIdle();
+    }
+  }
+
+  @Override
+  public void endIdle() throws IOException {
+    for (Topic topic : topics) {
+      topic.trial.endIdle();
+    }
+  }
+
+  @Override
+  public void endLatency() throws TrialException, IOException, InterruptedException {
+    for (Topic topic : topics) {
+      // Recorded at once, in case the throughput load fails.
+      if (topic.trial.readLatencyBack().records().lost() > 0) {
+        finish(topic);
+      }
+    }
+    if (!shape.saturation().isZero()) {
+      level();
+      throughputCurve = warm(LoadTrial::saturation, "throughput-warm-up.json");
+    }
+  }
+
+  @Override
+  public List<StepWork> bursts() {
+    return topics.stream()
+        .<StepWork>map(
+            topic ->
+                () -> {
+                  turn(topic, true, topic.trial::throughputRound);
+                  DirtyPages.writeBack(started().cluster());
+                })
+        .toList();
+  }
+
+  @Override
+  public void finish() throws StartException, TrialException, IOException, InterruptedException {
+    for (Topic topic : topics) {
+      finish(topic);
+    }
+    if (delayed != null) {
+      Clusters.evidence(delayed);
+      delayed.heal();
+    }
+  }
+
+  private void finish(Topic topic) throws TrialException, IOException, InterruptedException {
+    Step place = new Step.CellStep(topic.cell, fork);
+    loads.put(
+        topic.cell,
+        topic.trial.finish(
+            context.raw(),
+            place,
+            "latency",
+            name -> context.raw().file(place, name),
+            Objects.requireNonNull(latencyCurve),
+            throughputCurve,
+            topic.bytes.asLoadBytes(topic.cell.recordBytes())));
+  }
+
+  @Override
+  public void close() {
+    held.close();
+  }
+
+  /** The cells share a cluster, so a failure fails them all. */
+  @Override
+  public void record(FindingsLog found, @Nullable String failure) {
+    for (Cell cell : cells) {
+      LoadFinding load = loads.get(cell);
+      // A later failure must not hide a broken promise.
+      boolean isKept = failure == null || (load != null && AuditMarks.hasLoss(load));
+      found.add(new CellFinding(cell.name(), fork, isKept ? load : null, null, null, failure));
+    }
+  }
+
+  /** One cell's topic, and what was measured on it besides the trial's own figures. */
+  private static final class Topic {
+    private final Cell cell;
+    private final TopicClients clients;
+    private final LoadTrial trial;
+    private ByteCount bytes = ByteCount.ZERO;
+    private int slices;
+
+    /** The appends that were sent before the last write-back. */
+    private long written;
+
+    Topic(Cell cell, TopicClients clients, LoadTrial trial) {
+      this.cell = cell;
+      this.clients = clients;
+      this.trial = trial;
+    }
+  }
+}

@@ -1,0 +1,30 @@
+package io.rvi.bench.internal.experiments.latency;
+
+import io.rvi.bench.lab.link.Delay;
+import java.time.Duration;
+import java.util.Optional;
+
+/** How finely a load can be sliced. */
+final class Slicing {
+  private static final int SLICE_APPENDS_MIN = 10;
+  private static final int ROUNDS_MIN = 3;
+
+  /** A slice starts with an empty pipeline, which must be full before appends count. */
+  private static final int LEAD_IN_ROUND_TRIPS = 3;
+
+  private Slicing() {}
+
+  /**
+   * The most rounds, up to {@code wanted}, that leave each slice enough appends and lead-in.
+   *
+   * @param leadIn of all slices together
+   */
+  static int rounds(int wanted, double appends, Duration leadIn, Optional<Delay> linkDelay) {
+    double byLinks =
+        linkDelay
+            .map(delay -> leadIn.toNanos() / Math.max(1, LEAD_IN_ROUND_TRIPS * 2 * delay.meanNs()))
+            .orElse((double) wanted);
+    return (int)
+        Math.max(ROUNDS_MIN, Math.min(wanted, Math.min(appends / SLICE_APPENDS_MIN, byLinks)));
+  }
+}

@@ -1,0 +1,58 @@
+package io.rvi.bench.internal.trial;
+
+import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.experiment.Slices;
+import io.rvi.bench.internal.marks.SliceMarks;
+import io.rvi.bench.load.LoadResult;
+import io.rvi.bench.load.OpenLoopPlan;
+import io.rvi.bench.load.OperationsFile;
+import io.rvi.bench.load.Outcome;
+import io.rvi.bench.load.OutcomeCounts;
+import io.rvi.bench.load.Rounds;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Turns rounds into the parts of a finding that need no cluster. */
+final class LoadFindings {
+  private LoadFindings() {}
+
+  /** Null for a load that belongs to no set. */
+  static @Nullable Slices slices(@Nullable Integer set, Rounds rounds, Slices.@Nullable Cpu cpu) {
+    return set == null
+        ? null
+        : new Slices(set, rounds.results().stream().map(SliceMarks::slice).toList(), cpu);
+  }
+
+  /** The finding of appends that were timed to their receipt; writes them to a file. */
+  static LoadFinding endToEnd(Rounds all, OpenLoopPlan whole, @Nullable Integer set, Path file)
+      throws IOException {
+    LoadResult load = all.joined(whole);
+    OperationsFile.write(load.operations(), file);
+    return new LoadFinding(
+        load.plan().arrivals().ratePerSecond(),
+        all.achievedPerSecond(),
+        load.percentile(0.5),
+        load.percentile(0.99),
+        load.percentile(0.999),
+        load.service(Outcome.COMMITTED).getValueAtPercentile(50),
+        load.latenessNs(0.99),
+        load.counts(),
+        all.saturated(),
+        load.senderLate(),
+        !load.steady(),
+        0,
+        new OutcomeCounts(Map.of()),
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        slices(set, all, null));
+  }
+}

@@ -1,0 +1,78 @@
+package io.rvi.bench.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.rvi.bench.experiment.Findings;
+import io.rvi.bench.experiment.FloorFinding;
+import io.rvi.bench.report.RunJson;
+import io.rvi.bench.result.Bundle;
+import io.rvi.bench.result.BundleShelf;
+import io.rvi.bench.result.ResultId;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A whole paired run on two real backends in one JVM, from its plan to a citation. */
+@Tag("slow")
+final class PairedRunTest {
+  private static final String RATIO = "ratio/memory-n3-none-1024/p50.against-isr.within-run";
+
+  @TempDir Path temp;
+
+  @Test
+  void shouldPublishVerifyAndCiteRatiosWithinOneRun() throws IOException {
+    Shell shell = new Shell();
+    Path config =
+        Files.writeString(
+            temp.resolve("run.yaml"),
+            """
+    preset: smoke
+    experiment: latency
+    backend: isr, memory
+    replicas: 3
+    failureDetection: 5s
+    ratePerSecond: 100
+    warmup: 500ms
+    duration: 2s
+    latencyRounds: 10
+    saturation: 0ms
+    latencyInOneJvm: true
+    """);
+
+    String summary =
+        shell.run(
+            ExitCode.FINE,
+            "run",
+            "-c",
+            config,
+            "-o",
+            temp.resolve("out"),
+            "-P",
+            "work=" + temp.resolve("work"));
+
+    Bundle bundle = Bundle.open(new BundleShelf(temp.resolve("out")).directories().get(0));
+    shell.run(ExitCode.FINE, "verify", bundle.directory());
+    Findings findings = RunJson.findings(bundle.read(RunJson.FINDINGS_PATH));
+    assertThat(findings.floors())
+        .hasSize(4)
+        .extracting(FloorFinding::pacedOperations)
+        .containsOnly(200L);
+    assertThat(bundle.figures())
+        .extracting(figure -> figure.id().toString())
+        .contains(
+            "ratio/floor-n3-a2-none-1024/p50.against-majority.within-run",
+            "ratio/floor-n3-a2-none-1024-jitter/p50.against-majority.within-run");
+    // A stall of the machine can saturate a load, which then has no ratio.
+    assumeTrue(
+        findings.cells().stream()
+            .noneMatch(cell -> cell.load() != null && cell.load().saturated()));
+    String id = "rvi:" + bundle.digest().orElseThrow().substring(0, ResultId.HEX_DIGITS);
+    assertThat(shell.run(ExitCode.FINE, "cite", id + "#" + RATIO, "-o", temp.resolve("out")))
+        .contains("interval within one run", "one JVM");
+    assertThat(shell.errors() + summary).contains("Backends in pairs", "All against majority");
+  }
+}

@@ -1,0 +1,281 @@
+package io.rvi.bench.footprint;
+
+import io.rvi.api.LogClient;
+import io.rvi.api.ReplicatedLog;
+import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.experiment.TrialException;
+import io.rvi.bench.internal.analysis.PairedRatio;
+import io.rvi.bench.internal.analysis.PairedRatio.Series;
+import io.rvi.bench.internal.marks.SliceMarks;
+import io.rvi.bench.internal.payload.Payloads;
+import io.rvi.bench.internal.trial.ClusterWarmUp;
+import io.rvi.bench.internal.trial.LoadedCluster;
+import io.rvi.bench.internal.trial.Together;
+import io.rvi.bench.internal.trial.Topics;
+import io.rvi.bench.lab.Cluster;
+import io.rvi.bench.lab.ClusterSpec;
+import io.rvi.bench.lab.Lab;
+import io.rvi.bench.lab.Topology;
+import io.rvi.bench.load.Arrivals;
+import io.rvi.bench.load.OpenLoopPlan;
+import io.rvi.bench.load.Operation;
+import io.rvi.bench.load.RunningLoad;
+import io.rvi.bench.load.warmup.WarmUpCurve;
+import io.rvi.bench.load.warmup.WarmUpLimits;
+import io.rvi.bench.load.warmup.WarmUpLoad;
+import io.rvi.bench.stats.Interval;
+import io.rvi.spi.StartException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks the paired method on real clusters of processes, at 100 appends a second. It prints ratios
+ * with their intervals, and exits with 1 if one misses its aim.
+ *
+ * <ul>
+ *   <li>{@code itself BACKEND REPETITIONS WARM_UP_MAX_S DIRECTORY}: two fresh clusters of three
+ *       nodes per repetition. Their ratio should contain 1, and exceed it once the client holds
+ *       back each acknowledgement by 15% of its latency.
+ *   <li>{@code neighbour BACKEND,NEIGHBOUR... BLOCKS WARM_UP_MAX_S DIRECTORY}: five nodes of each,
+ *       with topics of one to five replicas. Each block measures every cluster beside idle and
+ *       beside stopped neighbours. The effect should be under 5%.
+ * </ul>
+ */
+public final class PairingBench {
+  private static final Duration DEADLINE = Duration.ofSeconds(10);
+  private static final OpenLoopPlan SLICE =
+      new OpenLoopPlan(
+          new Arrivals.Constant(100),
+          Duration.ofMillis(20),
+          Duration.ofMillis(200),
+          1_000,
+          DEADLINE);
+  private static final int ROUNDS = 30;
+  private static final int BLOCK_SLICES = 10;
+  private static final double SLOWED_BY = 0.15;
+  private static final double NEIGHBOUR_MAX = 1.05;
+
+  /** For the elections and catching up that follow a stop. */
+  private static final Duration SETTLING = Duration.ofSeconds(2);
+
+  private final Lab lab;
+  private final WarmUpLimits limits;
+  private final Random order = new Random(1);
+
+  private PairingBench(Lab lab, WarmUpLimits limits) {
+    this.lab = lab;
+    this.limits = limits;
+  }
+
+  /** Takes the arguments above. */
+  public static void main(String[] args) throws Exception {
+    boolean holds;
+    try (Lab lab = Lab.open(Path.of(args[4]))) {
+      lab.shareClasses();
+      PairingBench bench =
+          new PairingBench(
+              lab,
+              new WarmUpLimits(Duration.ofSeconds(1), Duration.ofSeconds(Long.parseLong(args[3]))));
+      int count = Integer.parseInt(args[2]);
+      holds =
+          switch (args[0]) {
+            case "itself" -> bench.itself(args[1], count);
+            case "neighbour" -> bench.neighbours(List.of(args[1].split(",")), count);
+            default ->
+                throw new IllegalArgumentException("use itself or neighbour, not " + args[0]);
+          };
+    }
+    System.exit(holds ? 0 : 1);
+  }
+
+  private boolean itself(String backend, int repetitions) throws Exception {
+    List<Series> first = new ArrayList<>();
+    List<Series> second = new ArrayList<>();
+    List<Series> slowed = new ArrayList<>();
+    for (int fork = 0; fork < repetitions; fork++) {
+      Warm one = new Warm(backend, 3);
+      Warm other = new Warm(backend, 3);
+      List<List<Double>> medians = List.of(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+      Map<Warm, String> failures =
+          Together.run(
+              fork % 2 == 0 ? List.of(one, other) : List.of(other, one),
+              order,
+              set -> {
+                set.each(Warm::start);
+                set.each(Warm::settle);
+                set.inRounds(
+                    ROUNDS,
+                    own ->
+                        own.equals(one)
+                            ? List.of(() -> medians.get(0).add(slice(one::append)))
+                            : List.of(
+                                () -> medians.get(1).add(slice(other::append)),
+                                () -> medians.get(2).add(slice(slowed(other::append)))));
+              });
+      if (!failures.isEmpty()) {
+        throw new IllegalStateException(failures.values().toString());
+      }
+      first.add(new Series(fork, 0, medians.get(0)));
+      second.add(new Series(fork, 0, medians.get(1)));
+      slowed.add(new Series(fork, 0, medians.get(2)));
+    }
+    Interval same = say(backend + " against itself", second, first);
+    return say(backend + " slowed by 15% against itself", slowed, first).low() > 1
+        && same.low() <= 1
+        && same.high() >= 1;
+  }
+
+  private static Operation slowed(Operation append) {
+    return index -> {
+      long startNs = System.nanoTime();
+      return append
+          .start(index)
+          .thenRun(
+              () -> {
+                long untilNs =
+                    startNs + Math.round((1 + SLOWED_BY) * (System.nanoTime() - startNs));
+                while (System.nanoTime() < untilNs) {
+                  Thread.onSpinWait();
+                }
+              });
+    };
+  }
+
+  private boolean neighbours(List<String> backends, int blocks) throws Exception {
+    List<Warm> all = backends.stream().map(backend -> new Warm(backend, 5)).toList();
+    for (Warm one : all) {
+      one.start();
+    }
+    for (Warm one : all) {
+      one.settle();
+    }
+    boolean holds = true;
+    for (Warm measured :
+        all.stream().filter(one -> all.get(backends.indexOf(one.backend)).equals(one)).toList()) {
+      List<Warm> others = all.stream().filter(one -> !one.equals(measured)).toList();
+      List<Series> beside = new ArrayList<>();
+      List<Series> alone = new ArrayList<>();
+      for (int block = 0; block < blocks; block++) {
+        for (boolean stops : block % 2 == 0 ? List.of(false, true) : List.of(true, false)) {
+          (stops ? alone : beside)
+              .add(new Series(block, 0, block(measured, stops ? others : List.of())));
+        }
+      }
+      holds &=
+          say(measured.backend + " beside idle over stopped neighbours", beside, alone).high()
+              < NEIGHBOUR_MAX;
+    }
+    return holds;
+  }
+
+  private static List<Double> block(Warm measured, List<Warm> stopped) throws Exception {
+    List<Double> medians = new ArrayList<>();
+    stopped.forEach(one -> one.cluster().nodes().forEach(one.cluster()::pause));
+    for (int i = 0; i < BLOCK_SLICES; i++) {
+      medians.add(slice(measured::append));
+    }
+    stopped.forEach(one -> one.cluster().nodes().forEach(one.cluster()::resume));
+    for (Warm one : stopped) {
+      one.level();
+    }
+    Thread.sleep(stopped.isEmpty() ? 0 : SETTLING.toMillis());
+    return medians;
+  }
+
+  private static double slice(Operation append) throws InterruptedException {
+    try (RunningLoad load = RunningLoad.start(SLICE, append)) {
+      return (double) SliceMarks.slice(load.await()).p50Ns();
+    }
+  }
+
+  private static Interval say(String what, List<Series> over, List<Series> under) {
+    Figure ratio = PairedRatio.of(over, under).orElseThrow().figure();
+    String few = "an interval needs " + PairedRatio.REPETITIONS_MIN + " repetitions or blocks";
+    Interval interval =
+        new Interval(
+            Objects.requireNonNull(ratio.low(), few),
+            Objects.requireNonNull(ratio.value()),
+            Objects.requireNonNull(ratio.high(), few));
+    System.out.printf(
+        Locale.ROOT,
+        "%s: %.3f (%.3f to %.3f)%n",
+        what,
+        interval.estimate(),
+        interval.low(),
+        interval.high());
+    return interval;
+  }
+
+  /** A cluster with a topic of each replica count, loaded on the widest. */
+  private final class Warm implements Together.Member {
+    private final String backend;
+    private final int nodes;
+    private final Payloads payloads = new Payloads(1_024, 1);
+    private @Nullable Cluster cluster;
+    private @Nullable LogClient client;
+    private @Nullable ReplicatedLog log;
+    private @Nullable ClusterWarmUp warmUp;
+
+    Warm(String backend, int nodes) {
+      this.backend = backend;
+      this.nodes = nodes;
+    }
+
+    Cluster cluster() {
+      return Objects.requireNonNull(cluster);
+    }
+
+    CompletableFuture<?> append(long index) {
+      return Objects.requireNonNull(log).append(payloads.stamped(index));
+    }
+
+    private WarmUpLoad paced() {
+      return WarmUpLoad.openLoop(this::append, SLICE.arrivals(), DEADLINE);
+    }
+
+    void start() throws StartException, TrialException, InterruptedException {
+      cluster = lab.start(ClusterSpec.of(backend, nodes, Topology.PROCESSES));
+      client = cluster.connect("load", Map.of());
+      Topics.create(client, "n" + nodes, nodes);
+      for (int replicas = 1; replicas < nodes; replicas++) {
+        Topics.createBeside(cluster, client, "n" + replicas, replicas, "n" + nodes);
+      }
+      log = client.open("n" + nodes, 0);
+      warmUp = new ClusterWarmUp(cluster, limits, List.of(log));
+      warmUp.prepare(paced(), WarmUpLoad.closedLoop(this::append, DEADLINE));
+    }
+
+    void settle() throws TrialException, InterruptedException {
+      level();
+      WarmUpCurve curve = Objects.requireNonNull(warmUp).apply(paced());
+      System.out.printf(
+          Locale.ROOT,
+          "%s: warm-up of %.0f s, steady: %s%n",
+          backend,
+          curve.seconds(),
+          curve.steady());
+    }
+
+    void level() throws TrialException, InterruptedException {
+      for (int replicas = 1; replicas <= nodes; replicas++) {
+        LoadedCluster.awaitLevel(cluster(), "n" + replicas, "before a measurement");
+        Topics.spreadLeaders(cluster(), Objects.requireNonNull(client), "n" + replicas);
+      }
+    }
+
+    @Override
+    public void close() {
+      if (cluster != null) {
+        cluster.close();
+      }
+    }
+  }
+}
