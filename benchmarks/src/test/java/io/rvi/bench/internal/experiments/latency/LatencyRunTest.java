@@ -100,7 +100,9 @@ final class LatencyRunTest {
     assertThat(paired)
         .extracting(step -> new LatencyRun(plan, step).clusters().get(0))
         .doesNotHaveDuplicates();
-    assertThat(plan.steps()).noneMatch(Step.FloorStep.class::isInstance);
+    assertThat(plan.steps())
+        .as("released plans list their baselines; the load step measures them")
+        .anyMatch(Step.FloorStep.class::isInstance);
   }
 
   @Test
@@ -171,7 +173,7 @@ final class LatencyRunTest {
     Plan plan = Plan.of("test", 1, 1, SHAPE, cells, null);
     FindingsLog found = new FindingsLog();
     try (Lab lab = Lab.open(directory.resolve("lab"))) {
-      new LatencyRun(plan, (Step.LoadStep) plan.steps().get(0))
+      new LatencyRun(plan, StepOrder.loadStep(cells, 0))
           .run(
               new TrialContext(
                   lab, directory, UnaryOperator.identity(), this::raw, 1, found, phase -> {}),
