@@ -1,5 +1,6 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.internal.engine.StoredReport;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.Citation;
 import io.rvi.bench.result.CitedFigure;
@@ -51,7 +52,10 @@ final class CiteCommand implements Callable<Integer> {
     }
     Citation citation = new Citation(found.bundle());
     CitedFigure figure = found.figure();
-    String text = figure == null ? citation.of(chosen) : citation.of(chosen, figure);
+    String text =
+        figure == null
+            ? citation.of(chosen)
+            : citation.of(chosen, figure, StoredReport.meaning(found.bundle(), figure));
     context.terminal().out().print(json ? asJson(found, text) : text);
     return ExitCode.FINE;
   }

@@ -1,12 +1,13 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.experiment.DecisionTable;
+import io.rvi.bench.internal.document.Block;
+import io.rvi.bench.internal.document.Block.Paragraph;
 import io.rvi.bench.internal.document.TextRenderer;
 import io.rvi.bench.internal.engine.RunReport;
-import io.rvi.bench.internal.legacy.LegacyQualifiers;
-import io.rvi.bench.internal.meaning.Qualifiers;
+import io.rvi.bench.internal.engine.StoredReport;
 import io.rvi.bench.internal.report.DecisionView;
-import io.rvi.bench.internal.stored.MeaningFiles;
+import io.rvi.bench.internal.report.ReportData;
+import io.rvi.bench.internal.report.ReportDocument;
 import io.rvi.bench.report.Provenance;
 import io.rvi.bench.report.RunJson;
 import io.rvi.bench.result.Bundle;
@@ -17,6 +18,7 @@ import io.rvi.bench.result.FigureBasis;
 import io.rvi.bench.result.Json;
 import io.rvi.bench.result.NoSuchBundleException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +32,8 @@ import tools.jackson.databind.node.ObjectNode;
 /** Shows bundles, or one, or one figure of one. */
 @Command(description = "List bundles, or show one bundle or figure.")
 final class ShowCommand implements Callable<Integer> {
+  private static final int REASONS_MAX = 2;
+
   @Mixin private ShelfOptions options = new ShelfOptions();
 
   @Parameters(
@@ -40,6 +44,9 @@ final class ShowCommand implements Callable<Integer> {
 
   @Option(names = "--json", description = "Print JSON.")
   private boolean json;
+
+  @Option(names = "--all", description = "Print every table of the bundle, not only its decision.")
+  private boolean all;
 
   private final Context context;
 
@@ -90,10 +97,11 @@ final class ShowCommand implements Callable<Integer> {
   private void showFigure(Bundle bundle, CitedFigure figure) throws BundleException {
     Provenance provenance = Provenance.of(bundle, figure);
     FigureBasis basis = new FigureBasis(bundle);
+    String meaning = StoredReport.meaning(bundle, figure);
     if (json) {
       ObjectNode node = figure.json();
       BundleText.describe(bundle, node.putObject("bundle"));
-      node.put("meaning", basis.meaning(figure));
+      node.put("meaning", meaning);
       node.put("sample", basis.sample(figure));
       node.put("derived", provenance.derived());
       ArrayNode files = node.putArray("raw");
@@ -106,8 +114,8 @@ final class ShowCommand implements Callable<Integer> {
     }
     Terminal terminal = context.terminal();
     terminal.print(figure.id() + ": " + figure.shortText());
-    if (!basis.meaning(figure).isEmpty()) {
-      terminal.print(basis.meaning(figure));
+    if (!meaning.isEmpty()) {
+      terminal.print(meaning);
     }
     if (figure.low() != null && figure.high() != null) {
       terminal.print("95 % interval: " + figure.shortInterval());
@@ -145,24 +153,31 @@ final class ShowCommand implements Callable<Integer> {
       return;
     }
     context.terminal().print(BundleText.summary(bundle));
-    bundle.reasons().forEach(reason -> context.terminal().print("  " + reason));
+    List<String> reasons = bundle.reasons();
+    int shown = all ? reasons.size() : Math.min(REASONS_MAX, reasons.size());
+    reasons.subList(0, shown).forEach(reason -> context.terminal().print("  " + reason));
+    if (shown < reasons.size()) {
+      context.terminal().print("  and " + (reasons.size() - shown) + " more");
+    }
     if (!bundle.conditions().isEmpty()) {
       context.terminal().print("  measured with " + String.join(", ", bundle.conditions()));
     }
-    if (bundle.has(RunJson.TABLE_PATH)) {
-      context.terminal().print("");
-      DecisionTable table = RunJson.table(bundle.read(RunJson.TABLE_PATH));
-      Qualifiers qualifiers =
-          MeaningFiles.qualifiers(bundle)
-              .orElseGet(() -> LegacyQualifiers.of(table, List.of(), false));
-      TextRenderer.render(
-              DecisionView.show(RunReport.reports(), table, qualifiers),
-              context.terminal().columns())
+    if (bundle.isComplete() && bundle.has(RunJson.TABLE_PATH)) {
+      TextRenderer.render(blocks(StoredReport.data(bundle)), context.terminal().columns())
           .forEach(context.terminal()::print);
-      if (bundle.has(RunJson.FINDINGS_PATH)) {
-        TextRenderer.render(RunReport.of(bundle).tables(), context.terminal().columns())
-            .forEach(context.terminal()::print);
-      }
     }
+  }
+
+  private List<Block> blocks(ReportData data) {
+    List<Block> blocks = new ArrayList<>(List.of(new Paragraph("")));
+    blocks.addAll(new ReportDocument(RunReport.reports(), data).decision());
+    if (all) {
+      blocks.add(new Paragraph(""));
+      blocks.addAll(DecisionView.show(RunReport.reports(), data.table(), data.qualifiers()));
+      blocks.addAll(data.tables());
+    } else {
+      blocks.add(new Paragraph("Add --all for every configuration and table."));
+    }
+    return blocks;
   }
 }

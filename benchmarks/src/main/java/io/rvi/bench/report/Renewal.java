@@ -1,6 +1,7 @@
 package io.rvi.bench.report;
 
 import io.rvi.bench.internal.engine.RunReport;
+import io.rvi.bench.internal.engine.StoredReport;
 import io.rvi.bench.internal.meaning.Meanings;
 import io.rvi.bench.internal.stored.MeaningFiles;
 import io.rvi.bench.result.Bundle;
@@ -41,7 +42,7 @@ public final class Renewal {
     }
     RunReport run = RunReport.of(bundle);
     Derived derived = run.derive();
-    Conditions.Standing standing = ReportFiles.standing(bundle);
+    Conditions.Standing standing = StoredReport.standing(bundle);
     // A bundle from before stored bases keeps the inferred ones, which know its version's defects.
     boolean hasBases = bundle.has(MeaningFiles.BASIS);
     Meanings meanings =

@@ -1,16 +1,14 @@
 package io.rvi.bench.report;
 
-import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.document.Section;
 import io.rvi.bench.internal.engine.RunReport;
+import io.rvi.bench.internal.engine.StoredReport;
 import io.rvi.bench.internal.experiments.latency.report.LatencyVerdicts;
-import io.rvi.bench.internal.legacy.LegacyQualifiers;
 import io.rvi.bench.internal.meaning.Meanings;
 import io.rvi.bench.internal.meaning.Problem;
-import io.rvi.bench.internal.meaning.Qualifiers;
 import io.rvi.bench.internal.report.ReportData;
 import io.rvi.bench.internal.report.ReportDocument;
 import io.rvi.bench.internal.stored.MeaningFiles;
@@ -19,7 +17,6 @@ import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.CitedFigure;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -36,8 +33,6 @@ public final class ReportFiles {
 
   /** The draft of a decision record. */
   public static final String DECISION_RECORD = ReportDocument.DECISION_RECORD;
-
-  private static final String CLAIMS_PATH = "derived/" + DerivedTables.CLAIMS;
 
   private ReportFiles() {}
 
@@ -65,7 +60,7 @@ public final class ReportFiles {
         ReportData.of(
             derived,
             meanings,
-            inferred(derived.table(), figures, conditions),
+            StoredReport.inferred(derived.table(), figures, conditions),
             conditions,
             plan,
             parity,
@@ -88,28 +83,7 @@ public final class ReportFiles {
               + (bundle.isComplete() ? "no " + RunJson.TABLE_PATH : bundle.incompleteness()),
           null);
     }
-    DecisionTable table = RunJson.table(bundle.read(RunJson.TABLE_PATH));
-    Map<String, String> claims =
-        bundle.has(CLAIMS_PATH) ? Map.of(DerivedTables.CLAIMS, bundle.read(CLAIMS_PATH)) : Map.of();
-    Conditions conditions =
-        Conditions.of(
-            standing(bundle),
-            bundle.read(Conditions.CONFIG_PATH),
-            bundle.read(Conditions.ENV_PATH));
-    List<CitedFigure> figures = bundle.figures();
-    ReportData data =
-        ReportData.of(
-            new Derived(table, figures, List.of(), claims),
-            MeaningFiles.of(bundle),
-            MeaningFiles.qualifiers(bundle).orElseGet(() -> inferred(table, figures, conditions)),
-            conditions,
-            bundle.read(RunJson.PLAN_PATH),
-            bundle.read(Conditions.PARITY_PATH),
-            sections(bundle));
-    return of(
-        bundle.has(ReportData.BACKENDS_PATH)
-            ? RunReport.parse(bundle, ReportData.BACKENDS_PATH, data::withBackends)
-            : data);
+    return of(StoredReport.data(bundle));
   }
 
   /**
@@ -119,7 +93,7 @@ public final class ReportFiles {
    * @throws BundleException when a file cannot be read
    */
   public static List<SideTable> sideTables(Bundle bundle) throws BundleException {
-    return SideTable.of(sections(bundle));
+    return SideTable.of(StoredReport.sections(bundle));
   }
 
   /**
@@ -138,21 +112,5 @@ public final class ReportFiles {
 
   static Map<String, String> of(ReportData data) {
     return new ReportDocument(RunReport.reports(), data).files();
-  }
-
-  /** For results that come without qualifiers. */
-  static Qualifiers inferred(
-      DecisionTable table, List<CitedFigure> figures, Conditions conditions) {
-    return LegacyQualifiers.of(
-        table, figures, conditions.value("optimizingCompiler").equals(Optional.of("false")));
-  }
-
-  static Conditions.Standing standing(Bundle bundle) throws BundleException {
-    return new Conditions.Standing(
-        bundle.id(), bundle.digest().orElse(""), bundle.validity(), bundle.reasons());
-  }
-
-  private static List<Section> sections(Bundle bundle) throws BundleException {
-    return bundle.has(RunJson.FINDINGS_PATH) ? RunReport.of(bundle).tables() : List.of();
   }
 }

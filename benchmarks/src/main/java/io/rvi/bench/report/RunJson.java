@@ -18,7 +18,7 @@ public final class RunJson {
   public static final String FINDINGS_PATH = RunFiles.FINDINGS;
 
   /** Where the decision table lies in a bundle. */
-  public static final String TABLE_PATH = "derived/decision-table.json";
+  public static final String TABLE_PATH = RunFiles.TABLE;
 
   private RunJson() {}
 

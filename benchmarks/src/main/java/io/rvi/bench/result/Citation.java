@@ -16,7 +16,7 @@ public record Citation(Bundle bundle) {
   private static final String AUTHOR = "rvi project";
 
   /** A text citation with its line feed is shorter than this. */
-  private static final int LENGTH_LIMIT = 400;
+  private static final int LENGTH_LIMIT = 520;
 
   /** Forms of a citation. */
   public enum Style {
@@ -52,11 +52,29 @@ public record Citation(Bundle bundle) {
     return of(style, figure, new FigureBasis(bundle));
   }
 
+  /**
+   * Cites one figure of a bundle that does not store what its figures mean.
+   *
+   * @param meaning one sentence that says what the figure is; if empty, its metric is named
+   * @throws BundleException when the bundle is incomplete
+   */
+  public String of(Style style, CitedFigure figure, String meaning) throws BundleException {
+    return of(style, figure, new FigureBasis(bundle), meaning);
+  }
+
   String of(Style style, CitedFigure figure, FigureBasis basis) throws BundleException {
+    return of(style, figure, basis, basis.meaning(figure));
+  }
+
+  private String of(Style style, CitedFigure figure, FigureBasis basis, String meaning)
+      throws BundleException {
     String id = key() + "#" + figure.id();
     String form = "%s" + source(id);
     return of(
-        style, id, form, CitationText.of(bundle, basis, figure, LENGTH_LIMIT - form.length()));
+        style,
+        id,
+        form,
+        CitationText.of(bundle, basis, figure, meaning, LENGTH_LIMIT - form.length()));
   }
 
   private String of(Style style, String id, String textForm, String finding) {

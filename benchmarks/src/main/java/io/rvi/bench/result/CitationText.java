@@ -33,12 +33,18 @@ final class CitationText {
         lengthMax);
   }
 
-  /** Value, marks, interval, sample size, note, validity and successor are never left out. */
-  static String of(Bundle bundle, FigureBasis basis, CitedFigure figure, int lengthMax)
+  /** Only conditions and caveats are ever left out. */
+  static String of(
+      Bundle bundle, FigureBasis basis, CitedFigure figure, String meaning, int lengthMax)
       throws BundleException {
     CitedFigure shown = figure.rounded();
     String value =
-        (figure.id().experiment() + " " + figure.id().metric() + (figure.atLeast() ? " " : " = "))
+        (meaning.isBlank()
+                ? figure.id().experiment()
+                    + " "
+                    + figure.id().metric()
+                    + (figure.atLeast() ? " " : " = ")
+                : oneLine(meaning).replaceFirst("\\.?$", ": "))
             + shown
                 .shortText()
                 .replace(
@@ -50,7 +56,8 @@ final class CitationText {
     boolean hasSample = figure.value() != null && !figure.note().contains(sample);
     List<String> details =
         phrases(List.of(hasSample ? interval + ", " + sample : "", figure.note()));
-    List<String> cell = phrases(List.of(basis.cell(figure)));
+    List<String> cell =
+        Stream.of(oneLine(basis.cell(figure))).filter(text -> !text.isEmpty()).toList();
     List<String> conditions = phrases(basis.conditions(figure));
     List<String> caveats = phrases(basis.caveats(figure));
     boolean isUnaffected = caveats.isEmpty() && figure.marks().isEmpty() && figure.value() != null;
@@ -66,8 +73,7 @@ final class CitationText {
                 + validity
                 + list(": ", ", ", caveats)
                 + superseded,
-        // The id repeats the cell, so it goes first.
-        List.of(cell, conditions, caveats),
+        List.of(conditions, caveats),
         lengthMax);
   }
 
@@ -95,10 +101,14 @@ final class CitationText {
   private static List<String> phrases(List<String> texts) {
     return texts.stream()
         .filter(text -> !text.isBlank())
-        .map(text -> text.replaceAll("[\\s\\p{Cntrl}]+", " "))
+        .map(CitationText::oneLine)
         .map(text -> text.length() > PHRASE_MAX ? text.substring(0, PHRASE_MAX) + "..." : text)
         .distinct()
         .collect(Collectors.toCollection(ArrayList::new));
+  }
+
+  private static String oneLine(String text) {
+    return text.replaceAll("[\\s\\p{Cntrl}]+", " ");
   }
 
   private static String list(String prefix, String separator, List<String> phrases) {

@@ -1,20 +1,30 @@
 package io.rvi.bench.result;
 
+import io.rvi.bench.internal.meaning.Basis;
+import io.rvi.bench.internal.meaning.Implementations;
 import io.rvi.bench.internal.meaning.Meanings;
 import io.rvi.bench.internal.meaning.Sample;
 import io.rvi.bench.internal.stored.MeaningFiles;
+import io.rvi.spi.ParityItem;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The sample, conditions and caveats behind each figure of a bundle. It reads only stored formats,
  * so a figure can be cited without the backend or experiment that produced it.
  */
 public final class FigureBasis {
+  private static final String PARITY = "config/parity.json";
+
   private final Meanings meanings;
+  private final JsonNode implementations;
 
   /** Reads what the bundle stores about its figures. */
   public FigureBasis(Bundle bundle) throws BundleException {
     meanings = MeaningFiles.of(bundle);
+    implementations =
+        (bundle.has(PARITY) ? Json.parse(bundle.read(PARITY)) : Json.object())
+            .path(ParityItem.IMPLEMENTATION.key());
   }
 
   /** What the figure is, in one sentence; empty in bundles that store none. */
@@ -28,9 +38,18 @@ public final class FigureBasis {
     return figure.value() == null ? "no value" : sample == null ? "not measured" : sample.words();
   }
 
-  /** The cell in words; empty if the plan has no such cell, as for some theoretical figures. */
+  /**
+   * The cell in words, with its backend's implementation; empty if the plan has no such cell, as
+   * for some theoretical figures.
+   */
   String cell(CitedFigure figure) {
-    return meanings.basis(figure).cell();
+    Basis basis = meanings.basis(figure);
+    String backend = basis.cell().split(",", 2)[0];
+    String name = Implementations.name(backend, implementations.path(backend).asString(""));
+    // A baseline runs none of the backend's code.
+    return name.isEmpty() || basis.subject().cells().isEmpty()
+        ? basis.cell()
+        : backend + " (" + name + ")" + basis.cell().substring(backend.length());
   }
 
   /** The load, topology and settings that the figure depends on, the most important first. */

@@ -157,6 +157,16 @@ final class CliTest {
   }
 
   @Test
+  void shouldCiteAReleasedFigureInWordsAndNameItsImplementation() {
+    String id = "rvi:36083275bfeb#outage/raft-n3-none-1024/leader-kill";
+
+    assertThat(run("cite", id, "-o", "../results")).isZero();
+    assertThat(out.toString(UTF_8))
+        .startsWith("Median of the longest gap in writes after a crash trial's first leader kill: ")
+        .contains("for raft (Ratis 3.3.0");
+  }
+
+  @Test
   void shouldShowTrialsApartFromClusters() {
     String id = "rvi:560f7540229d#outage/raft-n3-none-1024/leader-kill.p50";
 

@@ -7,15 +7,12 @@ import io.rvi.bench.config.ParitySheet;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.config.RunConfigReader;
 import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.SlowLevel;
 import io.rvi.bench.experiment.Step;
-import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.analysis.SharedClusters;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.PlannedRun;
-import io.rvi.bench.internal.experiments.tolerance.report.ToleranceReporter;
 import io.rvi.bench.internal.trial.Room;
 import io.rvi.bench.jmh.JmhCommand;
 import io.rvi.bench.lab.Lab;
@@ -143,16 +140,6 @@ final class ReferencePlanTest {
             .replace("etcd", "absent");
 
     assertThat(RunJson.write(RunJson.plan(stored))).isEqualTo(stored);
-  }
-
-  @Test
-  void shouldSayInTheSummaryThatTrialsRanOneController() {
-    Findings none = new Findings(List.of(), List.of(), List.of(), false);
-
-    assertThat(
-            new ToleranceReporter().summaryNotes(new RunData(planned("backend=kafka"), none, null)))
-        .anyMatch(
-            note -> note.contains("counted as three machines. Crash and latency trials ran one"));
   }
 
   @Test

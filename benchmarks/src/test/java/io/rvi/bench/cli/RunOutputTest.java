@@ -63,20 +63,10 @@ final class RunOutputTest {
         .hasSizeLessThanOrEqualTo(40 - 3 - plan.extras().size())
         .allMatch(line -> line.length() <= 120);
     assertThat(summary.get(0).split(" {2,}", -1))
-        .containsSubsequence(
-            "n",
-            "backend",
-            "p50",
-            "p99",
-            "burst/s",
-            "crashes",
-            "machines",
-            "co-located",
-            "disk losses",
-            "failover");
+        .containsSubsequence("n", "backend", "p50", "p99", "burst/s");
     assertThat(summary.get(1)).contains("1.00 ms [l]", "10.0 ms [l]", "12345");
     assertThat(summary.subList(summary.indexOf("") + 1, summary.size()))
-        .hasSize(5)
+        .hasSize(3)
         .contains("[l] SENDER LATE");
   }
 
@@ -116,7 +106,11 @@ final class RunOutputTest {
     assertThat(rvi("verify")).contains("as it was written");
     assertThat(rvi("show", id)).contains(marked);
     assertThat(rvi("show", "--json", id)).contains("\"NOT_STEADY\"");
-    assertThat(rvi("show", bundle.id())).contains(" ms [n]", "[n] NOT STEADY", "Times are cold");
+    String shown = rvi("show", bundle.id());
+    assertThat(shown).contains(" ms [n]", "[n] NOT STEADY");
+    assertThat(shown.lines()).hasSizeLessThan(40);
+    assertThat(rvi("show", "--all", bundle.id()))
+        .contains("To survive", "W seen", "Times are cold");
     assertThat(rvi("cite", id)).contains(marked);
     assertThat(rvi("compare", bundle.id(), bundle.id())).contains(marked);
     assertThat(bundle.read("derived/figures.csv")).contains(",ms,,NOT_STEADY");

@@ -13,7 +13,7 @@ final class ManualSizeTest {
   private static final int PAGES_MAX = 20;
   private static final int WORDS_MAX = 24_000;
   private static final int README_WORDS_MAX = 800;
-  private static final int README_COLUMNS_MAX = 7;
+  private static final int README_COLUMNS_MAX = 8;
   private static final Path README = Page.ROOT.resolve("README.md");
   private static final Pattern WORD = Pattern.compile("\\S+");
 

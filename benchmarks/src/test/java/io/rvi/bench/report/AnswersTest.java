@@ -56,11 +56,10 @@ final class AnswersTest {
             "0.400 ms for isr and 0.800 ms for raft.",
             "2 ms [JVM PAUSES] for isr",
             "at least 10000 ms for raft");
-    for (String id : List.of("latency-by-replicas", "percentiles")) {
-      assertThat(Samples.svg(data, id))
-          .containsOnlyOnce(">2 [p]</text>")
-          .containsOnlyOnce("Hollow: [p] JVM PAUSES");
-    }
+    assertThat(Samples.svg(data, "latency-by-replicas")).doesNotContain("[p]");
+    assertThat(Samples.svg(data, "percentiles"))
+        .containsOnlyOnce("[p]</text>")
+        .containsOnlyOnce("Hollow: [p] JVM PAUSES");
   }
 
   @Test
@@ -113,7 +112,7 @@ final class AnswersTest {
   void shouldLeadWithAResultThatContradictsTheory() {
     assertThat(findings(data(Samples.row("isr", 3, 2, 1))))
         .startsWith("The failures tolerated differ from theory in isr-n3-none-1024.")
-        .contains("isr and raft tolerated 1 crash (worst case, 1 trial each).");
+        .contains("isr and raft survive 1 crash on 3 replicas (1 trial each).");
   }
 
   @Test
@@ -140,7 +139,7 @@ final class AnswersTest {
             figure(kill + "overhead", 30));
 
     assertThat(findings(data))
-        .contains("685 ms for isr; the detection timer was set to 660 ms for isr")
+        .contains("the gap in writes was 685 ms for isr")
         .contains("exceeded the detection timer by 30 ms for isr");
     assertThat(Samples.svg(data, "outage-overhead")).contains(">660 + 30</text>");
   }
@@ -191,7 +190,7 @@ final class AnswersTest {
   }
 
   private static String findings(ReportData data) {
-    return Samples.page(data).select(".findings li, .answer h2").text();
+    return Samples.page(data).select(".findings li, .answer > p").text();
   }
 
   private static ReportData data(CitedFigure... figures) {

@@ -51,7 +51,7 @@ final class DecisionMarkdownTest {
 
   @Test
   void shouldNameTheFewestReplicasThatSurvivedACrash() {
-    assertThat(text()).contains("after a crash had 2 replicas for isr and 3 replicas for raft");
+    assertThat(text()).contains("isr survives 1 crash on 2 replicas, where raft needs 3");
   }
 
   @ParameterizedTest

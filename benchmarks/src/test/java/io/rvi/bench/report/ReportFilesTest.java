@@ -121,10 +121,8 @@ final class ReportFilesTest {
             "latency-by-replicas",
             "throughput-by-replicas",
             "outage",
-            "baseline",
             "offered-rate",
-            "slow-follower",
-            "cost")) {
+            "slow-follower")) {
       String svg = bundle.read("report/figures/" + name + ".svg");
       assertThat(parse(svg).getDocumentElement().getTagName()).as(name).isEqualTo("svg");
       assertThat(svg).contains("Conditions: ", "rvi:").doesNotContain("var(", "<style");

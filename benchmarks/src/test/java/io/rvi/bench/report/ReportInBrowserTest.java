@@ -32,7 +32,7 @@ import tools.jackson.databind.JsonNode;
 @Tag("slow")
 final class ReportInBrowserTest {
   private static final int WIDE = 1280;
-  private static final int DRAWINGS = 10;
+  private static final int DRAWINGS = 8;
 
   /** Every text whose contrast with the nearest ground behind it is below WCAG AA. */
   private static final String POOR_CONTRAST =

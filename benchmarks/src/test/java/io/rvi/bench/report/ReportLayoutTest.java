@@ -49,6 +49,50 @@ final class ReportLayoutTest {
       }).map(t => t.textContent);
       """;
 
+  /** Compares each label's distance to its own curve with that to the other curves. */
+  private static final String MISPLACED_LABELS =
+      """
+      function distance(x, y, paths) {
+        return Math.min(...paths.map(path => {
+          let least = Infinity;
+          for (let at = 0; at <= path.getTotalLength(); at += 2) {
+            const p = path.getPointAtLength(at);
+            least = Math.min(least, Math.hypot(p.x - x, p.y - y));
+          }
+          return least;
+        }));
+      }
+      const wrong = [];
+      let checked = 0;
+      for (const svg of [...document.querySelectorAll('svg')].filter(s => s.checkVisibility())) {
+        // A curve's points follow it.
+        const curves = [...svg.querySelectorAll('.curve')].map(g => {
+          const marks = [];
+          for (let m = g.nextElementSibling; m?.matches('.m'); m = m.nextElementSibling) { marks.push(m); }
+          return { marks, paths: [...g.children, ...marks.map(m => m.querySelector('path:last-of-type'))] };
+        });
+        for (const curve of curves) {
+          for (const text of curve.marks.flatMap(m => [...m.querySelectorAll('text')])) {
+            const box = text.getBBox(), x = box.x + box.width / 2, y = box.y + box.height / 2;
+            const own = distance(x, y, curve.paths);
+            const other = distance(x, y, curves.filter(c => c !== curve).flatMap(c => c.paths));
+            if (own > box.width / 2 + 14 || own > other) { wrong.push(`${text.textContent}: ${own}, ${other}`); }
+            checked++;
+          }
+        }
+        for (const key of svg.querySelectorAll('.key')) {
+          const name = key.querySelector('text').getBBox(), sample = key.querySelector('path').getBBox();
+          if (Math.hypot(name.x - sample.x - sample.width, name.y + name.height / 2 - sample.y) > 10) { wrong.push(key.textContent); }
+        }
+        if (curves.length !== svg.querySelectorAll('.key').length) { wrong.push('a curve without a key'); }
+        const shown = [...svg.querySelectorAll('.m text')].flatMap(t => t.textContent.match(/\\[\\w+]/g) ?? []).join('');
+        for (const [, letter] of svg.textContent.matchAll(/\\[(\\w)] [A-Z]{3}/g)) {
+          if (!shown.includes(letter)) { wrong.push('no point shows mark ' + letter); }
+        }
+      }
+      return checked > 10 ? wrong : ['only ' + checked + ' labels'];
+      """;
+
   @TempDir static Path temp;
   private static Browser browser;
 
@@ -65,17 +109,46 @@ final class ReportLayoutTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {SharedRuns.DEFAULT, SharedRuns.STANDARD})
+  @ValueSource(strings = {SharedRuns.DEFAULT, SharedRuns.STANDARD, SharedRuns.WARM})
   void shouldAnswerOnTheFirstScreenAndEndWithinTen(String id) throws IOException {
     open(SharedRuns.rendered(id, ReportFiles.HTML), 1440);
 
-    assertThat(texts(".findings li")).hasSizeBetween(3, 5);
-    assertThat(find(".findings + p").getText()).startsWith("Conditions: one host with 2 CPUs");
-    for (String chart : List.of("#latency-by-replicas", "#tolerance")) {
-      assertThat(bottom(chart)).isBetween(SCREEN_HEIGHT / 2, SCREEN_HEIGHT);
-    }
-    assertThat(find(".overview + h2").getText()).isEqualTo("Main options");
+    assertThat(texts(".findings li")).hasSizeBetween(2, 5);
+    assertThat(find(".decision + p + p").getText()).startsWith("Conditions: one host with 2 CPUs");
+    assertThat(bottom(".decision + p + p + p")).isLessThan(SCREEN_HEIGHT);
     assertThat(bottom("body")).isLessThan(10 * SCREEN_HEIGHT);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {390, 1280})
+  void shouldPutEachLabelNearestToItsOwnLine(int width) throws IOException {
+    for (String id : List.of(SharedRuns.DEFAULT, SharedRuns.WARM, SharedRuns.REFERENCE)) {
+      open(SharedRuns.rendered(id, ReportFiles.HTML), width);
+
+      assertThat(strings(MISPLACED_LABELS)).as(id).isEmpty();
+    }
+  }
+
+  @Test
+  void shouldListQualifyingDesignsFirstByMachines() throws IOException {
+    open(SharedRuns.rendered(SharedRuns.WARM, ReportFiles.HTML), 1440);
+
+    assertThat(texts("td.verdict").subList(0, judged("yes").size()))
+        .isNotEmpty()
+        .containsOnly("Yes");
+    assertThat(
+            texts("[data-verdict=yes] [data-label=Machines]").stream()
+                .map(text -> Integer.valueOf(text.split("\n", 2)[0]))
+                .toList())
+        .isSorted();
+
+    require("stall", "100");
+    assertThat(judged("yes")).isNotEmpty().allMatch(name -> name.startsWith("raft"));
+
+    find("input[name=power]").click();
+    assertThat(judged("yes")).as("this run cut no power").isEmpty();
+    assertThat(judged("unconfirmed")).isNotEmpty().allMatch(name -> name.contains("group fsync"));
+    assertThat(texts("td.verdict").get(0)).startsWith("Unconfirmed");
   }
 
   @ParameterizedTest
@@ -98,13 +171,13 @@ final class ReportLayoutTest {
   void shouldShowWhichConfigurationsQualifyAndCountZooKeeper() throws IOException {
     open(SharedRuns.rendered(SharedRuns.DEFAULT, ReportFiles.HTML), 1440);
     String machines = "[data-verdict=yes] [data-label=Machines]";
-    assertThat(texts(machines).get(0)).isEqualTo("5\n2 + 3 ZooKeeper");
+    assertThat(texts(machines)).startsWith("3", "5\n2 + 3 ZooKeeper");
 
     require("crashes", "2");
     assertThat(judged("yes"))
         .containsExactly(
-            "isr, 3 replicas, min ISR 1", "isr, 5 replicas, min ISR 1", "raft, 5 replicas");
-    assertThat(texts(machines)).startsWith("8\n3 + 5 ZooKeeper").endsWith("5");
+            "raft, 5 replicas", "isr, 3 replicas, min ISR 1", "isr, 5 replicas, min ISR 1");
+    assertThat(texts(machines)).startsWith("5", "8\n3 + 5 ZooKeeper");
 
     require("budget", "3");
     assertThat(judged("yes")).containsExactly("isr, 3 replicas, min ISR 1");
@@ -133,7 +206,7 @@ final class ReportLayoutTest {
   void shouldExpandTheListOfFiguresWhenANumberIsClicked() throws IOException {
     open(SharedRuns.rendered(SharedRuns.DEFAULT, ReportFiles.HTML), 1440);
 
-    find(".findings a.figure").click();
+    find(".findings a.figure[data-id$='response.p50']").click();
 
     assertThat(find("tr:target").getText()).contains("append.response.p50", "0.629267 ms");
   }
@@ -224,7 +297,9 @@ final class ReportLayoutTest {
   }
 
   private static List<String> judged(String verdict) {
-    return texts("[data-verdict=" + verdict + "] td:first-child");
+    return texts("[data-verdict=" + verdict + "] td:first-child").stream()
+        .map(name -> name.replace(", no fsync wait", ""))
+        .toList();
   }
 
   private static WebElement find(String selector) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.internal.engine.RunReport;
+import io.rvi.bench.internal.engine.StoredReport;
 import io.rvi.bench.internal.legacy.LegacyQualifiers;
 import io.rvi.bench.internal.meaning.Problem;
 import io.rvi.bench.internal.meaning.Qualifiers;
@@ -102,7 +103,7 @@ final class RewordingTest {
   private Bundle current() throws IOException {
     Bundle bundle = SharedRuns.copy(STORED, temp);
     RunReport report = RunReport.of(bundle);
-    Conditions.Standing standing = ReportFiles.standing(bundle);
+    Conditions.Standing standing = StoredReport.standing(bundle);
     List<Problem> problems = MeaningFiles.problems(bundle);
     BundleWriter writer = BundleWriter.reopen(bundle);
     report.write(writer, standing, problems);

@@ -7,6 +7,7 @@ import io.rvi.bench.experiment.DecisionTable.Load;
 import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.experiment.DecisionTable.Tolerance;
 import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.internal.engine.StoredReport;
 import io.rvi.bench.internal.meaning.Qualifiers;
 import io.rvi.bench.internal.report.FigureBook;
 import io.rvi.bench.internal.report.ReportData;
@@ -67,7 +68,7 @@ final class Samples {
   }
 
   static ReportData data(DecisionTable table, List<CitedFigure> figures, Conditions conditions) {
-    Qualifiers qualifiers = ReportFiles.inferred(table, figures, conditions);
+    Qualifiers qualifiers = StoredReport.inferred(table, figures, conditions);
     return new ReportData(
         table,
         new FigureBook(figures, qualifiers.pooled()),

@@ -16,6 +16,13 @@ final class SharedRuns {
   static final String STANDARD = "20261218T173512Z-b20d1058";
 
   static final String DEFAULT = "20261225T044204Z-aeca36ea";
+
+  /** The current bundles: preset standard on warm JVMs, three zones, and five backends. */
+  static final String WARM = "20261226T083233Z-a03e4f2d";
+
+  static final String ZONES = "20261226T024127Z-608e3a81";
+  static final String REFERENCE = "20261226T031446Z-fec6476f";
+
   private static final Path RESULTS = Path.of("../results");
   private static final Map<String, Map<String, String>> REPORTS = new HashMap<>();
   private static final Map<Integer, Bundle> BY_REPETITIONS = new HashMap<>();

@@ -3,6 +3,7 @@ package io.rvi.bench.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.experiment.DecisionTable;
+import io.rvi.bench.internal.engine.StoredReport;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
@@ -23,18 +24,20 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class StoredReportsTest {
   private static final Pattern BACKEND = Pattern.compile("\\b(isr|raft)\\b");
   private static final Pattern ATTRIBUTION =
-      Pattern.compile("(at least )?[\\d.]+ \\S+( \\[.*?])? for (isr|raft)");
-  private static final String FINDINGS = ".findings li, .answer h2";
+      Pattern.compile(
+          "(at least )?[\\d.]+ \\S+( \\[.*?])? for (isr|raft)|(isr|raft) survives \\d in sync and \\d at worst");
+  private static final String FINDINGS = ".findings li, .answer > p";
 
   @ParameterizedTest
   @MethodSource("io.rvi.bench.report.SharedRuns#committedIds")
-  void shouldAnswerEachQuestionWithOneChartAndAShortText(String id) throws IOException {
+  void shouldAnswerEachQuestionWithAChartATableAndOneSentence(String id) throws IOException {
     Element page = page(id);
 
     assertThat(page.select(".answer")).isNotEmpty();
     for (Element answer : page.select(".answer")) {
       assertThat(answer.select("figure")).hasSize(1);
-      assertThat(answer.select("p").text().split(" ", -1)).hasSizeLessThanOrEqualTo(80);
+      assertThat(answer.select("table")).hasSize(1);
+      assertThat(answer.select("p").text()).endsWith(".").doesNotContain(". ");
     }
     assertThat(page.select("details:not([open]) > summary > h3").eachAttr("id"))
         .contains("limits", "parity", "claims", "ids");
@@ -42,7 +45,7 @@ final class StoredReportsTest {
             SharedRuns.rendered(id, ReportFiles.DECISION_RECORD)
                 .lines()
                 .filter(line -> line.matches("\\| (isr|raft),.*")))
-        .hasSizeBetween(2, 4);
+        .hasSameSizeAs(page.select(".decision tr.row"));
   }
 
   @Test
@@ -61,17 +64,21 @@ final class StoredReportsTest {
         .doesNotContain("Replicas");
     assertThat(page.select("#outage text").text())
         .contains("756 (max ≥ 5023)", "longest single gap", "failure detection 600ms");
-    assertThat(page.select(".answer:has(#data-loss)").text())
-        .contains("3 of 3, offline", "not on the protocol", "queued after each write");
-    assertThat(page.select("#options + div [data-label='p99 latency'] a"))
-        .hasSameSizeAs(page.select("#options + div tbody tr"));
+    assertThat(page.select(".answer:has(#data-loss)").text()).contains("3 of 3, offline");
+    assertThat(page.select(".findings").text()).contains("the flush class, not the protocol");
+    assertThat(page.select(".decision [data-label='Power loss']").eachText())
+        .as("trials without a loss do not make a design without fsync safe")
+        .contains(
+            "lost data lost in 3 of 3 trials",
+            "(may lose) lost in 0 of 3 trials",
+            "safe lost in 0 of 3 trials");
   }
 
   @Test
   void shouldShowLargeRatesWithThreeDigitsAndBreakIdsAtASlash() throws IOException {
     Element answer = page(SharedRuns.STANDARD).expectFirst(".answer:has(#throughput-by-replicas)");
 
-    assertThat(answer.select("h2 a").eachText())
+    assertThat(answer.select("p a").eachText())
         .containsExactly("168000 records/s", "18500 records/s");
     assertThat(answer.select(".narrow text").eachText())
         .contains("168k", "18.5k", "rvi:560f7540229d#throughput/isr-n3-none-1024/");
@@ -89,6 +96,8 @@ final class StoredReportsTest {
     List<String> swapped = findings(StoredReportsTest::swap);
 
     assertThat(swapped).hasSameSizeAs(original).hasSizeGreaterThan(10);
+    assertThat(original)
+        .anyMatch(one -> one.startsWith("A follower crash stalls isr far longer than raft"));
     for (int i = 0; i < original.size(); i++) {
       assertThat(swapped.get(i)).isNotEqualTo(original.get(i));
       assertThat(unordered(swapped.get(i))).isEqualTo(unordered(swap(original.get(i))));
@@ -123,7 +132,7 @@ final class StoredReportsTest {
               one.note()));
     }
     DecisionTable table = RunJson.table(rename.apply(bundle.read(RunJson.TABLE_PATH)));
-    Conditions conditions = new Conditions(ReportFiles.standing(bundle), List.of(), "./rvi run");
+    Conditions conditions = new Conditions(StoredReport.standing(bundle), List.of(), "./rvi run");
     return Samples.page(Samples.data(table, figures, conditions)).select(FINDINGS).eachText();
   }
 

@@ -74,7 +74,7 @@ final class TraceTest {
       assertShows(numbers.group(3), numbers.group(1));
       assertThat(html).contains("<tr id=\"" + numbers.group(2) + "\">");
     }
-    assertThat(traced).isGreaterThan(25);
+    assertThat(traced).isGreaterThan(20);
   }
 
   @Test

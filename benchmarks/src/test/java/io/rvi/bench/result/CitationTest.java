@@ -28,7 +28,7 @@ final class CitationTest {
   void shouldCiteAFigureWithItsOwnSampleAndConditions() throws IOException {
     assertThat(cite(STANDARD, "outage/raft-n3-none-1024/leader-kill.p50"))
         .matches("outage leader-kill.p50 = \\d{3} ms \\(95% CI \\d{3} to \\d{3}, .*\\.\n")
-        .contains("30 trials on 5 clusters", "raft, 3 replicas, flush none, 1024 B records")
+        .contains("30 trials on 5 clusters", "for raft", "3 replicas, flush none, 1024 B records")
         .contains("100 appends/s, failure detection 600ms", "DEGRADED by other figures")
         .doesNotContain("SENDER");
     assertThat(cite(STANDARD, "latency/" + CELL + "/append.response.p50"))
@@ -110,7 +110,7 @@ final class CitationTest {
           .as(text)
           .isEqualTo(basis.caveats(figure).contains("cold JVMs"));
       assertThat(text)
-          .hasSizeLessThan(400)
+          .hasSizeLessThan(520)
           .hasLineCount(1)
           .contains("#" + figure.id())
           .doesNotContain(" 0 clusters");
@@ -119,7 +119,7 @@ final class CitationTest {
     assertThat(Set.copyOf(keys))
         .hasSameSizeAs(keys)
         .allMatch(key -> key.matches("@misc\\{[\\w:/.+-]+"));
-    assertThat(citation.of(Citation.Style.TEXT)).hasSizeLessThan(400);
+    assertThat(citation.of(Citation.Style.TEXT)).hasSizeLessThan(520);
   }
 
   @Test
@@ -133,7 +133,7 @@ final class CitationTest {
         .allSatisfy(
             text ->
                 assertThat(text)
-                    .hasSizeLessThan(400)
+                    .hasSizeLessThan(520)
                     .hasLineCount(1)
                     .contains("INVALID (do not cite)", "more in rvi show"));
   }

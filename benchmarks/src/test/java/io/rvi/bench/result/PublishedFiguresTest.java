@@ -44,7 +44,8 @@ final class PublishedFiguresTest {
   void shouldTieEveryNumberOfTheReadmesFindingsToItsId() throws Exception {
     String findings = readme.replaceFirst("(?s).*FINDINGS: begin.*?-->(.*)<!-- FINDINGS.*", "$1");
 
-    assertThat(check(findings)).isGreaterThan(40);
+    // ConclusionsTest ties the decision table to the bundle.
+    assertThat(check(findings.replaceAll("(?m)^\\|.*", ""))).isGreaterThan(8);
     String rest =
         TITLED_LINK.matcher(findings).replaceAll("").replaceAll("(?m)^\\|.*|`.*?`|]\\(.*?\\)", "");
     assertThat(rest).as("text without ids").doesNotContainPattern("(?<![a-z\\d])\\d");

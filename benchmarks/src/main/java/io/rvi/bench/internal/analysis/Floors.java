@@ -35,7 +35,12 @@ public final class Floors {
 
   /** The name of a baseline's findings in the latency experiment. */
   public static String name(FloorSpec spec, Shape shape) {
-    return spec.name() + (delay(spec, shape).isPresent() ? "-delayed" : "");
+    return delay(spec, shape).isPresent() ? delayedName(spec) : spec.name();
+  }
+
+  /** The name of a baseline's findings over the run's delayed links. */
+  public static String delayedName(FloorSpec spec) {
+    return spec.name() + "-delayed";
   }
 
   /** The name of a baseline's findings over {@link #JITTER}. */

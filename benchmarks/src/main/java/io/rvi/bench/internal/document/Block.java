@@ -47,8 +47,8 @@ public sealed interface Block
   /** Blocks that a page lays out together, by a class of its style sheet. */
   record Group(String layout, List<Block> blocks) implements Block {}
 
-  /** A question, answered by a chart under the heading of its finding, and a short text. */
-  record Answer(String question, Chart chart, Sentence text) implements Block {}
+  /** A question, answered by a chart's finding, the chart and a table of its values. */
+  record Answer(String question, Chart chart) implements Block {}
 
   /**
    * A table of configurations that a page checks against the reader's requirements.

@@ -55,9 +55,9 @@ public record Chart(
 
   private Element draw(Canvas canvas) {
     plot.draw(canvas);
-    List<CitedFigure> figures = plot.figures();
+
     StringJoiner hollow = new StringJoiner(", ", " Hollow: ", ".").setEmptyValue("");
-    Mark.legend(figures.stream().flatMap(one -> one.marks().stream())).ifPresent(hollow::add);
+    Mark.legend(plot.drawn().flatMap(one -> one.marks().stream())).ifPresent(hollow::add);
     if (plot.drawn().anyMatch(CitedFigure::atLeast)) {
       hollow.add("≥ lower bound");
     }

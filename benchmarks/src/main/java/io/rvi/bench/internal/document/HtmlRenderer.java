@@ -21,6 +21,8 @@ public final class HtmlRenderer extends Renderer {
       <fieldset hidden><legend>Requirements</legend>
       <label>Crashes to survive <input name=crashes type=number min=0 value=1 required></label>
       <label>Disk losses to survive <input name=losses type=number min=0 value=0 required></label>
+      <label>Survive a power loss <input name=power type=checkbox></label>
+      <label>Longest stall after a follower crash (ms) <input name=stall type=number min=0 step=any placeholder=any></label>
       <label>p99 budget (ms) <input name=budget type=number min=0 step=any placeholder=any></label>
       <output></output></fieldset>""";
 
@@ -96,7 +98,7 @@ public final class HtmlRenderer extends Renderer {
     Element container = line(parent, "div").addClass(group.layout());
     addTo(container, group.blocks());
     // On a phone these tables become cards, where each cell repeats its heading.
-    List<Element> headings = container.select("th");
+    List<Element> headings = container.select("thead th");
     for (Element cell : container.select("td")) {
       cell.attr("data-label", headings.get(cell.elementSiblingIndex()).text());
     }
@@ -104,12 +106,11 @@ public final class HtmlRenderer extends Renderer {
 
   @Override
   void answer(Answer answer) {
+    Chart chart = answer.chart();
     Element section = line(parent, "section").addClass("answer");
-    Element text = line(section, "div");
-    element(text, "p", answer.question()).addClass("question");
-    inline(line(text, "h" + level), answer.chart().finding());
-    inline(line(text, "p"), answer.text());
-    addTo(section, List.of(answer.chart()));
+    element(section, "h" + level, answer.question());
+    inline(line(section, "p"), chart.finding().between("", "."));
+    addTo(section, List.of(chart, chart.plot().table()));
   }
 
   @Override
@@ -141,6 +142,10 @@ public final class HtmlRenderer extends Renderer {
     }
     Element body = line(element, "tbody");
     for (Table.Row row : table.rows()) {
+      if (!row.opens().isEmpty()) {
+        element(line(body, "tr").addClass("group"), "th", row.opens())
+            .attr("colspan", Integer.toString(table.headings().size()));
+      }
       Element line = line(body, "tr");
       if (document.series().contains(row.series())) {
         line.attr("class", "row s" + document.series().indexOf(row.series()));

@@ -5,30 +5,39 @@ import java.awt.geom.Line2D;
 import java.awt.geom.Rectangle2D;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
-/** Labelled curves in one or two panels that share both scales. */
+/** Curves in panels that share both scales. Each panel keys its curves by line samples. */
 public final class LinePlot extends Plot {
-  private static final int PANEL_HEIGHT = 230;
-  private static final int ABOVE = 36;
+  private static final int PANEL_HEIGHT = 190;
+  private static final int TITLE_HEIGHT = 26;
   private static final int BELOW = 46;
   private static final int TICK_WIDTH = 34;
-  private static final int NAME_WIDTH_MAX = 88;
-  private static final int NAMED_CURVES_MAX = 4;
+  private static final int SAMPLE_WIDTH = 34;
+
+  /** More curves than this continue in another panel of the same title. */
+  private static final int CURVES_MAX = 3;
 
   private final Axis across;
   private final Axis up;
   private final List<Curve> curves = new ArrayList<>();
   private final Map<String, CitedFigure> limits = new LinkedHashMap<>();
 
-  /** An axis. The title of the vertical one is its unit. A linear vertical axis shows counts. */
-  public record Axis(String title, boolean isLog) {}
+  /**
+   * An axis. The title of the vertical one is its unit.
+   *
+   * @param position how the table names a position on it, with {@code %s} for the position
+   */
+  public record Axis(String title, boolean isLog, String position) {
+    /** An axis whose positions need no unit. */
+    public Axis(String title, boolean isLog) {
+      this(title, isLog, "%s");
+    }
+  }
 
   /** Curves of one series share its colour and differ in their dashes, by variant. */
   record Curve(String panel, String series, String name, int variant, List<Point> points) {}
@@ -55,6 +64,36 @@ public final class LinePlot extends Plot {
     limits.put(panel, figure);
   }
 
+  @Override
+  public Stream<CitedFigure> drawn() {
+    return points().map(Point::figure).distinct();
+  }
+
+  @Override
+  List<Entry> entries() {
+    List<Entry> entries = new ArrayList<>();
+    for (List<Curve> panel : panels()) {
+      for (Curve curve : panel) {
+        for (Point point : curve.points()) {
+          String row = curve.panel() + ", " + across.position().replace("%s", point.name());
+          entries.add(new Entry(row, curve.name(), point.figure()));
+        }
+      }
+    }
+    return entries;
+  }
+
+  private List<List<Curve>> panels() {
+    List<List<Curve>> panels = new ArrayList<>();
+    for (String title : curves.stream().map(Curve::panel).distinct().toList()) {
+      List<Curve> own = curves.stream().filter(one -> one.panel().equals(title)).toList();
+      for (int from = 0; from < own.size(); from += CURVES_MAX) {
+        panels.add(own.subList(from, Math.min(own.size(), from + CURVES_MAX)));
+      }
+    }
+    return panels;
+  }
+
   private Stream<Point> points() {
     return curves.stream().flatMap(curve -> curve.points().stream());
   }
@@ -75,32 +114,55 @@ public final class LinePlot extends Plot {
       bars().draw(canvas);
       return;
     }
-    double nameWidth = nameWidth();
-    if (nameWidth == 0) {
-      legend(canvas);
-    }
     List<Double> values = figures().stream().flatMap(Plot::extent).toList();
     Scale y = up.isLog() ? Scale.log(values) : Scale.linear(Collections.max(values), true, 6);
     Scale x =
         Scale.of(points().map(one -> new Scale.Tick(one.x(), one.name())).toList(), across.isLog());
-    List<String> panels = curves.stream().map(Curve::panel).distinct().toList();
-    int columns = canvas.isNarrow() ? 1 : panels.size();
+    List<List<Curve>> panels = panels();
+    int columns = canvas.isNarrow() ? 1 : Math.min(2, panels.size());
     double step = (canvas.width - 2.0 * Canvas.MARGIN) / columns;
-    int top = 0;
-    for (String title : panels) {
-      int column = panels.indexOf(title) % columns;
-      top = column == 0 ? canvas.grow(ABOVE + PANEL_HEIGHT + BELOW) + ABOVE : top;
-      double left = Canvas.MARGIN + column * step;
-      String unit = up.isLog() ? " (" + up.title() + ", log scale)" : "";
-      canvas.shapes("ink").text(Font.STRONG, left, top - 20, "start", title + unit);
-      Rectangle2D box =
-          new Rectangle2D.Double(
-              left + TICK_WIDTH, top, step - TICK_WIDTH - nameWidth - 8, PANEL_HEIGHT);
-      Panel panel = new Panel(canvas, box, x, y);
-      panel.axes(across.title());
-      Optional.ofNullable(limits.get(title)).ifPresent(panel::limit);
-      panel.curves(curves.stream().filter(one -> one.panel().equals(title)).toList(), nameWidth);
+    for (int first = 0; first < panels.size(); first += columns) {
+      List<List<Curve>> row = panels.subList(first, Math.min(panels.size(), first + columns));
+      int start = canvas.grow(0);
+      int keys = 0;
+      for (int i = 0; i < row.size(); i++) {
+        keys = Math.max(keys, head(canvas, row.get(i), Canvas.MARGIN + i * step, start, step - 8));
+      }
+
+      int top = canvas.grow(keys + 18 + PANEL_HEIGHT + BELOW) + keys + 18;
+      for (int i = 0; i < row.size(); i++) {
+        double left = Canvas.MARGIN + i * step + TICK_WIDTH;
+        Panel panel =
+            new Panel(
+                canvas,
+                new Rectangle2D.Double(left, top, step - TICK_WIDTH - 12, PANEL_HEIGHT),
+                x,
+                y);
+        panel.axes(across.title());
+        Optional.ofNullable(limits.get(row.get(i).get(0).panel())).ifPresent(panel::limit);
+        panel.curves(row.get(i));
+      }
     }
+  }
+
+  /** Draws a panel's title and a line sample for each curve, and returns their height. */
+  private int head(Canvas canvas, List<Curve> panel, double left, int top, double width) {
+    String unit = up.isLog() ? " (" + up.title() + ", log scale)" : "";
+    List<String> title = Font.STRONG.wrap(panel.get(0).panel() + unit, width);
+    canvas.shapes("ink").lines(Font.STRONG, left, top + 8, "start", title);
+
+    int height = TITLE_HEIGHT + (title.size() - 1) * Font.STRONG.height();
+    for (Curve curve : panel) {
+      List<String> name = Font.PLAIN.wrap(curve.name(), width - SAMPLE_WIDTH);
+      double y = top + height + Font.PLAIN.height() / 2.0;
+      Shapes key = canvas.series(curve.series());
+      key.group().addClass("key");
+      key.line(new Line2D.Double(left, y, left + SAMPLE_WIDTH - 6, y), curve.variant());
+      key.point(left + SAMPLE_WIDTH / 2.0 - 3, y, false);
+      key.lines(Font.PLAIN, left + SAMPLE_WIDTH, top + height, "start", name);
+      height += name.size() * Font.PLAIN.height();
+    }
+    return height;
   }
 
   private BarPlot bars() {
@@ -110,37 +172,5 @@ public final class LinePlot extends Plot {
       bars.add(curve.panel(), curve.series(), curve.name(), point.figure());
     }
     return bars;
-  }
-
-  /** The room for names at the ends of the curves; 0 if they need a legend instead. */
-  private double nameWidth() {
-    List<String> names = curves.stream().map(Curve::name).distinct().toList();
-    boolean fits =
-        names.size() <= NAMED_CURVES_MAX
-            && names.stream()
-                .flatMap(name -> Stream.of(name.split(" ", -1)))
-                .allMatch(word -> Font.PLAIN.width(word) <= NAME_WIDTH_MAX);
-    double widest = names.stream().mapToDouble(Font.PLAIN::width).max().orElse(0);
-    return fits ? Math.min(widest, NAME_WIDTH_MAX) : 0;
-  }
-
-  private void legend(Canvas canvas) {
-    Set<String> named = new HashSet<>();
-    double x = canvas.width;
-    double y = 0;
-    for (Curve curve : curves) {
-      if (named.add(curve.name())) {
-        double width = 46 + Font.PLAIN.width(curve.name());
-        if (x + width > canvas.width) {
-          x = Canvas.MARGIN;
-          y = canvas.grow(16) + 11;
-        }
-        Shapes key = canvas.series(curve.series());
-        key.line(new Line2D.Double(x, y, x + 28, y), curve.variant());
-        key.point(x + 14, y, false);
-        key.text(Font.PLAIN, x + 33, y, "start", curve.name());
-        x += width;
-      }
-    }
   }
 }

@@ -83,6 +83,9 @@ public final class MarkdownRenderer extends Renderer {
     lines.add(
         row(table.headings(), one -> one.isNumber() ? "--:" : ":--") + (addsCell ? " :-- |" : ""));
     for (Table.Row row : table.rows()) {
+      if (!row.opens().isEmpty()) {
+        lines.add("| **" + escape(row.opens()) + "** |");
+      }
       String name = addsCell ? " " + escape(cellName(row)) + " |" : "";
       lines.add(row(row.cells(), MarkdownRenderer::cell) + name);
     }

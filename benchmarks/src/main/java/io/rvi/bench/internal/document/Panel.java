@@ -2,23 +2,27 @@ package io.rvi.bench.internal.document;
 
 import io.rvi.bench.internal.document.Plot.Point;
 import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.stats.Mark;
 import java.awt.Shape;
 import java.awt.geom.Line2D;
 import java.awt.geom.Rectangle2D;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 
-/** One pair of axes with its curves. It places labels so that they cover no line or other label. */
+/**
+ * One pair of axes with its curves. A value stands nearer to its own point than to any other curve.
+ */
 final class Panel {
   /** Keeps the outermost points, and their labels, away from the edges. */
   private static final int INSET = 24;
 
-  private static final int VALUED_CURVES_MAX = 3;
-
-  /** Keeps a wrapped name from reading on into the next one. */
-  private static final int NAME_GAP = 8;
+  /** How much farther than its own curve every other must be from a label, in pixels. */
+  private static final int CLEARANCE = 4;
 
   /** Where a value may stand, in order of preference: label widths across, pixels down. */
   private static final double[][] PLACES = {
@@ -30,8 +34,8 @@ final class Panel {
     {0.55, 13},
     {-0.3, 14},
     {0.3, -13},
-    {0, -20},
-    {0, 21}
+    {0.75, 0},
+    {-0.75, 0}
   };
 
   private final Canvas canvas;
@@ -39,6 +43,11 @@ final class Panel {
   private final Scale across;
   private final Scale up;
   private final List<Shape> taken = new ArrayList<>();
+  private final List<Rectangle2D> texts = new ArrayList<>();
+  private final Map<LinePlot.Curve, List<Line2D>> segments = new LinkedHashMap<>();
+
+  /** The label of a point. */
+  private record Label(LinePlot.Curve curve, CitedFigure figure, Shapes mark, double x, double y) {}
 
   Panel(Canvas canvas, Rectangle2D box, Scale across, Scale up) {
     this.canvas = canvas;
@@ -75,43 +84,38 @@ final class Panel {
     shapes.line(line, 2);
     taken.add(line);
     String text = "limit " + figure.shortText();
-    place(shapes, box.getMinX() + Font.SMALL.width(text) / 2, y + 3, text);
+    Rectangle2D area = new Rectangle2D.Double(box.getMinX(), y - 14, Font.SMALL.width(text), 12);
+    write(shapes, area, text);
   }
 
-  void curves(List<LinePlot.Curve> curves, double nameWidth) {
-    List<Runnable> values = new ArrayList<>();
+  void curves(List<LinePlot.Curve> curves) {
+    List<Label> labels = new ArrayList<>();
     for (LinePlot.Curve curve : curves) {
-      // Counts often coincide, so their curves stand slightly apart.
-      double shift =
-          up.isLog()
-              ? 0
-              : (curves.indexOf(curve) - (curves.size() - 1) / 2.0)
-                  * Math.min(5, 20.0 / curves.size());
+      // Values on a linear scale often coincide, so their curves stand slightly apart.
+      double shift = up.isLog() ? 0 : 5 * (curves.indexOf(curve) - (curves.size() - 1) / 2.0);
       join(curve, shift);
       for (Point point : curve.points()) {
-        Shapes mark = point(curve, point, x(point.x()) + shift);
-        values.add(() -> place(mark, x(point.x()), y(point.y()), Plot.label(point.figure())));
+        double x = x(point.x()) + shift;
+        labels.add(new Label(curve, point.figure(), point(curve, point, x), x, y(point.y())));
       }
     }
-    if (nameWidth > 0) {
-      names(curves, nameWidth);
-    }
-    // Counts can be read off the grid.
-    if (up.isLog() && curves.size() <= VALUED_CURVES_MAX) {
-      values.forEach(Runnable::run);
-    }
+
+    // Marks must be visible, so they choose their places first.
+    labels.sort(Comparator.comparing(label -> label.figure().marks().isEmpty()));
+    labels.forEach(this::place);
   }
 
   private void join(LinePlot.Curve curve, double shift) {
     Shapes shapes = canvas.series(curve.series());
-    for (int i = 1; i < curve.points().size(); i++) {
-      Point from = curve.points().get(i - 1);
+    shapes.group().addClass("curve");
+    List<Line2D> own = segments.computeIfAbsent(curve, absent -> new ArrayList<>());
+    for (int i = 0; i < curve.points().size(); i++) {
+      Point from = curve.points().get(Math.max(0, i - 1));
       Point to = curve.points().get(i);
-      Line2D line =
-          new Line2D.Double(x(from.x()) + shift, y(from.y()), x(to.x()) + shift, y(to.y()));
-      shapes.line(line, curve.variant());
-      taken.add(line);
+      own.add(new Line2D.Double(x(from.x()) + shift, y(from.y()), x(to.x()) + shift, y(to.y())));
     }
+    own.stream().skip(1).forEach(line -> shapes.line(line, curve.variant()));
+    taken.addAll(own);
   }
 
   private Shapes point(LinePlot.Curve curve, Point point, double x) {
@@ -128,47 +132,61 @@ final class Panel {
     return mark;
   }
 
-  /** Names each curve beside the panel, level with its end unless another name is in the way. */
-  private void names(List<LinePlot.Curve> curves, double width) {
-    List<LinePlot.Curve> rest = new ArrayList<>(curves);
-    rest.sort(Comparator.comparingDouble(this::end));
-    int line = Font.PLAIN.height();
-    int needed =
-        rest.stream().mapToInt(one -> Font.PLAIN.wrap(one.name(), width).size() * line).sum()
-            + (rest.size() - 1) * NAME_GAP;
-    double free = 0;
-    for (LinePlot.Curve curve : rest) {
-      List<String> lines = Font.PLAIN.wrap(curve.name(), width);
-      int height = lines.size() * line;
-      double top = Math.max(free, Math.min(end(curve) - height / 2.0, box.getMaxY() + 6 - needed));
-      canvas.series(curve.series()).lines(Font.PLAIN, box.getMaxX() + 3, top, "start", lines);
-      taken.add(new Rectangle2D.Double(box.getMaxX() + 3, top, width, height));
-      free = top + height + NAME_GAP;
-      needed -= height + NAME_GAP;
-    }
-  }
+  /** Writes a point's value if there is room, and the letters of its marks in any case. */
+  private void place(Label label) {
+    String value = Plot.label(label.figure());
+    String letters = Mark.letters(label.figure().marks()).strip();
+    Predicate<Rectangle2D> isFree = area -> texts.stream().noneMatch(area::intersects);
+    Predicate<Rectangle2D> isClear =
+        isFree
+            .and(area -> taken.stream().noneMatch(shape -> shape.intersects(area)))
+            .and(area -> isNearest(label.curve(), area));
 
-  private double end(LinePlot.Curve curve) {
-    return y(curve.points().get(curve.points().size() - 1).y());
-  }
-
-  /** Writes a text near a point, or omits it if there is no room. */
-  private void place(Shapes shapes, double x, double y, String text) {
-    double width = Font.SMALL.width(text) + 2;
-    for (double[] place : PLACES) {
-      Rectangle2D area =
-          new Rectangle2D.Double(x + (place[0] - 0.5) * width, y + place[1] - 6, width, 12);
-      boolean isInside =
-          area.getMinX() > box.getMinX() - 2
-              && area.getMaxX() < box.getMaxX() + 8
-              && area.getMinY() > box.getMinY() - 12
-              && area.getMaxY() < box.getMaxY();
-      if (isInside && taken.stream().noneMatch(shape -> shape.intersects(area))) {
-        shapes.text(Font.SMALL, area.getCenterX(), area.getCenterY(), "middle", text);
-        taken.add(area);
-        return;
+    if (!tryPlaces(label, value, isClear) && !letters.isEmpty()) {
+      for (Predicate<Rectangle2D> accepts :
+          List.of(
+              isClear, isFree.and(area -> isNearest(label.curve(), area)), isFree, area -> true)) {
+        if (tryPlaces(label, letters, accepts)) {
+          return;
+        }
       }
     }
+  }
+
+  private boolean tryPlaces(Label label, String text, Predicate<Rectangle2D> accepts) {
+    double width = Font.SMALL.width(text) + 2;
+    for (double[] place : PLACES) {
+      double left = label.x() + (place[0] - 0.5) * width;
+      Rectangle2D area =
+          new Rectangle2D.Double(
+              Math.max(box.getMinX(), Math.min(left, box.getMaxX() + 8 - width)),
+              label.y() + place[1] - 6,
+              width,
+              12);
+      if (area.getMaxY() < box.getMaxY() && accepts.test(area)) {
+        write(label.mark(), area, text);
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private boolean isNearest(LinePlot.Curve own, Rectangle2D area) {
+    double limit = distance(own, area) + CLEARANCE;
+    return segments.keySet().stream()
+        .allMatch(curve -> curve.equals(own) || distance(curve, area) > limit);
+  }
+
+  private double distance(LinePlot.Curve curve, Rectangle2D area) {
+    return segments.getOrDefault(curve, List.of()).stream()
+        .mapToDouble(line -> line.ptSegDist(area.getCenterX(), area.getCenterY()))
+        .min()
+        .orElseThrow();
+  }
+
+  private void write(Shapes shapes, Rectangle2D area, String text) {
+    shapes.text(Font.SMALL, area.getCenterX(), area.getCenterY(), "middle", text);
+    texts.add(area);
   }
 
   private double x(double value) {

@@ -64,13 +64,9 @@ abstract class Renderer {
   }
 
   void answer(Answer answer) {
-    Sentence text = answer.text().between(answer.question() + " ", "");
-    add(
-        List.of(
-            Section.of(
-                answer.chart().finding().text(),
-                new Paragraph(Style.PLAIN, text),
-                answer.chart())));
+    Chart chart = answer.chart();
+    Paragraph finding = new Paragraph(Style.PLAIN, chart.finding().between("", "."));
+    add(List.of(Section.of(answer.question(), finding, chart, chart.plot().table())));
   }
 
   void chooser(Chooser chooser) {

@@ -21,8 +21,14 @@ public record Table(String caption, List<Heading> headings, List<Row> rows) impl
    *
    * @param series the series with which it is hidden; may be empty
    * @param anchor the id of the figure that it describes, which links lead to; may be empty
+   * @param opens the title of the group of rows that starts with it; may be empty
    */
-  public record Row(String series, String anchor, List<Cell> cells) {}
+  public record Row(String series, String anchor, List<Cell> cells, String opens) {
+    /** A row that starts no group. */
+    public Row(String series, String anchor, List<Cell> cells) {
+      this(series, anchor, cells, "");
+    }
+  }
 
   /**
    * One cell.

@@ -51,6 +51,7 @@ public final class RunReport {
   private final RunData run;
   private @Nullable List<Described> headline;
   private @Nullable List<Described> others;
+  private @Nullable ReportDocument document;
 
   /** The report of a finished run. */
   public RunReport(RunData run) {
@@ -172,7 +173,8 @@ public final class RunReport {
     if (run.has(ReportData.BACKENDS_PATH)) {
       data = data.withBackends(read(ReportData.BACKENDS_PATH));
     }
-    return new ReportDocument(reports, data).files();
+    document = new ReportDocument(reports, data);
+    return document.files();
   }
 
   private String read(String path) throws IOException {
@@ -203,7 +205,12 @@ public final class RunReport {
 
   /** The lines that a run prints after {@link #write}. */
   public List<String> summary(int width) {
-    return TextRenderer.render(DecisionView.summary(reports, run), width);
+    List<Block> blocks = new ArrayList<>(DecisionView.summary(reports, run));
+    if (document != null) {
+      blocks.add(new Block.Paragraph(""));
+      blocks.addAll(document.decision());
+    }
+    return TextRenderer.render(blocks, width);
   }
 
   /** What {@code run --json} prints after {@link #write}. */

@@ -93,6 +93,7 @@ record Appendix(List<ExperimentReport> reports, ReportData data) {
                 .map(text -> "Measured on " + text + ".")
                 .orElse("All nodes and the client share one host.")
             + " Times and ratios change with the machine, the network and the load.");
+    lines.add("Ranges and whiskers are 95% confidence intervals.");
     lines.addAll(data.table().notes());
     for (Map.Entry<Mark, String> mark : new TreeMap<>(MARKS).entrySet()) {
       if (marks.contains(mark.getKey())) {

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class Columns<R> {
   private final List<Column<R>> columns = new ArrayList<>();
   private final Function<R, String> idPrefix;
+  private Function<R, String> subject = row -> "";
 
   /** Whether a page shows the interval of a linked figure below it. */
   boolean showsIntervals;
@@ -34,6 +36,11 @@ public final class Columns<R> {
   /** Columns whose figures' ids start with a prefix such as {@code experiment/cell/event.}. */
   public Columns(Function<R, String> idPrefix) {
     this.idPrefix = idPrefix;
+  }
+
+  /** Names each row's event or level, so that its figures' meanings can be read without an id. */
+  public void about(Function<R, String> words) {
+    subject = row -> " (" + words.apply(row) + ")";
   }
 
   /** Appends a displayed column. */
@@ -78,20 +85,20 @@ public final class Columns<R> {
     for (R row : rows) {
       for (Column<R> column : columns) {
         figure(column, row)
-            .map(figure -> describe(column, figure, column.refine.apply(row, how.apply(row))))
+            .map(figure -> describe(column, row, figure, column.refine.apply(row, how.apply(row))))
             .ifPresent(described::add);
       }
     }
     return described;
   }
 
-  private Described describe(Column<R> column, CitedFigure figure, Measurement how) {
+  private Described describe(Column<R> column, R row, CitedFigure figure, Measurement how) {
+    String meaning =
+        column.meaning.replaceFirst("(?=\\.$)", Matcher.quoteReplacement(subject.apply(row)));
     if (column.isTheory) {
-      return how.theory(figure, column.meaning);
+      return how.theory(figure, meaning);
     }
-    return column.isTotal
-        ? how.total(figure, column.meaning)
-        : how.statistic(figure, column.meaning);
+    return column.isTotal ? how.total(figure, meaning) : how.statistic(figure, meaning);
   }
 
   private Optional<CitedFigure> figure(Column<R> column, R row) {

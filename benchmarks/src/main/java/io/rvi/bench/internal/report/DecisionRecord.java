@@ -1,6 +1,5 @@
 package io.rvi.bench.internal.report;
 
-import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.internal.document.Block;
 import io.rvi.bench.internal.document.Block.Items;
 import io.rvi.bench.internal.document.Block.Paragraph;
@@ -10,11 +9,12 @@ import io.rvi.bench.internal.document.MarkdownRenderer;
 import io.rvi.bench.internal.document.Section;
 import io.rvi.bench.internal.document.Sentence;
 import io.rvi.bench.report.Conditions;
+import java.util.ArrayList;
 import java.util.List;
 
 /** A two-page draft decision record under the headings of MADR 4, with the figures filled in. */
 final class DecisionRecord {
-  private static final int OPTIONS_MAX = 4;
+
   private static final String FRONT_MATTER =
       "---\nstatus: proposed\ndate:\ndecision-makers:\n---\n\n";
   private static final String PROBLEM =
@@ -27,18 +27,16 @@ final class DecisionRecord {
 
   private DecisionRecord() {}
 
-  static String markdown(ReportData data, Outline outline) {
+  static String markdown(ReportData data, Outline outline, List<Block> decision) {
     Conditions.Standing standing = data.conditions().standing();
-    Options options = new Options(data, outline.headlines());
-    List<Row> rows = options.main(OPTIONS_MAX);
+    List<Block> options = new ArrayList<>(List.of(new Caveats(data).status()));
+    options.addAll(decision);
     Sentence source =
         Sentence.of(new Setup(data).line(outline) + " Times and ratios apply to this setup only.")
             .say(
-                " This record lists "
-                    + rows.size()
-                    + " of the run's configurations; the report has all "
+                " The report has all "
                     + data.table().rows().size()
-                    + ". Prefix ids with ")
+                    + " configurations. Prefix ids with ")
             .code(standing.citation() + "#")
             .say(" and check the data with ")
             .code("./rvi verify " + standing.id())
@@ -47,11 +45,7 @@ final class DecisionRecord {
         List.of(
             Section.of("Context and Problem Statement", new Paragraph(PROBLEM)),
             Section.of("Decision Drivers", Items.of(DRIVERS)),
-            Section.of(
-                "Considered Options",
-                new Caveats(data).status(),
-                options.table(rows),
-                new Paragraph(options.legend())),
+            new Section("considered-options", "Considered Options", options),
             Section.of("Decision Outcome", new Paragraph("Chosen option: ..., because ...")),
             Section.of(
                 "More Information",

@@ -17,14 +17,15 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * The forms of the decision table: a row per cell, with the columns that experiments contribute.
+ * The forms of the table of all configurations: a row per cell, with the columns that experiments
+ * contribute.
  */
 public enum DecisionView {
   /** In the reference part of the report. */
   REPORT,
-  /** As {@code show} prints it. */
+  /** As {@code show --all} prints it. */
   SHOW,
-  /** At the end of a run. */
+  /** At the end of a run, where it has only the figures of the load. */
   SUMMARY;
 
   Columns<Row> columns(
@@ -96,7 +97,7 @@ public enum DecisionView {
     return blocks;
   }
 
-  /** What a run prints when it ends: the table, a few notes, and the experiments' own tables. */
+  /** What a run prints before its decision: each cell's load, and the experiments' own tables. */
   public static List<Block> summary(List<ExperimentReport> reports, RunData run) {
     List<Block> blocks = new ArrayList<>();
     if (!run.plan().differences().isEmpty()) {
@@ -108,18 +109,13 @@ public enum DecisionView {
             .map(Cell::backend)
             .toList();
     List<Row> rows = run.table().rows().stream().filter(Row::tried).toList();
-    if (!rows.isEmpty() && !run.findings().cells().isEmpty()) {
+    if (!rows.isEmpty() && run.findings().cells().stream().anyMatch(cell -> cell.load() != null)) {
       List<Described> headline =
           reports.stream().flatMap(one -> one.headlineFigures(run).stream()).toList();
       FigureBook book = new FigureBook(Described.figures(headline), Described.pooled(headline));
-      List<String> withControllers =
-          DecisionTables.tabled(run.plan()).stream()
-              .filter(cell -> cell.has(Cell.Trait.CONTROLLERS))
-              .map(Cell::backend)
-              .toList();
       addTable(
           SUMMARY.columns(
-              reports, rows, book, row -> List.of(), inSync::contains, withControllers::contains),
+              reports, rows, book, row -> List.of(), inSync::contains, backend -> false),
           rows,
           blocks);
       reports.forEach(

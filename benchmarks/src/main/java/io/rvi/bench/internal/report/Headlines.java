@@ -4,7 +4,6 @@ import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -12,13 +11,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The figures that experiments offer to the sections which span them: the options, the chooser and
- * the comparison of families.
+ * The figures that experiments offer to the sections which span them: the decision table and the
+ * chooser.
  */
 public final class Headlines {
   private final FigureBook book;
   private final Map<Role, List<Offer>> offers = new EnumMap<>(Role.class);
-  private final List<Compared> compared = new ArrayList<>();
 
   /** What a figure tells a reader who chooses a configuration. */
   public enum Role {
@@ -28,26 +26,16 @@ public final class Headlines {
     COLOCATED_CRASHES_IN_THEORY,
     DISK_LOSSES,
     DISK_LOSSES_IN_THEORY,
+    DISK_LOSSES_IN_SYNC,
+    DISK_LOSSES_IN_SYNC_IN_THEORY,
+    /** Trials in which a power loss of all replicas lost acknowledged records. */
+    POWER_LOSSES,
+    POWER_TRIALS,
     P50,
     P99,
+    FOLLOWER_STALL,
     FAILOVER
   }
-
-  /** How the values of a compared metric agree or differ, in the order of the report. */
-  public enum Kind {
-    COUNT,
-    SPEED,
-    GAP
-  }
-
-  /**
-   * A metric to compare across the members of a protocol family.
-   *
-   * @param sample what its sample size counts
-   * @param control the metric of the gap that occurs without an event; empty for other kinds
-   */
-  public record Compared(
-      String title, Kind kind, String experiment, String name, String sample, String control) {}
 
   private record Offer(String experiment, String metric, boolean holdsForAnyMinIsr) {}
 
@@ -67,15 +55,6 @@ public final class Headlines {
 
   private void add(Role role, Offer offer) {
     offers.computeIfAbsent(role, absent -> new ArrayList<>()).add(offer);
-  }
-
-  /** Adds a metric to the comparison of families. */
-  public void compare(Compared metric) {
-    compared.add(metric);
-  }
-
-  List<Compared> compared() {
-    return compared.stream().sorted(Comparator.comparing(Compared::kind)).toList();
   }
 
   /** A cell's figure in a role, if it has a value. */

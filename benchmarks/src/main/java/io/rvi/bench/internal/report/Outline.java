@@ -12,13 +12,12 @@ import java.util.stream.Stream;
 
 /** Collects what the experiments have to say about a run. */
 public final class Outline {
-  private static final int FINDINGS_MAX = 5;
+  private static final int CONCLUSIONS_MAX = 5;
 
-  final List<Chart> overview = new ArrayList<>();
-  final List<Answer> answers = new ArrayList<>();
   final Map<String, String> unmeasured = new LinkedHashMap<>();
-  private final Map<Rank, List<Sentence>> findings = new EnumMap<>(Rank.class);
-
+  private final List<Sentence> warnings = new ArrayList<>();
+  private final Map<Topic, List<Sentence>> conclusions = new EnumMap<>(Topic.class);
+  private final Map<Topic, List<Answer>> answers = new EnumMap<>(Topic.class);
   private final Headlines headlines;
   boolean hasSteadyLoad;
   boolean variesDetection;
@@ -27,13 +26,30 @@ public final class Outline {
     headlines = new Headlines(book);
   }
 
-  /** How much a finding matters, most important first. */
-  public enum Rank {
-    SAFETY,
-    HEADLINE,
-    MAJOR,
-    SUPPORTING,
-    MINOR
+  /** What a conclusion or an answer is about, in the order of its weight in a decision. */
+  public enum Topic {
+    CRASHES,
+    STALLS,
+    DISK_LOSS,
+    POWER_LOSS,
+    LATENCY,
+    OTHER
+  }
+
+  /** What a conclusion follows from. */
+  public enum Cause {
+    PROTOCOL(" Cause: the protocol."),
+    IMPLEMENTATION(" Cause: the implementation, not the protocol."),
+    FLUSH_CLASS(" Cause: the flush class, not the protocol."),
+    UNKNOWN(" This run cannot tell protocol from implementation."),
+    /** It states one backend's figure, or compares equals. */
+    NONE("");
+
+    private final String words;
+
+    Cause(String words) {
+      this.words = words;
+    }
   }
 
   /** Where an experiment offers its figures to the sections that span experiments. */
@@ -53,21 +69,21 @@ public final class Outline {
     variesDetection = true;
   }
 
-  /** Offers a sentence, without its full stop, for the first screen. */
-  public void finding(Rank rank, Sentence sentence) {
-    findings.computeIfAbsent(rank, key -> new ArrayList<>()).add(sentence.between("", "."));
+  /** Puts a sentence, without its full stop, before all conclusions. */
+  public void warn(Sentence sentence) {
+    warnings.add(sentence.between("", "."));
   }
 
-  /** Puts a chart and its finding on the first screen. */
-  public void overview(Chart chart) {
-    overview.add(chart);
-    finding(Rank.HEADLINE, chart.finding());
+  /** Offers a conclusion for the first screen: the claim, then its numbers, without a full stop. */
+  public void conclude(Topic topic, Cause cause, Sentence sentence) {
+    conclusions
+        .computeIfAbsent(topic, absent -> new ArrayList<>())
+        .add(sentence.between("", "." + cause.words));
   }
 
-  /** Adds a section, and offers its chart's finding. The text has at most 80 words. */
-  public void answer(Rank rank, String question, Chart chart, Sentence text) {
-    answers.add(new Answer(question, chart, text));
-    finding(rank, chart.finding());
+  /** Adds a section with a chart, its finding and a table of its values. */
+  public void answer(Topic topic, String question, Chart chart) {
+    answers.computeIfAbsent(topic, absent -> new ArrayList<>()).add(new Answer(question, chart));
   }
 
   /** Names something that the run lacks, and the arguments of {@code run} that measure it. */
@@ -75,11 +91,23 @@ public final class Outline {
     unmeasured.put(what, arguments);
   }
 
+  /**
+   * The warnings and the conclusions. Each topic's first conclusion outranks any topic's second.
+   */
   List<Sentence> findings() {
-    return findings.values().stream().flatMap(List::stream).limit(FINDINGS_MAX).toList();
+    List<Sentence> kept =
+        Stream.concat(
+                conclusions.values().stream().map(own -> own.get(0)),
+                conclusions.values().stream().flatMap(own -> own.stream().skip(1)))
+            .limit(CONCLUSIONS_MAX)
+            .toList();
+    return Stream.concat(
+            warnings.stream(),
+            conclusions.values().stream().flatMap(List::stream).filter(kept::contains))
+        .toList();
   }
 
-  List<Chart> charts() {
-    return Stream.concat(overview.stream(), answers.stream().map(Answer::chart)).toList();
+  List<Answer> answers() {
+    return answers.values().stream().flatMap(List::stream).toList();
   }
 }

@@ -12,7 +12,6 @@ import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** One metric of each backend under equal conditions, and what can be said of it. */
 public record Readings(ReportData data, List<Reading> all) {
@@ -80,6 +79,16 @@ public record Readings(ReportData data, List<Reading> all) {
     return Sentence.names(rows().stream().map(Row::backend));
   }
 
+  /** Such as {@code isr (min ISR 1) and raft}. */
+  public String names() {
+    return Sentence.names(rows().stream().map(data::name));
+  }
+
+  /** The names and the form of a verb that agrees with them, followed by a space. */
+  public String subject(String singular, String plural) {
+    return names() + " " + (all.size() == 1 ? singular : plural) + " ";
+  }
+
   /** Such as {@code 3 replicas}. */
   public String replicas() {
     return Figures.count(all.get(0).row().replicas(), "replica", "replicas");
@@ -93,9 +102,7 @@ public record Readings(ReportData data, List<Reading> all) {
     List<Reading> sorted = sorted();
     CitedFigure first = sorted.get(0).figure();
     if (all.stream().allMatch(one -> one.figure().shortText().equals(first.shortText()))) {
-      return new Sentence()
-          .show(first, first.shortText().replace(">=", "at least"))
-          .say(" for " + backends());
+      return new Sentence().show(first, words(first)).say(" for " + backends());
     }
     return value(sorted.get(0))
         .between("between ", " and ")
@@ -104,8 +111,12 @@ public record Readings(ReportData data, List<Reading> all) {
 
   private Sentence value(Reading one) {
     return new Sentence()
-        .show(one.figure(), one.figure().shortText().replace(">=", "at least"))
+        .show(one.figure(), words(one.figure()))
         .say(" for " + data.name(one.row()));
+  }
+
+  private static String words(CitedFigure figure) {
+    return Sentence.singular(figure.shortText()).replace(">=", "at least");
   }
 
   private List<Reading> sorted() {
@@ -122,13 +133,22 @@ public record Readings(ReportData data, List<Reading> all) {
   }
 
   /** Such as {@code " (1 cluster each, cold JVMs)"}; empty if the values can be ranked. */
-  public String reservations(String sample, String... conditions) {
+  public String reservations(String sample) {
+    return reservations(sample, true);
+  }
+
+  /** The same for values that a {@link Contrast} has told apart. */
+  public String limits(String sample) {
+    return reservations(sample, false);
+  }
+
+  private String reservations(String sample, boolean ranksAll) {
     List<CitedFigure> figures = all.stream().map(Reading::figure).toList();
     StringJoiner words = new StringJoiner(", ", " (", ")").setEmptyValue("");
-    Stream.of(conditions).filter(one -> !one.isEmpty()).forEach(words::add);
+
     if (!figures.stream().allMatch(Figures::hasInterval)) {
       words.add(Figures.sample(figures, sample) + (all.size() > 1 ? " each" : ""));
-    } else if (overlaps()) {
+    } else if (ranksAll && overlaps()) {
       words.add(
           all.size() > 2 ? "some intervals overlap" : "no clear difference: the intervals overlap");
     }

@@ -161,10 +161,15 @@ public record ReportData(
         backends().stream().map(this::service).filter(name -> !name.isEmpty()).sorted());
   }
 
+  /** The protocol that a backend declared. */
+  public ReplicationProtocol protocol(String backend) {
+    Cell.Declaration declared = declarations.get(backend);
+    return declared == null ? ReplicationProtocol.UNDECLARED : declared.protocol();
+  }
+
   /** Whether a backend waits for an in-sync set. */
   public boolean usesInSyncSet(String backend) {
-    Cell.Declaration declared = declarations.get(backend);
-    return declared != null && declared.protocol() == ReplicationProtocol.IN_SYNC_SET;
+    return protocol(backend) == ReplicationProtocol.IN_SYNC_SET;
   }
 
   /** Whether an in-sync set ran only with min ISR 1, which tolerates no disk loss. */

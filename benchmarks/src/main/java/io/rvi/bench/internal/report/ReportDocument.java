@@ -12,6 +12,7 @@ import io.rvi.bench.internal.document.HtmlRenderer;
 import io.rvi.bench.internal.document.MarkdownRenderer;
 import io.rvi.bench.internal.document.Section;
 import io.rvi.bench.internal.document.Sentence;
+import io.rvi.bench.internal.meaning.Implementations;
 import io.rvi.bench.report.Conditions;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -27,8 +28,6 @@ public final class ReportDocument {
   public static final String HTML = "report.html";
   public static final String MARKDOWN = "report.md";
   public static final String DECISION_RECORD = "decision-record.md";
-
-  private static final int OPTIONS_MAX = 6;
 
   /** The arguments of a stored command that select its backends. */
   private static final Pattern BACKENDS =
@@ -48,9 +47,11 @@ public final class ReportDocument {
 
   /** The texts of all its files, by their paths under {@code report/}. */
   public Map<String, String> files() {
-    List<Block> body = new ArrayList<>(options());
-    new Families(data, outline.headlines()).section().ifPresent(body::add);
-    body.addAll(outline.answers);
+    List<Block> body = new ArrayList<>();
+    if (!data.table().rows().isEmpty()) {
+      body.add(new Choices(data, outline.headlines(), designs()).section());
+    }
+    body.addAll(outline.answers());
     if (!data.notes().isEmpty()) {
       body.add(
           new Section(
@@ -67,12 +68,26 @@ public final class ReportDocument {
     Map<String, String> files = new LinkedHashMap<>();
     files.put(HTML, HtmlRenderer.render(document));
     files.put(MARKDOWN, MarkdownRenderer.render(document));
-    files.put(DECISION_RECORD, DecisionRecord.markdown(data, outline));
-    for (Chart chart : outline.charts()) {
+    files.put(
+        DECISION_RECORD, DecisionRecord.markdown(data, outline, new Decision(designs()).blocks()));
+    for (Chart chart : outline.answers().stream().map(Block.Answer::chart).toList()) {
       files.put(chart.path() + ".svg", chart.svg());
       files.put(chart.path() + ".csv", chart.csv());
     }
     return files;
+  }
+
+  /** The decision table and the findings, as a terminal shows them. */
+  public List<Block> decision() {
+    List<Block> blocks = new ArrayList<>(new Decision(designs()).blocks());
+    blocks.add(new Paragraph(""));
+    blocks.add(new Items(outline.findings()));
+    blocks.add(new Paragraph(new Setup(data).line(outline)));
+    return blocks;
+  }
+
+  private Designs designs() {
+    return new Designs(data, outline.headlines());
   }
 
   private List<Block> firstScreen() {
@@ -93,6 +108,7 @@ public final class ReportDocument {
             Style.SOFT,
             implementations().isEmpty() ? opening : opening.link("Differences", "parity")));
     blocks.add(new Group("findings", List.of(new Items(outline.findings()))));
+    blocks.addAll(new Decision(designs()).blocks());
     blocks.add(
         new Paragraph(
             Style.SOFT,
@@ -100,7 +116,7 @@ public final class ReportDocument {
                     new Setup(data).line(outline) + " Times and ratios apply to this setup only.")
                 .append(unmatched())));
     blocks.add(caveats.isGrave() ? 0 : blocks.size(), caveats.status());
-    blocks.add(new Group("overview", List.copyOf(outline.overview)));
+
     return blocks;
   }
 
@@ -116,7 +132,9 @@ public final class ReportDocument {
   private String implementations() {
     return data.parity().stream()
         .flatMap(row -> row.implementations().entrySet().stream())
-        .map(one -> one.getKey() + " is " + one.getValue().split(":", 2)[0] + ". ")
+        .map(
+            one ->
+                one.getKey() + " is " + Implementations.name(one.getKey(), one.getValue()) + ". ")
         .collect(Collectors.joining());
   }
 
@@ -137,38 +155,6 @@ public final class ReportDocument {
     return backends.entrySet().stream()
         .map(one -> String.join(", ", one.getValue()) + ": " + one.getKey() + ". ")
         .collect(Collectors.joining());
-  }
-
-  private List<Block> options() {
-    if (data.table().rows().isEmpty()) {
-      return List.of();
-    }
-    Options options = new Options(data, outline.headlines());
-    String note =
-        "Only the configurations of this run are listed. Crashes and disk losses are"
-            + " separate requirements, not simultaneous ones."
-            + (data.lacksHigherMinIsr()
-                ? " Only min ISR 1 was tested; in theory, min ISR m tolerates m - 1 disk"
-                    + " losses."
-                : "")
-            + (data.backends().stream().anyMatch(data::needsZooKeeper)
-                ? " To survive f failures, ZooKeeper needs 2f + 1 servers; one ensemble can"
-                    + " serve many logs."
-                : "")
-            + (data.hasControllers()
-                ? " Surviving f controller failures takes 2f + 1 controllers."
-                : "");
-    return List.of(
-        new Section(
-            "options",
-            "Main options",
-            new Group("options", List.of(options.table(options.main(OPTIONS_MAX)))),
-            new Paragraph(Style.SOFT, options.legend())),
-        new Section(
-            "pick",
-            "Which should I pick?",
-            new Group("options", List.of(options.chooser())),
-            new Paragraph(Style.SOFT, note)));
   }
 
   /** The stored command leaves out the backends that a preset selects. */

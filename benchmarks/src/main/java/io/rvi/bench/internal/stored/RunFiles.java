@@ -16,6 +16,9 @@ public final class RunFiles {
   /** The path of the findings in a bundle. */
   public static final String FINDINGS = "raw/findings.json";
 
+  /** The table of all cells. */
+  public static final String TABLE = "derived/decision-table.json";
+
   private static final JsonMapper MAPPER = JsonMapper.builder().build();
 
   private RunFiles() {}

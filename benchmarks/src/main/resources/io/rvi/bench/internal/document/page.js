@@ -88,57 +88,75 @@
   var form = chooser.querySelector('fieldset');
   var rows = Array.from(chooser.querySelectorAll('tbody tr'));
 
-  // A requirement counts as met only if it was measured. Options.java writes the facts.
+  var ORDER = ['yes', 'unconfirmed', 'no'];
+
+  // A requirement counts as met only if it was measured. Choices.java writes the facts.
   function judge(facts, wanted) {
     var misses = facts.failed ? [facts.failed] : [];
     var doubts = [];
-    [['crashes', 'crashes'], ['losses', 'disk losses']].forEach(function ([key, name]) {
+    var remarks = [];
+    [['crashes', 'crashes', 'survives too few crashes'],
+      ['losses', 'disk losses', 'survives too few disk losses'],
+      ['power', 'power loss', 'can lose records to a power loss']].forEach(function ([key, name, miss]) {
       var isMeasured = facts[key + 'Measured'] === 'true';
       if (Number(facts[key]) < wanted[key]) {
-        misses.push('tolerates too few ' + name + (isMeasured ? '' : ' (in theory)'));
+        misses.push(miss + (isMeasured ? '' : ' (in theory)'));
       } else if (wanted[key] > 0 && !isMeasured) {
         doubts.push(name + ' not measured');
       }
     });
-    var hasBudget = !Number.isNaN(wanted.budget);
-    var isOver = Number(facts.low) > wanted.budget;
-    if (hasBudget && !facts.low) {
-      doubts.push('p99 not measured');
-    } else if (hasBudget && facts.doubt) {
-      doubts.push('p99 ' + (isOver ? 'over budget, but ' : 'is unreliable: ') + facts.doubt);
-    } else if (isOver) {
-      misses.push('p99 over budget');
-    } else if (Number(facts.high) > wanted.budget) {
-      doubts.push('p99 may exceed the budget');
-    }
+    [['stall', 'follower stall'], ['budget', 'p99']].forEach(function ([key, name]) {
+      if (Number.isNaN(wanted[key])) { return; }
+      var isOver = Number(facts[key + 'Low']) > wanted[key];
+      if (!facts[key + 'Low']) {
+        doubts.push(name + ' not measured');
+      } else if (facts[key + 'Doubt']) {
+        doubts.push(name + (isOver ? ' over budget, but ' : ' is unreliable: ') + facts[key + 'Doubt']);
+      } else if (isOver) {
+        misses.push(name + ' over budget');
+      } else if (Number(facts[key + 'High']) > wanted[key]) {
+        doubts.push(name + ' may exceed the budget');
+      } else if (facts[key + 'Remark']) {
+        remarks.push(name + ' ' + facts[key + 'Remark']);
+      }
+    });
     if (misses.length) { return ['no', 'No: ' + misses.join(', ')]; }
     if (doubts.length) { return ['unconfirmed', 'Unconfirmed: ' + doubts.join(', ')]; }
-    return ['yes', hasBudget && facts.remark ? 'Yes (p99 ' + facts.remark + ')' : 'Yes'];
+    return ['yes', remarks.length ? 'Yes (' + remarks.join('; ') + ')' : 'Yes'];
   }
 
   function countMachines(row, failures) {
     var replicas = Number(row.dataset.replicas);
-    var servers = 2 * failures + 1;
+    var servers = row.dataset.service ? 2 * failures + 1 : 0;
     var cell = row.querySelector('[data-label=Machines]');
-    cell.firstChild.textContent = replicas + servers;
-    cell.lastChild.textContent = replicas + ' + ' + servers + (row.dataset.controllers ? ' controllers' : ' ZooKeeper');
+    row.dataset.machines = replicas + servers;
+    if (servers) {
+      cell.firstChild.textContent = replicas + servers;
+      cell.lastChild.textContent = replicas + ' + ' + servers + ' ' + row.dataset.service;
+    }
   }
 
   function choose() {
     var invalid = form.querySelector('input:invalid');
     var wanted = {};
     var counts = { yes: 0, unconfirmed: 0, no: 0 };
-    form.querySelectorAll('input').forEach(function (input) { wanted[input.name] = input.valueAsNumber; });
+    form.querySelectorAll('input').forEach(function (input) {
+      wanted[input.name] = input.type === 'checkbox' ? Number(input.checked) : input.valueAsNumber;
+    });
     rows.forEach(function (row) {
       var verdict = invalid ? ['no', ''] : judge(row.dataset, wanted);
       row.dataset.verdict = verdict[0];
       row.lastChild.textContent = verdict[1];
       counts[verdict[0]]++;
-      if (!invalid && (row.dataset.zookeeper === 'true' || row.dataset.controllers)) { countMachines(row, Math.max(wanted.crashes, wanted.losses)); }
+      if (!invalid) { countMachines(row, Math.max(wanted.crashes, wanted.losses)); }
     });
+    rows[0].parentNode.append(...rows.slice().sort(function (a, b) {
+      return ORDER.indexOf(a.dataset.verdict) - ORDER.indexOf(b.dataset.verdict)
+        || a.dataset.machines - b.dataset.machines;
+    }));
     form.querySelector('output').textContent = invalid
       ? invalid.parentNode.textContent.trim() + ': ' + invalid.validationMessage
-      : 'Configurations that qualify: ' + counts.yes + ' of ' + rows.length + '.'
+      : 'Designs that qualify: ' + counts.yes + ' of ' + rows.length + '.'
         + (counts.unconfirmed ? ' Unconfirmed: ' + counts.unconfirmed + '.' : '');
   }
 

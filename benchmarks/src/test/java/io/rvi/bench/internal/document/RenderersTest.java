@@ -39,8 +39,7 @@ final class RenderersTest {
             new Paragraph(text),
             new Details(new Section("details", text, new Items(List.of(sentence)))),
             new Group("options", List.of(new Chooser(table, List.of(Map.of("doubt", text))))),
-            new Answer(
-                text, new Chart("chart", sentence, text, text, List.of(text), plot), sentence));
+            new Answer(text, new Chart("chart", sentence, text, text, List.of(text), plot)));
     return new Document(text, List.of(), List.of(section), List.of(text), Set.of(FIGURE.id()));
   }
 

@@ -5,22 +5,32 @@ import io.rvi.bench.internal.document.BarPlot;
 import io.rvi.bench.internal.document.Chart;
 import io.rvi.bench.internal.document.Sentence;
 import io.rvi.bench.internal.experiments.deployment.DeploymentPlan;
+import io.rvi.bench.internal.report.Contrast;
 import io.rvi.bench.internal.report.DecisionView;
 import io.rvi.bench.internal.report.EndToEnd;
 import io.rvi.bench.internal.report.Outline;
-import io.rvi.bench.internal.report.Outline.Rank;
+import io.rvi.bench.internal.report.Outline.Cause;
+import io.rvi.bench.internal.report.Outline.Topic;
 import io.rvi.bench.internal.report.Readings;
 import io.rvi.bench.internal.report.Readings.Reading;
 import io.rvi.bench.internal.report.ReportData;
 import io.rvi.bench.internal.report.Setup;
-import java.util.Comparator;
+import io.rvi.spi.ReplicationProtocol;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
-/** The findings and charts of the deployed configurations. */
+/**
+ * The findings and charts of the deployed configurations. A figure for some partitions stands
+ * beside that for all, and a share that stalled beside the stall's length.
+ */
 record DeploymentAnswers(ReportData data, Outline outline) {
   private static final String NAME = DeploymentPlan.NAME;
+  private static final String TRIAL = "trial";
+  private static final String CLUSTER = "cluster";
+
+  /** Shares of stalled partitions differ clearly from this factor on. */
+  private static final double MORE = 1.5;
 
   /** A group of bars: one metric of every configuration. */
   private record Group(String title, String metric) {}
@@ -30,187 +40,146 @@ record DeploymentAnswers(ReportData data, Outline outline) {
       outline.unmeasured("Three zones with many partitions", "--preset three-zones");
       return;
     }
-    // Other experiments' charts keep their place on the first screen.
-    boolean opens =
-        Stream.of("latency", "tolerance")
-            .allMatch(
-                other ->
-                    data.book()
-                        .matching(other, ".*(p50|measured)")
-                        .allMatch(one -> one.value() == null));
-    latency(opens);
-    kill(opens);
-    pauses();
-    zoneLoss();
-    traffic();
-  }
 
-  private void latency(boolean opens) {
+    failure("node-kill", "What does one node's death stall?", "Killing one node");
+    failure("zone-loss", "What does the loss of a zone stall?", "Losing a zone");
+    pauses();
     chart(
             "latency",
             "Append latency across zones",
-            "Median append latency was",
-            "cluster",
+            values("append.p50", "", "", "", CLUSTER).between("Median append latency was ", ""),
+            CLUSTER,
             "ms",
             new Group("Median", "append.p50"),
             new Group("p99", "append.p99"),
             new Group("p99 to consumer", EndToEnd.P99))
         .ifPresent(
             chart ->
-                place(
-                    opens,
-                    "What does an append cost across zones?",
-                    chart,
-                    Sentence.of(
-                        "Without fsync, an acknowledged record survives only while one of its"
-                            + " replicas keeps power.")));
-  }
-
-  private void kill(boolean opens) {
-    chart(
-            "node-kill",
-            "Longest stall after one node is killed",
-            "Killing one node stalled this share of partitions:",
-            "trial",
-            "ms",
-            "node-kill.stalled",
-            new Group("Its leader died", "node-kill.led"),
-            new Group("A follower died", "node-kill.followed"))
-        .ifPresent(
-            chart ->
-                place(
-                    opens,
-                    "What does one node's death stall?",
-                    chart,
-                    Sentence.of(
-                        "Every node leads some partitions and follows the rest. An in-sync set"
-                            + " waits for a dead follower until it is evicted; a majority does"
-                            + " not. The lengths mostly reflect failureDetection. With few CPUs, the"
-                            + " survivors' elections and retries can delay the other partitions too.")));
-  }
-
-  private void pauses() {
-    String pause = data.conditions().value("deploymentPause").orElse("");
-    chart(
-            "pauses",
-            "p99 append latency while one node pauses",
-            "With a follower paused for " + pause + " in every second, p99 latency was",
-            "cluster",
-            "ms",
-            new Group("It follows", "pauses.followed.p99"),
-            new Group("All partitions", "pauses.all.p99"),
-            new Group("No pauses", "append.p99"))
-        .ifPresent(
-            chart ->
-                outline.answer(
-                    Rank.MAJOR,
-                    "What do pauses do to the tail?",
-                    chart,
-                    Sentence.of(
-                        "A majority can hide a paused follower, but no protocol hides a paused"
-                            + " leader. With spread leaders every node is both, so the p99 of the"
-                            + " whole topic includes the pause.")));
-  }
-
-  private void zoneLoss() {
-    chart(
-            "zone-loss",
-            "Longest stall after one zone falls silent",
-            "After losing a zone, the last partition served again after",
-            "trial",
-            "ms",
-            "zone-loss.any",
-            new Group("Its leader was lost", "zone-loss.led"),
-            new Group("A follower was lost", "zone-loss.followed"),
-            new Group("Worst trial", "zone-loss.worst"))
-        .ifPresent(
-            chart ->
-                outline.answer(
-                    Rank.MAJOR,
-                    "What does the loss of a zone do?",
-                    chart,
-                    Sentence.of(
-                        "The zone's node and its ZooKeeper server, if it has one, stop responding"
-                            + " without closing connections. Each zone is lost in turn, so some"
-                            + " trials also need a new ZooKeeper leader. Clients keep running.")));
-  }
-
-  private void traffic() {
+                outline.answer(Topic.LATENCY, "What does an append cost across zones?", chart));
     chart(
             "traffic",
-            "Cross-zone bytes per payload byte",
-            "Cross-zone traffic between servers, relative to the payload, was",
-            "cluster",
+            "Cross-zone bytes per payload byte, without TCP/IP headers and ZooKeeper's own",
+            values("cross-zone.servers", "", "", "", CLUSTER)
+                .between("Traffic between servers, relative to the payload, was ", ""),
+            CLUSTER,
             "bytes per payload byte",
             new Group("Between servers", "cross-zone.servers"),
             new Group("To and from clients", "cross-zone.clients"))
+        .ifPresent(chart -> outline.answer(Topic.OTHER, "How much traffic crosses zones?", chart));
+  }
+
+  private void failure(String event, String question, String subject) {
+    Optional<Contrast> split = Contrast.of(readings(event + ".stalled"), MORE);
+    String opening =
+        split
+            .map(
+                one ->
+                    " stalls more partitions of "
+                        + one.high().backends()
+                        + " than of "
+                        + one.low().backends()
+                        + ": ")
+            .orElse(" stalled this share of partitions: ");
+    Sentence finding =
+        values(event + ".stalled", " (the longest for ", event + ".any", ")", TRIAL)
+            .between(subject + opening, "");
+    chart(
+            event,
+            "Longest stall of a partition",
+            finding,
+            TRIAL,
+            "ms",
+            new Group("Any partition", event + ".any"),
+            new Group("Its leader was lost", event + ".led"),
+            new Group("A follower was lost", event + ".followed"),
+            new Group("Worst trial", event + ".worst"))
         .ifPresent(
-            chart ->
-                outline.answer(
-                    Rank.SUPPORTING,
-                    "How much traffic crosses zones?",
-                    chart,
-                    Sentence.of(
-                        "Each follower receives one copy; headers, heartbeats and fetch requests"
-                            + " add the rest, and weigh less at higher rates. TCP/IP headers and"
-                            + " traffic between ZooKeeper servers are not counted.")));
+            chart -> {
+              outline.answer(Topic.STALLS, question, chart);
+              outline.conclude(
+                  Topic.STALLS,
+                  split.map(one -> one.cause(ReplicationProtocol.IN_SYNC_SET)).orElse(Cause.NONE),
+                  finding);
+            });
   }
 
-  private void place(boolean opens, String question, Chart chart, Sentence text) {
-    if (opens) {
-      outline.overview(chart);
-    } else {
-      outline.answer(Rank.MAJOR, question, chart, text);
+  private void pauses() {
+    String pause =
+        data.conditions()
+            .value("deploymentPause")
+            .map(length -> " for " + length + " in every second")
+            .orElse("");
+    chart(
+            "pauses",
+            "p99 append latency while one node pauses",
+            values(
+                    "pauses.all.p99",
+                    " (",
+                    "pauses.followed.p99",
+                    " where it only follows)",
+                    CLUSTER)
+                .between(
+                    "With one node paused" + pause + ", the p99 of all its partitions was ", ""),
+            CLUSTER,
+            "ms",
+            new Group("All partitions", "pauses.all.p99"),
+            new Group("Those it follows", "pauses.followed.p99"),
+            new Group("No pauses", "append.p99"))
+        .ifPresent(chart -> outline.answer(Topic.STALLS, "What do pauses do to the tail?", chart));
+  }
+
+  /** Each configuration's value of a metric, and between two texts that of a second, if any. */
+  private Sentence values(
+      String metric, String before, String second, String after, String sample) {
+    Readings stated = readings(metric);
+    List<Sentence> parts = new ArrayList<>();
+    for (Reading one : stated.all()) {
+      Sentence part = new Sentence().show(one.figure());
+      if (!second.isEmpty()) {
+        data.book()
+            .measured(NAME, one.row().cell(), second)
+            .ifPresent(other -> part.say(before).show(other).say(after));
+      }
+      parts.add(part.say(" on " + name(one.row())));
     }
+    return Sentence.list(parts)
+        .between(
+            "",
+            stated.isEmpty()
+                ? ""
+                : Contrast.of(stated, 1).isPresent()
+                    ? stated.limits(sample)
+                    : stated.reservations(sample));
   }
 
+  /** Empty if nothing was measured. */
   private Optional<Chart> chart(
-      String id, String title, String opening, String sample, String axis, Group... groups) {
-    return chart(id, title, opening, sample, axis, groups[0].metric(), groups);
-  }
-
-  /** A chart whose finding lists the values of one metric; empty if none was measured. */
-  private Optional<Chart> chart(
-      String id,
-      String title,
-      String opening,
-      String sample,
-      String axis,
-      String metric,
-      Group... groups) {
+      String id, String title, Sentence finding, String sample, String axis, Group... groups) {
     BarPlot plot = new BarPlot(data.backends(), axis);
     for (Group group : groups) {
       readings(group.metric())
+          .all()
           .forEach(
               one -> plot.add(group.title(), one.row().backend(), name(one.row()), one.figure()));
     }
-    List<Reading> stated = readings(metric);
-    if (stated.isEmpty() || plot.figures().isEmpty()) {
+    if (finding.isEmpty() || plot.figures().isEmpty()) {
       return Optional.empty();
     }
-    Sentence finding =
-        Sentence.list(
-                stated.stream()
-                    .map(one -> new Sentence().show(one.figure()).say(" for " + name(one.row())))
-                    .toList())
-            .between(opening + " ", new Readings(data, stated).reservations(sample));
+
     Setup setup = new Setup(data);
     String conditions =
-        Setup.join(setup.latencyLoad(), sample.equals("trial") ? setup.detection() : "");
+        Setup.join(setup.latencyLoad(), sample.equals(TRIAL) ? setup.detection() : "");
     return Optional.of(setup.chart(NAME + "-" + id, finding, title, plot, sample, conditions));
   }
 
-  private List<Reading> readings(String metric) {
-    return data.table().rows().stream()
-        .sorted(Comparator.comparing(Row::replicas).thenComparing(Row::backend))
-        .flatMap(
-            row ->
-                data
-                    .book()
-                    .measured(NAME, row.cell(), metric)
-                    .map(one -> new Reading(row, one))
-                    .stream())
-        .toList();
+  private Readings readings(String metric) {
+    List<Reading> found = new ArrayList<>();
+    for (Row row : data.table().rows()) {
+      data.book()
+          .measured(NAME, row.cell(), metric)
+          .ifPresent(one -> found.add(new Reading(row, one)));
+    }
+    return new Readings(data, found);
   }
 
   /** Always names the durability, because these configurations differ in what they promise. */

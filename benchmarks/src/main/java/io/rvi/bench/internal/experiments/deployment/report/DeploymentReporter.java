@@ -46,10 +46,12 @@ public final class DeploymentReporter implements ExperimentReport {
         .means("The p99 of append latency without a disturbance.");
     c.show("paused p99", row -> row.pausedP99(Victim::followed))
         .cite("pauses.followed.p99")
-        .means("The p99 of append latency on partitions with a paused follower.");
+        .means(
+            "The p99 of append latency while a node pauses again and again, only on the partitions that it follows.");
     c.show("paused p99, all", row -> row.pausedP99(Victim::partitions))
         .cite("pauses.all.p99")
-        .means("The p99 of append latency on all partitions of the paused node.")
+        .means(
+            "The p99 of append latency while a node pauses again and again, on all of its partitions.")
         .dropOrder(2);
     c.show("servers", row -> row.traffic(CrossZoneBytes::servers))
         .cite("cross-zone.servers")
@@ -65,6 +67,7 @@ public final class DeploymentReporter implements ExperimentReport {
 
   private static Columns<Failures> failures() {
     Columns<Failures> c = new Columns<>(row -> prefix(row.deployed()) + row.event().label() + ".");
+    c.about(row -> row.event().label().replace('-', ' '));
     c.show("cell", row -> row.deployed().cell().name());
     c.show("event", row -> row.event().label());
     c.show("trials", Failures::trials).number();
@@ -271,6 +274,7 @@ public final class DeploymentReporter implements ExperimentReport {
       outline.headlines().offer(Role.P50, NAME, "append.p50");
       outline.headlines().offer(Role.P99, NAME, "append.p99");
       outline.headlines().offer(Role.FAILOVER, NAME, "node-kill.led");
+      outline.headlines().offer(Role.FOLLOWER_STALL, NAME, "node-kill.followed");
     }
   }
 

@@ -16,6 +16,7 @@ import io.rvi.bench.internal.report.Columns;
 import io.rvi.bench.internal.report.Figures;
 import java.util.Collection;
 import java.util.DoubleSummaryStatistics;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
@@ -30,6 +31,7 @@ final class DurabilityColumns {
   static Columns<Row> events(RunData run) {
     Columns<Row> c =
         new Columns<>(row -> "durability/" + row.cell() + "/" + row.event().label() + ".");
+    c.about(row -> LossAnswer.name(row.event()).toLowerCase(Locale.ROOT));
     c.show("cell", Row::cell).csv("cell");
     c.show("event", row -> row.event().label()).csv("event");
     c.show("promised", Row::promise).csv("promise").text(DurabilityColumns::promise);

@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.experiments.durability.report;
 
+import io.rvi.bench.experiment.DurabilityEvent;
 import io.rvi.bench.experiment.DurabilityEvent.Promise;
 import io.rvi.bench.experiment.DurabilityFinding;
 import io.rvi.bench.experiment.DurabilityPlan;
@@ -14,6 +15,7 @@ import io.rvi.bench.internal.raw.RawCheck;
 import io.rvi.bench.internal.report.Described;
 import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.report.Figures;
+import io.rvi.bench.internal.report.Headlines.Role;
 import io.rvi.bench.internal.report.Measurement;
 import io.rvi.bench.internal.report.Outline;
 import io.rvi.bench.internal.report.ReportData;
@@ -126,6 +128,9 @@ public final class DurabilityReporter implements ExperimentReport {
   @Override
   public void describe(ReportData data, Outline outline) {
     new LossAnswer(data, outline).add();
+    String event = DurabilityEvent.ALL.label();
+    outline.headlines().offer(Role.POWER_LOSSES, "durability", event + ".losing");
+    outline.headlines().offer(Role.POWER_TRIALS, "durability", event + ".trials");
   }
 
   @Override

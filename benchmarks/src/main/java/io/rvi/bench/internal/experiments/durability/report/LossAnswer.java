@@ -3,24 +3,21 @@ package io.rvi.bench.internal.experiments.durability.report;
 import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.experiment.DurabilityEvent;
 import io.rvi.bench.internal.document.BarPlot;
-import io.rvi.bench.internal.document.Chart;
 import io.rvi.bench.internal.document.Sentence;
 import io.rvi.bench.internal.report.DecisionView;
 import io.rvi.bench.internal.report.Figures;
 import io.rvi.bench.internal.report.Outline;
-import io.rvi.bench.internal.report.Outline.Rank;
+import io.rvi.bench.internal.report.Outline.Cause;
+import io.rvi.bench.internal.report.Outline.Topic;
 import io.rvi.bench.internal.report.Readings;
 import io.rvi.bench.internal.report.ReportData;
 import io.rvi.bench.internal.report.Setup;
 import io.rvi.bench.result.CitedFigure;
-import io.rvi.bench.stats.ZeroEvents;
-import io.rvi.spi.ParityItem;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -41,7 +38,7 @@ record LossAnswer(ReportData data, Outline outline) {
             .contains(event);
   }
 
-  private static String name(DurabilityEvent event) {
+  static String name(DurabilityEvent event) {
     return switch (event) {
       case FOLLOWER -> "A follower loses power";
       case LEADER -> "The leader loses power";
@@ -72,62 +69,46 @@ record LossAnswer(ReportData data, Outline outline) {
   }
 
   private void answer(List<CitedFigure> losing, BarPlot plot) {
-    int fewest = fewestTrials();
-    String trials = Figures.count(fewest, "trial", "trials");
+    String trials = Figures.count(fewestTrials(), "trial", "trials");
     // The finding covers every replica count, so that a loss outside the chart is not hidden.
     String losses = losses(losing);
     String offline = offlineByPolicy(losing);
-    String finding =
-        losses.isEmpty()
-            ? "No durability trial lost an acknowledged record, but "
-                + trials
-                + " per case cannot rule it out"
-            : "Acknowledged records were lost "
-                + losses
-                + scope(losing)
-                + "; "
-                + trials
-                + " per case cannot show that any other case is safe";
-    Sentence text = new Sentence();
-    String title = "Loss of acknowledged records";
-    if (data.rows(losing.stream().filter(LossAnswer::isPowerLoss).toList()).stream()
-        .anyMatch(row -> row.flush().equals("none"))) {
-      title += " (without an fsync wait, it depends on background flushing)";
-      text.say(
-          "Without an fsync wait, loss depends on background flushing, not on the protocol"
-              + flushing()
-              + ". ");
+    Sentence finding =
+        Sentence.of(
+                losses.isEmpty()
+                    ? "No durability trial lost an acknowledged record, but "
+                        + trials
+                        + " per case cannot rule it out"
+                    : "Acknowledged records were lost "
+                        + losses
+                        + scope(losing)
+                        + "; "
+                        + trials
+                        + " per case cannot show that any other case is safe")
+            .append(seconds())
+            .say(
+                offline.isEmpty()
+                    ? ""
+                    : "; unlike Kafka, " + offline + " then stays offline by policy");
+
+    List<CitedFigure> lost = losing.stream().filter(one -> Figures.value(one) > 0).toList();
+    if (!lost.isEmpty()) {
+      boolean lackedFsync =
+          lost.stream().allMatch(LossAnswer::isPowerLoss)
+              && data.rows(lost).stream().allMatch(row -> row.flush().equals("none"));
+      outline.conclude(Topic.POWER_LOSS, lackedFsync ? Cause.FLUSH_CLASS : Cause.NONE, finding);
     }
-    long percent = Math.round(100 * ZeroEvents.upperBound95(fewest));
-    text.say(
-        "No loss in "
-            + trials
-            + " is consistent with a loss in up to "
-            + percent
-            + "% of events (95% confidence). Offline: never served again.");
-    text.say(offline.isEmpty() ? "" : " " + OFFLINE_POLICY);
-    Sentence seconds = seconds();
-    Chart chart =
+    outline.answer(
+        Topic.POWER_LOSS,
+        "Can acknowledged records be lost?",
         new Setup(data)
             .chart(
                 "data-loss",
-                Sentence.of(finding)
-                    .append(seconds)
-                    .say(
-                        offline.isEmpty()
-                            ? ""
-                            : ". Unlike Kafka, " + offline + " then stays offline by policy"),
-                title,
+                finding,
+                "Trials that lost acknowledged records",
                 plot,
                 "",
-                seconds.isEmpty()
-                    ? "a fresh cluster and a short load per trial"
-                    : "a fresh cluster per trial");
-    outline.answer(
-        losses.isEmpty() ? Rank.SUPPORTING : Rank.MAJOR,
-        "Can acknowledged records be lost?",
-        chart,
-        text);
+                "a fresh cluster per trial"));
   }
 
   /** The longest loss of each cell whose trials outlasted write-back; may be empty. */
@@ -152,7 +133,7 @@ record LossAnswer(ReportData data, Outline outline) {
         ? new Sentence()
         : Sentence.list(parts)
             .between(
-                ". Without fsync, the most writes lost were ", ", with " + figures.get(0).note());
+                "; without fsync, the most writes lost were ", ", with " + figures.get(0).note());
   }
 
   /** The in-sync backends that a power loss left offline; may be empty. */
@@ -203,16 +184,6 @@ record LossAnswer(ReportData data, Outline outline) {
     return (power.isEmpty() ? "" : "to power failures on " + power)
         + (power.isEmpty() || unsafe.isEmpty() ? "" : " and ")
         + (unsafe.isEmpty() ? "" : "to deliberately unsafe settings on " + unsafe);
-  }
-
-  /** When each backend flushes unasked. For more than two, the parity table has the room. */
-  private String flushing() {
-    return data.parity().stream()
-        .filter(
-            row ->
-                data.backends().size() <= 2 && row.key().equals(ParityItem.UNAWAITED_FSYNC.key()))
-        .map(row -> " (" + row.values() + ")")
-        .collect(Collectors.joining());
   }
 
   /** Some events exist only for an in-sync set. Losses in those alone are no comparison. */

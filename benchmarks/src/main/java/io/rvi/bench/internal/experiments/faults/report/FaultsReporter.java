@@ -11,7 +11,6 @@ import io.rvi.bench.internal.raw.RawCheck;
 import io.rvi.bench.internal.report.Columns;
 import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.report.Outline;
-import io.rvi.bench.internal.report.Outline.Rank;
 import io.rvi.bench.internal.report.ReportData;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.lab.fault.FaultOutcome;
@@ -108,8 +107,7 @@ public final class FaultsReporter implements ExperimentReport {
   public void describe(ReportData data, Outline outline) {
     for (Section section : data.tables()) {
       if (section.title().equals(TITLE) && section.blocks().get(0) instanceof Table table) {
-        outline.finding(
-            Rank.SAFETY,
+        outline.warn(
             Sentence.of(table.caption() + " with injected faults").link("(details)", section.id()));
       }
     }

@@ -2,7 +2,6 @@ package io.rvi.bench.internal.experiments.latency.report;
 
 import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.internal.analysis.LoadFigures;
-import io.rvi.bench.internal.document.BarPlot;
 import io.rvi.bench.internal.document.Chart;
 import io.rvi.bench.internal.document.LinePlot;
 import io.rvi.bench.internal.document.Plot;
@@ -11,23 +10,27 @@ import io.rvi.bench.internal.document.Sentence;
 import io.rvi.bench.internal.report.EndToEnd;
 import io.rvi.bench.internal.report.Figures;
 import io.rvi.bench.internal.report.Outline;
-import io.rvi.bench.internal.report.Outline.Rank;
+import io.rvi.bench.internal.report.Outline.Topic;
 import io.rvi.bench.internal.report.Readings;
 import io.rvi.bench.internal.report.ReportData;
 import io.rvi.bench.internal.report.Setup;
-import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.stats.Mark;
+import io.rvi.spi.ReplicationProtocol;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Describes latency by replica count and by percentile, its baseline, and throughput. */
 record LatencyAnswers(ReportData data, Outline outline) {
-  private static final LinePlot.Axis REPLICAS = new LinePlot.Axis("Replicas", false);
+  private static final LinePlot.Axis REPLICAS = new LinePlot.Axis("Replicas", false, "n = %s");
   private static final LinePlot.Axis TIME = new LinePlot.Axis("ms", true);
   private static final List<Double> QUANTILES =
       List.of(0.5, 0.75, 0.9, 0.95, 0.98, 0.99, 0.999, 0.9999);
@@ -45,8 +48,7 @@ record LatencyAnswers(ReportData data, Outline outline) {
     if (!saturated.isEmpty()) {
       String names = Sentence.names(saturated.stream().map(Row::backend));
       String count = Figures.count(saturated.size(), "configuration", "configurations");
-      outline.finding(
-          Rank.HEADLINE,
+      outline.warn(
           Sentence.of(
               "Latency is missing for "
                   + count
@@ -58,10 +60,9 @@ record LatencyAnswers(ReportData data, Outline outline) {
       outline.unmeasured("Append latency by replica count", RUN);
     } else {
       overview(medians);
-      new RatioAnswers(data, outline).add(medians);
+      new LatencyConclusion(data, outline).add(medians);
       endToEnd();
       percentiles(medians);
-      baseline(medians);
     }
     throughput();
   }
@@ -78,8 +79,10 @@ record LatencyAnswers(ReportData data, Outline outline) {
 
   private void overview(Readings medians) {
     LinePlot plot = new LinePlot(data.backends(), REPLICAS, TIME);
-    byReplicas(plot, "Median", "latency", LatencyReporter.P50);
-    byReplicas(plot, "p99", "latency", LatencyReporter.P99);
+    for (List<Row> rows : byConditions("latency", LatencyReporter.P50)) {
+      curves(plot, "Backends", rows, "latency", LatencyReporter.P50);
+      baselines(plot, rows);
+    }
     if (plot.hasOnePosition()) {
       outline.unmeasured("Latency at other replica counts", RUN + " -P replicas=1,2,3,4,5");
     }
@@ -100,9 +103,28 @@ record LatencyAnswers(ReportData data, Outline outline) {
       finding = finding.append(other.get().statement("; with " + flush + " it was", CLUSTER));
     }
     String title =
-        "Append latency "
+        "Median append latency "
             + (plot.hasOnePosition() ? "with " + medians.replicas() : "by replica count");
-    outline.overview(chart("latency-by-replicas", finding, title, plot));
+    outline.answer(
+        Topic.LATENCY,
+        "What does an append cost?",
+        chart("latency-by-replicas", finding, title, plot));
+  }
+
+  /** Adds a curve for each acknowledgement rule, in the colour of the first backend that has it. */
+  private void baselines(LinePlot plot, List<Row> rows) {
+    // The ratio exists only where the baseline ran under the cell's conditions.
+    List<Row> matched = having(rows, "floor", LatencyReporter.P50 + ".ratio");
+    Set<ReplicationProtocol> drawn = EnumSet.of(ReplicationProtocol.UNDECLARED);
+    for (String backend : matched.stream().map(Row::backend).distinct().sorted().toList()) {
+      if (drawn.add(data.protocol(backend))) {
+        plot.curve(
+            panel("Baseline", matched.get(0)),
+            backend,
+            data.usesInSyncSet(backend) ? "waits for all" : "waits for a majority",
+            points(matched, backend, "floor", "floor.response.p50"));
+      }
+    }
   }
 
   /** The medians of the same replica count and record size in the next flush class. */
@@ -128,35 +150,55 @@ record LatencyAnswers(ReportData data, Outline outline) {
     byReplicas(plot, "p99", "latency", EndToEnd.P99);
     Sentence finding =
         medians.statement("Median end-to-end latency" + under(medians) + " was", CLUSTER);
-    String text =
-        "Each record is timed from when its append was due until a consumer with its own client"
-            + " had read it. Consumers poll, with a pause of 1 ms after an empty read. A record that"
-            + " no consumer received counts as infinitely slow.";
     outline.answer(
-        Rank.MAJOR,
+        Topic.LATENCY,
         "How soon does a consumer have a record?",
-        chart("end-to-end", finding, "End-to-end latency", plot),
-        Sentence.of(text));
+        chart("end-to-end", finding, "End-to-end latency", plot));
   }
 
-  /** Adds a curve for each backend, flush class and record size. */
-  private void byReplicas(LinePlot plot, String panel, String experiment, String metric) {
-    List<Row> rows =
-        data.table().rows().stream()
-            .filter(row -> data.book().positive(experiment, row.cell(), metric).isPresent())
-            .toList();
-    Map<List<String>, Map<Integer, Point>> curves = new LinkedHashMap<>();
-    for (Row row : rows) {
-      String name = Setup.join(row.backend(), ReportData.differences(row, rows));
-      CitedFigure figure = data.book().positive(experiment, row.cell(), metric).orElseThrow();
-      // Min ISR has no effect while all replicas are in sync, so the first cell stands for all.
-      curves
-          .computeIfAbsent(List.of(row.backend(), name), key -> new TreeMap<>())
-          .putIfAbsent(
-              row.replicas(), new Point(row.replicas(), Integer.toString(row.replicas()), figure));
+  /** Adds a panel for each flush class and record size. */
+  private void byReplicas(LinePlot plot, String title, String experiment, String metric) {
+    byConditions(experiment, metric).forEach(rows -> curves(plot, title, rows, experiment, metric));
+  }
+
+  private Collection<List<Row>> byConditions(String experiment, String metric) {
+    return having(data.table().rows(), experiment, metric).stream()
+        .collect(
+            Collectors.groupingBy(row -> panel("", row), LinkedHashMap::new, Collectors.toList()))
+        .values();
+  }
+
+  private List<Row> having(List<Row> rows, String experiment, String metric) {
+    return rows.stream()
+        .filter(row -> data.book().positive(experiment, row.cell(), metric).isPresent())
+        .toList();
+  }
+
+  private String panel(String title, Row row) {
+    return Setup.join(title, ReportData.differences(row, data.table().rows()));
+  }
+
+  private void curves(
+      LinePlot plot, String title, List<Row> rows, String experiment, String metric) {
+    for (String backend : data.backends()) {
+      plot.curve(
+          panel(title, rows.get(0)), backend, backend, points(rows, backend, experiment, metric));
     }
-    curves.forEach(
-        (key, points) -> plot.curve(panel, key.get(0), key.get(1), List.copyOf(points.values())));
+  }
+
+  private List<Point> points(List<Row> rows, String backend, String experiment, String metric) {
+    Map<Integer, Point> points = new TreeMap<>();
+    for (Row row : rows.stream().filter(one -> one.backend().equals(backend)).toList()) {
+      // Min ISR has no effect while all replicas are in sync, so the first cell stands for all.
+      data.book()
+          .positive(experiment, row.cell(), metric)
+          .ifPresent(
+              one ->
+                  points.putIfAbsent(
+                      row.replicas(),
+                      new Point(row.replicas(), Integer.toString(row.replicas()), one)));
+    }
+    return List.copyOf(points.values());
   }
 
   private void percentiles(Readings medians) {
@@ -191,68 +233,11 @@ record LatencyAnswers(ReportData data, Outline outline) {
       Sentence finding =
           tail.statement(
               "The p" + Figures.percent(highest) + " latency" + under(tail) + " was", CLUSTER);
-      String text =
-          "Appends are sent on a schedule and timed from when they were due, so a stall"
-              + " counts for every append that was due in its slice. Each curve ends at the highest percentile that its sample"
-              + " supports."
-              + (data.conditions().value("placement").isPresent()
-                  ? ""
-                  : " All nodes share one host, so the tail includes contention for its CPUs and disk.");
       outline.answer(
-          Rank.MINOR,
+          Topic.LATENCY,
           "How slow are the slowest appends?",
-          chart("percentiles", finding, "Append latency by percentile", plot),
-          Sentence.of(text));
+          chart("percentiles", finding, "Append latency by percentile", plot));
     }
-  }
-
-  private void baseline(Readings medians) {
-    // The ratio exists only where the baseline ran under the cell's conditions.
-    Readings baselines =
-        medians.with("floor", LatencyReporter.P50 + ".ratio").with("floor", "floor.response.p50");
-    if (baselines.isEmpty()) {
-      return;
-    }
-    Readings measured = baselines.with("latency", LatencyReporter.P50);
-    BarPlot plot = new BarPlot(data.backends(), "Median latency (ms)");
-    baselines
-        .all()
-        .forEach(
-            one ->
-                plot.add(
-                    "Baseline (bare sockets and files)",
-                    one.row().backend(),
-                    one.row().backend(),
-                    one.figure()));
-    measured
-        .all()
-        .forEach(
-            one ->
-                plot.add("Full backend", one.row().backend(), one.row().backend(), one.figure()));
-    Sentence finding =
-        baselines
-            .statement(
-                "A minimal baseline with the same acknowledgement rule had a median latency of",
-                "run")
-            .say("; anything above that is overhead");
-    Sentence text =
-        measured
-            .values()
-            .between(
-                "The baseline replicates the same bytes over bare sockets and files, and"
-                    + " waits for as many replicas as the backend does. The full backend took ",
-                ". The difference is everything else that this implementation does; another"
-                    + " implementation of the same protocol could differ.");
-    Setup setup = new Setup(data);
-    Chart chart =
-        setup.chart(
-            "baseline",
-            finding,
-            "Append latency and its baseline",
-            plot,
-            "run",
-            setup.latencyLoad());
-    outline.answer(Rank.SUPPORTING, "Is it the protocol or the implementation?", chart, text);
   }
 
   private void throughput() {
@@ -262,7 +247,7 @@ record LatencyAnswers(ReportData data, Outline outline) {
       return;
     }
     LinePlot plot = new LinePlot(data.backends(), REPLICAS, new LinePlot.Axis("records/s", true));
-    byReplicas(plot, "Burst throughput", "throughput", SATURATION);
+    byReplicas(plot, "Bursts", "throughput", SATURATION);
     Sentence finding = rates.statement("Burst throughput" + under(rates) + " was", CLUSTER);
     String length =
         data.conditions()
@@ -278,15 +263,12 @@ record LatencyAnswers(ReportData data, Outline outline) {
             isSingle ? "Burst throughput of one producer" : "Burst throughput",
             plot,
             CLUSTER,
-            Setup.join("full speed" + length, setup.workload(), setup.linkDelay(), setup.oneJvm()));
-    String text =
-        (isSingle
-                ? "One pipelined producer wrote to one partition at full speed"
-                : "With " + setup.workload() + ", appends were pipelined at full speed")
-            + length
-            + ". This is not a capacity figure: the replicas and the clients compete for"
-            + " the same CPUs and disk, and latency is not bounded.";
+            Setup.join(
+                "full speed" + length + " (not a capacity)",
+                setup.workload(),
+                setup.linkDelay(),
+                setup.oneJvm()));
     String question = "How fast can " + (isSingle ? "one producer" : "this workload") + " write?";
-    outline.answer(Rank.MINOR, question, chart, Sentence.of(text));
+    outline.answer(Topic.OTHER, question, chart);
   }
 }

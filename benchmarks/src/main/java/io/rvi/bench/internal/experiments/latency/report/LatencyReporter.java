@@ -28,8 +28,6 @@ import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.report.FigureBook;
 import io.rvi.bench.internal.report.Figures;
 import io.rvi.bench.internal.report.Headlines;
-import io.rvi.bench.internal.report.Headlines.Compared;
-import io.rvi.bench.internal.report.Headlines.Kind;
 import io.rvi.bench.internal.report.Headlines.Role;
 import io.rvi.bench.internal.report.Measurement;
 import io.rvi.bench.internal.report.Outline;
@@ -218,11 +216,6 @@ public final class LatencyReporter implements ExperimentReport {
     Headlines headlines = outline.headlines();
     headlines.offerForAnyMinIsr(Role.P50, NAME, P50);
     headlines.offerForAnyMinIsr(Role.P99, NAME, P99);
-    headlines.compare(new Compared("Median latency", Kind.SPEED, NAME, P50, "cluster", ""));
-    headlines.compare(new Compared("p99 latency", Kind.SPEED, NAME, P99, "cluster", ""));
-    headlines.compare(
-        new Compared(
-            "Burst throughput", Kind.SPEED, "throughput", "append.saturation", "cluster", ""));
   }
 
   @Override

@@ -6,14 +6,17 @@ import io.rvi.bench.internal.document.BarPlot;
 import io.rvi.bench.internal.document.Chart;
 import io.rvi.bench.internal.document.Plot;
 import io.rvi.bench.internal.document.Sentence;
+import io.rvi.bench.internal.report.Contrast;
 import io.rvi.bench.internal.report.Figures;
 import io.rvi.bench.internal.report.Outline;
-import io.rvi.bench.internal.report.Outline.Rank;
+import io.rvi.bench.internal.report.Outline.Cause;
+import io.rvi.bench.internal.report.Outline.Topic;
 import io.rvi.bench.internal.report.Readings;
 import io.rvi.bench.internal.report.Readings.Reading;
 import io.rvi.bench.internal.report.ReportData;
 import io.rvi.bench.internal.report.Setup;
 import io.rvi.bench.result.CitedFigure;
+import io.rvi.spi.ReplicationProtocol;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -28,8 +31,9 @@ record OutageAnswers(ReportData data, Outline outline) {
   private static final String AXIS = "Gap in writes (ms)";
   private static final String RUN = "-P experiment=outage -P replicas=3";
   private static final String QUESTION = "How long do writes stop?";
-  private static final String TIMER =
-      " Outages after a failure depend on the detection timeout, which is a" + " setting.";
+
+  /** A follower crash costs one backend clearly more than another from this factor on. */
+  private static final double STALL = 4;
 
   /** The first that a run has makes the finding. */
   private static final List<OutageEvent> OF_REPLICAS =
@@ -66,6 +70,11 @@ record OutageAnswers(ReportData data, Outline outline) {
     };
   }
 
+  /** An event's name within a sentence. */
+  static String words(OutageEvent event) {
+    return Character.toLowerCase(name(event).charAt(0)) + name(event).substring(1);
+  }
+
   void add() {
     Optional<OutageEvent> main = first(OF_REPLICAS);
     main.ifPresentOrElse(this::replicas, this::crashTrials);
@@ -73,9 +82,8 @@ record OutageAnswers(ReportData data, Outline outline) {
     if (medians(OutageEvent.FOLLOWER_KILL).isEmpty()) {
       outline.unmeasured(
           main.isEmpty() ? "Outages by kind of failure" : "Outage after a follower crash", RUN);
-    } else if (!main.equals(Optional.of(OutageEvent.FOLLOWER_KILL))) {
-      outline.finding(Rank.MAJOR, finding(OutageEvent.FOLLOWER_KILL));
     }
+    concludeFollower();
     Optional<OutageEvent> dependency = first(OF_ZOOKEEPER);
     dependency.ifPresent(this::zooKeeper);
     if (dependency.isEmpty() && data.backends().stream().anyMatch(data::needsZooKeeper)) {
@@ -83,6 +91,41 @@ record OutageAnswers(ReportData data, Outline outline) {
           "Writes while ZooKeeper is down",
           RUN + " -P outageEvents=zookeeper-quorum-lost,quorum-and-follower-lost");
     }
+  }
+
+  /** A follower crash is where the protocols differ by design. */
+  private void concludeFollower() {
+    Readings medians = medians(OutageEvent.FOLLOWER_KILL);
+    Readings gaps =
+        medians.isEmpty() ? Readings.of(data, OUTAGE, OutageEvent.FOLLOWER_KILL.label()) : medians;
+    if (gaps.isEmpty()) {
+      return;
+    }
+
+    Optional<Contrast> split = Contrast.of(gaps, STALL);
+    String opening =
+        split
+            .map(
+                one ->
+                    "A follower crash stalls "
+                        + one.high().backends()
+                        + " far longer than "
+                        + one.low().backends()
+                        + ": with ")
+            .orElse("After a follower crash with ");
+    Sentence words =
+        gaps.values()
+            .between(
+                opening + gaps.replicas() + ", the gap in writes was ",
+                split.isPresent() ? gaps.limits(TRIAL) : gaps.reservations(TRIAL));
+    String detection = new Setup(data).detection();
+    if (split.isPresent() && !detection.isEmpty()) {
+      words.say("; its length follows from " + detection);
+    }
+    outline.conclude(
+        Topic.STALLS,
+        split.map(one -> one.cause(ReplicationProtocol.IN_SYNC_SET)).orElse(Cause.NONE),
+        words);
   }
 
   private Optional<OutageEvent> first(List<OutageEvent> events) {
@@ -97,8 +140,6 @@ record OutageAnswers(ReportData data, Outline outline) {
     Readings medians = medians(event);
     Sentence finding =
         medians.statement(after(event, medians) + ", the median gap in writes was", TRIAL);
-    Readings timers = medians.with(OUTAGE, event.label() + ".timer").where(one -> one.value() > 0);
-    finding.append(timers.values().between("; the detection timer was set to ", ""));
     Readings usual = medians.where(this::isLikeControl);
     finding.say(
         usual.isEmpty() ? "" : "; " + usual.backends() + " had similar gaps without a failure");
@@ -110,8 +151,7 @@ record OutageAnswers(ReportData data, Outline outline) {
   }
 
   private static String after(OutageEvent event, Readings readings) {
-    String words = Character.toLowerCase(name(event).charAt(0)) + name(event).substring(1);
-    return "After a " + words + " with " + readings.replicas();
+    return "After a " + words(event) + " with " + readings.replicas();
   }
 
   private boolean isLikeControl(Reading gap) {
@@ -123,24 +163,8 @@ record OutageAnswers(ReportData data, Outline outline) {
   }
 
   private void replicas(OutageEvent main) {
-    String text =
-        "Each trial records the longest gap between acknowledgements. Bars show the"
-            + " median trial, and labels add the worst."
-            + TIMER
-            + " Where intervals overlap, this run shows no clear difference."
-            + (medians(main).with(OUTAGE, main.label() + ".mean").isEmpty()
-                ? " Trials share clusters, so one can affect the next."
-                : " Each trial starts from a settled cluster, at a random phase of its timers.");
-    // A follower crash is where the protocols differ by design, so it takes precedence.
-    Rank rank =
-        main == OutageEvent.FOLLOWER_KILL || medians(OutageEvent.FOLLOWER_KILL).isEmpty()
-            ? Rank.MAJOR
-            : Rank.SUPPORTING;
     outline.answer(
-        rank,
-        QUESTION,
-        chart(OUTAGE, "Write outage by event", main, OF_REPLICAS),
-        Sentence.of(text));
+        Topic.STALLS, QUESTION, chart(OUTAGE, "Write outage by event", main, OF_REPLICAS));
   }
 
   /** Bundles under earlier rules have no timers, and so no such answer. */
@@ -159,21 +183,12 @@ record OutageAnswers(ReportData data, Outline outline) {
     Sentence finding =
         overheads.statement(
             after(main, overheads) + ", the mean outage exceeded the detection timer by", TRIAL);
-    String text =
-        "The timer is a setting: the mean time until the detector that writes wait for fires."
-            + " For a lost leader that is a session or election timeout. For a lost follower it is"
-            + " the lag limit of an in-sync set"
-            + (data.hasControllers() ? ", or a broker's session" : "")
-            + "; a majority waits for none. The overhead is the"
-            + " measured rest: election, metadata writes, the client's retry and the usual gap"
-            + " between appends.";
     Setup setup = new Setup(data);
     String title = "Mean write outage: detection timer (dark) + overhead (light)";
     outline.answer(
-        Rank.SUPPORTING,
+        Topic.OTHER,
         "How much of an outage is the timer?",
-        setup.chart("outage-overhead", finding, title, plot, TRIAL, conditions(setup)),
-        Sentence.of(text));
+        setup.chart("outage-overhead", finding, title, plot, TRIAL, conditions(setup)));
   }
 
   private BarPlot.Bar splitBar(OutageEvent event, Reading overhead) {
@@ -205,15 +220,10 @@ record OutageAnswers(ReportData data, Outline outline) {
   }
 
   private void zooKeeper(OutageEvent main) {
-    String text =
-        "ZooKeeper is needed to elect a leader and to change the in-sync set, but not"
-            + " for each append. In theory, writes therefore continue without its quorum"
-            + " until a replica fails, and then stop until the quorum is back.";
     outline.answer(
-        Rank.SUPPORTING,
+        Topic.STALLS,
         "What if ZooKeeper is down?",
-        chart("dependency", "Write outage when ZooKeeper fails", main, OF_ZOOKEEPER),
-        Sentence.of(text));
+        chart("dependency", "Write outage when ZooKeeper fails", main, OF_ZOOKEEPER));
   }
 
   private Chart chart(String id, String title, OutageEvent main, List<OutageEvent> events) {
@@ -265,14 +275,9 @@ record OutageAnswers(ReportData data, Outline outline) {
     Sentence finding =
         gaps.statement(
             "After a leader crash with " + gaps.replicas() + ", the gap in writes was", TRIAL);
-    String text =
-        "These gaps come from the crash trials, on JVMs that had not failed over"
-            + " before. Failover times vary widely, so a few trials cannot rank backends."
-            + TIMER
-            + " A configuration that did not resume has no bar.";
     Setup setup = new Setup(data);
     outline.answer(
-        Rank.MAJOR,
+        Topic.STALLS,
         QUESTION,
         setup.chart(
             OUTAGE,
@@ -280,7 +285,6 @@ record OutageAnswers(ReportData data, Outline outline) {
             "Write outage after a leader crash",
             plot,
             TRIAL,
-            Setup.join(setup.detection(), "cold JVMs")),
-        Sentence.of(text));
+            Setup.join(setup.detection(), "cold JVMs")));
   }
 }

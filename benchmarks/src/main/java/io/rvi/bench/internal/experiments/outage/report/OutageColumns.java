@@ -27,6 +27,7 @@ public final class OutageColumns {
   /** One row per cell and class of events. */
   public static Columns<Row> events() {
     Columns<Row> c = new Columns<>(OutageColumns::prefix);
+    c.about(row -> OutageAnswers.words(row.event()));
     c.show("cell", Row::cell).csv("cell");
     c.show("event", row -> row.event().label()).csv("event");
     c.csv("detection_ms", Row::detectionMs);
@@ -40,7 +41,7 @@ public final class OutageColumns {
     c.show("median (95 %)", Row::outage)
         .csv("p50_ms")
         .cite("p50")
-        .means("Median of the longest gap between acknowledgements during the event.")
+        .means("Median of the longest gap in writes.")
         .text(row -> Figures.withInterval(Figures.cite(prefix(row) + "p50", row.outage())));
     c.csv("p50_low", row -> row.outage().low());
     c.csv("p50_high", row -> row.outage().high());
@@ -48,7 +49,7 @@ public final class OutageColumns {
     c.show("longest", Row::longest)
         .csv("max_ms")
         .cite("max")
-        .means("The longest gap between acknowledgements in any trial of the event.");
+        .means("The longest gap in writes of any trial.");
     c.show("median/detection", Row::detections)
         .csv("p50_detections")
         .cite("p50.detections")
@@ -72,13 +73,10 @@ public final class OutageColumns {
   /** One row per cell and class of events, with the mean outage and its two parts. */
   static Columns<Overheads.Row> overheads() {
     Columns<Overheads.Row> c = new Columns<>(row -> prefix(row.cell(), row.event()));
+    c.about(row -> OutageAnswers.words(row.event()));
     c.show("cell", Overheads.Row::cell).csv("cell");
     c.show("event", row -> row.event().label()).csv("event");
-    addMean(
-        c,
-        "mean",
-        "Mean of the longest gap between acknowledgements during the event.",
-        Overheads.Row::mean);
+    addMean(c, "mean", "Mean of the longest gap in writes.", Overheads.Row::mean);
     c.csv("at_least", row -> row.mean().atLeast());
     c.show("waits for", Overheads.Row::timerName).csv("timer").dropOrder(1);
     c.show("timer", Overheads.Row::timer)

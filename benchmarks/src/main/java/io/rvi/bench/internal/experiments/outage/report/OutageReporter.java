@@ -19,8 +19,6 @@ import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.report.FigureBook;
 import io.rvi.bench.internal.report.Figures;
 import io.rvi.bench.internal.report.Headlines;
-import io.rvi.bench.internal.report.Headlines.Compared;
-import io.rvi.bench.internal.report.Headlines.Kind;
 import io.rvi.bench.internal.report.Headlines.Role;
 import io.rvi.bench.internal.report.Measurement;
 import io.rvi.bench.internal.report.Outline;
@@ -89,7 +87,9 @@ public final class OutageReporter implements ExperimentReport {
                 how(run, row.cluster().cell(), row.trial().event(), 1)
                     .statistic(
                         figure(row.cluster(), row.number(), row.trial()),
-                        "The longest gap between acknowledgements during one event."))
+                        "The longest gap in writes of one trial ("
+                            + OutageAnswers.words(row.trial().event())
+                            + ")."))
         .toList();
   }
 
@@ -187,21 +187,7 @@ public final class OutageReporter implements ExperimentReport {
         row -> book.first("outage", row, "follower-kill.p50", "follower-kill");
     switch (view) {
       case SHOW -> c.show("outage", row -> row.faults().outage()).number().dropOrder(1);
-      case SUMMARY -> {
-        c.show("failover", row -> leader.apply(row).get(0).shortText()).number();
-        if (book.matching("outage", "follower-kill").findAny().isPresent()) {
-          c.show(
-                  "follower stall",
-                  row ->
-                      follower.apply(row).stream()
-                          .findFirst()
-                          .map(CitedFigure::shortText)
-                          .orElse(null))
-              .number()
-              // A run has printed it already, with its failure results.
-              .dropOrder(5);
-        }
-      }
+      case SUMMARY -> {}
       case REPORT -> {
         c.show("leader killed", row -> kills(leader.apply(row)))
             .links(leader)
@@ -228,18 +214,8 @@ public final class OutageReporter implements ExperimentReport {
     headlines.offer(Role.FAILOVER, "outage", "leader-kill.p50");
     // Without outage trials, the first kills of the crash trials take their place.
     headlines.offer(Role.FAILOVER, "outage", "leader-kill");
-    for (OutageEvent event : OutageEvent.values()) {
-      if (event != OutageEvent.NONE) {
-        headlines.compare(
-            new Compared(
-                "Median outage, " + event.label(),
-                Kind.GAP,
-                "outage",
-                event.label() + ".p50",
-                "trial",
-                "none.p50"));
-      }
-    }
+    headlines.offer(Role.FOLLOWER_STALL, "outage", "follower-kill.p50");
+    headlines.offer(Role.FOLLOWER_STALL, "outage", "follower-kill");
   }
 
   @Override

@@ -10,7 +10,7 @@ import io.rvi.bench.internal.document.Sentence;
 import io.rvi.bench.internal.experiments.outage.sweep.SweepFinding.Role;
 import io.rvi.bench.internal.report.Figures;
 import io.rvi.bench.internal.report.Outline;
-import io.rvi.bench.internal.report.Outline.Rank;
+import io.rvi.bench.internal.report.Outline.Topic;
 import io.rvi.bench.internal.report.Readings;
 import io.rvi.bench.internal.report.Readings.Reading;
 import io.rvi.bench.internal.report.ReportData;
@@ -45,7 +45,7 @@ record SweepAnswers(ReportData data, Outline outline) {
     LinePlot plot =
         new LinePlot(
             data.backends(),
-            new LinePlot.Axis("Failure detection (ms, log scale)", true),
+            new LinePlot.Axis("Failure detection (ms, log scale)", true, "%s ms"),
             new LinePlot.Axis("%", false));
     for (Role role : Role.values()) {
       for (Row row : cells.rows()) {
@@ -57,17 +57,11 @@ record SweepAnswers(ReportData data, Outline outline) {
         plot.curve("Paused " + role.label() + " (%)", row.backend(), name(row), points);
       }
     }
-    String text =
-        "A healthy node is paused again and again, as a garbage collector or a busy host would"
-            + " pause it. A false alarm is a failover or an eviction from the in-sync set that"
-            + " follows. A majority evicts nobody. A few pauses without an alarm do not exclude"
-            + " one, as the intervals show. Choose the detection time for your own longest pauses.";
     String title = "Pauses that caused a failover or an eviction";
     outline.answer(
-        Rank.MAJOR,
+        Topic.OTHER,
         "How short can failure detection be?",
-        new Setup(data).chart(NAME, shortest(cells), title, plot, CLUSTER, conditions()),
-        Sentence.of(text));
+        new Setup(data).chart(NAME, shortest(cells), title, plot, CLUSTER, conditions()));
   }
 
   private Sentence shortest(Readings cells) {
@@ -112,17 +106,11 @@ record SweepAnswers(ReportData data, Outline outline) {
     if (finding.isEmpty()) {
       return;
     }
-    String text =
-        "Each bar is the outage after a real crash at one detection time. Its label adds how"
-            + " often a mere pause of the same role raised a false alarm at that setting. A false"
-            + " alarm can shorten the stall of a long pause, but it moves leadership or leaves"
-            + " fewer copies of each write.";
     String title = "Outage after a crash (timer dark, overhead light), and false alarms";
     outline.answer(
-        Rank.SUPPORTING,
+        Topic.OTHER,
         "What does a longer detection time cost?",
-        new Setup(data).chart("detection-outage", finding, title, plot, CLUSTER, conditions()),
-        Sentence.of(text));
+        new Setup(data).chart("detection-outage", finding, title, plot, CLUSTER, conditions()));
   }
 
   private BarPlot.Bar bar(Reading outage, int ms, Role role) {

@@ -69,6 +69,8 @@ final class SweepReporter implements ExperimentReport {
 
   private static Columns<SweepRow> columns() {
     Columns<SweepRow> c = new Columns<>(SweepReporter::prefix);
+    c.about(
+        row -> "the " + row.role().label() + ", failure detection " + row.detectionMs() + " ms");
     c.show("cell", SweepRow::cell).csv("cell");
     c.show("victim", row -> row.role().label()).csv("victim");
     c.show("detection", SweepRow::detectionMs)

@@ -28,6 +28,7 @@ final class RateColumns {
   /** One row per cell and rate. */
   static Columns<Row> rates(RateTable table) {
     Columns<Row> c = new Columns<>(row -> "rate/" + row.cell() + "/" + row.rate() + ".");
+    c.about(row -> row.rate() + " appends/s");
     c.show("cell", Row::cell).csv("cell");
     c.show("offered", Row::rate)
         .csv("rate")
@@ -50,6 +51,27 @@ final class RateColumns {
         .csv("achieved")
         .cite("achieved")
         .means("Appends committed per second at this offered rate.");
+    addPercentiles(c);
+    c.show("failed", Row::failures)
+        .citeAs("failures", count(Row::failures, "records"))
+        .means("Appends that failed at this offered rate.");
+    c.show("sender late", Row::latenessP99)
+        .csv("lateness_p99_ms")
+        .cite("lateness.p99")
+        .means("The p99 of how late the load generator sent.")
+        .wide();
+    for (Outcome outcome : Outcome.values()) {
+      c.csv(name(outcome), row -> row.outcomes().get(outcome));
+    }
+    c.show("marks", row -> String.join("; ", row.marks()))
+        .csv("marks")
+        .text(row -> Figures.markNames(LegacyQualifiers.marks(row.marks())))
+        .wide();
+    c.show("remark", Row::remark).csv("remark");
+    return c;
+  }
+
+  private static void addPercentiles(Columns<Row> c) {
     c.show("p50", Row::p50)
         .csv("p50_ms")
         .cite("p50")
@@ -68,23 +90,6 @@ final class RateColumns {
         .means("The p99.9 of append latency at this offered rate.")
         .wide();
     c.csv("at_least", row -> row.p50().atLeast() || row.p99().atLeast() || row.p999().atLeast());
-    c.show("failed", Row::failures)
-        .citeAs("failures", count(Row::failures, "records"))
-        .means("Appends that failed at this offered rate.");
-    c.show("sender late", Row::latenessP99)
-        .csv("lateness_p99_ms")
-        .cite("lateness.p99")
-        .means("The p99 of how late the load generator sent.")
-        .wide();
-    for (Outcome outcome : Outcome.values()) {
-      c.csv(name(outcome), row -> row.outcomes().get(outcome));
-    }
-    c.show("marks", row -> String.join("; ", row.marks()))
-        .csv("marks")
-        .text(row -> Figures.markNames(LegacyQualifiers.marks(row.marks())))
-        .wide();
-    c.show("remark", Row::remark).csv("remark");
-    return c;
   }
 
   /** A count over a rate's trials; none if the rate was never offered. */

@@ -6,7 +6,8 @@ import io.rvi.bench.internal.document.LinePlot;
 import io.rvi.bench.internal.document.Plot.Point;
 import io.rvi.bench.internal.document.Sentence;
 import io.rvi.bench.internal.report.Outline;
-import io.rvi.bench.internal.report.Outline.Rank;
+import io.rvi.bench.internal.report.Outline.Cause;
+import io.rvi.bench.internal.report.Outline.Topic;
 import io.rvi.bench.internal.report.Readings;
 import io.rvi.bench.internal.report.ReportData;
 import io.rvi.bench.internal.report.Setup;
@@ -26,27 +27,17 @@ record RateCurves(ReportData data, Outline outline) {
     LinePlot plot =
         new LinePlot(
             data.backends(),
-            new LinePlot.Axis("Offered appends/s (log scale)", true),
+            new LinePlot.Axis("Offered appends/s (log scale)", true, "%s/s"),
             new LinePlot.Axis("ms", true));
     for (Row row : limits.rows()) {
       plot.curve("Median", row.backend(), row.backend(), points(row, "p50"));
       plot.curve("p99", row.backend(), row.backend(), points(row, "p99"));
     }
     if (plot.figures().isEmpty()) {
-      outline.finding(Rank.MAJOR, finding(limits));
+      outline.conclude(Topic.OTHER, Cause.NONE, finding(limits));
       return;
     }
     plot.limit("p99", limits.all().get(0).figure());
-    Sentence text =
-        limits
-            .with(RATE, RateReporter.NEXT)
-            .values()
-            .between("The next rate tested, ", ", was not sustained. ")
-            .say(
-                "A rate counts only if every cluster held it or a higher one. The chart shows"
-                    + " medians over clusters, so a point can lie under the limit although one"
-                    + " cluster exceeded it. A curve ends before the first rate at which a cluster"
-                    + " fell behind.");
     String only = plot.figures().get(0).id().metric().split("\\.", 2)[0];
     String title =
         "Append latency "
@@ -55,13 +46,18 @@ record RateCurves(ReportData data, Outline outline) {
     Setup setup = new Setup(data);
     String load = Setup.join(length, setup.workload());
     Chart chart = setup.chart("offered-rate", finding(limits), title, plot, "cluster", load);
-    outline.answer(Rank.SUPPORTING, "What rate can it sustain?", chart, text);
+    outline.answer(Topic.OTHER, "What rate can it sustain?", chart);
   }
 
   private static Sentence finding(Readings limits) {
     Readings sustained = limits.with(RATE, RateReporter.SUSTAINED);
     Readings others = limits.where(one -> !sustained.rows().contains(one.row()));
     Sentence words = sustained.statement("the sustained rate was", "cluster");
+    words.append(
+        limits
+            .with(RATE, RateReporter.NEXT)
+            .values()
+            .between("; the next rate tested, ", ", was not"));
     if (!others.isEmpty()) {
       words.separate("; ").say("no rate was confirmed for " + others.backends());
     }

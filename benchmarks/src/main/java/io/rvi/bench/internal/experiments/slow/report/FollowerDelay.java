@@ -5,20 +5,23 @@ import io.rvi.bench.internal.document.Chart;
 import io.rvi.bench.internal.document.LinePlot;
 import io.rvi.bench.internal.document.Plot.Point;
 import io.rvi.bench.internal.document.Sentence;
+import io.rvi.bench.internal.report.Contrast;
 import io.rvi.bench.internal.report.Outline;
-import io.rvi.bench.internal.report.Outline.Rank;
+import io.rvi.bench.internal.report.Outline.Topic;
 import io.rvi.bench.internal.report.Readings;
 import io.rvi.bench.internal.report.ReportData;
 import io.rvi.bench.internal.report.Setup;
-import io.rvi.bench.result.CitedFigure;
+import io.rvi.spi.ReplicationProtocol;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 
 /** Describes latency against the delay of one follower's links. */
 record FollowerDelay(ReportData data, Outline outline) {
   private static final String SLOW = SlowReporter.SLOW;
+
+  /** Above the factor by which implementations differ without a slow follower. */
+  private static final double SLOWED = 10;
 
   void add() {
     List<Integer> delays =
@@ -33,25 +36,39 @@ record FollowerDelay(ReportData data, Outline outline) {
     LinePlot plot =
         new LinePlot(
             data.backends(),
-            new LinePlot.Axis("Added round trip (ms, not to scale)", false),
+            new LinePlot.Axis("Added round trip (ms, not to scale)", false, "+%s ms"),
             new LinePlot.Axis("ms", true));
-    for (Row row : medians.rows()) {
-      for (String windows : List.of("", SlowReporter.MATCHED)) {
-        String name = row.backend() + (windows.isEmpty() ? "" : ", matched windows");
-        plot.curve("Median", row.backend(), name, points(row, delays, windows + ".p50", "settled"));
-        plot.curve("p99", row.backend(), name, points(row, delays, windows + ".p99", "during"));
+    for (String windows : List.of("", SlowReporter.MATCHED)) {
+      String kind = windows.isEmpty() ? "" : ", matched windows";
+      for (Row row : medians.rows()) {
+        plot.curve(
+            "Median" + kind,
+            row.backend(),
+            row.backend(),
+            points(row, delays, windows + ".p50", "settled"));
+        plot.curve(
+            "p99" + kind,
+            row.backend(),
+            row.backend(),
+            points(row, delays, windows + ".p99", "during"));
       }
     }
+
     Sentence finding = finding(medians, longest);
-    Sentence text =
-        medians
-            .with(SLOW, metric(longest, ".p50.before"))
-            .values()
-            .between("Before the delay it was ", ". ")
-            .say(
-                "An in-sync set waits for its slowest member until that is evicted; a"
-                    + " majority needs only the fastest replicas. ")
-            .append(causes(medians, longest));
+    Contrast.of(medians, SLOWED)
+        .ifPresent(
+            split ->
+                outline.conclude(
+                    Topic.STALLS,
+                    split.cause(ReplicationProtocol.IN_SYNC_SET),
+                    finding.between(
+                        "One slow follower costs "
+                            + split.high().backends()
+                            + " far more than "
+                            + split.low().backends()
+                            + ". ",
+                        "")));
+
     Setup setup = new Setup(data);
     Chart chart =
         setup.chart(
@@ -61,7 +78,7 @@ record FollowerDelay(ReportData data, Outline outline) {
             plot,
             "cluster",
             setup.rate("outageRatePerSecond"));
-    outline.answer(Rank.MAJOR, "What does one slow follower do?", chart, text);
+    outline.answer(Topic.STALLS, "What does one slow follower do?", chart);
   }
 
   private static Sentence finding(Readings medians, int delay) {
@@ -81,30 +98,6 @@ record FollowerDelay(ReportData data, Outline outline) {
             ? medians.values().between(opening + " ", "")
             : medians.statement(opening, "cluster");
     return first.append(matched.statement("; with matched windows,", "cluster"));
-  }
-
-  /** The split for the first backend that must wait for the follower; a table has the others. */
-  private Sentence causes(Readings medians, int delay) {
-    for (Readings.Reading protocol :
-        medians.with(SLOW, metric(delay, "." + WindowSplit.PROTOCOL)).all()) {
-      String cell = protocol.row().cell();
-      Optional<CitedFigure> windows =
-          data.book().measured(SLOW, cell, metric(delay, "." + WindowSplit.WINDOWS));
-      Optional<CitedFigure> rest =
-          data.book().measured(SLOW, cell, metric(delay, "." + WindowSplit.REST));
-      if (protocol.value() > 0 && windows.isPresent() && rest.isPresent()) {
-        return Sentence.of("Of the increase for " + protocol.row().backend() + ", ")
-            .show(protocol.figure())
-            .say(" is the protocol's round trip, ")
-            .show(windows.get())
-            .say(
-                " goes away with wide, matched windows (the limits on replication messages and client requests in flight), and ")
-            .show(rest.get())
-            .say(" remains.");
-      }
-    }
-    return Sentence.of(
-        "Latency beyond one round trip depends on the implementation and its limits on requests in flight.");
   }
 
   private Readings medians(int delay) {

@@ -3,6 +3,7 @@ package io.rvi.bench.internal.experiments.slow.report;
 import static io.rvi.bench.internal.report.Figures.ms;
 
 import io.rvi.bench.experiment.SlowFinding;
+import io.rvi.bench.experiment.SlowLevel;
 import io.rvi.bench.experiment.SlowTable.Row;
 import io.rvi.bench.internal.csv.Csv;
 import io.rvi.bench.internal.report.Columns;
@@ -17,6 +18,15 @@ import org.jspecify.annotations.Nullable;
 final class SlowColumns {
   private SlowColumns() {}
 
+  static String words(SlowLevel level) {
+    String followers = Figures.count(level.followers(), "follower", "followers");
+    return switch (level.kind()) {
+      case DELAY -> followers + " delayed by " + level.millis() + " ms each way";
+      case PAUSES -> followers + " paused for " + level.millis() + " ms in every second";
+      case LINK_CUT -> "the link between the leader and a follower cut";
+    };
+  }
+
   static String idPrefix(Row row, String suffix) {
     return "slow/" + row.cell() + "/" + row.level().label() + suffix + ".";
   }
@@ -24,6 +34,7 @@ final class SlowColumns {
   /** One row per cell and level. In ids, the suffix follows the level. */
   static Columns<Row> levels(String suffix) {
     Columns<Row> c = new Columns<>(row -> idPrefix(row, suffix));
+    c.about(row -> words(row.level()));
     c.show("cell", Row::cell).csv("cell");
     c.show("level", row -> row.level().label()).csv("level");
     c.csv("kind", row -> row.level().kind());

@@ -59,6 +59,7 @@ record WindowSplit(Cell cell, Row configured, Row matched) {
 
   static Columns<WindowSplit> columns() {
     Columns<WindowSplit> c = new Columns<>(row -> SlowColumns.idPrefix(row.configured, ""));
+    c.about(row -> SlowColumns.words(row.configured.level()));
     c.show("cell", row -> row.configured.cell()).csv("cell");
     c.show("level", row -> row.configured.level().label()).csv("level");
     c.show("window", row -> row.setting(CommonSettings.REPLICATION_WINDOW))

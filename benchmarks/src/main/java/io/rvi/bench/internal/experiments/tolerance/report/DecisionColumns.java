@@ -16,8 +16,8 @@ import java.util.function.Function;
 record DecisionColumns(
     DecisionView view, Columns<Row> c, FigureBook book, List<String> withControllers) {
   void add() {
-    boolean isSummary = view == DecisionView.SUMMARY;
-    tolerance(isSummary ? "crashes" : "W", "writes-resume", 0, row -> row.faults().writesResume())
+
+    tolerance("W", "writes-resume", 0, row -> row.faults().writesResume())
         .legend(
             "crashes after which writes resume; in parentheses theory only, (!) against theory");
     boolean hasColocated = book.matching("tolerance", "colocated.*").findAny().isPresent();
@@ -30,16 +30,10 @@ record DecisionColumns(
           .dropOrder(1)
           .legend("W, of the n machines, when they also run ZooKeeper");
     }
-    if (!isSummary) {
-      c.show("lost acked", DecisionColumns::lost)
-          .links(row -> book.find("tolerance", row, "acked.lost", "acked.checked"))
-          .legend("acked records not read back, of those checked");
-    }
-    tolerance(
-            isSummary ? "disk losses" : "L",
-            "permanent-loss",
-            2,
-            row -> row.faults().permanentLoss())
+    c.show("lost acked", DecisionColumns::lost)
+        .links(row -> book.find("tolerance", row, "acked.lost", "acked.checked"))
+        .legend("acked records not read back, of those checked");
+    tolerance("L", "permanent-loss", 2, row -> row.faults().permanentLoss())
         .legend("permanent losses survived by a record that the smallest legal set acked");
     if (view == DecisionView.REPORT) {
       count("L_full", "tolerance", "permanent-loss-full.measured")

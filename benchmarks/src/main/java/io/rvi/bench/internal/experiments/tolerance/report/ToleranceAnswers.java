@@ -4,86 +4,68 @@ import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.experiment.DecisionTable.Tolerance;
 import io.rvi.bench.internal.document.BarPlot;
-import io.rvi.bench.internal.document.Chart;
-import io.rvi.bench.internal.document.LinePlot;
-import io.rvi.bench.internal.document.Plot;
-import io.rvi.bench.internal.document.Plot.Point;
 import io.rvi.bench.internal.document.Sentence;
-import io.rvi.bench.internal.report.CellName;
-import io.rvi.bench.internal.report.DecisionView;
-import io.rvi.bench.internal.report.Deployments;
+import io.rvi.bench.internal.report.Contrast;
 import io.rvi.bench.internal.report.Figures;
 import io.rvi.bench.internal.report.Outline;
-import io.rvi.bench.internal.report.Outline.Rank;
+import io.rvi.bench.internal.report.Outline.Cause;
+import io.rvi.bench.internal.report.Outline.Topic;
 import io.rvi.bench.internal.report.Readings;
 import io.rvi.bench.internal.report.Readings.Reading;
 import io.rvi.bench.internal.report.ReportData;
 import io.rvi.bench.internal.report.Setup;
 import io.rvi.bench.result.CitedFigure;
-import java.util.ArrayList;
+import io.rvi.spi.ReplicationProtocol;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Describes the failures that each cell tolerated, and the replicas that a requirement takes. */
+/** Concludes how many replicas a number of failures takes, and charts what each cell survived. */
 record ToleranceAnswers(ReportData data, Outline outline) {
+  private static final String NAME = ToleranceFigures.NAME;
   private static final String CRASHES = "writes-resume.measured";
   private static final String LOSSES = "permanent-loss.measured";
+  private static final String LOSSES_IN_SYNC = "permanent-loss-full.measured";
   private static final String COLOCATED = ColocatedColumns.METRIC + ".measured";
   private static final String RUN = "-P experiment=tolerance";
 
-  /** Failures to survive. */
-  private record Need(int crashes, int losses) {
-    String words() {
-      return crashText(crashes) + (losses == 0 ? "" : " or " + lossText(losses));
-    }
-  }
-
   void add() {
-    Readings crashes = Readings.of(data, "tolerance", CRASHES);
-    violations();
-    violation("The crashes tolerated are undecided in ", this::isUndecided);
+    warnings();
+    Readings crashes = Readings.of(data, NAME, CRASHES);
     if (crashes.isEmpty()) {
       outline.unmeasured("Crashes and disk losses tolerated", RUN);
       return;
     }
+
     Row first = crashes.rows().get(0);
     List<Row> rows =
         data.table().rows().stream()
             .filter(
                 row ->
                     row.flush().equals(first.flush()) && row.recordBytes() == first.recordBytes())
-            .filter(row -> find(row, CRASHES).isPresent() || isUndecided(row))
             .toList();
-    LinePlot plot =
-        new LinePlot(
-            data.backends(),
-            new LinePlot.Axis("Replicas", false),
-            new LinePlot.Axis("Failures tolerated", false));
-    curves(plot, "Crashes (writes resume)", CRASHES, rows);
-    curves(plot, "Crashes (writes resume)", COLOCATED, rows);
-    curves(plot, "Disk losses (worst case)", LOSSES, rows);
-    String title =
-        "Failures tolerated "
-            + (plot.hasOnePosition() ? "with " + crashes.replicas() : "by replica count");
-    Sentence finding =
-        finding(crashes, rows.stream().filter(row -> find(row, CRASHES).isPresent()).toList())
-            .append(colocated(first.replicas(), rows));
-    outline.overview(
-        new Setup(data).chart("tolerance", finding, title, plot, "trial", machines(rows)));
+    Sentence finding = survived(crashes);
+    if (!concludeReplicas(rows, 2) && !concludeReplicas(rows, 1)) {
+      Optional<Contrast> split = Contrast.of(crashes, 1);
+      outline.conclude(
+          Topic.CRASHES,
+          split.map(one -> cause(one, ReplicationProtocol.IN_SYNC_SET)).orElse(Cause.NONE),
+          new Sentence().append(finding).append(service(crashes)));
+    }
+    concludeDisks(crashes.with(NAME, LOSSES));
+    chart(rows, finding);
+
     if (data.backends().stream().anyMatch(data::needsZooKeeper)
         && rows.stream().allMatch(row -> find(row, COLOCATED).isEmpty())) {
       outline.unmeasured(
           "Machine failures tolerated with ZooKeeper co-located",
           RUN + " -P colocatedReplicas=every");
     }
-    if (crashes.with("tolerance", LOSSES).isEmpty()
+    if (crashes.with(NAME, LOSSES).isEmpty()
         && !data.backends().stream()
             .allMatch(name -> data.has(name, Cell.Trait.NO_OFFLINE_READING))) {
       outline.unmeasured("Disk losses tolerated", RUN);
@@ -92,236 +74,173 @@ record ToleranceAnswers(ReportData data, Outline outline) {
       outline.unmeasured(
           "Failures tolerated with a higher min ISR", RUN + " -P minInSync=1,majority");
     }
-    // An undecided cell could be the smallest that meets a requirement.
-    if (!plot.hasOnePosition() && rows.stream().noneMatch(this::isUndecided)) {
-      replicasNeeded(rows);
-    }
-  }
-
-  private boolean isUndecided(Row row) {
-    return row.faults().writesResume().undecided()
-        || ColocatedColumns.of(data.book(), row).isUndecided();
   }
 
   private Optional<CitedFigure> find(Row row, String metric) {
-    return data.book().measured("tolerance", row.cell(), metric);
+    return data.book().measured(NAME, row.cell(), metric);
   }
 
-  private Chart chart(String id, Sentence finding, String title, Plot plot) {
-    return new Setup(data).chart(id, finding, title, plot, "trial", keptRunning());
-  }
-
-  private String keptRunning() {
-    return data.services().isEmpty() ? "" : data.services() + " kept running";
-  }
-
-  private String machines(List<Row> rows) {
-    boolean hasColocated = rows.stream().anyMatch(row -> find(row, COLOCATED).isPresent());
-    return Setup.join(
-        keptRunning().isEmpty()
-            ? ""
-            : "one machine per replica plus "
-                + Deployments.ZOOKEEPER_MACHINES
-                + " for "
-                + data.services().replace(" and ", " or ")
-                + (data.hasControllers()
-                    ? " (kept running; controllers are counted as three machines, and these trials ran one)"
-                    : " (kept running)"),
-        hasColocated ? "or none if co-located" : "");
-  }
-
-  /** What remains when the machines of the replicas also run ZooKeeper; may be empty. */
-  private Sentence colocated(int replicas, List<Row> rows) {
-    List<Sentence> parts = new ArrayList<>();
-    for (Row row : rows.stream().filter(one -> one.replicas() == replicas).toList()) {
-      ColocatedColumns.of(data.book(), row)
-          .figure()
-          .ifPresent(
-              one ->
-                  parts.add(
-                      Sentence.of(
-                              data.name(row)
-                                  + (ColocatedColumns.of(data.book(), row).isMeasured()
-                                      ? " tolerated "
-                                      : " in theory tolerates "))
-                          .show(one, crashText((int) Figures.value(one)))));
+  /** Names backends together where they survived equally many crashes. */
+  private Sentence survived(Readings crashes) {
+    Sentence words = new Sentence();
+    for (double count :
+        crashes.all().stream()
+            .map(Reading::value)
+            .distinct()
+            .sorted(Comparator.reverseOrder())
+            .toList()) {
+      Readings alike = crashes.where(one -> one.value() == count);
+      words
+          .separate("; ")
+          .say(alike.subject("survives", "survive"))
+          .show(alike.all().get(0).figure(), Figures.count((int) count, "crash", "crashes"));
     }
-    String machines =
-        Figures.count(replicas, "machine", "machines")
-            + " instead of "
-            + (replicas + Deployments.ZOOKEEPER_MACHINES);
-    return Sentence.list(parts).between(". With ZooKeeper co-located, on " + machines + ", ", "");
+    return words.between("With " + crashes.replicas() + ", ", crashes.limits("trial"));
   }
 
-  private void violations() {
-    violation(
+  private void warnings() {
+    warn(
         "Crash trials lost acknowledged records in ",
         row ->
             row.faults().lost() > 0
                 || find(row, "colocated.lost.measured").map(Figures::value).orElse(0.0) > 0);
-    violation(
-        "The failures tolerated differ from theory in ",
+    warn("The failures tolerated differ from theory in ", this::contradictsTheory);
+    warn(
+        "The crashes tolerated are undecided in ",
         row ->
-            ColocatedColumns.of(data.book(), row).contradicted().isPresent()
-                || Stream.concat(
-                        Stream.of(row.faults().writesResume(), row.faults().permanentLoss()),
-                        Stream.ofNullable(row.faults().permanentLossFull()))
-                    .anyMatch(Tolerance::contradicted));
+            row.faults().writesResume().undecided()
+                || ColocatedColumns.of(data.book(), row).isUndecided());
   }
 
-  private void violation(String opening, Predicate<Row> condition) {
+  private boolean contradictsTheory(Row row) {
+    return ColocatedColumns.of(data.book(), row).contradicted().isPresent()
+        || Stream.concat(
+                Stream.of(row.faults().writesResume(), row.faults().permanentLoss()),
+                Stream.ofNullable(row.faults().permanentLossFull()))
+            .anyMatch(Tolerance::contradicted);
+  }
+
+  private void warn(String opening, Predicate<Row> condition) {
     String cells = Sentence.names(data.table().rows().stream().filter(condition).map(Row::cell));
     if (!cells.isEmpty()) {
-      outline.finding(Rank.SAFETY, Sentence.of(opening + cells));
+      outline.warn(Sentence.of(opening + cells));
     }
   }
 
-  private void curves(LinePlot plot, String panel, String metric, List<Row> rows) {
-    for (String backend : data.backends()) {
-      List<Row> own = rows.stream().filter(row -> row.backend().equals(backend)).toList();
-      // Min ISR values that follow the replica count belong on one curve.
-      List<Row> majority =
-          own.stream()
-              .filter(
-                  row ->
-                      row.replicas() > 1 && CellName.of(row).minInSync() == row.replicas() / 2 + 1)
-              .toList();
-      Map<String, List<Row>> curves =
-          own.stream()
-              .collect(Collectors.groupingBy(data::minIsr, TreeMap::new, Collectors.toList()));
-      if (DecisionView.varies(majority, data::minIsr)) {
-        curves.values().removeIf(majority::containsAll);
-        curves.put("min ISR majority", majority);
-      }
-      String placement = metric.equals(COLOCATED) ? "co-located" : "";
-      curves.forEach(
-          (name, cells) ->
-              plot.curve(
-                  panel, backend, Setup.join(backend, name, placement), points(cells, metric)));
+  /** A count that differs from theory cannot be put down to the protocol. */
+  private Cause cause(Contrast split, ReplicationProtocol expectedHigh) {
+    return Stream.concat(split.high().rows().stream(), split.low().rows().stream())
+            .anyMatch(this::contradictsTheory)
+        ? Cause.UNKNOWN
+        : split.cause(expectedHigh);
+  }
+
+  /** Compares each backend's smallest cell that survived so many crashes, if all have one. */
+  private boolean concludeReplicas(List<Row> rows, int need) {
+    Map<String, Reading> smallest = new TreeMap<>();
+    for (Row row : rows.stream().sorted(Comparator.comparingInt(Row::replicas)).toList()) {
+      find(row, CRASHES)
+          .filter(one -> Figures.value(one) >= need)
+          .ifPresent(one -> smallest.putIfAbsent(row.backend(), new Reading(row, one)));
     }
-  }
-
-  private List<Point> points(List<Row> rows, String metric) {
-    return rows.stream()
-        .flatMap(
-            row ->
-                find(row, metric)
-                    .map(one -> new Point(row.replicas(), Integer.toString(row.replicas()), one))
-                    .stream())
-        .toList();
-  }
-
-  /** Names the cells of one replica count together where they tolerated the same. */
-  private Sentence finding(Readings crashes, List<Row> rows) {
-    Map<String, List<Row>> alike =
-        rows.stream()
-            .filter(row -> row.replicas() == crashes.rows().get(0).replicas())
-            .collect(
-                Collectors.groupingBy(
-                    row -> tolerated(row).text(), LinkedHashMap::new, Collectors.toList()));
-    Sentence words = new Sentence();
-    for (List<Row> group : alike.values()) {
-      words.separate("; ").say(names(group) + " tolerated ").append(tolerated(group.get(0)));
+    Readings all = new Readings(data, List.copyOf(smallest.values()));
+    // A cell that survived more, or an undecided one, could hide a smaller cluster that suffices.
+    if (!smallest.keySet().containsAll(data.backends())
+        || all.all().stream().anyMatch(one -> one.value() > need)
+        || rows.stream().anyMatch(row -> row.faults().writesResume().undecided())) {
+      return false;
     }
-    List<Reading> stated = new ArrayList<>();
-    for (Row row : alike.values().stream().flatMap(List::stream).toList()) {
-      Stream.of(CRASHES, LOSSES)
-          .flatMap(metric -> find(row, metric).stream())
-          .forEach(one -> stated.add(new Reading(row, one)));
+
+    int fewest = all.rows().stream().mapToInt(Row::replicas).min().orElseThrow();
+    Readings few = all.where(one -> one.row().replicas() == fewest);
+    Readings more = all.where(one -> one.row().replicas() > fewest);
+    Sentence words =
+        Sentence.of(few.subject("survives", "survive"))
+            .show(few.all().get(0).figure(), Figures.count(need, "crash", "crashes"))
+            .say(" on " + few.replicas());
+    for (int replicas :
+        more.rows().stream().mapToInt(Row::replicas).distinct().sorted().toArray()) {
+      words.say(
+          ", where "
+              + more.where(one -> one.row().replicas() == replicas).subject("needs", "need")
+              + replicas);
     }
-    return words.between(
-        "With " + crashes.replicas() + ", ",
-        new Readings(data, stated).reservations("trial", "worst case", keptRunning()));
+    words.say(all.reservations("trial")).append(service(few));
+    outline.conclude(
+        Topic.CRASHES,
+        more.isEmpty() ? Cause.NONE : cause(new Contrast(more, few), ReplicationProtocol.MAJORITY),
+        words);
+    return true;
   }
 
-  private String names(List<Row> rows) {
-    return Sentence.names(rows.stream().map(data::name));
-  }
-
-  private Sentence tolerated(Row row) {
-    Sentence words = new Sentence();
-    find(row, CRASHES).ifPresent(one -> words.show(one, crashText((int) Figures.value(one))));
-    find(row, LOSSES)
-        .ifPresent(
-            one ->
-                words
-                    .say(Figures.value(one) == 0 ? " and " : " or ")
-                    .show(one, lossText((int) Figures.value(one))));
+  /** What the smaller cluster needs besides its replicas; may be empty. */
+  private Sentence service(Readings cells) {
+    String services =
+        Sentence.names(
+            cells.rows().stream()
+                .map(row -> data.service(row.backend()))
+                .filter(name -> !name.isEmpty()));
+    Sentence words =
+        Sentence.of(services.isEmpty() ? "" : ", given other machines for " + services);
+    for (Reading one : cells.with(NAME, COLOCATED).all()) {
+      words
+          .say("; with ZooKeeper on the same machines, " + one.row().backend() + " survives ")
+          .show(one.figure(), one.figure().bareText());
+    }
     return words;
   }
 
-  private static String crashText(int count) {
-    return Figures.count(count, "crash", "crashes");
-  }
-
-  private static String lossText(int count) {
-    return Figures.count(count, "disk loss", "disk losses");
-  }
-
-  /** Each backend's smallest cell that was seen to meet a need. */
-  private List<Row> smallest(List<Row> rows, Need need) {
-    Map<String, Row> smallest = new TreeMap<>();
-    rows.stream()
-        .filter(row -> find(row, CRASHES).map(Figures::value).orElse(0.0) >= need.crashes())
-        .filter(row -> find(row, LOSSES).map(Figures::value).orElse(0.0) >= need.losses())
-        .sorted(Comparator.comparingInt(Row::replicas))
-        .forEach(row -> smallest.putIfAbsent(row.backend(), row));
-    return List.copyOf(smallest.values());
-  }
-
-  private void replicasNeeded(List<Row> rows) {
-    BarPlot plot = new BarPlot(data.backends(), "Replicas");
-    for (Need need : List.of(new Need(1, 0), new Need(1, 1), new Need(2, 0), new Need(2, 2))) {
-      // Without a higher min ISR, a missing bar would suggest that an in-sync set cannot do it.
-      if (need.losses() > 0 && data.lacksHigherMinIsr()) {
-        continue;
-      }
-      for (Row row : smallest(rows, need)) {
-        String name = Setup.join(row.backend(), data.minIsr(row));
-        plot.add(
-            new BarPlot.Bar(
-                need.words(),
-                row.backend(),
-                name,
-                row.replicas(),
-                size(row),
-                data.book().find("tolerance", row, CRASHES, LOSSES)));
-      }
-    }
-    if (plot.figures().isEmpty()) {
+  private void concludeDisks(Readings worst) {
+    Readings inSync = worst.with(NAME, LOSSES_IN_SYNC);
+    if (worst.isEmpty() || !inSync.rows().equals(worst.rows())) {
       return;
     }
-    Map<String, List<Row>> bySize =
-        smallest(rows, new Need(1, 0)).stream()
-            .collect(Collectors.groupingBy(this::size, TreeMap::new, Collectors.toList()));
-    String sizes =
-        Sentence.names(
-            bySize.entrySet().stream().map(one -> one.getKey() + " for " + names(one.getValue())));
-    Sentence finding =
-        Sentence.of("The smallest tested cluster that kept writing after a crash had " + sizes);
-    Sentence text =
-        Sentence.of(
-            "Each replica stores a full copy of the log, so fewer replicas need less disk"
-                + " and network.");
-    if (data.backends().stream().anyMatch(data::usesInSyncSet)) {
-      text.say(
-          " With min ISR 1, a record acknowledged after a crash may exist on one disk"
-              + " only. In theory, min ISR set to a majority tolerates the same failures as a"
-              + " majority quorum.");
+
+    Sentence counts = new Sentence();
+    for (int i = 0; i < worst.all().size(); i++) {
+      CitedFigure full = inSync.all().get(i).figure();
+      CitedFigure least = worst.all().get(i).figure();
+      counts
+          .separate("; ")
+          .say(data.name(worst.rows().get(i)) + " survives ")
+          .show(full, full.bareText())
+          .say(" in sync and ")
+          .show(least, least.bareText())
+          .say(" at worst");
     }
-    if (data.backends().stream().anyMatch(data::needsZooKeeper)) {
-      text.say(" Two machines are not enough, because ZooKeeper needs a majority of its own.");
-    }
-    outline.answer(
-        Rank.MINOR,
-        "How many replicas do I need?",
-        chart("cost", finding, "Smallest tested cluster that met each requirement", plot),
-        text);
+    Optional<Contrast> split = Contrast.of(worst, 1);
+    String opening =
+        split
+            .map(
+                one ->
+                    one.low().subject("risks", "risk")
+                        + "more from disk losses than "
+                        + one.high().names()
+                        + " once replicas fall behind: with")
+            .orElse("Disk losses: with");
+    Sentence words = counts.between(opening + " " + worst.replicas() + ", ", "");
+    outline.conclude(
+        Topic.DISK_LOSS,
+        split.map(one -> cause(one, ReplicationProtocol.MAJORITY)).orElse(Cause.NONE),
+        words);
   }
 
-  private String size(Row row) {
-    return row.replicas()
-        + " replicas"
-        + (data.service(row.backend()).isEmpty() ? "" : " + " + data.service(row.backend()));
+  private void chart(List<Row> rows, Sentence finding) {
+    BarPlot plot = new BarPlot(data.backends(), "Crashes survived");
+    for (Row row : rows.stream().sorted(Comparator.comparingInt(Row::replicas)).toList()) {
+      String group = Figures.count(row.replicas(), "replica", "replicas");
+      String name = Setup.join(row.backend(), data.minIsr(row));
+      find(row, CRASHES).ifPresent(one -> plot.add(group, row.backend(), name, one));
+      find(row, COLOCATED)
+          .ifPresent(one -> plot.add(group + ", ZooKeeper co-located", row.backend(), name, one));
+    }
+
+    String conditions =
+        data.services().isEmpty() ? "" : data.services() + " kept running unless co-located";
+    outline.answer(
+        Topic.CRASHES,
+        "How many crashes does a cluster survive?",
+        new Setup(data)
+            .chart(NAME, finding, "Crashes after which writes resumed", plot, "trial", conditions));
   }
 }

@@ -44,20 +44,20 @@ public final class ToleranceFigures {
         prefix + "writes-resume",
         faults.writesResume(),
         crashes.get().under(Measurement.Condition.SERVICE_KEPT_RUNNING),
-        "Replicas that can crash while writes continue",
+        "Replica crashes tolerated, with writes continuing",
         figures);
     add(
         prefix + "permanent-loss",
         faults.permanentLoss(),
         losses(row, faults.permanentLoss()),
-        "Disks that can be lost without losing a record that the fewest replicas acknowledged",
+        "Disk losses tolerated in the worst case, when the fewest replicas acknowledged a record",
         figures);
     if (faults.permanentLossFull() != null) {
       add(
           prefix + "permanent-loss-full",
           faults.permanentLossFull(),
           losses(row, faults.permanentLossFull()),
-          "Disks that can be lost without losing a fully replicated record",
+          "Disk losses tolerated once all replicas hold a record",
           figures);
     }
     Measurement how = crashes.get();

@@ -5,12 +5,10 @@ import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellFinding;
 import io.rvi.bench.experiment.CrashFinding;
 import io.rvi.bench.experiment.DecisionTable.Row;
-import io.rvi.bench.experiment.DecisionTable.Tolerance;
 import io.rvi.bench.experiment.LossFinding;
 import io.rvi.bench.experiment.ToleranceTable;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.document.Section;
-import io.rvi.bench.internal.document.Sentence;
 import io.rvi.bench.internal.experiments.tolerance.Colocation;
 import io.rvi.bench.internal.experiments.tolerance.CrashSeries;
 import io.rvi.bench.internal.experiments.tolerance.ToleranceTables;
@@ -21,8 +19,6 @@ import io.rvi.bench.internal.report.Described;
 import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.report.FigureBook;
 import io.rvi.bench.internal.report.Headlines;
-import io.rvi.bench.internal.report.Headlines.Compared;
-import io.rvi.bench.internal.report.Headlines.Kind;
 import io.rvi.bench.internal.report.Headlines.Role;
 import io.rvi.bench.internal.report.Outline;
 import io.rvi.bench.internal.report.ReportData;
@@ -95,53 +91,8 @@ public final class ToleranceReporter implements ExperimentReport {
   @Override
   public void decisionColumns(
       DecisionView view, Columns<Row> c, FigureBook book, List<String> withControllers) {
-    new DecisionColumns(view, c, book, withControllers).add();
-  }
-
-  @Override
-  public List<String> summaryNotes(RunData run) {
-    List<String> notes = new ArrayList<>();
-    notes.add(
-        "Crashes and disk losses: the number tolerated (in parentheses: theory only)."
-            + " Failover: a leader kill on cold JVMs.");
-    List<ColocatedColumns.Row> colocated = ColocatedColumns.rows(run);
-    if (!colocated.isEmpty()) {
-      notes.add(
-          "m: min.insync.replicas. +3: ZooKeeper, kept running. Co-located: crashes of the n machines if they also run it.");
-    }
-    String withControllers =
-        Sentence.names(
-            run.plan().cells().stream()
-                .filter(cell -> cell.has(Cell.Trait.CONTROLLERS))
-                .map(Cell::backend));
-    if (!withControllers.isEmpty()) {
-      notes.add(
-          "+3 for "
-              + withControllers
-              + ": controllers, counted as three machines. Crash and latency trials ran one and kept it running.");
-    }
-    for (ColocatedColumns.Row row : colocated) {
-      addContradiction(row.cell().name(), "machine failures", row.tolerance(), notes);
-    }
-    for (Row row : run.table().rows()) {
-      addContradiction(row.cell(), "crashes", row.faults().writesResume(), notes);
-      addContradiction(row.cell(), "disk losses", row.faults().permanentLoss(), notes);
-      addContradiction(
-          row.cell(), "disk losses once fully replicated", row.faults().permanentLossFull(), notes);
-      if (row.faults().lost() > 0) {
-        notes.add("(!) " + row.cell() + " lost " + row.faults().lost() + " acked records.");
-      }
-    }
-    return notes;
-  }
-
-  private static void addContradiction(
-      String cell, String what, @Nullable Tolerance seen, List<String> notes) {
-    if (seen != null && seen.contradicted()) {
-      String tolerated = cell + " tolerated " + seen.measured() + " " + what;
-      notes.add("(!) " + tolerated + "; theory says " + seen.theory() + ".");
-    } else if (seen != null && seen.undecided()) {
-      notes.add(cell + ", " + what + " tolerated, " + seen.remark() + ".");
+    if (view != DecisionView.SUMMARY) {
+      new DecisionColumns(view, c, book, withControllers).add();
     }
   }
 
@@ -156,8 +107,8 @@ public final class ToleranceReporter implements ExperimentReport {
     headlines.offer(Role.COLOCATED_CRASHES_IN_THEORY, name, ColocatedColumns.METRIC + ".theory");
     headlines.offer(Role.DISK_LOSSES, name, "permanent-loss.measured");
     headlines.offer(Role.DISK_LOSSES_IN_THEORY, name, "permanent-loss.theory");
-    headlines.compare(
-        new Compared("Crashes tolerated", Kind.COUNT, name, "writes-resume.measured", "trial", ""));
+    headlines.offer(Role.DISK_LOSSES_IN_SYNC, name, "permanent-loss-full.measured");
+    headlines.offer(Role.DISK_LOSSES_IN_SYNC_IN_THEORY, "cost", "permanent-loss-full.theory");
   }
 
   @Override

@@ -1,0 +1,142 @@
+package io.rvi.bench.internal.experiments.latency.report;
+
+import io.rvi.api.Flush;
+import io.rvi.bench.experiment.DecisionTable.Row;
+import io.rvi.bench.experiment.Replication;
+import io.rvi.bench.internal.analysis.Floors;
+import io.rvi.bench.internal.document.Sentence;
+import io.rvi.bench.internal.report.Contrast;
+import io.rvi.bench.internal.report.Figures;
+import io.rvi.bench.internal.report.Outline;
+import io.rvi.bench.internal.report.Outline.Cause;
+import io.rvi.bench.internal.report.Outline.Topic;
+import io.rvi.bench.internal.report.RatioTable;
+import io.rvi.bench.internal.report.Readings;
+import io.rvi.bench.internal.report.ReportData;
+import io.rvi.bench.internal.report.Setup;
+import io.rvi.bench.load.floor.FloorSpec;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.spi.ReplicationProtocol;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Concludes which backend is slower, and whether its acknowledgement rule explains that. */
+record LatencyConclusion(ReportData data, Outline outline) {
+  /** Medians that are closer than this count as equal. */
+  private static final double DIFFERENT = 1.1;
+
+  void add(Readings medians) {
+    String under = " with " + medians.replicas() + " and " + Setup.flush(medians.rows().get(0));
+    Optional<Contrast> split = Contrast.of(medians, DIFFERENT);
+    if (split.isEmpty()) {
+      String opening =
+          medians.all().size() == 1
+              ? "Median append latency" + under + " is"
+              : "No backend is clearly slower" + under + ":";
+      Sentence words = medians.statement(opening, "cluster");
+      rules(medians).ifPresent(ratio -> words.append(rulesInWords(ratio).between("; ", "")));
+      outline.conclude(Topic.LATENCY, Cause.NONE, words);
+      return;
+    }
+
+    Contrast contrast = split.get();
+    Sentence words =
+        Sentence.of(
+                contrast.high().subject("appends", "append")
+                    + "more slowly than "
+                    + contrast.low().names()
+                    + under
+                    + ": ")
+            .append(medians.values())
+            .say(medians.limits("cluster"));
+    if (medians.all().size() == 2) {
+      ratio(
+              medians.rows().get(1).cell(),
+              LatencyRatios.P50_AGAINST + medians.rows().get(0).backend())
+          .ifPresent(
+              ratio ->
+                  words.append(
+                      inWords(ratio)
+                          .between(
+                              ", so " + medians.rows().get(1).backend() + " takes ", " as long")));
+    }
+    Cause cause = explain(medians, contrast, words);
+    outline.conclude(Topic.LATENCY, cause, words);
+  }
+
+  /** Appends the evidence for the cause that it returns. */
+  private Cause explain(Readings medians, Contrast contrast, Sentence words) {
+    if (contrast.cause(ReplicationProtocol.IN_SYNC_SET) == Cause.IMPLEMENTATION) {
+      return Cause.IMPLEMENTATION;
+    }
+
+    Row slow = contrast.high().rows().get(0);
+    Optional<CitedFigure> rules = rules(medians);
+    if (rules.isPresent() && data.protocol(slow.backend()) != ReplicationProtocol.UNDECLARED) {
+      CitedFigure ratio = rules.get();
+      words.append(rulesInWords(ratio).between("; ", ""));
+      // The rule is the cause if it explains over half of the gap, on a logarithmic scale.
+      double half = Math.sqrt(contrast.gap());
+      boolean waitsForAll = data.usesInSyncSet(slow.backend());
+      double least = waitsForAll ? Figures.low(ratio) : 1 / Figures.high(ratio);
+      double most = waitsForAll ? Figures.high(ratio) : 1 / Figures.low(ratio);
+      return least > half ? Cause.PROTOCOL : most < half ? Cause.IMPLEMENTATION : Cause.UNKNOWN;
+    }
+
+    Readings single =
+        Readings.of(
+            data,
+            LatencyReporter.NAME,
+            LatencyReporter.P50,
+            row ->
+                row.replicas() == 1
+                    && row.flush().equals(slow.flush())
+                    && row.recordBytes() == slow.recordBytes());
+    boolean persists =
+        single.all().stream().allMatch(one -> Figures.hasInterval(one.figure()))
+            && Contrast.of(single, Math.sqrt(contrast.gap()))
+                .filter(alone -> alone.high().backends().equals(contrast.high().backends()))
+                .isPresent();
+    if (persists && slow.replicas() > 1) {
+      words.append(
+          single
+              .values()
+              .between("; one replica, which replicates nothing, shows the gap too: ", ""));
+    }
+    return persists ? Cause.IMPLEMENTATION : Cause.UNKNOWN;
+  }
+
+  /** The baseline's latency when it waits for all replicas over that for a majority. */
+  private Optional<CitedFigure> rules(Readings medians) {
+    Row row = medians.rows().get(0);
+    FloorSpec all =
+        Floors.of(
+            Replication.IN_SYNC_SET,
+            row.replicas(),
+            Flush.valueOf(row.flush().toUpperCase(Locale.ROOT)),
+            row.recordBytes());
+    return ratio(all.name(), LatencyRatios.AGAINST_MAJORITY)
+        .or(() -> ratio(Floors.delayedName(all), LatencyRatios.AGAINST_MAJORITY))
+        .filter(Figures::hasInterval);
+  }
+
+  private Sentence rulesInWords(CitedFigure ratio) {
+    return inWords(ratio)
+        .between(
+            "in the same minimal code, waiting for all replicas takes ",
+            " as long as waiting for a majority");
+  }
+
+  private Optional<CitedFigure> ratio(String cell, String metric) {
+    return data.book()
+        .measured(LatencyRatios.RATIO, cell, metric)
+        .or(() -> data.book().measured(LatencyRatios.RATIO, cell, metric + RatioTable.WITHIN_RUN));
+  }
+
+  private static Sentence inWords(CitedFigure ratio) {
+    String kind = ratio.id().metric().endsWith(RatioTable.WITHIN_RUN) ? " within one run" : "";
+    return new Sentence()
+        .show(ratio)
+        .say(Figures.hasInterval(ratio) ? " (" + ratio.shortInterval() + kind + ")" : "");
+  }
+}
