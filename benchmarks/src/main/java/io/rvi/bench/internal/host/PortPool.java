@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 
 /**
  * Ports of one address, for servers that bind them later, possibly again and again.
@@ -23,6 +24,7 @@ import java.util.random.RandomGenerator;
  * pool lives, so two runs on one host never share a block, and a node that is down finds its port
  * free when it returns; the kernel drops the lock when this process dies. Blocks lie outside the
  * host's ephemeral range, where an outgoing connection of anyone could take a port at any time.
+ * They lie inside it only if there is no room outside.
  */
 public final class PortPool implements AutoCloseable {
   /** Small enough that a block rarely meets a port in use, large enough for a cluster. */
@@ -36,6 +38,7 @@ public final class PortPool implements AutoCloseable {
 
   private final RandomGenerator random;
   private final InetAddress address;
+  private final Optional<Path> rangeFile;
   private final List<ServerSocket> locks = new ArrayList<>();
   private int next;
   private int end;
@@ -46,6 +49,11 @@ public final class PortPool implements AutoCloseable {
   }
 
   PortPool(RandomGenerator random, InetAddress address) {
+    this(random, address, Linux.file(EPHEMERAL_RANGE));
+  }
+
+  PortPool(RandomGenerator random, InetAddress address, Optional<Path> rangeFile) {
+    this.rangeFile = rangeFile;
     this.random = random;
     this.address = address;
   }
@@ -68,37 +76,58 @@ public final class PortPool implements AutoCloseable {
     throw exhausted();
   }
 
-  private void takeBlock() throws StartException {
-    int[] ephemeral = ephemeralRange();
-    int blocks = (HIGHEST - LOWEST) / BLOCK_PORTS;
-    for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
-      int first = LOWEST + random.nextInt(blocks) * BLOCK_PORTS;
-      boolean outside = first + BLOCK_PORTS <= ephemeral[0] || first > ephemeral[1];
-      if (outside && lock(first)) {
-        next = first + 1;
-        end = first + BLOCK_PORTS;
-        return;
-      }
-    }
-    throw exhausted();
+  /** Whether this machine's ephemeral range leaves no block outside it. */
+  public static boolean mustUseEphemeralPorts() throws IOException {
+    return blocksOutside(ephemeralRange(Linux.file(EPHEMERAL_RANGE))).length == 0;
   }
 
-  private static StartException exhausted() {
+  private static IntStream blocks() {
+    return IntStream.range(0, (HIGHEST - LOWEST) / BLOCK_PORTS).map(i -> LOWEST + i * BLOCK_PORTS);
+  }
+
+  private static int[] blocksOutside(int[] range) {
+    return blocks().filter(first -> first + BLOCK_PORTS <= range[0] || first > range[1]).toArray();
+  }
+
+  private void takeBlock() throws StartException {
+    int[] outside;
+    try {
+      outside = blocksOutside(ephemeralRange(rangeFile));
+    } catch (IOException e) {
+      throw new StartException(StartException.Kind.MACHINE, String.valueOf(e.getMessage()), e);
+    }
+    if (!takeOneOf(outside) && !takeOneOf(blocks().toArray())) {
+      throw exhausted();
+    }
+  }
+
+  private boolean takeOneOf(int[] blocks) {
+    for (int attempt = 0; blocks.length > 0 && attempt < ATTEMPTS_MAX; attempt++) {
+      int first = blocks[random.nextInt(blocks.length)];
+      if (lock(first)) {
+        next = first + 1;
+        end = first + BLOCK_PORTS;
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private StartException exhausted() {
     return new StartException(
         StartException.Kind.MACHINE,
-        "no free port found after "
-            + ATTEMPTS_MAX
-            + " tries outside the ephemeral range ("
-            + EPHEMERAL_RANGE
-            + "); stop what holds them, or narrow that range",
+        "no port of "
+            + address.getHostAddress()
+            + " from "
+            + LOWEST
+            + " up could be bound; check that its interface is up, and stop what holds the ports",
         null);
   }
 
   private boolean lock(int port) {
     try {
-      ServerSocket socket = new ServerSocket();
-      locks.add(socket);
-      socket.bind(new InetSocketAddress(address, port), 1);
+      // This constructor closes the socket if it cannot bind it.
+      locks.add(new ServerSocket(port, 1, address));
       return true;
     } catch (IOException taken) {
       return false;
@@ -115,8 +144,7 @@ public final class PortPool implements AutoCloseable {
     }
   }
 
-  private static int[] ephemeralRange() throws StartException {
-    Optional<Path> range = Linux.file(EPHEMERAL_RANGE);
+  private static int[] ephemeralRange(Optional<Path> range) throws IOException {
     if (range.isEmpty()) {
       // Not Linux: the range that IANA recommends and macOS uses.
       return new int[] {49_152, 65_535};
@@ -129,10 +157,8 @@ public final class PortPool implements AutoCloseable {
           new String(text, 0, length, StandardCharsets.US_ASCII).strip().split("\\s+", -1);
       return new int[] {Integer.parseInt(bounds[0]), Integer.parseInt(bounds[1])};
     } catch (IOException | NumberFormatException | ArrayIndexOutOfBoundsException e) {
-      throw new StartException(
-          StartException.Kind.MACHINE,
-          "cannot read the ephemeral port range from " + EPHEMERAL_RANGE + ": " + e,
-          e);
+      throw new IOException(
+          "cannot read the ephemeral port range from " + EPHEMERAL_RANGE + ": " + e, e);
     }
   }
 

@@ -5,6 +5,7 @@ import io.rvi.bench.load.Calibration;
 import io.rvi.bench.load.Calibrator;
 import io.rvi.bench.result.Environment;
 import io.rvi.spi.Endpoint;
+import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.InetAddress;
@@ -35,7 +36,14 @@ public record LocalSurvey(Place place) implements Survey {
 
   @Override
   public Endpoint echo() throws IOException {
-    ServerSocket server = new ServerSocket(0, 1, InetAddress.getByName(place.address()));
+    // A port like those of the nodes, so that the trip meets the same firewall rules.
+    int port;
+    try {
+      port = place.host().takePort().port();
+    } catch (StartException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+    ServerSocket server = new ServerSocket(port, 1, InetAddress.getByName(place.address()));
     server.setSoTimeout(2 * WAIT_MS);
     Thread thread = new Thread(() -> serve(server), "survey-echo");
     thread.setDaemon(true);
