@@ -45,6 +45,7 @@ public final class Linux {
     if (!available) {
       return false;
     }
+    NativeLibraries.prepare();
     try {
       Function function = NativeLibrary.getInstance(Platform.C_LIBRARY_NAME).getFunction(name);
       return function.invokeInt(arguments) == 0;

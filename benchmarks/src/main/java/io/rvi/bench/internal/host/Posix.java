@@ -150,6 +150,7 @@ public final class Posix {
     static final Calls C = new Calls();
 
     static {
+      NativeLibraries.prepare();
       Native.register(Calls.class, Platform.C_LIBRARY_NAME);
     }
 

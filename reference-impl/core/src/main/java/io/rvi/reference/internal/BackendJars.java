@@ -89,7 +89,25 @@ public final class BackendJars {
   }
 
   private static void build(String name, Path module) throws StartException, IOException {
-    Path target = Files.createDirectories(module.resolve("target"));
+    Path target = module.resolve("target");
+    ProcessBuilder script =
+        new ProcessBuilder("bash", module.resolveSibling("build").toString(), name);
+    if (!Files.isWritable(Files.exists(target) ? target : module)) {
+      // The script writes nothing if the jars are current, so there is nothing to lock.
+      script.redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD);
+      if (!succeeds(script.start())) {
+        throw missing(
+            name,
+            "its jars are missing or stale, and "
+                + target
+                + " is read-only; run \"reference-impl/build "
+                + name
+                + "\" as a user who can write there",
+            null);
+      }
+      return;
+    }
+    Files.createDirectories(target);
     Path lock = target.resolve("build.lock");
     Path output = target.resolve("build.out");
     try (FileChannel channel =
@@ -97,7 +115,7 @@ public final class BackendJars {
       // Another rvi may be building. Closing the channel releases the lock.
       var unused = channel.lock();
       Process build =
-          new ProcessBuilder("bash", module.resolveSibling("build").toString(), name)
+          script
               .redirectOutput(output.toFile())
               .redirectError(ProcessBuilder.Redirect.INHERIT)
               .start();
