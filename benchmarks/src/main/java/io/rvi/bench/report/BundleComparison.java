@@ -143,6 +143,8 @@ public record BundleComparison(List<String> differences, List<Row> rows) {
       conditions.put(path, env.at("/" + path).asString("unknown"));
     }
 
+    conditions.put("machine/cpuQuota", env.at("/machine/cpuQuota").asString("none recorded"));
+
     // Methods change with the rules, such as how stored bytes are counted.
     conditions.put(
         "plan/rules",

@@ -202,6 +202,9 @@ public record Conditions(Standing standing, List<Fact> facts, String command) {
         + " processors ("
         + text(env, "machine", "processorModel")
         + "), "
+        + (env.path("machine").has("cpuQuota")
+            ? "CPU quota " + text(env, "machine", "cpuQuota") + ", "
+            : "")
         + (env.path("machine").path("memoryBytes").asLong(0) >> 20)
         + " MiB, "
         + text(env, "system", "name")

@@ -1,7 +1,10 @@
 package io.rvi.bench.result;
 
 import com.sun.management.OperatingSystemMXBean;
-import io.rvi.bench.internal.host.Linux;
+import io.rvi.bench.internal.host.CpuModel;
+import io.rvi.bench.internal.host.CpuQuota;
+import io.rvi.bench.internal.host.NativeLibraries;
+import io.rvi.bench.internal.host.PortPool;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.RuntimeMXBean;
@@ -10,7 +13,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import tools.jackson.databind.node.ObjectNode;
@@ -49,6 +51,9 @@ public final class Environment {
     root.set("system", system());
     root.set("jvm", jvm());
     root.set("disk", disk(work));
+    root.putObject("network")
+        .put("epoll", NativeLibraries.hasEpoll(work))
+        .put("ephemeralPorts", PortPool.mustUseEphemeralPorts());
     return root;
   }
 
@@ -64,20 +69,13 @@ public final class Environment {
         node.putNull("loadAverageAtStart");
       }
     }
-    node.put("processorModel", processorModel());
-    return node;
-  }
-
-  private static String processorModel() throws IOException {
-    Optional<Path> file = Linux.file("/proc/cpuinfo");
-    if (file.isEmpty()) {
-      return "unknown";
+    node.put("processorModel", CpuModel.here());
+    // The count of processors rounds a quota up.
+    Double quota = CpuQuota.now().cores();
+    if (quota != null) {
+      node.put("cpuQuota", quota);
     }
-    return Files.readAllLines(file.get(), StandardCharsets.UTF_8).stream()
-        .filter(line -> line.startsWith("model name"))
-        .map(line -> line.substring(line.indexOf(':') + 1).strip())
-        .findFirst()
-        .orElse("unknown");
+    return node;
   }
 
   private static ObjectNode system() {

@@ -10,6 +10,7 @@ import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.meaning.Basis;
 import io.rvi.bench.internal.meaning.Sample;
 import io.rvi.bench.internal.report.Measurement.Condition;
+import io.rvi.bench.internal.survey.FleetRecord;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.report.Conditions;
 import io.rvi.bench.result.Json;
@@ -40,6 +41,7 @@ public final class Bases {
   private final JsonNode parity;
   private final boolean isCold;
   private final boolean sharesKernel;
+  private final List<String> javaReleases;
 
   /** Reads the run's configuration and environment, if it has a bundle. */
   public Bases(RunData run) {
@@ -49,6 +51,9 @@ public final class Bases {
     isCold =
         read(Conditions.CONFIG_PATH).at("/optimizingCompiler/value").asString("").equals("false");
     sharesKernel = !read(Conditions.ENV_PATH).at("/hosts/sharedKernels").isEmpty();
+    javaReleases =
+        FleetRecord.javaReleases(
+            read(Conditions.ENV_PATH).at("/hosts/machines").findValues("environment"));
   }
 
   private JsonNode read(String path) {
@@ -79,6 +84,11 @@ public final class Bases {
             };
     List<String> caveats =
         new ArrayList<>(isCold && has.test(Basis.Trait.SPEED) ? List.of("cold JVMs") : List.of());
+    if (javaReleases.size() > 1
+        && run.plan().rules() >= Pairing.RULES
+        && has.test(Basis.Trait.SPEED)) {
+      caveats.add("hosts mix Java " + String.join(" and ", javaReleases));
+    }
     caveats.addAll(how.caveats);
     Cell cell = how.cell != null ? how.cell : cells.get(how.cellName);
     String load = isMeasured ? how.load.apply(run) : "";

@@ -90,6 +90,7 @@ public record RunIdentity(List<Part> parts, List<String> options) {
     BiConsumer<String, String> add =
         (name, value) -> parts.add(new Part(Kind.MACHINE, name + owner, value, false));
     add.accept("the number of processors", environment.at("/machine/processors").asString(""));
+    add.accept("the CPU quota", environment.at("/machine/cpuQuota").asString("none"));
     add.accept("the processor", environment.at("/machine/processorModel").asString(""));
     // The memory that a kernel reserves varies from boot to boot.
     add.accept(
