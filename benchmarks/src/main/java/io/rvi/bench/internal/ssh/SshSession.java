@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** One ssh process, which runs {@link SshCommand#SCRIPT} on a host. */
 public final class SshSession implements AutoCloseable {
@@ -21,11 +22,16 @@ public final class SshSession implements AutoCloseable {
   private static final long END_MAX_S = 30;
 
   private static final long LAST_WORDS_MAX_S = 2;
+  private static final int LOGIN_OUTPUT_MAX = 64 << 10;
 
   private final HostSpec host;
   private final Process process;
   private final BufferedReader output;
   private final CompletableFuture<String> errors;
+  private final StringBuilder loginOutput = new StringBuilder();
+  private volatile List<ProcessHandle> proxies = List.of();
+  private Stage reached = Stage.CONNECTION;
+  private String java = "";
   private String word = "";
 
   /** Starts ssh. */
@@ -50,7 +56,13 @@ public final class SshSession implements AutoCloseable {
     return within(
         copyMaxSeconds(bytes),
         () -> {
+          // Reading comes first, so that a login that runs no command is heard out.
+          expect("login");
+          proxies = process.descendants().toList();
+          reached = Stage.LOGIN;
           say(SshCommand.settings(host));
+          java = expect("java ");
+          reached = Stage.WORK_DIRECTORY;
           Path cache = Path.of(expect("cache "));
           for (Upload upload : uploads) {
             long size = Files.size(upload.file());
@@ -82,6 +94,7 @@ public final class SshSession implements AutoCloseable {
     return within(
         SETUP_MAX_S,
         () -> {
+          reached = Stage.JAVA;
           say(mainClass);
           return expect("ready ");
         });
@@ -94,7 +107,7 @@ public final class SshSession implements AutoCloseable {
 
   /** The line by which it reports a cause and a remedy instead. */
   public static String failed(String text) {
-    return SshCommand.MARK + "error " + text.replaceAll("\\s+", " ");
+    return SshCommand.MARK + SshCommand.ERROR + text.replaceAll("\\s+", " ");
   }
 
   /** The remote command's standard input. */
@@ -126,8 +139,18 @@ public final class SshSession implements AutoCloseable {
         next();
       }
       String text = errors.copy().completeOnTimeout("", LAST_WORDS_MAX_S, TimeUnit.SECONDS).join();
+      Integer exitCode =
+          stalled.getNow(false)
+              ? null
+              : process
+                  .onExit()
+                  .<@Nullable Integer>thenApply(Process::exitValue)
+                  .completeOnTimeout(null, LAST_WORDS_MAX_S, TimeUnit.SECONDS)
+                  .join();
       abort();
-      throw new IOException(Diagnosis.of(host, word, text), e);
+      throw new IOException(
+          new Diagnosis(host, reached, java, word, loginOutput.toString(), text, exitCode).text(),
+          e);
     } finally {
       stalled.complete(false);
     }
@@ -153,16 +176,27 @@ public final class SshSession implements AutoCloseable {
     word = "";
     for (String line = output.readLine(); line != null; line = output.readLine()) {
       int mark = line.indexOf(SshCommand.MARK);
-      if (mark >= 0) {
-        word = line.substring(mark + SshCommand.MARK.length());
+      // A login script may print anything, even the mark.
+      if (reached == Stage.CONNECTION ? line.endsWith(SshCommand.LOGGED_IN) : mark >= 0) {
+        word =
+            reached == Stage.CONNECTION ? "login" : line.substring(mark + SshCommand.MARK.length());
         return;
+      }
+      if (loginOutput.length() < LOGIN_OUTPUT_MAX) {
+        loginOutput.append(line).append('\n');
       }
     }
   }
 
-  /** Kills ssh, which also frees threads that are blocked on it. */
+  /**
+   * Kills ssh and the proxies that it started for jump hosts, which also frees threads that are
+   * blocked on it. Proxies are noted at login too, because they are orphans once ssh has died.
+   */
   public void abort() {
+    List<ProcessHandle> children = process.descendants().toList();
     process.toHandle().destroyForcibly();
+    children.forEach(ProcessHandle::destroyForcibly);
+    proxies.forEach(ProcessHandle::destroyForcibly);
   }
 
   /** Ends the input, and waits for the remote command to finish. */

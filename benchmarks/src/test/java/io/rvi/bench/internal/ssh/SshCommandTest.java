@@ -23,6 +23,8 @@ final class SshCommandTest {
   private static final HostSpec.Login LOGIN = new HostSpec.Login("", "", "");
   private static final HostSpec PLAIN = new HostSpec("a", LOGIN, "", "~", "java", false);
 
+  private static final String JAVA = System.getProperty("java.home") + "/bin/java";
+
   @TempDir private Path home;
 
   @ParameterizedTest
@@ -93,7 +95,7 @@ final class SshCommandTest {
   void shouldTakeAnyWorkDirectoryLiterally(String work) throws IOException {
     Path jar = Files.writeString(home.resolve("some.jar"), "content");
 
-    Path cached = cache(at(work, "sh"), jar);
+    Path cached = cache(at(work, JAVA), jar);
 
     assertThat(cached)
         .hasContent("content")
@@ -108,7 +110,7 @@ final class SshCommandTest {
 
     assertThatIOException()
         .isThrownBy(() -> cache(at("~", "sh; touch pwned"), jar))
-        .withMessageStartingWith("no JDK: sh; touch pwned was not found; install");
+        .withMessageStartingWith("Java: no JDK: sh; touch pwned was not found");
     assertThat(home.toFile().list()).containsExactly("some.jar");
   }
 
@@ -116,13 +118,13 @@ final class SshCommandTest {
   @EnabledOnOs(OS.LINUX)
   void shouldCopyAFileOnlyIfTheCacheLacksItsContent() throws IOException {
     Path jar = Files.writeString(home.resolve("some.jar"), "content");
-    Path cached = cache(at("~", "sh"), jar);
+    Path cached = cache(at("~", JAVA), jar);
     Object inode = Files.getAttribute(cached, "unix:ino");
 
     assertThat(cached).hasFileName(Sha256.of(jar) + ".jar");
-    assertThat(Files.getAttribute(cache(at("~", "sh"), jar), "unix:ino")).isEqualTo(inode);
+    assertThat(Files.getAttribute(cache(at("~", JAVA), jar), "unix:ino")).isEqualTo(inode);
     Files.writeString(cached, "damaged");
-    assertThat(cache(at("~", "sh"), jar)).hasContent("content");
+    assertThat(cache(at("~", JAVA), jar)).hasContent("content");
   }
 
   @Test
@@ -135,7 +137,7 @@ final class SshCommandTest {
   void shouldDeleteAStalledCopyWhenItsTimeIsUp() throws IOException, InterruptedException {
     Process shell = shell(PLAIN);
     try {
-      String input = SshCommand.settings(at("~", "sh")) + "\nsome.jar 100 1\npart";
+      String input = SshCommand.settings(at("~", JAVA)) + "\nsome.jar 100 1\npart";
       shell.getOutputStream().write(input.getBytes(StandardCharsets.UTF_8));
       shell.getOutputStream().flush();
 
@@ -167,9 +169,9 @@ final class SshCommandTest {
   /** As sshd does, gives the last argument of ssh to a shell in the home directory. */
   private Process shell(HostSpec host) throws IOException {
     List<String> line = SshCommand.of(host);
-    return new ProcessBuilder("sh", "-c", line.get(line.size() - 1))
-        .directory(home.toFile())
-        .start();
+    ProcessBuilder shell = new ProcessBuilder("sh", "-c", line.get(line.size() - 1));
+    shell.environment().put("HOME", home.toString());
+    return shell.directory(home.toFile()).start();
   }
 
   private Path cache(HostSpec host, Path file) throws IOException {
