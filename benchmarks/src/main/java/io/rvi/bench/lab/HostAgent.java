@@ -6,6 +6,7 @@ import io.rvi.bench.internal.host.LocalHost;
 import io.rvi.bench.internal.rpc.Callee;
 import io.rvi.bench.internal.rpc.Wire;
 import io.rvi.bench.internal.ssh.SshSession;
+import io.rvi.bench.internal.ssh.Stage;
 import io.rvi.bench.internal.survey.LocalSurvey;
 import io.rvi.bench.internal.survey.Survey;
 import io.rvi.spi.StartException;
@@ -21,7 +22,6 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.Objects;
 
 /**
  * The process that ssh starts on a host. It serves the harness on its standard streams, and removes
@@ -43,10 +43,13 @@ final class HostAgent {
     try {
       serve(Path.of(arguments[0]), address(arguments[1]), Boolean.parseBoolean(arguments[2]), out);
       exit = ServerProcess.EXIT_FINE;
+    } catch (Refusal e) {
+      out.println(SshSession.failed(e.stage, String.valueOf(e.getMessage())));
     } catch (IOException | StartException | InterruptedException | RuntimeException e) {
-      out.println(SshSession.failed(Objects.requireNonNullElse(e.getMessage(), e.toString())));
-      out.flush();
+      out.println(
+          SshSession.failed(Stage.WORK_DIRECTORY, e + "; set hostWork to another directory"));
     } finally {
+      out.flush();
       // Watchdogs take care of whatever is left.
       Runtime.getRuntime().halt(exit);
     }
@@ -83,9 +86,10 @@ final class HostAgent {
         }
       }
     } catch (IOException e) {
-      throw new IOException("cannot bind " + text + " (" + e.getMessage() + ")" + remedy, e);
+      throw new Refusal(
+          Stage.DATA_ADDRESS, "cannot bind " + text + " (" + e.getMessage() + ")" + remedy);
     }
-    throw new IOException(text + " is not one IPv4 address" + remedy);
+    throw new Refusal(Stage.DATA_ADDRESS, text + " is not one IPv4 address" + remedy);
   }
 
   private static Firewall firewall(InetAddress address) throws IOException {
@@ -93,11 +97,23 @@ final class HostAgent {
       return new Firewall(address);
     } catch (LabException e) {
       String why = String.valueOf(e.getMessage()).lines().reduce((first, last) -> last).orElse("");
-      throw new IOException(
+      throw new Refusal(
+          Stage.FIREWALL,
           "cannot use nftables ("
               + why
-              + "); install nftables and allow \"sudo -n nft\", or set hostSudo=false",
-          e);
+              + "); install nftables and allow \"sudo -n nft\", or set hostSudo=false");
+    }
+  }
+
+  /** A cause and a remedy, and the stage that they belong to. */
+  private static final class Refusal extends IOException {
+    private static final long serialVersionUID = 1;
+
+    private final Stage stage;
+
+    Refusal(Stage stage, String message) {
+      super(message);
+      this.stage = stage;
     }
   }
 }

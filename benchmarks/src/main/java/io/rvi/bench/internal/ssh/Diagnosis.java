@@ -60,7 +60,8 @@ record Diagnosis(
   /** One line for the user. */
   String text() {
     if (word.startsWith(SshCommand.ERROR)) {
-      return word.substring(SshCommand.ERROR.length());
+      String[] parts = word.substring(SshCommand.ERROR.length()).split(" ", 2);
+      return text(Stage.valueOf(parts[0]), parts[1]);
     }
     if (reached == Stage.CONNECTION) {
       return beforeLogin();

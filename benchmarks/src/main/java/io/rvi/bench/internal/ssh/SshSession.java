@@ -106,8 +106,8 @@ public final class SshSession implements AutoCloseable {
   }
 
   /** The line by which it reports a cause and a remedy instead. */
-  public static String failed(String text) {
-    return SshCommand.MARK + SshCommand.ERROR + text.replaceAll("\\s+", " ");
+  public static String failed(Stage stage, String text) {
+    return SshCommand.MARK + SshCommand.ERROR + stage + " " + text.replaceAll("\\s+", " ");
   }
 
   /** The remote command's standard input. */

@@ -1,6 +1,7 @@
 package io.rvi.bench.internal.ssh;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.catchIOException;
 
 import java.io.IOException;
@@ -131,6 +132,20 @@ final class SshSessionTest {
       session.abort();
 
       assertThat(child.onExit().get(30, TimeUnit.SECONDS).isAlive()).isFalse();
+    }
+  }
+
+  @Test
+  void shouldNameTheStageThatTheAgentReports() throws IOException {
+    Path java =
+        program("java", "echo '" + SshSession.failed(Stage.FIREWALL, "no nft; install it") + "'");
+
+    try (SshSession session = session(at("~", java.toString()), "true")) {
+      var unused = session.cache(List.of());
+      assertThatIOException()
+          .isThrownBy(() -> session.start("Main"))
+          .withMessage(
+              "firewall: no nft; install it; to reproduce: " + SSH + "'sudo -n nft list tables'");
     }
   }
 
