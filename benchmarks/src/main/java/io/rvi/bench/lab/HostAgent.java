@@ -3,6 +3,7 @@ package io.rvi.bench.lab;
 import io.rvi.bench.internal.host.Firewall;
 import io.rvi.bench.internal.host.Host;
 import io.rvi.bench.internal.host.LocalHost;
+import io.rvi.bench.internal.host.NativeLibraries;
 import io.rvi.bench.internal.rpc.Callee;
 import io.rvi.bench.internal.rpc.Wire;
 import io.rvi.bench.internal.ssh.SshSession;
@@ -22,6 +23,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /**
  * The process that ssh starts on a host. It serves the harness on its standard streams, and removes
@@ -57,6 +59,7 @@ final class HostAgent {
 
   private static void serve(Path work, InetAddress address, boolean sudo, PrintStream out)
       throws IOException, StartException, InterruptedException {
+    requireNativeLibraries(work);
     // Hosts may share a home directory, and must not take each other's runs for dead ones.
     Path base = work.resolve(address.getHostAddress());
     Leftovers.clear(base);
@@ -73,6 +76,20 @@ final class HostAgent {
       out.flush();
       callee.serve(
           new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)), Wire.LEASE);
+    }
+  }
+
+  /** Without them nodes cannot be paused, and fall back from epoll to NIO. */
+  private static void requireNativeLibraries(Path work) throws Refusal {
+    Optional<String> failure = NativeLibraries.failure();
+    if (failure.isPresent()) {
+      throw new Refusal(
+          Stage.WORK_DIRECTORY,
+          "cannot load native libraries from "
+              + work
+              + " ("
+              + failure.get()
+              + "); set hostWork to a directory that is not mounted noexec");
     }
   }
 
