@@ -40,6 +40,7 @@ public final class JmhParameters {
   private final Function<String, Collection<String>> explicit;
   private final Map<String, List<String>> values = new TreeMap<>();
   private final Set<String> used = new HashSet<>();
+  private final List<String> hostNotes = new ArrayList<>();
 
   /**
    * Reads and checks a configuration.
@@ -82,7 +83,8 @@ public final class JmhParameters {
         values.getOrDefault("topology", List.copyOf(explicit.apply("topology")));
     if (topologies.stream().anyMatch(name -> name.strip().equalsIgnoreCase("hosts"))) {
       HostKeys.ALL.forEach(key -> used.add(key.key()));
-      values.put("hostsFile", List.of(HostSpec.write(HostKeys.hosts(layers)).toString()));
+      values.put(
+          "hostsFile", List.of(HostSpec.write(HostKeys.hosts(layers, hostNotes::add)).toString()));
     }
   }
 
@@ -97,7 +99,8 @@ public final class JmhParameters {
         layers.assignments(layers.backends()).stream()
             .filter(given -> given.origin().isUsers() && !used.contains(given.key()))
             .map(given -> layers.at(given.key()) + whyUnused(given.key()));
-    return Stream.concat(layers.workloadNotes().stream(), unused).toList();
+    return Stream.concat(Stream.concat(layers.workloadNotes().stream(), hostNotes.stream()), unused)
+        .toList();
   }
 
   /** Without a workload file, a run's rate and times leave the benchmarks' defaults alone. */

@@ -95,7 +95,7 @@ public final class RunConfigReader {
   /** How many replicas can have a machine to run on. */
   private static int hosts(ConfigLayers layers, Consumer<String> notes) {
     if (layers.value(RunKeys.TOPOLOGY) == Topology.HOSTS) {
-      return HostKeys.hosts(layers).size();
+      return HostKeys.hosts(layers, notes).size();
     }
     for (Setting<?> key : HostKeys.ALL.stream().filter(layers::isUsers).toList()) {
       if (!layers.isUsers(RunKeys.TOPOLOGY)) {

@@ -54,6 +54,7 @@ final class HostKeysTest {
         "topology=hosts hosts=a,-v | not an SSH destination",
         "topology=hosts hosts=a,b,a=10.0.0.1 | a is listed twice",
         "topology=hosts inventory=absent.ini | cannot read absent.ini",
+        "topology=hosts hosts=a inventoryGroup=b | applies only to an inventory",
         "topology=hosts hosts=a sshConfig=absent | no file absent",
         "topology=hosts hosts=a,b,c replicas=5 | needs 5 hosts",
         "topology=hosts hosts=a,b experiment=slow | needs 3 hosts",

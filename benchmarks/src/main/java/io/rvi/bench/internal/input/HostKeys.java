@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** The keys of topology {@code hosts}. */
 public final class HostKeys {
@@ -30,6 +31,13 @@ public final class HostKeys {
   public static final Setting<String> INVENTORY =
       UserPaths.file("inventory", NONE, "Ansible inventory to take the hosts from instead.");
 
+  public static final Setting<String> GROUP =
+      Setting.of(
+          "inventoryGroup",
+          SettingType.TEXT,
+          NONE,
+          "The inventory's group to use. Needed if it has several and none is named rvi.");
+
   public static final Setting<String> SSH_CONFIG =
       UserPaths.file("sshConfig", NONE, "SSH configuration file to use in place of ~/.ssh/config.");
 
@@ -40,7 +48,10 @@ public final class HostKeys {
           "Directory on each host, in which rvi uses only rvi-work. Put it on the disk you want to measure.");
 
   public static final Setting<String> JAVA =
-      remotePath("hostJava", PLAIN.java(), "The java command on each host, 17 or later.");
+      remotePath(
+          "hostJava",
+          PLAIN.java(),
+          "The java command on each host, 17 or later. The default tries $JAVA_HOME/bin/java first.");
 
   public static final Setting<Boolean> SUDO =
       Setting.of(
@@ -51,7 +62,7 @@ public final class HostKeys {
 
   /** All of them. They describe the user's machines, so a bundle holds none. */
   public static final List<Setting<?>> ALL =
-      List.of(HOSTS, INVENTORY, SSH_CONFIG, WORK, JAVA, SUDO);
+      List.of(HOSTS, INVENTORY, GROUP, SSH_CONFIG, WORK, JAVA, SUDO);
 
   private HostKeys() {}
 
@@ -109,16 +120,22 @@ public final class HostKeys {
               public String expand(String path) {
                 return UserPaths.expand(path, home);
               }
-            });
+            },
+            // Reading the configuration has reported these.
+            note -> {});
   }
 
   /** Reads the list or the inventory, or throws a {@link ConfigException}. */
-  public static List<HostSpec> hosts(Values values) {
+  public static List<HostSpec> hosts(Values values, Consumer<String> notes) {
     List<String> listed = values.value(HOSTS);
     String inventory = values.value(INVENTORY);
     if (listed.equals(List.of(NONE)) == inventory.equals(NONE)) {
       throw new ConfigException(
           values.at(HOSTS) + "topology hosts needs either hosts or inventory, as in hosts=a,b,c");
+    }
+    String group = values.value(GROUP).equals(NONE) ? "" : values.value(GROUP);
+    if (!group.isEmpty() && inventory.equals(NONE)) {
+      throw new ConfigException(values.at(GROUP) + "applies only to an inventory; unset it");
     }
     String config =
         values.value(SSH_CONFIG).equals(NONE) ? "" : values.expand(values.value(SSH_CONFIG));
@@ -137,7 +154,8 @@ public final class HostKeys {
       List<HostSpec> hosts =
           inventory.equals(NONE)
               ? listed.stream().map(defaults::at).toList()
-              : Inventory.read(Path.of(values.expand(inventory)), defaults);
+              : Inventory.read(
+                  Path.of(values.expand(inventory)), group, defaults, Path.of("."), notes);
       Set<List<String>> seen = new HashSet<>();
       for (HostSpec host : hosts) {
         if (!seen.add(List.of(host.destination(), host.login().port()))) {

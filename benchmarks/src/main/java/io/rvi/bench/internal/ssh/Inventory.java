@@ -11,8 +11,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -20,11 +20,10 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Reads an Ansible inventory of any format through {@code ansible-inventory}. */
 public final class Inventory {
-  /** If the inventory has this group, only its hosts are used. */
+  /** The group to use unless the user names another. */
   private static final String GROUP = "rvi";
 
-  /** A dynamic inventory may ask a cloud's API. */
-  private static final long WAIT_S = 120;
+  private static final String ALL = "all";
 
   private static final Set<String> OWN = Set.of("rvi_address", "rvi_work", "rvi_java", "rvi_sudo");
 
@@ -43,15 +42,23 @@ public final class Inventory {
   /**
    * The hosts, in Ansible's order.
    *
-   * @param defaults supplies what the inventory does not set
+   * @param group the user's choice; empty for the obvious one
+   * @param defaults supplies what neither the inventory nor Ansible's configuration sets
+   * @param directory where Ansible looks for {@code ansible.cfg}
+   * @param notes told of settings that are not applied
    * @throws IllegalArgumentException with the cause and the remedy
    */
-  public static List<HostSpec> read(Path file, HostSpec defaults) {
+  public static List<HostSpec> read(
+      Path file, String group, HostSpec defaults, Path directory, Consumer<String> notes) {
     if (!Files.isReadable(file)) {
       throw new IllegalArgumentException("cannot read " + file + "; check the path");
     }
-    try {
-      return parse(list(file), defaults);
+    try (Ansible list =
+        new Ansible(
+            directory, "ansible-inventory", "--list", "--inventory=" + file.toAbsolutePath())) {
+      AnsibleConfig config = config(directory, notes);
+      config.note().ifPresent(notes);
+      return parse(list.output(file.toString()), group, defaults, config);
     } catch (IOException e) {
       throw new IllegalArgumentException(
           "cannot run ansible-inventory ("
@@ -64,37 +71,23 @@ public final class Inventory {
     }
   }
 
-  private static String list(Path file) throws IOException, InterruptedException {
-    ProcessBuilder builder =
-        new ProcessBuilder("ansible-inventory", "--list", "--inventory=" + file.toAbsolutePath());
-    // By default, a file that cannot be parsed yields a warning and part of its hosts.
-    builder.environment().put("ANSIBLE_INVENTORY_ANY_UNPARSED_IS_FAILED", "true");
-    builder.environment().put("ANSIBLE_NOCOLOR", "true");
-    builder.environment().put("LC_ALL", "C.UTF-8");
-    Process process = builder.start();
-    try {
-      process.getOutputStream().close();
-      CompletableFuture<String> output = ProcessOutput.all(process.getInputStream());
-      CompletableFuture<String> errors = ProcessOutput.all(process.getErrorStream());
-      if (!process.waitFor(WAIT_S, TimeUnit.SECONDS)) {
-        throw new IllegalArgumentException(
-            "ansible-inventory did not read " + file + " in " + WAIT_S + " s");
-      }
-      if (process.exitValue() != 0) {
-        throw new IllegalArgumentException(
-            "ansible-inventory cannot read "
-                + file
-                + "; it says: "
-                + errors.join().strip().replaceAll("\\s+", " "));
-      }
-      return output.join();
-    } finally {
-      process.destroyForcibly();
+  private static AnsibleConfig config(Path directory, Consumer<String> notes)
+      throws InterruptedException {
+    try (Ansible dump =
+        new Ansible(
+            directory, "ansible-config", "dump", "--only-changed", "-t", "connection", "ssh")) {
+      return AnsibleConfig.parse(dump.output("its configuration"));
+    } catch (IOException | IllegalArgumentException e) {
+      // Old versions cannot list a plug-in's settings, and the inventory may suffice.
+      notes.accept(
+          "ansible.cfg is not applied, because \"ansible-config dump -t connection ssh\" fails;"
+              + " set the user, port and key in the inventory");
+      return AnsibleConfig.NONE;
     }
   }
 
   /** Reads the output of {@code ansible-inventory --list}. */
-  static List<HostSpec> parse(String json, HostSpec defaults) {
+  static List<HostSpec> parse(String json, String group, HostSpec defaults, AnsibleConfig config) {
     JsonNode root;
     try {
       root = JsonMapper.shared().readTree(json);
@@ -102,30 +95,62 @@ public final class Inventory {
       throw new IllegalArgumentException(
           "ansible-inventory did not print JSON; run it with --list to see why", e);
     }
-    // A group without hosts appears only as a child of another.
-    Optional<String> own =
-        Stream.concat(
-                root.propertyNames().stream(),
-                root.valueStream()
-                    .flatMap(group -> group.path("children").valueStream())
-                    .map(Inventory::text))
-            .filter(GROUP::equalsIgnoreCase)
-            .findFirst();
-    Set<String> names = new LinkedHashSet<>();
-    collect(root, own.orElse("all"), names);
+    String chosen = choose(root, group);
+    Set<String> names = members(root, chosen);
     if (names.isEmpty()) {
       throw new IllegalArgumentException(
-          "lists no hosts" + (own.isPresent() ? " in group " + GROUP : "") + "; add some");
+          "lists no hosts" + (chosen.equals(ALL) ? "" : " in group " + chosen) + "; add some");
     }
     List<HostSpec> hosts = new ArrayList<>();
     for (String name : names) {
       try {
-        hosts.add(host(name, root.path("_meta").path("hostvars").path(name), defaults));
+        hosts.add(host(name, root.path("_meta").path("hostvars").path(name), defaults, config));
       } catch (IllegalArgumentException e) {
         throw new IllegalArgumentException("host " + name + ": " + e.getMessage(), e);
       }
     }
     return hosts;
+  }
+
+  /** A site's inventory also lists bastions and production hosts, so rvi never guesses. */
+  private static String choose(JsonNode root, String given) {
+    // A group without hosts appears only as a child of another.
+    List<String> groups =
+        Stream.concat(
+                root.propertyNames().stream().filter(name -> !name.equals("_meta")),
+                root.valueStream()
+                    .flatMap(group -> group.path("children").valueStream())
+                    .map(Inventory::text))
+            .distinct()
+            .sorted()
+            .toList();
+    if (groups.contains(given)) {
+      return given;
+    }
+    Optional<String> own = groups.stream().filter(GROUP::equalsIgnoreCase).findFirst();
+    if (given.isEmpty() && own.isPresent()) {
+      return own.get();
+    }
+    List<String> filled =
+        groups.stream()
+            .filter(name -> !name.equals(ALL) && !members(root, name).isEmpty())
+            .toList();
+    Set<String> everyone = members(root, ALL);
+    if (given.isEmpty() && filled.stream().allMatch(name -> members(root, name).equals(everyone))) {
+      return ALL;
+    }
+    throw new IllegalArgumentException(
+        (given.isEmpty() ? "has several groups" : "has no group " + given)
+            + "; set inventoryGroup to one of "
+            + Stream.concat(filled.stream(), Stream.of(ALL))
+                .map(name -> name + " (" + members(root, name).size() + ")")
+                .collect(Collectors.joining(", ")));
+  }
+
+  private static Set<String> members(JsonNode root, String group) {
+    Set<String> names = new LinkedHashSet<>();
+    collect(root, group, names);
+    return names;
   }
 
   /** Ansible rejects cycles of groups. */
@@ -134,7 +159,8 @@ public final class Inventory {
     root.path(group).path("children").forEach(child -> collect(root, text(child), names));
   }
 
-  private static HostSpec host(String name, JsonNode variables, HostSpec defaults) {
+  private static HostSpec host(
+      String name, JsonNode variables, HostSpec defaults, AnsibleConfig config) {
     for (String key : variables.propertyNames()) {
       if (UNSUPPORTED.contains(key)) {
         throw new IllegalArgumentException(
@@ -153,7 +179,7 @@ public final class Inventory {
               + ", not ssh; list the hosts to use in a group named "
               + GROUP);
     }
-    String user = value(variables, "", "ansible_ssh_user", "ansible_user");
+    String user = value(variables, config.user(), "ansible_ssh_user", "ansible_user");
     String sudo = value(variables, Boolean.toString(defaults.sudo()), "rvi_sudo");
     if (!sudo.matches("(?i)true|yes|on|1|false|no|off|0")) {
       throw new IllegalArgumentException("rvi_sudo is \"" + sudo + "\"; write true or false");
@@ -163,8 +189,12 @@ public final class Inventory {
             + value(variables, name, "ansible_ssh_host", "ansible_host"),
         new HostSpec.Login(
             defaults.login().config(),
-            value(variables, "", "ansible_ssh_port", "ansible_port"),
-            value(variables, "", "ansible_ssh_private_key_file", "ansible_private_key_file")),
+            value(variables, config.port(), "ansible_ssh_port", "ansible_port"),
+            value(
+                variables,
+                config.keyFile(),
+                "ansible_ssh_private_key_file",
+                "ansible_private_key_file")),
         value(variables, "", "rvi_address"),
         value(variables, defaults.work(), "rvi_work"),
         value(variables, defaults.java(), "rvi_java"),

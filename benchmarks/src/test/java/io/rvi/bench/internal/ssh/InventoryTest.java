@@ -2,18 +2,29 @@ package io.rvi.bench.internal.ssh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.rvi.bench.internal.host.Commands;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Reads what {@code ansible-inventory --list} prints; {@code .ci/hosts inventory} runs the tool.
- */
+/** Reads what Ansible prints. One test runs Ansible itself. */
 final class InventoryTest {
   private static final HostSpec DEFAULTS =
       new HostSpec("x", new HostSpec.Login("config", "", ""), "", "/data", "java", false);
+
+  private static final String SITE =
+      """
+      {"_meta": {}, "all": {"children": ["ungrouped", "brokers", "empty"]},
+       "ungrouped": {"hosts": ["gate"]}, "brokers": {"hosts": ["a", "b"]}}
+      """;
 
   @Test
   void shouldReadAnsiblesVariablesAndOurOwn() {
@@ -44,10 +55,10 @@ final class InventoryTest {
          "NAME": {"hosts": ["c"], "children": ["east"]}, "east": {"hosts": ["a", "c"]}}
         """;
 
-    assertThat(Inventory.parse(groups, DEFAULTS))
+    assertThat(parse(groups, "all"))
         .extracting(HostSpec::destination)
         .containsExactly("w", "c", "a");
-    assertThat(Inventory.parse(groups.replace("NAME", "RVI"), DEFAULTS))
+    assertThat(parse(groups.replace("NAME", "RVI"), ""))
         .extracting(HostSpec::destination)
         .containsExactly("c", "a");
   }
@@ -58,8 +69,54 @@ final class InventoryTest {
         "{\"all\": {\"children\": [\"rvi\", \"prod\"]}, \"prod\": {\"hosts\": [\"p\"]}}";
 
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> Inventory.parse(groups, DEFAULTS))
+        .isThrownBy(() -> parse(groups, ""))
         .withMessageContaining("no hosts in group rvi");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', has several groups", "broker, has no group broker"})
+  void shouldAskForAGroupAndListThem(String given, String problem) {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> parse(SITE, given))
+        .withMessage(
+            problem + "; set inventoryGroup to one of brokers (2), ungrouped (1), all (3)");
+  }
+
+  @Test
+  void shouldUseTheChosenGroupOrTheOnlyOne() {
+    assertThat(parse(SITE, "brokers")).extracting(HostSpec::destination).containsExactly("a", "b");
+    assertThat(parse(SITE.replace("\"gate\"", ""), ""))
+        .extracting(HostSpec::destination)
+        .containsExactly("a", "b");
+  }
+
+  @Test
+  void shouldApplyAnsiblesConfigurationBelowTheInventory(@TempDir Path directory)
+      throws IOException {
+    assumeTrue(Commands.exists("ansible-config"), "ansible-core is not installed");
+    Files.writeString(
+        directory.resolve("ansible.cfg"),
+        """
+        [defaults]
+        remote_user = bench
+        remote_port = 2200
+        private_key_file = /keys/bench key
+        [ssh_connection]
+        ssh_args = -J gate
+        """);
+    Path file =
+        Files.writeString(directory.resolve("hosts.ini"), "[kafka]\na\nb:2222 ansible_user=ann\n");
+    List<String> notes = new ArrayList<>();
+
+    assertThat(Inventory.read(file, "", DEFAULTS, directory, notes::add))
+        .extracting(SshCommand::login)
+        .containsExactly(
+            "ssh -F config -p 2200 -i '/keys/bench key' bench@a",
+            "ssh -F config -p 2222 -i '/keys/bench key' ann@b");
+    assertThat(notes)
+        .singleElement()
+        .asString()
+        .startsWith("not applied from ansible.cfg: ssh_args;");
   }
 
   @ParameterizedTest
@@ -83,8 +140,12 @@ final class InventoryTest {
   }
 
   private static List<HostSpec> one(String variables) {
-    return Inventory.parse(
+    return parse(
         "{\"all\": {\"hosts\": [\"a\"]}, \"_meta\": {\"hostvars\": {\"a\": {" + variables + "}}}}",
-        DEFAULTS);
+        "");
+  }
+
+  private static List<HostSpec> parse(String json, String group) {
+    return Inventory.parse(json, group, DEFAULTS, AnsibleConfig.NONE);
   }
 }
