@@ -6,6 +6,7 @@ import io.rvi.spi.NodeSpec;
 import io.rvi.spi.Service;
 import io.rvi.spi.Settings;
 import io.rvi.spi.StartException;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /** A backend whose nodes are processes of another program. */
@@ -36,6 +37,14 @@ public interface ServerBackend extends LogBackend {
    */
   default boolean runsOnJvm() {
     return true;
+  }
+
+  /**
+   * The memory that a node may take under sustained load with records of this size. Empty if the
+   * JVM's heap bounds it.
+   */
+  default OptionalLong memoryBytes(Settings settings, int recordBytes) {
+    return OptionalLong.empty();
   }
 
   /**

@@ -5,12 +5,16 @@ import io.rvi.bench.internal.fleet.Fleet;
 import io.rvi.bench.internal.host.Host;
 import io.rvi.bench.internal.host.LocalHost;
 import io.rvi.bench.lab.ClusterSpec;
+import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
+import io.rvi.spi.Settings;
+import io.rvi.spi.server.ServerBackend;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,9 +51,17 @@ public record Room(List<Host.Kernel> kernels, long ownHeapBytes) {
       boolean hasService = cell.declaration().zooKeeper() || cell.has(Cell.Trait.CONTROLLERS);
       return new Need(
           spec.nodes(),
-          ((long) spec.jvm().heapMiB() << 20) + BESIDE_HEAP_BYTES,
+          ownEstimate(cell).orElse(((long) spec.jvm().heapMiB() << 20) + BESIDE_HEAP_BYTES),
           hasService ? SERVICE_BYTES * spec.services().zooKeeperServers() : 0,
           false);
+    }
+
+    /** What a node of a backend takes whose memory the heap does not bound. */
+    public static OptionalLong ownEstimate(Cell cell) {
+      return Lab.backend(cell.backend()) instanceof ServerBackend backend
+          ? backend.memoryBytes(
+              Settings.resolve(backend.settings(), cell.settings()), cell.recordBytes())
+          : OptionalLong.empty();
     }
 
     /** Of a baseline. */
@@ -105,12 +117,23 @@ public record Room(List<Host.Kernel> kernels, long ownHeapBytes) {
     return List.copyOf(groups.values());
   }
 
-  private boolean fit(List<Need> needs) {
+  /** Whether these can be alive together. */
+  public boolean fit(List<Need> needs) {
+    long heapBytes =
+        needs.stream()
+            .filter(Need::isEmbedded)
+            .mapToLong(one -> one.nodes() * one.nodeBytes())
+            .sum();
+    return heapBytes <= ownHeapBytes
+        && memoryNeeded(needs).entrySet().stream()
+            .allMatch(one -> one.getValue() <= one.getKey().memoryBytes());
+  }
+
+  /** The memory that each machine must have for these to be alive together. */
+  public Map<Host.Kernel, Long> memoryNeeded(List<Need> needs) {
     Map<Host.Kernel, Long> used = new HashMap<>();
-    long heapBytes = 0;
     for (Need need : needs) {
       if (need.isEmbedded()) {
-        heapBytes += need.nodes() * need.nodeBytes();
         continue;
       }
       used.merge(kernels.get(0), need.serviceBytes(), Long::sum);
@@ -118,8 +141,7 @@ public record Room(List<Host.Kernel> kernels, long ownHeapBytes) {
         used.merge(kernels.get(node % kernels.size()), need.nodeBytes(), Long::sum);
       }
     }
-    return heapBytes <= ownHeapBytes
-        && used.entrySet().stream()
-            .allMatch(one -> one.getValue() <= USABLE_SHARE * one.getKey().memoryBytes());
+    used.replaceAll((kernel, bytes) -> (long) Math.ceil(bytes / USABLE_SHARE));
+    return used;
   }
 }

@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.StringJoiner;
 
@@ -56,6 +57,13 @@ public final class EtcdBackend extends KvBackend {
 
   private static final long ELECTION_MS_MAX = 50_000;
 
+  private static final int SNAPSHOT_COUNT = 10_000;
+
+  /** What etcd keeps of its log after a snapshot, for slow followers. */
+  private static final int CATCH_UP_ENTRIES = 5_000;
+
+  private static final long IDLE_BYTES = 100L << 20;
+
   /** For {@link java.util.ServiceLoader}. */
   public EtcdBackend() {}
 
@@ -72,6 +80,13 @@ public final class EtcdBackend extends KvBackend {
   @Override
   public boolean runsOnJvm() {
     return false;
+  }
+
+  /** etcd 3.4 and 3.5 keep entries in memory by count, whatever their size. Each is one batch. */
+  @Override
+  public OptionalLong memoryBytes(Settings settings, int recordBytes) {
+    long entryBytes = Math.max(recordBytes, settings.get(CommonSettings.BATCH_BYTES));
+    return OptionalLong.of(IDLE_BYTES + (SNAPSHOT_COUNT + CATCH_UP_ENTRIES) * entryBytes);
   }
 
   @Override
@@ -185,7 +200,7 @@ public final class EtcdBackend extends KvBackend {
         "max-txn-ops: " + KvClient.PARTITIONS_MAX,
         // The defaults of these differ between versions. The count bounds the entries in memory.
         "pre-vote: true",
-        "snapshot-count: 10000",
+        "snapshot-count: " + SNAPSHOT_COUNT,
         "logger: zap",
         "log-level: warn",
         "");
