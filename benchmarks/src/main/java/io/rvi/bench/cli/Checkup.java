@@ -7,6 +7,9 @@ import io.rvi.bench.internal.backend.BackendPath;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.fleet.Fleet;
 import io.rvi.bench.internal.host.ChildJvm;
+import io.rvi.bench.internal.host.CpuQuota;
+import io.rvi.bench.internal.host.LocalHost;
+import io.rvi.bench.internal.host.TemporaryDirectory;
 import io.rvi.bench.internal.trial.Room;
 import io.rvi.bench.lab.ExternalZooKeeper;
 import io.rvi.bench.lab.LoopVolume;
@@ -19,8 +22,6 @@ import io.rvi.spi.SettingType;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Looks at what a run needs of a machine; starts no server. */
 final class Checkup {
@@ -57,15 +59,20 @@ final class Checkup {
 
   List<Result> results() {
     List<Result> results = new ArrayList<>();
-    if (config.topology() == Topology.HOSTS) {
-      results.addAll(new HostChecks(config, Fleet.current()).results());
+    boolean isOnHosts = config.topology() == Topology.HOSTS;
+    MemoryCheck memory = new MemoryCheck(PlanDraft.plan(config));
+    int cpus = Runtime.getRuntime().availableProcessors();
+    if (isOnHosts) {
+      results.addAll(new HostChecks(config, Fleet.current(), memory).results());
+      results.add(processors(cpus, quota(), "the client"));
     } else {
-      results.add(processors());
+      results.add(processors(cpus, quota(), servers() + " server processes and the client"));
+      results.add(memory.local(new LocalHost().kernel().memoryBytes()));
+    }
+    if (Fleet.current().problems().isEmpty()) {
+      memory.pairing(Room.here()).ifPresent(results::add);
     }
     if (ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system) {
-      if (config.topology() != Topology.HOSTS) {
-        results.add(memory(system));
-      }
       results.add(load(system));
       if (system instanceof UnixOperatingSystemMXBean unix) {
         results.add(openFiles(unix));
@@ -74,7 +81,11 @@ final class Checkup {
     results.add(output());
     results.add(new DiskCheck(config).result());
     results.add(volumes());
-    results.add(loopback());
+    results.add(StartChecks.loopback());
+    results.add(StartChecks.temporary(TemporaryDirectory.path()));
+    results.add(
+        StartChecks.nativeLibraries(
+            isOnHosts ? TemporaryDirectory.path() : BundleWriter.nearestExisting(config.work())));
     results.add(zooKeeper());
     results.add(jvmOptions());
     ProgramCheck.result(config).ifPresent(results::add);
@@ -105,25 +116,26 @@ final class Checkup {
     return nodes + 1; // and one ZooKeeper server
   }
 
-  private Result processors() {
-    int processors = Runtime.getRuntime().availableProcessors();
-    String text = processors + " for " + servers() + " server processes and the client";
-    return new Result("processors", processors < 2 ? Grade.POOR : Grade.FINE, text);
+  private static @Nullable Double quota() {
+    try {
+      return CpuQuota.now().cores();
+    } catch (IOException e) {
+      throw new CliException(ExitCode.MACHINE, "cannot read this cgroup's CPU quota: " + e);
+    }
   }
 
-  private Result memory(OperatingSystemMXBean system) {
-    long processes = config.topology() == Topology.PROCESSES ? servers() : 1;
-    long needed = processes * (config.heapBytes() + Room.BESIDE_HEAP_BYTES);
-    long total = system.getTotalMemorySize();
-    String text =
-        (total >> 20)
-            + " MiB total, about "
-            + (needed >> 20)
-            + " MiB needed for the largest cluster";
-    return new Result(
-        "memory",
-        total < needed ? Grade.UNFIT : Grade.FINE,
-        total < needed ? text + "; lower nodeHeap or replicas" : text);
+  static Result processors(int count, @Nullable Double quota, String users) {
+    String text = count + " for " + users;
+    return quota == null
+        ? new Result("processors", count < 2 ? Grade.POOR : Grade.FINE, text)
+        : new Result("processors", Grade.POOR, text + "; " + throttled(quota));
+  }
+
+  static String throttled(double quota) {
+    return String.format(
+        Locale.ROOT,
+        "a cgroup's quota of %.2f CPUs stalls processes that exceed it, so limit CPUs with a cpuset instead",
+        quota);
   }
 
   private static Result load(OperatingSystemMXBean system) {
@@ -184,15 +196,6 @@ final class Checkup {
                     Grade.UNFIT,
                     "disk faults need loop devices: " + why + "; run without " + users))
         .orElseGet(() -> new Result("volumes", Grade.FINE, "loop devices are available"));
-  }
-
-  private static Result loopback() {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return new Result(
-          "loopback", Grade.FINE, "ports can be bound, such as " + socket.getLocalPort());
-    } catch (IOException e) {
-      return new Result("loopback", Grade.UNFIT, "no port can be bound: " + e.getMessage());
-    }
   }
 
   private Result zooKeeper() {

@@ -2,8 +2,6 @@ package io.rvi.bench.cli;
 
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.internal.fleet.Fleet;
-import io.rvi.bench.internal.input.HostKeys;
-import io.rvi.bench.internal.input.UserPaths;
 import io.rvi.bench.result.Json;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -30,7 +28,7 @@ final class DoctorCommand implements Callable<Integer> {
   public Integer call() {
     RunConfig config = options.read(context);
     List<Checkup.Result> results;
-    Fleet fleet = Fleet.open(HostKeys.hosts(config, UserPaths.home(context.environment())));
+    Fleet fleet = RunHosts.connect(config, context);
     try (fleet) {
       results = new Checkup(config, context).results();
     }

@@ -5,6 +5,8 @@ import io.rvi.bench.experiment.Prediction;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.internal.engine.Trial;
+import io.rvi.bench.internal.trial.Room;
+import io.rvi.bench.lab.Topology;
 import io.rvi.bench.report.RunJson;
 import java.time.Duration;
 import java.util.List;
@@ -36,7 +38,14 @@ final class PlanCommand implements Callable<Integer> {
     Plan plan = run.plan();
     Terminal terminal = context.terminal();
     run.notes().forEach(note -> terminal.say("note: " + note));
+    if (run.config().topology() != Topology.HOSTS) {
+      new MemoryCheck(run)
+          .pairing(Room.here())
+          .ifPresent(poor -> terminal.say("note: " + poor.text()));
+    }
+    List<String> hosts = RunHosts.lines(run, context);
     if (json) {
+      hosts.forEach(terminal::say);
       terminal.out().print(RunJson.write(plan));
       return ExitCode.FINE;
     }
@@ -54,6 +63,7 @@ final class PlanCommand implements Callable<Integer> {
     for (int i = 0; i < lines.size(); i++) {
       terminal.print("  " + (i + 1) + ". " + lines.get(i));
     }
+    hosts.forEach(terminal::print);
     terminal.print("Expected:");
     for (Prediction prediction : plan.predictions()) {
       terminal.print(

@@ -2,8 +2,6 @@ package io.rvi.bench.cli;
 
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.internal.fleet.Fleet;
-import io.rvi.bench.internal.input.HostKeys;
-import io.rvi.bench.internal.input.UserPaths;
 import io.rvi.bench.internal.resume.Journal;
 import io.rvi.bench.result.NoSuchBundleException;
 import io.rvi.spi.StartException;
@@ -53,7 +51,7 @@ final class RunCommand implements Callable<Integer> {
 
   private int run(RunConfig config, @Nullable Journal interrupted)
       throws IOException, StartException, InterruptedException, NoSuchBundleException {
-    Fleet fleet = Fleet.open(HostKeys.hosts(config, UserPaths.home(context.environment())));
+    Fleet fleet = RunHosts.connect(config, context);
     try (fleet) {
       new Checkup(config, context).requireFit(context.terminal());
       RunSession session = new RunSession(context, config, options.file());

@@ -8,9 +8,7 @@ import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.internal.analysis.DecisionTables;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.fleet.Fleet;
-import io.rvi.bench.internal.input.HostKeys;
 import io.rvi.bench.internal.input.OneJvm;
-import io.rvi.bench.internal.input.UserPaths;
 import io.rvi.bench.report.RunJson;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
@@ -90,7 +88,7 @@ final class SensitivityCommand implements Callable<Integer> {
   }
 
   private Fleet connect(RunConfig config) {
-    return Fleet.open(HostKeys.hosts(config, UserPaths.home(context.environment())));
+    return RunHosts.connect(config, context);
   }
 
   private RunConfig config(String variation) {

@@ -129,6 +129,10 @@ final class JmhOptions extends CommandLineOptions {
     }
   }
 
+  void replace(String name, String value) {
+    configured.put(name, List.of(value));
+  }
+
   String home() {
     return home;
   }

@@ -6,8 +6,10 @@ import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.OutageEvent;
 import io.rvi.bench.internal.cell.Support;
+import io.rvi.bench.internal.engine.HostRoles;
 import io.rvi.bench.internal.experiments.outage.OutageExperiment;
 import io.rvi.bench.internal.fleet.Fleet;
+import io.rvi.bench.internal.host.TemporaryDirectory;
 import io.rvi.bench.internal.input.KeyChecks;
 import io.rvi.bench.internal.input.Problems;
 import io.rvi.bench.internal.input.WorkloadKeys;
@@ -163,7 +165,15 @@ final class Preflight {
   private void checkHostCount() {
     for (String file : options.getParameter(ClusterParams.HOSTS_FILE).orElse(List.of())) {
       try {
-        int hosts = HostSpec.read(Path.of(file)).size();
+        List<HostSpec> listed = HostSpec.read(Path.of(file));
+        int hosts = listed.size();
+        int used =
+            HostRoles.used(
+                values("backend"), largest("replicas"), selection.experiments().values());
+        if (used < hosts) {
+          options.replace(
+              ClusterParams.HOSTS_FILE, HostSpec.write(listed.subList(0, used)).toString());
+        }
         if (largest("replicas") > hosts) {
           impossible(
               "-p replicas: each replica needs a host, and there are "
@@ -300,6 +310,7 @@ final class Preflight {
         problems.add("cannot write " + file + "; name a file in an existing, writable directory");
       }
     }
+    TemporaryDirectory.failure(TemporaryDirectory.path()).ifPresent(problems::add);
     problems.throwIfAny();
     Path jvm = Path.of(options.getJvm().orElse("java"));
     if (jvm.getParent() != null && (Files.isDirectory(jvm) || !Files.isExecutable(jvm))) {

@@ -44,7 +44,9 @@ record Placement(List<Place> places, int nodes) {
 
   int index(Party server) {
     int index = Integer.parseInt(server.name().replaceFirst("^\\D+", "")) - 1;
-    return (server.kind() == Party.Kind.NODE ? index : nodes + index) % places.size();
+    return server.kind() == Party.Kind.NODE
+        ? index % places.size()
+        : Fleet.coordinatorHost(index, nodes, places.size());
   }
 
   Place of(NodeId node) {

@@ -1,16 +1,20 @@
 package io.rvi.bench.internal.engine;
 
 import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Claims.Claim;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Prediction;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.report.ExperimentReport;
+import io.rvi.bench.internal.trial.Room;
+import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.spi.Setting;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * One kind of measurement, from its keys to its report. Implementations are stateless and are
@@ -44,6 +48,26 @@ public interface Experiment {
   /** False if its trials need every node on the harness's own machine. */
   default boolean runsOnHosts() {
     return true;
+  }
+
+  /** The ZooKeeper servers or controllers of its clusters, for backends that have any. */
+  default int coordinators() {
+    return 1;
+  }
+
+  /** The same for one trial. Only hosts that get a node or one of these are contacted. */
+  default int coordinators(Trial trial) {
+    return coordinators();
+  }
+
+  /**
+   * The sets of clusters and baselines that a trial keeps alive together if memory allows.
+   *
+   * @param specs gives a cell's cluster with the run's JVM settings
+   */
+  default List<List<Room.Need>> pairedSets(
+      Plan plan, Trial trial, Function<Cell, ClusterSpec> specs) {
+    return List.of();
   }
 
   /** The JMH benchmarks, by class name, that need of a backend what this experiment does. */

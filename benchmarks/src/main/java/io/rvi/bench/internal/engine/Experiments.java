@@ -61,4 +61,12 @@ public final class Experiments {
             .collect(Collectors.joining(", ", "Experiments to run: ", ".")),
         KeyChecks::complainOfList);
   }
+
+  /** The experiment that planned a trial. */
+  public static Experiment of(Trial trial) {
+    return all().stream()
+        .filter(one -> one.name().equals(trial.experiment()))
+        .findFirst()
+        .orElseThrow();
+  }
 }

@@ -63,6 +63,11 @@ public final class Fleet implements AutoCloseable {
     return "host" + (index + 1);
   }
 
+  /** The index of a coordinator's host: those after the last node's, and then the first again. */
+  public static int coordinatorHost(int coordinator, int nodes, int hosts) {
+    return (nodes + coordinator) % hosts;
+  }
+
   private static RemoteHost connect(String name, HostSpec spec) {
     try {
       return new RemoteHost(name, spec);

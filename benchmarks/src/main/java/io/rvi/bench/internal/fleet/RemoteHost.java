@@ -78,7 +78,7 @@ public final class RemoteHost implements AutoCloseable {
   }
 
   /** Its {@code rvi-work}, which holds the cache and the run directories. */
-  Path workRoot() {
+  public Path workRoot() {
     return workRoot;
   }
 

@@ -17,6 +17,7 @@ import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.Task;
+import io.rvi.bench.internal.engine.Trial;
 import io.rvi.bench.internal.engine.Verdict;
 import io.rvi.bench.internal.experiments.deployment.DeploymentPlan.Event;
 import io.rvi.bench.internal.experiments.deployment.report.Deployed;
@@ -32,6 +33,7 @@ import io.rvi.bench.internal.trial.Clusters;
 import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.bench.internal.trial.Room;
 import io.rvi.bench.internal.trial.TrialContext;
+import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.stats.Mark;
 import io.rvi.spi.CommonSettings;
@@ -45,6 +47,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** A topic with spread leaders on one node per zone: latency, traffic, pauses and failures. */
@@ -180,6 +183,15 @@ public final class DeploymentExperiment implements Experiment {
       draft.trial(
           cells, fork, places -> new Task(size, seconds, trial -> run(trial, places, shape, plan)));
     }
+  }
+
+  @Override
+  public List<List<Room.Need>> pairedSets(
+      Plan plan, Trial trial, Function<Cell, ClusterSpec> specs) {
+    return List.of(
+        trial.cells().stream()
+            .map(cell -> Room.Need.of(DeploymentRun.spec(specs.apply(cell)), cell))
+            .toList());
   }
 
   private static Shape sliced(Shape shape) {

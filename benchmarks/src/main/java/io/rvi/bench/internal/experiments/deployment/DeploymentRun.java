@@ -120,9 +120,13 @@ final class DeploymentRun implements Together.Member {
   }
 
   private ClusterSpec spec() {
-    ClusterSpec spec = context.spec(cell).withWiring(Wiring.PROXIED);
-    return spec.withServices(
-        spec.services().withServers(Clusters.zooKeeperServers(cell.replicas())));
+    return spec(context.spec(cell));
+  }
+
+  /** A cell's own cluster, as this experiment needs it. */
+  static ClusterSpec spec(ClusterSpec own) {
+    return own.withWiring(Wiring.PROXIED)
+        .withServices(own.services().withServers(Clusters.zooKeeperServers(own.nodes())));
   }
 
   private Started started() {

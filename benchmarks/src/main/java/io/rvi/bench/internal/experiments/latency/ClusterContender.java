@@ -84,17 +84,20 @@ final class ClusterContender implements Contender {
     this.shape = plan.shape();
     this.cells = List.copyOf(cells);
     this.fork = fork;
-    ClusterSpec own = context.spec(cells.get(0));
-    this.spec =
-        new ClusterSpec(
-            own.backend(),
-            own.nodes(),
-            Pairing.isInOneJvm(plan) ? Topology.EMBEDDED : own.topology(),
-            own.settings(),
-            own.services(),
-            own.jvm(),
-            delay().isPresent() ? Wiring.PROXIED : own.wiring(),
-            own.volumes());
+    this.spec = spec(plan, cells.get(0), context.spec(cells.get(0)));
+  }
+
+  /** The widest cell's own cluster, as the plan's loads need it. */
+  static ClusterSpec spec(Plan plan, Cell widest, ClusterSpec own) {
+    return new ClusterSpec(
+        own.backend(),
+        own.nodes(),
+        Pairing.isInOneJvm(plan) ? Topology.EMBEDDED : own.topology(),
+        own.settings(),
+        own.services(),
+        own.jvm(),
+        Loads.delay(plan.shape(), widest).isPresent() ? Wiring.PROXIED : own.wiring(),
+        own.volumes());
   }
 
   private Optional<Delay> delay() {

@@ -30,6 +30,7 @@ import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.StepOrder;
 import io.rvi.bench.internal.engine.Task;
+import io.rvi.bench.internal.engine.Trial;
 import io.rvi.bench.internal.engine.Verdict;
 import io.rvi.bench.internal.experiments.latency.report.LatencyReporter;
 import io.rvi.bench.internal.experiments.latency.report.LatencyVerdicts;
@@ -44,6 +45,7 @@ import io.rvi.bench.internal.trial.Baselines;
 import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.bench.internal.trial.Room;
 import io.rvi.bench.internal.trial.TrialContext;
+import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.lab.link.Delay;
 import io.rvi.bench.stats.Mark;
@@ -59,6 +61,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /** Open-loop latency and burst throughput of the grid, in turns with the baseline. */
 public final class LatencyExperiment implements Experiment {
@@ -295,6 +298,14 @@ public final class LatencyExperiment implements Experiment {
     LatencyRun run = new LatencyRun(plan, own);
     return Optional.of(
         new Task("", run.seconds(), run.scalableSeconds(), trial -> run(trial, run)));
+  }
+
+  @Override
+  public List<List<Room.Need>> pairedSets(
+      Plan plan, Trial trial, Function<Cell, ClusterSpec> specs) {
+    return trial.step() instanceof Step.LoadStep own
+        ? new LatencyRun(plan, own).needs(specs)
+        : List.of();
   }
 
   private static String run(TrialContext trial, LatencyRun run) throws InterruptedException {

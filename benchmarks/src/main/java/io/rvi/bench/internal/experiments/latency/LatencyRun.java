@@ -13,6 +13,7 @@ import io.rvi.bench.internal.trial.Room;
 import io.rvi.bench.internal.trial.SlicedBaseline;
 import io.rvi.bench.internal.trial.Together;
 import io.rvi.bench.internal.trial.TrialContext;
+import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.Topology;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * One repetition: fresh clusters and baselines that are alive together, and take short slices in
@@ -65,16 +67,32 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
         : List.of();
   }
 
-  /**
-   * Backends are parted last. Idle partitions take CPU time, so with several only backends are
-   * paired.
-   */
+  /** The memory of each set that {@link #run} would like to keep alive together. */
+  List<List<Room.Need>> needs(Function<Cell, ClusterSpec> specs) {
+    List<Cell> widest = clusters().stream().map(cells -> cells.get(0)).toList();
+    List<List<Room.Need>> sets = new ArrayList<>();
+    for (List<Cell> cells : wanted(widest, cell -> List.of(cell.replicas(), cell.flush()))) {
+      List<Room.Need> set = new ArrayList<>();
+      for (Cell cell : cells) {
+        set.add(Room.Need.of(ClusterContender.spec(plan, cell, specs.apply(cell)), cell));
+      }
+      // There are baselines only with one partition, and thus with one set.
+      baselines(plan.seed()).forEach(one -> set.add(Room.Need.ofBaseline(one.widest().replicas())));
+      sets.add(set);
+    }
+    return sets;
+  }
+
+  /** Idle partitions take CPU time, so with several only backends are paired. */
+  private <T> List<List<T>> wanted(List<T> all, Function<T, ?> replicasAndFlush) {
+    return Layouts.of(plan.shape()).partitions() > 1
+        ? Room.group(all, replicasAndFlush)
+        : List.of(all);
+  }
+
+  /** Backends are parted last. */
   private List<List<Contender>> sets(List<Contender> all, Room room) {
-    List<List<Contender>> wanted =
-        Layouts.of(plan.shape()).partitions() > 1
-            ? Room.group(all, one -> List.of(one.replicas(), one.flush()))
-            : List.of(all);
-    return wanted.stream()
+    return wanted(all, one -> List.of(one.replicas(), one.flush())).stream()
         .flatMap(
             set ->
                 room

@@ -45,6 +45,9 @@ import org.jspecify.annotations.Nullable;
  * random phase of its timers. Every append is in a history that is judged at the end.
  */
 public final class OutageCluster implements AutoCloseable {
+  /** Its ZooKeeper servers or controllers. */
+  public static final int COORDINATORS = 3;
+
   /** The topic under load. */
   public static final String TOPIC = "outage";
 
@@ -129,7 +132,7 @@ public final class OutageCluster implements AutoCloseable {
     // One server could not be lost without the quorum. An external ZooKeeper replaces no
     // controller.
     return spec.services().external().isEmpty() || cell.has(Cell.Trait.CONTROLLERS)
-        ? spec.withServices(spec.services().withServers(3))
+        ? spec.withServices(spec.services().withServers(COORDINATORS))
         : spec;
   }
 

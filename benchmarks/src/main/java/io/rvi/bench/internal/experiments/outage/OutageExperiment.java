@@ -146,6 +146,11 @@ public final class OutageExperiment implements Experiment {
   }
 
   @Override
+  public int coordinators() {
+    return OutageCluster.COORDINATORS;
+  }
+
+  @Override
   public void plan(PlanDraft draft) {
     RunConfig config = draft.config();
     ExperimentChoice experiments = config.experiments();

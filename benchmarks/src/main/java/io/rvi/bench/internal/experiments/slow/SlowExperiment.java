@@ -19,6 +19,7 @@ import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.StepOrder;
 import io.rvi.bench.internal.engine.Task;
+import io.rvi.bench.internal.engine.Trial;
 import io.rvi.bench.internal.engine.Verdict;
 import io.rvi.bench.internal.experiments.slow.report.SlowRatios;
 import io.rvi.bench.internal.experiments.slow.report.SlowReporter;
@@ -30,6 +31,7 @@ import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.bench.internal.trial.LoadedCluster;
 import io.rvi.bench.internal.trial.Room;
 import io.rvi.bench.internal.trial.TrialContext;
+import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.stats.Mark;
 import io.rvi.spi.Feature;
 import io.rvi.spi.Setting;
@@ -41,6 +43,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Delays, pauses or partitions followers under load while no node dies. */
@@ -199,7 +202,7 @@ public final class SlowExperiment implements Experiment {
                       extra ->
                           new SlowRun(
                               trial,
-                              step(extra.cell(), extra.fork(), order),
+                              SlowSteps.step(extra.cell(), extra.fork(), order),
                               new Step.CellStep(extra.cell(), extra.fork()),
                               slow,
                               shape.warmUpLimits()))
@@ -212,12 +215,6 @@ public final class SlowExperiment implements Experiment {
         });
   }
 
-  /** Those of these levels that a cell can have, in their order. */
-  private static Step.SlowStep step(Cell cell, int fork, List<SlowLevel> levels) {
-    return new Step.SlowStep(
-        cell, fork, levels.stream().filter(one -> SlowLevels.appliesTo(one, cell)).toList());
-  }
-
   private static void addLevel(SlowLevel.Kind kind, Duration time, List<SlowLevel> levels) {
     if (!time.isZero()) {
       levels.add(new SlowLevel(kind, time.toMillis(), 1));
@@ -228,7 +225,7 @@ public final class SlowExperiment implements Experiment {
   public List<Step> steps(Plan plan, StepOrder order) {
     SlowPlan own = plan.slow();
     if (own != null && plan.rules() >= Pairing.RULES) {
-      return pairedSteps(own, order);
+      return SlowSteps.paired(own, order);
     }
     return own == null
         ? List.of()
@@ -245,19 +242,14 @@ public final class SlowExperiment implements Experiment {
             });
   }
 
-  /** The cells of a repetition have their levels in the same order. */
-  private static List<Step> pairedSteps(SlowPlan slow, StepOrder order) {
-    List<Step> steps = new ArrayList<>();
-    for (int fork = 0; fork < slow.clusters(); fork++) {
-      List<SlowLevel> levels = order.shuffled(slow.levels());
-      for (Cell cell : order.shuffled(slow.cells())) {
-        Step.SlowStep step = step(cell, fork, levels);
-        if (!step.levels().isEmpty()) {
-          steps.add(step);
-        }
-      }
-    }
-    return steps;
+  @Override
+  public List<List<Room.Need>> pairedSets(
+      Plan plan, Trial trial, Function<Cell, ClusterSpec> specs) {
+    List<Cell> cells =
+        trial.step() instanceof Step.SlowStep own
+            ? SlowSteps.together(plan, own).stream().map(Step.SlowStep::cell).toList()
+            : trial.cells();
+    return List.of(cells.stream().map(cell -> Room.Need.of(specs.apply(cell), cell)).toList());
   }
 
   /** The first step of a repetition runs the others with it. */
@@ -266,13 +258,7 @@ public final class SlowExperiment implements Experiment {
     if (!(step instanceof Step.SlowStep own)) {
       return Optional.empty();
     }
-    List<Step.SlowStep> together =
-        plan.rules() < Pairing.RULES || !plan.steps().contains(own)
-            ? List.of(own)
-            : plan.steps().stream()
-                .filter(one -> one instanceof Step.SlowStep && one.fork() == own.fork())
-                .map(Step.SlowStep.class::cast)
-                .toList();
+    List<Step.SlowStep> together = SlowSteps.together(plan, own);
     if (!together.get(0).equals(own)) {
       return Optional.empty();
     }

@@ -22,6 +22,7 @@ import io.rvi.bench.internal.engine.CellVerdict;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.Task;
+import io.rvi.bench.internal.engine.Trial;
 import io.rvi.bench.internal.engine.Verdict;
 import io.rvi.bench.internal.experiments.tolerance.report.ToleranceFigures;
 import io.rvi.bench.internal.experiments.tolerance.report.ToleranceReporter;
@@ -166,6 +167,12 @@ public final class ToleranceExperiment implements Experiment {
         }
       }
     }
+  }
+
+  /** Its only trials without a step are the co-located ones. */
+  @Override
+  public int coordinators(Trial trial) {
+    return trial.step() == null ? Colocation.servers(trial.cells().get(0).replicas()) : 1;
   }
 
   private static void planColocated(PlanDraft draft, Cell cell) {

@@ -93,6 +93,11 @@ public final class DetectionExperiment implements Experiment {
   }
 
   @Override
+  public int coordinators() {
+    return OutageCluster.COORDINATORS;
+  }
+
+  @Override
   public void plan(PlanDraft draft) {
     RunConfig config = draft.config();
     if (config.topology() == Topology.EMBEDDED) {

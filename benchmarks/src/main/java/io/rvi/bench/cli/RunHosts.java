@@ -1,0 +1,50 @@
+package io.rvi.bench.cli;
+
+import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.internal.engine.HostRoles;
+import io.rvi.bench.internal.engine.PlanDraft;
+import io.rvi.bench.internal.engine.PlannedRun;
+import io.rvi.bench.internal.fleet.Fleet;
+import io.rvi.bench.internal.input.HostKeys;
+import io.rvi.bench.internal.input.UserPaths;
+import io.rvi.bench.internal.ssh.HostSpec;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The hosts that a run uses; there are none unless its topology is {@code hosts}. */
+final class RunHosts {
+  private RunHosts() {}
+
+  /** Connects to those that get a process. */
+  static Fleet connect(RunConfig config, Context context) {
+    List<HostSpec> hosts = listed(config, context);
+    return Fleet.open(
+        hosts.isEmpty()
+            ? hosts
+            : hosts.subList(0, new HostRoles(PlanDraft.plan(config), hosts.size()).used()));
+  }
+
+  /** What runs where, without contacting any. */
+  static List<String> lines(PlannedRun run, Context context) {
+    List<HostSpec> hosts = listed(run.config(), context);
+    if (hosts.isEmpty()) {
+      return List.of();
+    }
+    HostRoles roles = new HostRoles(run, hosts.size());
+    List<String> lines = new ArrayList<>(List.of("Hosts:"));
+    for (int i = 0; i < roles.used(); i++) {
+      HostSpec host = hosts.get(i);
+      String port = host.login().port().isEmpty() ? "" : " port " + host.login().port();
+      lines.add("  " + Fleet.name(i) + "  " + host.destination() + port + ": " + roles.of(i));
+    }
+    if (roles.used() < hosts.size()) {
+      lines.add("  not contacted: the other " + (hosts.size() - roles.used()));
+    }
+    new MemoryCheck(run).neededOfHosts(roles.used()).ifPresent(text -> lines.add("  " + text));
+    return lines;
+  }
+
+  private static List<HostSpec> listed(RunConfig config, Context context) {
+    return HostKeys.hosts(config, UserPaths.home(context.environment()));
+  }
+}

@@ -1,0 +1,36 @@
+package io.rvi.bench.jmh;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rvi.bench.internal.ssh.HostSpec;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Which hosts the launcher and the forks connect to. Nothing here connects to one. */
+final class JmhHostsTest {
+  @ParameterizedTest
+  @CsvSource({"AppendLatency, raft, abc", "AppendLatency, isr, abcd", "Failover, isr, abcdef"})
+  void shouldKeepOnlyHostsThatGetAProcess(String benchmark, String backend, String hosts)
+      throws Exception {
+    JmhOptions options =
+        new JmhOptions(
+            List.of(
+                "jmh." + benchmark,
+                "-p",
+                "topology=hosts",
+                "-p",
+                "hosts=a,b,c,d,e,f,g",
+                "-p",
+                "backend=" + backend));
+    var unusedWarnings = options.configure(null, Map.of());
+    var unused = Preflight.prepare(options, new Selection(options));
+
+    String file = options.getParameter(ClusterParams.HOSTS_FILE).get().iterator().next();
+    assertThat(HostSpec.read(Path.of(file)))
+        .extracting(HostSpec::destination)
+        .containsExactly(hosts.split(""));
+  }
+}
