@@ -59,7 +59,7 @@ final class JavaExampleTest {
   @Test
   void shouldUseTheCoordinatesOfThisBuild() throws Exception {
     String example = block("xml");
-    for (String module : List.of("isr-impl", "raft-impl")) {
+    for (String module : List.of("isr-impl", "raft-impl", "common-api")) {
       String pom = Files.readString(Path.of("..", module, "pom.xml"));
       String dependency = "//dependency[artifactId='" + value(pom, "/project/artifactId") + "']/";
       for (String field : List.of("groupId", "version")) {
@@ -67,6 +67,20 @@ final class JavaExampleTest {
             .isEqualTo(value(pom, "/project/parent/" + field));
       }
     }
+  }
+
+  /** Maven 3.8's default Surefire finds no JUnit Jupiter test, and reports success. */
+  @Test
+  void shouldRunTheContractSuiteWithTheToolsOfThisBuild() throws Exception {
+    String example = block("xml");
+    String parent = Files.readString(Path.of("../pom.xml"));
+    String surefire = "//plugin[artifactId='maven-surefire-plugin']/version";
+
+    assertThat(value(example, surefire)).isEqualTo(value(parent, surefire));
+    assertThat(value(example, "//dependency[artifactId='junit-jupiter']/version"))
+        .isEqualTo(value(parent, "/project/properties/junit.version"));
+    assertThat(value(example, "//dependency[artifactId='assertj-core']/version"))
+        .isEqualTo(value(parent, "/project/properties/assertj.version"));
   }
 
   private static String value(String xml, String path) throws Exception {
