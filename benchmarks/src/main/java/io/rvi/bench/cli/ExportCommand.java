@@ -4,6 +4,9 @@ import io.rvi.bench.report.Export;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.NoSuchBundleException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
@@ -19,7 +22,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Export a bundle in another tool's format.",
       "omb (OpenMessaging Benchmark JSON) and hgrm (HdrHistogram percentiles in"
-          + " milliseconds) write one file per cell and repetition. csv writes all figures"
+          + " milliseconds) write one file per load and repetition. csv writes all figures"
           + " to one file. omb-strict omits the fields that OMB's Java reader rejects."
     })
 final class ExportCommand implements Callable<Integer> {
@@ -58,6 +61,7 @@ final class ExportCommand implements Callable<Integer> {
     }
     Path directory = to;
     if (directory != null) {
+      files.keySet().forEach(file -> requireOwn(directory.resolve(file), bundle));
       files.forEach((file, text) -> OutputFiles.write(directory.resolve(file), text));
       files.keySet().forEach(file -> context.terminal().print(directory.resolve(file).toString()));
     } else if (files.size() == 1) {
@@ -71,6 +75,22 @@ final class ExportCommand implements Callable<Integer> {
       context.terminal().say("note: OMB's Java reader needs --format omb-strict");
     }
     return ExitCode.FINE;
+  }
+
+  /** Every exported file names its bundle, so one that does not name this bundle is another's. */
+  private static void requireOwn(Path file, Bundle bundle) {
+    String complaint = "exists and was not exported from " + Export.source(bundle);
+    try {
+      if (!Files.isRegularFile(file)
+          || Files.readString(file, StandardCharsets.ISO_8859_1).contains(Export.source(bundle))) {
+        return;
+      }
+    } catch (IOException e) {
+      complaint = "exists and cannot be read";
+    }
+    throw new CliException(
+        ExitCode.USAGE,
+        file + " " + complaint + "; remove it, or choose another directory with --to");
   }
 
   private Export.Format format() {

@@ -2,29 +2,33 @@ package io.rvi.bench.report;
 
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.analysis.CellFilter;
 import io.rvi.bench.internal.analysis.Layouts;
 import io.rvi.bench.internal.engine.RunReport;
 import io.rvi.bench.internal.raw.OperationLines;
+import io.rvi.bench.internal.report.ExportedLoad;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureFiles;
+import io.rvi.bench.result.ResultId;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
-import java.util.stream.Collectors;
 import org.HdrHistogram.Histogram;
 
 /** A bundle in the formats of other tools. */
 public final class Export {
   /** A format. */
   public enum Format {
-    /** The OpenMessaging Benchmark's result JSON, a file for each repetition of a cell. */
+    /** The OpenMessaging Benchmark's result JSON, a file for each load of each repetition. */
     OMB,
     /** HdrHistogram's percentile distribution in milliseconds, likewise. */
     HGRM,
@@ -57,60 +61,102 @@ public final class Export {
     return switch (format) {
       case CSV -> {
         List<CitedFigure> figures = bundle.figures();
-        yield figures.isEmpty() ? Map.of() : Map.of("figures.csv", FigureFiles.csv(figures));
+        yield figures.isEmpty()
+            ? Map.of()
+            : Map.of("figures.csv", FigureFiles.csv(figures, source(bundle)));
       }
       case OMB, OMB_STRICT, HGRM -> repetitions(bundle, format);
     };
+  }
+
+  /**
+   * How every exported file names its bundle: {@code rvi-} and the digits that result ids begin
+   * with, or the id of a bundle without a digest. OMB's chart script puts this into file names,
+   * where a colon would not do.
+   */
+  public static String source(Bundle bundle) {
+    return bundle
+        .digest()
+        .map(digest -> "rvi-" + digest.substring(0, ResultId.HEX_DIGITS))
+        .orElse(bundle.id());
   }
 
   private static Map<String, String> repetitions(Bundle bundle, Format format)
       throws BundleException {
     Map<String, String> texts = new LinkedHashMap<>();
     Plan plan = RunReport.parse(bundle, RunJson.PLAN_PATH, RunJson::plan);
-    Map<String, String> loads =
-        RunReport.reports().stream()
-            .flatMap(report -> report.exportedLoads().stream())
-            .collect(Collectors.toMap(load -> load + OPERATIONS, load -> load));
     for (String path : bundle.files("raw/")) {
       String[] parts = path.split("/", -1);
-      if (parts.length == 4 && loads.containsKey(parts[3])) {
-        Path raw = bundle.directory().resolve(path);
-        try {
-          String name = parts[1] + "-" + parts[2];
-          if (format == Format.HGRM) {
-            texts.put(name + ".hgrm", distribution(raw, plan.shape().warmUp().toNanos()));
-          } else {
-            texts.put(
-                name + ".json",
-                OmbExport.json(
-                    raw,
-                    raw.resolveSibling(loads.get(parts[3]) + Layouts.END_TO_END_FILE),
-                    subject(plan, parts),
-                    format == Format.OMB_STRICT));
-          }
-        } catch (IOException e) {
-          throw BundleException.damaged(
-              "bundle " + bundle.id() + ": " + path + ": " + e.getMessage(), e);
+      if (parts.length != 4
+          || !path.endsWith(OPERATIONS)
+          || path.endsWith(Layouts.END_TO_END_FILE)) {
+        continue;
+      }
+      String file = parts[3].substring(0, parts[3].length() - OPERATIONS.length());
+      ExportedLoad load =
+          RunReport.reports().stream()
+              .flatMap(report -> report.exportedLoad(plan, file).stream())
+              .findFirst()
+              .orElse(ExportedLoad.WHOLE);
+      String suffix = "-" + parts[2] + (load.isMain() ? "" : "-" + file);
+      Path raw = bundle.directory().resolve(path);
+      try {
+        if (format == Format.HGRM) {
+          texts.put(
+              parts[1] + suffix + ".hgrm",
+              distribution(raw, load.warmUp().toNanos()) + "#[Bundle = " + source(bundle) + "]\n");
+        } else {
+          texts.put(
+              parts[1] + suffix + ".json",
+              OmbExport.json(
+                  raw,
+                  raw.resolveSibling(file + Layouts.END_TO_END_FILE),
+                  subject(cell(plan, parts[1]), suffix + "-" + source(bundle), load, raw),
+                  format == Format.OMB_STRICT));
         }
+      } catch (IOException e) {
+        throw BundleException.damaged(
+            "bundle " + bundle.id() + ": " + path + ": " + e.getMessage(), e);
       }
     }
     return texts;
   }
 
-  private static OmbExport.Subject subject(Plan plan, String[] parts) throws IOException {
-    Cell cell =
-        plan.cells().stream()
-            .filter(candidate -> candidate.name().equals(parts[1]))
-            .findFirst()
-            .orElseThrow(() -> new IOException("its cell is not in " + RunJson.PLAN_PATH));
+  /** A step's directory has its cell's name, after the experiment's name if there is one. */
+  private static Cell cell(Plan plan, String directory) throws IOException {
+    return CellFilter.cells(plan)
+        .filter(cell -> ("-" + directory).endsWith("-" + cell.name()))
+        .max(Comparator.comparingInt(cell -> cell.name().length()))
+        .orElseThrow(() -> new IOException("its cell is not in " + RunJson.PLAN_PATH));
+  }
+
+  private static OmbExport.Subject subject(Cell cell, String suffix, ExportedLoad load, Path raw)
+      throws IOException {
+    long warmUpNs = load.warmUp().toNanos();
     // The chart script draws all drivers of one workload together, so its name omits the backend.
     return new OmbExport.Subject(
-        parts[1].substring(cell.backend().length() + 1) + "-" + parts[2],
+        cell.name().substring(cell.backend().length() + 1) + suffix,
         cell.backend(),
         cell.recordBytes(),
-        Layouts.of(plan.shape()),
-        plan.shape().warmUp().toNanos(),
-        plan.shape().measured().toNanos());
+        load.layout(),
+        warmUpNs,
+        load.measured().isZero() ? lengthNs(raw, warmUpNs) : load.measured().toNanos());
+  }
+
+  /** From the end of the warm-up until one mean gap after the last operation was due. */
+  private static long lengthNs(Path operations, long warmUpNs) throws IOException {
+    LongSummaryStatistics due = new LongSummaryStatistics();
+    OperationLines.read(
+        operations,
+        line -> {
+          if (line.intendedNs() >= warmUpNs) {
+            due.accept(line.intendedNs() - warmUpNs);
+          }
+        });
+    // Fewer than two operations have no gap, and so no rate.
+    return due.getCount() < 2
+        ? Long.MAX_VALUE
+        : due.getMax() + (due.getMax() - due.getMin()) / (due.getCount() - 1);
   }
 
   /**

@@ -83,6 +83,16 @@ public final class FigureFiles {
    */
   public static String csv(List<CitedFigure> figures) {
     refuseTwins(figures);
+    return columns().text(figures);
+  }
+
+  /** The same with a last column that names the bundle, for a file that leaves it. */
+  public static String csv(List<CitedFigure> figures, String bundle) {
+    refuseTwins(figures);
+    return columns().column("bundle", one -> bundle).text(figures);
+  }
+
+  private static Csv<CitedFigure> columns() {
     return new Csv<CitedFigure>()
         .column("experiment", one -> one.id().experiment())
         .column("cell", one -> one.id().cell())
@@ -94,8 +104,7 @@ public final class FigureFiles {
         .column("forks", CitedFigure::forks)
         .column("unit", CitedFigure::unit)
         .column("note", CitedFigure::note)
-        .column("marks", one -> String.join(" ", one.marks().stream().map(Mark::name).toList()))
-        .text(figures);
+        .column("marks", one -> String.join(" ", one.marks().stream().map(Mark::name).toList()));
   }
 
   /**

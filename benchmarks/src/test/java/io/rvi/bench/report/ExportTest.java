@@ -33,7 +33,7 @@ final class ExportTest {
   void shouldUseTheFieldNamesOfTheOpenMessagingBenchmark() throws IOException {
     Map<String, String> files = Export.of(bundle, Export.Format.OMB);
 
-    assertThat(files).hasSize(14).containsKey("raft-n3-none-1024-f01.json");
+    assertThat(files).hasSize(loads()).containsKey("raft-n3-none-1024-f01.json");
     JsonNode root = Json.parse(files.getOrDefault("raft-n3-none-1024-f01.json", ""));
     for (String name :
         List.of("workload", "driver", "messageSize", "topics", "partitions", "producersPerTopic")) {
@@ -85,7 +85,8 @@ final class ExportTest {
   void shouldExportTheSamplesAndMedianOfTheReport() throws IOException {
     Map<String, String> files = Export.of(bundle, Export.Format.HGRM);
 
-    assertThat(files).hasSize(14);
+    assertThat(files).hasSize(loads());
+    assertThat(files.keySet()).filteredOn(name -> name.matches(".*-f0\\d\\.hgrm")).hasSize(14);
     for (JsonNode found : Json.parse(bundle.read(RunJson.FINDINGS_PATH)).required("cells")) {
       String name = found.path("cell").asString() + "-f0" + found.path("fork").asInt() + ".hgrm";
       String text = files.getOrDefault(name, "");
@@ -121,5 +122,9 @@ final class ExportTest {
     String csv = Export.of(bundle, Export.Format.CSV).getOrDefault("figures.csv", "");
 
     assertThat(csv.lines()).hasSize(1 + bundle.figures().size());
+  }
+
+  private static int loads() throws IOException {
+    return (int) bundle.files("raw/").stream().filter(path -> path.endsWith(".csv.gz")).count();
   }
 }

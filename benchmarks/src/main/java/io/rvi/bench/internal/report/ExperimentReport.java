@@ -1,6 +1,7 @@
 package io.rvi.bench.internal.report;
 
 import io.rvi.bench.experiment.DecisionTable.Row;
+import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.document.Section;
 import io.rvi.bench.internal.raw.RawCheck;
@@ -8,6 +9,7 @@ import io.rvi.bench.result.FigureId;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -48,11 +50,11 @@ public interface ExperimentReport {
   }
 
   /**
-   * The names, without extension, of its files of the plan's steady load, which {@code export}
-   * converts.
+   * How {@code export} reads one of its files of operations, named without the extension. Empty for
+   * a foreign file, or for a load of one producer without a warm-up, which is exported whole.
    */
-  default List<String> exportedLoads() {
-    return List.of();
+  default Optional<ExportedLoad> exportedLoad(Plan plan, String name) {
+    return Optional.empty();
   }
 
   /** Sections for the report, {@code show} and the summary of a run. */

@@ -3,6 +3,9 @@ package io.rvi.bench.internal.experiments.deployment.report;
 import io.rvi.bench.experiment.AckAudit;
 import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Workload;
+import io.rvi.bench.internal.analysis.Layouts;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.document.Section;
 import io.rvi.bench.internal.experiments.deployment.DeploymentFinding;
@@ -16,6 +19,7 @@ import io.rvi.bench.internal.report.Columns;
 import io.rvi.bench.internal.report.Described;
 import io.rvi.bench.internal.report.EndToEnd;
 import io.rvi.bench.internal.report.ExperimentReport;
+import io.rvi.bench.internal.report.ExportedLoad;
 import io.rvi.bench.internal.report.Figures;
 import io.rvi.bench.internal.report.Headlines.Role;
 import io.rvi.bench.internal.report.Measurement;
@@ -24,6 +28,7 @@ import io.rvi.bench.internal.report.RatioTable;
 import io.rvi.bench.internal.report.ReportData;
 import io.rvi.bench.result.FigureId;
 import io.rvi.bench.stats.Mark;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -295,5 +300,16 @@ public final class DeploymentReporter implements ExperimentReport {
         check.audit(raw + DeploymentFinding.history(i), found.audits().get(i));
       }
     }
+  }
+
+  @Override
+  public Optional<ExportedLoad> exportedLoad(Plan plan, String name) {
+    Workload.Layout layout = Layouts.of(plan.shape());
+    return switch (name) {
+      case DeploymentFinding.STEADY ->
+          Optional.of(new ExportedLoad(plan.shape().warmUp(), Duration.ZERO, layout, false));
+      case DeploymentFinding.DISTURBED -> Optional.of(ExportedLoad.whole(layout));
+      default -> Optional.empty();
+    };
   }
 }

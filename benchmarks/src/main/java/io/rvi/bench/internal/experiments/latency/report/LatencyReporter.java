@@ -5,6 +5,7 @@ import io.rvi.bench.experiment.CellFinding;
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.internal.analysis.CellFilter;
 import io.rvi.bench.internal.analysis.DecisionTables;
@@ -25,6 +26,7 @@ import io.rvi.bench.internal.report.DecisionView;
 import io.rvi.bench.internal.report.Described;
 import io.rvi.bench.internal.report.EndToEnd;
 import io.rvi.bench.internal.report.ExperimentReport;
+import io.rvi.bench.internal.report.ExportedLoad;
 import io.rvi.bench.internal.report.FigureBook;
 import io.rvi.bench.internal.report.Figures;
 import io.rvi.bench.internal.report.Headlines;
@@ -37,6 +39,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -224,8 +227,11 @@ public final class LatencyReporter implements ExperimentReport {
   }
 
   @Override
-  public List<String> exportedLoads() {
-    return List.of(NAME);
+  public Optional<ExportedLoad> exportedLoad(Plan plan, String name) {
+    Shape shape = plan.shape();
+    return name.equals(NAME)
+        ? Optional.of(new ExportedLoad(shape.warmUp(), shape.measured(), Layouts.of(shape), true))
+        : Optional.empty();
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.rvi.bench.internal.experiments.rate.report;
 
 import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.RateFinding;
 import io.rvi.bench.experiment.RatePlan;
 import io.rvi.bench.experiment.RateTable;
@@ -14,6 +15,7 @@ import io.rvi.bench.internal.raw.RawCheck;
 import io.rvi.bench.internal.report.Described;
 import io.rvi.bench.internal.report.EndToEnd;
 import io.rvi.bench.internal.report.ExperimentReport;
+import io.rvi.bench.internal.report.ExportedLoad;
 import io.rvi.bench.internal.report.Figures;
 import io.rvi.bench.internal.report.Measurement;
 import io.rvi.bench.internal.report.Outline;
@@ -26,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Reports latency against offered rate, and the highest rate sustained. */
@@ -211,5 +214,14 @@ public final class RateReporter implements ExperimentReport {
     } else if (!run.findings().rate().isEmpty()) {
       check.complain(RunFiles.PLAN, "has no rates, but " + RunFiles.FINDINGS + " does");
     }
+  }
+
+  @Override
+  public Optional<ExportedLoad> exportedLoad(Plan plan, String name) {
+    return Optional.ofNullable(plan.rate())
+        .filter(own -> name.matches("rung-\\d+"))
+        .map(
+            own ->
+                new ExportedLoad(own.uncounted(), own.counted(), Layouts.of(plan.shape()), false));
   }
 }
