@@ -75,6 +75,31 @@ public interface LogBackend {
     return Map.of();
   }
 
+  /**
+   * Checks that a record of this payload size fits the limits that the backend's own keys set.
+   *
+   * @throws SettingException naming the key whose limit is too low
+   */
+  default void checkRecordSize(Settings settings, int recordBytes) {}
+
+  /**
+   * How the backend's own keys change what an acknowledgement guarantees, beyond {@code flush} and
+   * {@code min.insync.replicas}. Citations and reports show each phrase beside the figures.
+   *
+   * @return a short noun phrase by key, such as {@code unclean leader election}
+   */
+  default Map<String, String> durabilityChanges(Settings settings) {
+    return Map.of();
+  }
+
+  /**
+   * The backend's own keys that have no effect in a run, each with the run key that decides
+   * instead. A run notes a value that differs from that key's.
+   */
+  default Map<String, String> supersededKeys() {
+    return Map.of();
+  }
+
   /** The external services that a cluster of this backend needs. */
   Set<Service> services();
 

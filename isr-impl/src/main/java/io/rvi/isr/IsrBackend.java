@@ -56,6 +56,11 @@ public final class IsrBackend implements LogBackend {
   }
 
   @Override
+  public Map<String, String> durabilityChanges(Settings settings) {
+    return IsrParity.durabilityChanges(settings);
+  }
+
+  @Override
   public Map<String, String> derivedSettings(Settings settings, int nodes) {
     return IsrParity.derived(settings, nodes);
   }

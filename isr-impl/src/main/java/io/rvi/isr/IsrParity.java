@@ -2,11 +2,13 @@ package io.rvi.isr;
 
 import io.rvi.api.Flush;
 import io.rvi.isr.node.NodeSettings;
+import io.rvi.isr.protocol.TruncationStrategy;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.ParityItem;
 import io.rvi.spi.Settings;
 import java.time.Duration;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** What the settings of this backend come to, in the words that all backends share. */
 final class IsrParity {
@@ -61,5 +63,16 @@ final class IsrParity {
         node.replica().times().fetchWaitMaxMs() + "ms",
         IsrSettings.FETCHES_IN_FLIGHT.key(),
         Integer.toString(node.replica().fetchesInFlight()));
+  }
+
+  static Map<String, String> durabilityChanges(Settings settings) {
+    Map<String, String> changes = new TreeMap<>();
+    if (settings.get(IsrSettings.UNCLEAN_ELECTION)) {
+      changes.put(IsrSettings.UNCLEAN_ELECTION.key(), "unclean leader election");
+    }
+    if (settings.get(IsrSettings.TRUNCATION) == TruncationStrategy.HIGH_WATERMARK) {
+      changes.put(IsrSettings.TRUNCATION.key(), "truncation to the high watermark");
+    }
+    return changes;
   }
 }

@@ -71,6 +71,11 @@ public final class RaftBackend implements LogBackend {
   }
 
   @Override
+  public Map<String, String> durabilityChanges(Settings settings) {
+    return RaftParity.durabilityChanges(settings);
+  }
+
+  @Override
   public Map<String, String> derivedSettings(Settings settings, int nodes) {
     return RaftParity.derived(settings, nodes);
   }

@@ -62,6 +62,21 @@ public final class RaftParity {
     return stated;
   }
 
+  /** The keys that make a log sync more often than its flush class says. */
+  public static Map<String, String> durabilityChanges(Settings settings) {
+    Flush flush = settings.get(CommonSettings.FLUSH);
+    if (flush == Flush.NONE && settings.get(RaftSettings.BACKGROUND_FSYNC)) {
+      return Map.of(RaftSettings.BACKGROUND_FSYNC.key(), "a background fsync after each write");
+    }
+    int entries = settings.get(RaftSettings.FORCE_SYNC_NUM);
+    if (flush == Flush.GROUP && entries != Settings.defaults().get(RaftSettings.FORCE_SYNC_NUM)) {
+      return Map.of(
+          RaftSettings.FORCE_SYNC_NUM.key(),
+          "an fsync at least every " + (entries == 1 ? "entry" : entries + " entries"));
+    }
+    return Map.of();
+  }
+
   /** The changes on the measured path; docs/raft.md lists all of them. */
   private static String implementation(Settings settings) {
     return "Ratis "

@@ -93,6 +93,13 @@ public final class KeyChecks {
               + bytesMax
               + " bytes; raise record.bytes.max or lower recordBytes");
     }
+    int pendingMax = settings.get(CommonSettings.PENDING_BYTES);
+    if (recordBytes > pendingMax) {
+      throw new SettingException(
+          CommonSettings.PENDING_BYTES.key(),
+          "no record fits in " + pendingMax + " bytes; raise it or lower recordBytes");
+    }
+    backend.checkRecordSize(settings, recordBytes);
     for (Setting<?> setting : backend.settings()) {
       if (setting.key().equals(Cell.MIN_IN_SYNC)
           && settings.get(setting) instanceof Number least

@@ -88,12 +88,27 @@ public final class KafkaBackend implements ServerBackend {
     try {
       checkNativeKeys(settings);
     } catch (StartException e) {
-      String key = KafkaSettings.nativeKeys(settings).keySet().iterator().next();
+      String key = NativeKeys.changes(settings).keySet().iterator().next();
       throw new SettingException(key, "cannot be checked: " + e.getMessage());
     }
     Map<String, String> derived = new TreeMap<>();
     KafkaSettings.timers(settings).forEach((key, ms) -> derived.put(key, ms + "ms"));
     return derived;
+  }
+
+  @Override
+  public void checkRecordSize(Settings settings, int recordBytes) {
+    NativeKeys.checkRecordSize(settings, recordBytes);
+  }
+
+  @Override
+  public Map<String, String> durabilityChanges(Settings settings) {
+    return NativeKeys.durabilityChanges(settings);
+  }
+
+  @Override
+  public Map<String, String> supersededKeys() {
+    return NativeKeys.SUPERSEDED;
   }
 
   @Override
@@ -132,7 +147,7 @@ public final class KafkaBackend implements ServerBackend {
   }
 
   private static void checkNativeKeys(Settings settings) throws StartException {
-    for (Map.Entry<String, String> entry : KafkaSettings.nativeKeys(settings).entrySet()) {
+    for (Map.Entry<String, String> entry : NativeKeys.changes(settings).entrySet()) {
       var unused =
           withAdapter(
               adapter -> {

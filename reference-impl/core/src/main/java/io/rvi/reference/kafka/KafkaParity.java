@@ -22,7 +22,6 @@ final class KafkaParity {
   /** The native keys that change an item, as a pattern. */
   private static final Map<ParityItem, String> CHANGED_BY =
       Map.of(
-          ParityItem.FLUSH, "log\\.flush\\.interval\\..*",
           ParityItem.LINGER, "producer\\.linger\\.ms",
           ParityItem.BATCH_BYTES, "producer\\.batch\\.size",
           ParityItem.IN_FLIGHT, "producer\\.max\\.in\\.flight\\..*",
@@ -93,7 +92,7 @@ final class KafkaParity {
   }
 
   private static String overrides(Settings settings, String keys) {
-    return KafkaSettings.nativeKeys(settings).entrySet().stream()
+    return NativeKeys.changes(settings).entrySet().stream()
         .filter(entry -> entry.getKey().matches(keys))
         .map(entry -> "; overridden by " + entry.getKey() + "=" + entry.getValue())
         .collect(Collectors.joining());

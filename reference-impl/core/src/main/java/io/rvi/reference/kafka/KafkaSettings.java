@@ -60,24 +60,6 @@ public final class KafkaSettings {
           .<Setting<?>>flatMap(List::stream)
           .toList();
 
-  /** Native keys that must not be set, each with the reason. No key matches two patterns. */
-  private static final Map<String, String> REFUSED =
-      Map.of(
-          "(node|broker)\\.id|process\\.roles|(metadata\\.)?log\\.dirs?"
-              + "|controller\\.quorum\\.(voters|bootstrap\\.servers)"
-              + "|(advertised\\.)?listeners|(.*\\.)?listener\\..*"
-              + "|(producer\\.)?((ssl|sasl|security)\\..*|config\\.providers.*)"
-              + "|producer\\.(bootstrap\\.servers|client\\.id)",
-          "rvi assigns identities, directories and plaintext listeners; remove the key",
-          "producer\\.(acks|enable\\.idempotence|transactional\\.id|max\\.block\\.ms"
-              + "|(key|value)\\.serializer|metadata\\.(recovery\\.strategy|max\\.idle\\.ms))",
-          "appends must not block, and must commit once at dense offsets; remove the key",
-          "consumer\\..*",
-          "reads are plain fetch requests, so no consumer is configured; remove the key",
-          "(broker\\.(heartbeat\\.interval|session\\.timeout)"
-              + "|replica\\.(lag\\.time|fetch\\.wait)\\.max)\\.ms",
-          "write the key without .ms, and the value with its unit");
-
   /** More than the headers of a batch and of its only record. */
   private static final int FRAMING_BYTES = 1 << 10;
 
@@ -107,14 +89,6 @@ public final class KafkaSettings {
   static Map<String, String> nativeKeys(Settings settings) {
     Map<String, String> given = settings.given();
     ALL.forEach(setting -> given.remove(setting.key()));
-    for (String key : given.keySet()) {
-      REFUSED.forEach(
-          (pattern, reason) -> {
-            if (key.matches(pattern)) {
-              throw new SettingException(key, reason);
-            }
-          });
-    }
     return given;
   }
 
@@ -171,6 +145,10 @@ public final class KafkaSettings {
 
   /** What brokers and controllers share: everything but identities and addresses. */
   static Map<String, String> server(Settings settings) {
+    return withNativeKeys(derivedServer(settings), settings, false);
+  }
+
+  private static Map<String, Object> derivedServer(Settings settings) {
     if (settings.get(CommonSettings.REPLICATION_WINDOW) > 1) {
       throw new SettingException(
           CommonSettings.REPLICATION_WINDOW.key(),
@@ -195,11 +173,25 @@ public final class KafkaSettings {
     config.put("controller.quorum.append.linger.ms", 0);
     // The default takes 128 MiB of the heap for compaction, which no topic here uses.
     config.put("log.cleaner.dedupe.buffer.size", 2 << 20);
-    return withNativeKeys(config, settings, false);
+    return config;
   }
 
   /** The producer's configuration, apart from its name and addresses. */
   static Map<String, String> producer(Settings settings) {
+    Map<String, String> merged = withNativeKeys(derivedProducer(settings), settings, true);
+    requireConsistent(merged, settings);
+    return merged;
+  }
+
+  /** What rvi would set without native keys, by the names that native keys have. */
+  static Map<String, String> derived(Settings settings) {
+    Map<String, String> texts = new TreeMap<>();
+    derivedServer(settings).forEach((key, value) -> texts.put(key, value.toString()));
+    derivedProducer(settings).forEach((key, value) -> texts.put(PRODUCER + key, value.toString()));
+    return texts;
+  }
+
+  private static Map<String, Object> derivedProducer(Settings settings) {
     long deadline = settings.get(CommonSettings.REQUEST_DEADLINE).toMillis();
     long linger = settings.get(CommonSettings.LINGER).toMillis();
     if (linger >= deadline) {
@@ -221,7 +213,10 @@ public final class KafkaSettings {
     // Only this timeout frees a batch from a silent leader, whose successor should be known by
     // then.
     long attempt = Math.max(1_000, detectionMs(settings) * 5 / 3);
-    config.put("request.timeout.ms", Math.min(attempt, deadline - linger));
+    long request = Math.min(attempt, deadline - linger);
+    config.put("request.timeout.ms", request);
+    // With the default, 10 s, one dial to a silent leader would use up the whole deadline.
+    config.put("socket.connection.setup.timeout.ms", request);
     config.put("retry.backoff.ms", 2);
     config.put("retry.backoff.max.ms", 100);
     // Kafka's default. The producer waits for a pending connection before it asks another broker
@@ -232,9 +227,7 @@ public final class KafkaSettings {
     config.put("max.block.ms", 0);
     config.put("metadata.max.idle.ms", Duration.ofDays(365).toMillis());
     config.put("metadata.recovery.strategy", "none");
-    Map<String, String> merged = withNativeKeys(config, settings, true);
-    requireConsistent(merged, settings);
-    return merged;
+    return config;
   }
 
   /** What the producer's constructor would refuse, although each value is valid by itself. */
@@ -286,7 +279,7 @@ public final class KafkaSettings {
       Map<String, Object> config, Settings settings, boolean isProducer) {
     Map<String, String> texts = new TreeMap<>();
     config.forEach((key, value) -> texts.put(key, value.toString()));
-    nativeKeys(settings)
+    NativeKeys.changes(settings)
         .forEach(
             (key, value) -> {
               if (isProducerKey(key) == isProducer) {

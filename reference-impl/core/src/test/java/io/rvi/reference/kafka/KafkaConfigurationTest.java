@@ -149,6 +149,22 @@ final class KafkaConfigurationTest {
   }
 
   @Test
+  void shouldGiveUpOnAConnectionAsSoonAsOnARequest() {
+    assertThat(KafkaSettings.producer(settings(Map.of("failureDetection", "300ms"))))
+        .containsEntry("request.timeout.ms", "1000")
+        .containsEntry("socket.connection.setup.timeout.ms", "1000");
+  }
+
+  @Test
+  void shouldDeclareAnUncleanElection() {
+    String key = "unclean.leader.election.enable";
+    KafkaBackend backend = new KafkaBackend();
+
+    assertThat(backend.durabilityChanges(settings(Map.of(key, "TRUE")))).containsOnlyKeys(key);
+    assertThat(backend.durabilityChanges(settings(Map.of(key, "false")))).isEmpty();
+  }
+
+  @Test
   void shouldHaveABufferForEveryBatchOfTheLargestTopic() {
     Map<String, String> producer = KafkaSettings.producer(settings(Map.of("batchBytes", "16MiB")));
 

@@ -1,0 +1,125 @@
+package io.rvi.reference.kafka;
+
+import io.rvi.spi.SettingException;
+import io.rvi.spi.Settings;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Decides which of the user's native keys change Kafka's configuration, and which must not. */
+final class NativeKeys {
+  /** rvi gives every topic its partitions and replicas, so the brokers' defaults never apply. */
+  static final Map<String, String> SUPERSEDED =
+      Map.of("num.partitions", "partitions", "default.replication.factor", "replicas");
+
+  private static final String UNCLEAN_ELECTION = "unclean.leader.election.enable";
+
+  /** The keys that must keep the value in effect, with the reason. No key matches two patterns. */
+  private static final Map<String, String> RESERVED =
+      Map.of(
+          "(node|broker)\\.id|process\\.roles|(metadata\\.)?log\\.dirs?"
+              + "|controller\\.quorum\\.(voters|bootstrap\\.servers)"
+              + "|(advertised\\.)?listeners|(.*\\.)?listener\\..*"
+              + "|(producer\\.)?((ssl|sasl|security)\\..*|config\\.providers.*)"
+              + "|producer\\.(bootstrap\\.servers|client\\.id)",
+          "rvi assigns identities, directories and plaintext listeners; remove the key",
+          "producer\\.(acks|enable\\.idempotence|transactional\\.id|max\\.block\\.ms"
+              + "|(key|value)\\.serializer|metadata\\.(recovery\\.strategy|max\\.idle\\.ms))",
+          "appends must not block, and must commit once at dense offsets; remove the key",
+          "log\\.flush\\.interval\\..*",
+          "results are labelled with their flush class; remove the key, and set flush=each for an"
+              + " fsync per request or flush=none for none",
+          "consumer\\..*",
+          "reads are plain fetch requests, so no consumer is configured; remove the key",
+          "(broker\\.(heartbeat\\.interval|session\\.timeout)"
+              + "|replica\\.(lag\\.time|fetch\\.wait)\\.max)\\.ms",
+          "write the key without .ms, and the value with its unit");
+
+  private static final String BYTES = "org.apache.kafka.common.serialization.ByteArraySerializer";
+
+  /** What is in effect where rvi's configuration has no entry. */
+  private static final Map<String, String> IMPLICIT =
+      Map.of(
+          "log.flush.interval.messages",
+          Long.toString(Long.MAX_VALUE),
+          "log.flush.interval.ms",
+          Long.toString(Long.MAX_VALUE),
+          "auto.leader.rebalance.enable",
+          "true",
+          "producer.retries",
+          Integer.toString(Integer.MAX_VALUE),
+          "producer.security.protocol",
+          "PLAINTEXT",
+          "producer.key.serializer",
+          BYTES,
+          "producer.value.serializer",
+          BYTES);
+
+  /** The limits that a batch of one record must not exceed. */
+  private static final List<String> SIZE_LIMITS =
+      List.of(
+          "message.max.bytes",
+          "log.segment.bytes",
+          "socket.request.max.bytes",
+          "producer.max.request.size",
+          "producer.buffer.memory");
+
+  /** The 61 bytes of a batch header, and the producer's upper bound for a record's own fields. */
+  private static final int RECORD_OVERHEAD_BYTES = 61 + 28;
+
+  /** More than the fields of a produce request around its only batch. */
+  private static final int REQUEST_OVERHEAD_BYTES = 512;
+
+  private NativeKeys() {}
+
+  /**
+   * The native keys whose values differ from those in effect without them.
+   *
+   * @throws SettingException if one of them is reserved
+   */
+  static Map<String, String> changes(Settings settings) {
+    Map<String, String> inEffect = new HashMap<>(IMPLICIT);
+    inEffect.putAll(KafkaSettings.derived(settings));
+    Map<String, String> changes = KafkaSettings.nativeKeys(settings);
+    changes.entrySet().removeIf(one -> standard(one).equalsIgnoreCase(inEffect.get(one.getKey())));
+    for (String key : changes.keySet()) {
+      RESERVED.forEach(
+          (pattern, reason) -> {
+            if (key.matches(pattern)) {
+              throw new SettingException(key, reason);
+            }
+          });
+    }
+    return changes;
+  }
+
+  private static String standard(Map.Entry<String, String> entry) {
+    String value = entry.getValue().trim();
+    return entry.getKey().equals("producer.acks") && value.equals("-1") ? "all" : value;
+  }
+
+  static Map<String, String> durabilityChanges(Settings settings) {
+    String unclean = KafkaSettings.nativeKeys(settings).getOrDefault(UNCLEAN_ELECTION, "");
+    return Boolean.parseBoolean(unclean.trim())
+        ? Map.of(UNCLEAN_ELECTION, "unclean leader election")
+        : Map.of();
+  }
+
+  /** Values that are not numbers are left to Kafka's own check. */
+  static void checkRecordSize(Settings settings, int recordBytes) {
+    Map<String, String> given = KafkaSettings.nativeKeys(settings);
+    for (String key : SIZE_LIMITS) {
+      String limit = given.getOrDefault(key, "").trim();
+      long needed =
+          recordBytes
+              + RECORD_OVERHEAD_BYTES
+              + (key.startsWith("socket.") ? REQUEST_OVERHEAD_BYTES : 0L);
+      if (limit.matches("\\d{1,18}") && Long.parseLong(limit) < needed) {
+        throw new SettingException(
+            key,
+            "no record fits in %s bytes; raise it to at least %s, or lower recordBytes"
+                .formatted(limit, needed));
+      }
+    }
+  }
+}
