@@ -11,7 +11,9 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -46,6 +48,9 @@ final class ConfigOptions {
 
   private @Nullable ConfigFile content;
 
+  /** A command may read its configuration several times. */
+  private final Set<String> noted = new HashSet<>();
+
   RunConfig read(Context context) {
     return read(context, List.of());
   }
@@ -69,7 +74,11 @@ final class ConfigOptions {
         .read(
             new ConfigSources(file, context.environment(), all),
             content,
-            note -> context.terminal().say("note: " + note));
+            note -> {
+              if (noted.add(note)) {
+                context.terminal().say("note: " + note);
+              }
+            });
   }
 
   /** The configuration of an interrupted run, under any options that are given again. */
@@ -84,8 +93,9 @@ final class ConfigOptions {
           "--output: a resumed run stays in " + home + "; leave the option out");
     }
     properties.addAll(0, journal.options());
+    output = home.toString();
     try {
-      return read(context, List.of("output=" + home));
+      return read(context);
     } catch (ConfigException e) {
       List<String> problems = new ArrayList<>(e.problems());
       problems.add("--resume restores other options, but paths and hosts must be given again");

@@ -257,7 +257,8 @@ final class RunSession {
         writer,
         new Conditions.Standing(writer.id(), digest, verdict.validity(), verdict.reasons()),
         verdict.problems());
-    List<String> circumstances = new ArrayList<>(plan.circumstances());
+    List<String> circumstances = new ArrayList<>(planned.deviations().labels(cell -> true));
+    circumstances.addAll(plan.circumstances());
     if (journal.interruptions() > 0) {
       circumstances.add(Figures.count(journal.interruptions(), "interruption", "interruptions"));
     }

@@ -3,6 +3,8 @@ package io.rvi.bench.config;
 import io.rvi.bench.config.Origin.Kind;
 import io.rvi.bench.internal.backend.BackendPath;
 import io.rvi.bench.internal.cell.Support;
+import io.rvi.bench.internal.input.Deviation;
+import io.rvi.bench.internal.input.DriverFile;
 import io.rvi.bench.internal.input.GivenValues;
 import io.rvi.bench.internal.input.GivenValues.Sourced;
 import io.rvi.bench.internal.input.HostKeys;
@@ -10,6 +12,7 @@ import io.rvi.bench.internal.input.Input;
 import io.rvi.bench.internal.input.KeyNames;
 import io.rvi.bench.internal.input.Problems;
 import io.rvi.bench.internal.input.UserPaths;
+import io.rvi.bench.internal.input.Variables;
 import io.rvi.bench.internal.input.WorkloadKeys;
 import io.rvi.bench.internal.input.YamlNode;
 import io.rvi.bench.lab.Topology;
@@ -49,7 +52,7 @@ final class ConfigLayers implements HostKeys.Values {
   private final KeyNames names = new KeyNames().add("", RunKeys.all()).add("", COMMON);
   private final Set<String> backends = new TreeSet<>();
   private final Map<String, Sourced> given = new LinkedHashMap<>();
-  private final List<String> workloadNotes = new ArrayList<>();
+  private final List<Deviation> deviations = new ArrayList<>();
   private final String home;
 
   /**
@@ -78,7 +81,10 @@ final class ConfigLayers implements HostKeys.Values {
         input ->
             backends.contains(SettingType.NAME.parse(input.key()))
                 && input.value() instanceof YamlNode.Empty);
-    given.putAll(new GivenValues(names, inputs, problems, KEY_ADVICE).values());
+    deviations.addAll(Variables.removeUnknown(inputs, names));
+    GivenValues values = new GivenValues(names, inputs, problems, KEY_ADVICE);
+    given.putAll(values.values());
+    deviations.addAll(values.overridden());
     for (String key : given.keySet()) {
       if (!names.all().containsKey(key)) {
         // A key that passes through is listed from now on.
@@ -97,6 +103,24 @@ final class ConfigLayers implements HostKeys.Values {
     if (isUsers(RunKeys.WARMUP) && !isUsers(RunKeys.WARMUP_MAX)) {
       // The user's warm-up length wins over the preset's automatic warm-up.
       given.remove(RunKeys.WARMUP_MAX.key());
+    }
+    BackendPath.addTo(builtIn).stream()
+        .filter(backend -> value(RunKeys.BACKEND).contains(backend.name()))
+        .forEach(this::noteSuperseded);
+  }
+
+  private void noteSuperseded(LogBackend backend) {
+    for (Map.Entry<String, String> keys : new TreeMap<>(backend.supersededKeys()).entrySet()) {
+      String key = backend.name() + "." + keys.getKey();
+      Sourced own = given.get(key);
+      Setting<?> decider = names.all().get(keys.getValue());
+      if (own != null && decider != null) {
+        String inEffect = sourced(decider.key(), decider).text();
+        if (!own.text().equals(inEffect)) {
+          String because = decider.key() + " decides, and is " + inEffect;
+          deviations.add(Deviation.unused(key, own.origin(), because));
+        }
+      }
     }
   }
 
@@ -165,15 +189,22 @@ final class ConfigLayers implements HostKeys.Values {
               partitions,
               problems);
       given.putAll(workload.values());
-      workloadNotes.addAll(workload.notes());
+      // JMH checks the length of a load whose rate or times its parameters set.
+      if (Stream.of(RunKeys.RATE_PER_SECOND, RunKeys.WARMUP, RunKeys.DURATION)
+          .noneMatch(overridden::containsKey)) {
+        workload.shorten(
+            value(RunKeys.RATE_PER_SECOND), value(RunKeys.WARMUP), value(RunKeys.DURATION));
+        given.putAll(workload.values());
+      }
+      deviations.addAll(workload.deviations());
     } catch (ConfigException e) {
       e.problems().forEach(problem -> problems.add(at(WorkloadKeys.FILE.key()) + problem));
     }
   }
 
-  /** The fields of the workload file that do not take effect as written. */
-  List<String> workloadNotes() {
-    return workloadNotes;
+  /** The keys, variables and workload fields that do not take effect as written. */
+  List<Deviation> deviations() {
+    return deviations;
   }
 
   private static List<Setting<?>> withoutFlush(List<Setting<?>> settings) {
@@ -184,13 +215,10 @@ final class ConfigLayers implements HostKeys.Values {
   private static List<Input> inputs(
       ConfigSources sources, @Nullable ConfigFile file, Problems problems) {
     List<Input> inputs = new ArrayList<>(file == null ? List.of() : Input.of(file));
-    new TreeMap<>(sources.environment())
-        .forEach(
-            (variable, text) -> {
-              if (variable.startsWith(KeyNames.VARIABLE_PREFIX)) {
-                inputs.add(new Input(variable, text, new Origin(Kind.ENVIRONMENT, variable)));
-              }
-            });
+    if (file != null) {
+      DriverFile.refuse(file, inputs);
+    }
+    inputs.addAll(Variables.of(sources.environment()));
     for (String property : sources.properties()) {
       String[] parts = property.split("=", 2);
       if (parts.length < 2 || parts[0].isBlank()) {

@@ -1,5 +1,6 @@
 package io.rvi.bench.config;
 
+import io.rvi.bench.internal.input.Deviation;
 import io.rvi.bench.internal.input.HostKeys;
 import io.rvi.bench.internal.input.Problems;
 import io.rvi.bench.internal.input.WorkloadKeys;
@@ -99,7 +100,8 @@ public final class JmhParameters {
         layers.assignments(layers.backends()).stream()
             .filter(given -> given.origin().isUsers() && !used.contains(given.key()))
             .map(given -> layers.at(given.key()) + whyUnused(given.key()));
-    return Stream.concat(Stream.concat(layers.workloadNotes().stream(), hostNotes.stream()), unused)
+    return Stream.of(Deviation.notes(layers.deviations()).stream(), hostNotes.stream(), unused)
+        .flatMap(Function.identity())
         .toList();
   }
 

@@ -1,5 +1,6 @@
 package io.rvi.bench.config;
 
+import io.rvi.bench.internal.input.Deviation;
 import io.rvi.bench.internal.input.Problems;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.lab.fault.FaultSchedule;
@@ -33,6 +34,7 @@ import java.util.TreeMap;
  * @param output the directory that bundles are made in
  * @param work the directory of nodes' data while the run lasts
  * @param assignments every key's effective text and origin, in a fixed order
+ * @param deviations what was asked for and does not take effect as written
  */
 public record RunConfig(
     Preset preset,
@@ -51,7 +53,8 @@ public record RunConfig(
     Map<String, Settings> settings,
     Path output,
     Path work,
-    List<Assignment> assignments) {
+    List<Assignment> assignments,
+    List<Deviation> deviations) {
   /** Load after the last fault's heal. */
   private static final Duration AFTER_LAST_HEAL = Duration.ofSeconds(2);
 
@@ -60,10 +63,51 @@ public record RunConfig(
     allowed = List.copyOf(allowed);
     settings = Map.copyOf(new TreeMap<>(settings));
     assignments = List.copyOf(assignments);
+    deviations = List.copyOf(deviations);
     if (!settings.keySet().containsAll(grid.backends())) {
       throw new IllegalArgumentException(
           "settings of " + settings.keySet() + " for backends " + grid.backends());
     }
+  }
+
+  /** A configuration that is honoured in full. */
+  public RunConfig(
+      Preset preset,
+      Grid grid,
+      List<String> allowed,
+      LoadShape load,
+      ExperimentChoice experiments,
+      Topology topology,
+      String zookeeper,
+      int nodeHeapBytes,
+      boolean optimizingCompiler,
+      boolean jmh,
+      FaultSchedule faults,
+      int repetitions,
+      long seed,
+      Map<String, Settings> settings,
+      Path output,
+      Path work,
+      List<Assignment> assignments) {
+    this(
+        preset,
+        grid,
+        allowed,
+        load,
+        experiments,
+        topology,
+        zookeeper,
+        nodeHeapBytes,
+        optimizingCompiler,
+        jmh,
+        faults,
+        repetitions,
+        seed,
+        settings,
+        output,
+        work,
+        assignments,
+        List.of());
   }
 
   /** The settings of one backend, without the cell's flush class. */

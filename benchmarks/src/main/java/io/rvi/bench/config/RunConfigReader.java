@@ -4,10 +4,12 @@ import io.rvi.bench.internal.backend.BackendPath;
 import io.rvi.bench.internal.cell.Support;
 import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.internal.engine.HostLimits;
+import io.rvi.bench.internal.input.Deviation;
 import io.rvi.bench.internal.input.HostKeys;
 import io.rvi.bench.internal.input.KeyChecks;
 import io.rvi.bench.internal.input.Problems;
 import io.rvi.bench.internal.input.WorkloadKeys;
+import io.rvi.bench.internal.stored.Deviations;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.lab.fault.FaultSchedule;
 import io.rvi.spi.CommonSettings;
@@ -17,6 +19,7 @@ import io.rvi.spi.SettingException;
 import io.rvi.spi.Settings;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -46,8 +49,7 @@ public final class RunConfigReader {
   /**
    * The same for a caller that has read the sources' file already.
    *
-   * @param notes told of keys that have no effect, because their backend is not selected, and of
-   *     the fields of a workload file that are not honoured
+   * @param notes told of the keys, variables and workload fields that are not honoured
    */
   public RunConfig read(ConfigSources sources, @Nullable ConfigFile file, Consumer<String> notes) {
     Problems problems = new Problems();
@@ -56,8 +58,10 @@ public final class RunConfigReader {
     FaultSchedule faults = ReleasedFields.faults(layers, problems);
     // Combinations are checked only once every value is valid by itself.
     problems.throwIfAny();
-    int hosts = hosts(layers, notes);
-    Grid grid = grid(layers, hosts, notes);
+    List<Deviation> deviations = new ArrayList<>(layers.deviations());
+    int hosts = hosts(layers, deviations);
+    Grid grid = grid(layers, hosts, deviations);
+    deviations.addAll(UnusedKeys.of(layers, selected(grid)));
     RunConfig config =
         new RunConfig(
             layers.value(RunKeys.PRESET),
@@ -76,25 +80,25 @@ public final class RunConfigReader {
             settings(layers, grid),
             Path.of(layers.expand(layers.value(RunKeys.OUTPUT))),
             Path.of(layers.expand(layers.value(RunKeys.WORK))),
-            layers.assignments(grid.backends()));
+            layers.assignments(grid.backends()),
+            deviations);
     checkCombinations(layers, config, problems);
     ParitySheet.of(config, given).refuseUnless(config.allowed());
     if (config.topology() == Topology.HOSTS) {
       HostLimits.check(config, hosts);
     }
-    layers.workloadNotes().forEach(notes);
-    for (String name : layers.backends()) {
-      List<String> keys = layers.keysOf(name);
-      if (!grid.backends().contains(name) && !keys.isEmpty()) {
-        notes.accept("not used, because " + name + " is not selected: " + String.join(", ", keys));
-      }
-    }
+    Deviation.notes(deviations).forEach(notes);
     return config;
   }
 
   /** How many replicas can have a machine to run on. */
-  private static int hosts(ConfigLayers layers, Consumer<String> notes) {
+  private static int hosts(ConfigLayers layers, List<Deviation> deviations) {
     if (layers.value(RunKeys.TOPOLOGY) == Topology.HOSTS) {
+      String key = HostKeys.INVENTORY.key();
+      Consumer<String> notes =
+          reason ->
+              deviations.add(
+                  new Deviation(key, layers.origin(key), Deviations.Kind.UNSUPPORTED, reason));
       return HostKeys.hosts(layers, notes).size();
     }
     for (Setting<?> key : HostKeys.ALL.stream().filter(layers::isUsers).toList()) {
@@ -102,7 +106,8 @@ public final class RunConfigReader {
         throw new ConfigException(
             layers.at(key) + "applies only to topology hosts; set topology=hosts");
       }
-      notes.accept("not used, because the topology is not hosts: " + key.key());
+      deviations.add(
+          Deviation.unused(key.key(), layers.origin(key.key()), "the topology is not hosts"));
     }
     return Integer.MAX_VALUE;
   }
@@ -116,14 +121,14 @@ public final class RunConfigReader {
    * Setting {@code flush} alone runs every class at every count; a preset's {@code flushReplicas}
    * hold as far as they are among {@code replicas}.
    */
-  private static Grid grid(ConfigLayers layers, int hosts, Consumer<String> notes) {
+  private static Grid grid(ConfigLayers layers, int hosts, List<Deviation> deviations) {
     List<Integer> replicas = layers.value(RunKeys.REPLICAS).stream().sorted().toList();
     List<Integer> fitting = replicas.stream().filter(count -> count <= hosts).toList();
     if (!layers.isUsers(RunKeys.REPLICAS) && !fitting.isEmpty() && !fitting.equals(replicas)) {
-      notes.accept(
-          "the preset's replica counts above "
-              + hosts
-              + " are left out: each replica needs a host");
+      String key = RunKeys.REPLICAS.key();
+      String reason =
+          "the preset's replica counts above " + hosts + " are left out: each replica needs a host";
+      deviations.add(new Deviation(key, layers.origin(key), Deviations.Kind.REDUCED, reason));
       replicas = fitting;
     }
     List<Integer> further =

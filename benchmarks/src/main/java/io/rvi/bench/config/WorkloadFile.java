@@ -1,15 +1,21 @@
 package io.rvi.bench.config;
 
+import io.rvi.bench.internal.input.Deviation;
+import io.rvi.bench.internal.input.DriverFile;
 import io.rvi.bench.internal.input.GivenValues.Sourced;
 import io.rvi.bench.internal.input.Input;
+import io.rvi.bench.internal.input.KeyChecks;
 import io.rvi.bench.internal.input.Problems;
 import io.rvi.bench.internal.input.WorkloadKeys;
 import io.rvi.bench.internal.input.YamlNode;
+import io.rvi.bench.internal.stored.Deviations.Kind;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingException;
 import io.rvi.spi.SettingType;
 import io.rvi.spi.Settings;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +41,9 @@ final class WorkloadFile {
       List.of(
           TOPICS, PARTITIONS, PRODUCERS, SUBSCRIPTIONS, CONSUMERS, SIZE, RATE, DURATION, WARMUP);
 
+  private static final int DURATION_MINUTES_MAX = 24 * 60;
+  private static final int WARMUP_MINUTES_MAX = 59;
+
   private static final String PAYLOAD = "payloads are always random bytes";
   private static final String BACKLOG = "consumers read from the start and build no backlog";
 
@@ -59,7 +68,7 @@ final class WorkloadFile {
 
   private final Map<String, Input> fields = new LinkedHashMap<>();
   private final Map<String, Sourced> values = new LinkedHashMap<>();
-  private final List<String> notes = new ArrayList<>();
+  private final List<Deviation> deviations = new ArrayList<>();
   private final Function<Setting<?>, Optional<String>> override;
   private final Problems problems;
 
@@ -76,7 +85,9 @@ final class WorkloadFile {
       Problems problems) {
     this.override = override;
     this.problems = problems;
-    Input.of(file).forEach(this::add);
+    List<Input> inputs = Input.of(file);
+    DriverFile.refuse(file, inputs);
+    inputs.forEach(this::add);
     if (NUMBERS.stream().noneMatch(fields::containsKey)) {
       throw new ConfigException(
           "file "
@@ -87,11 +98,15 @@ final class WorkloadFile {
     mapLayout(partitions);
     number(SIZE).ifPresent(bytes -> set(RunKeys.RECORD_BYTES, SIZE, bytes + "B"));
     number(RATE).ifPresent(this::mapRate);
-    number(DURATION).ifPresent(minutes -> set(RunKeys.DURATION, DURATION, minutes + "min"));
-    number(WARMUP).ifPresent(minutes -> set(RunKeys.WARMUP, WARMUP, minutes + "min"));
+    number(DURATION)
+        .ifPresent(
+            minutes -> setAtMost(RunKeys.DURATION, DURATION, minutes, DURATION_MINUTES_MAX, "min"));
+    number(WARMUP)
+        .ifPresent(
+            minutes -> setAtMost(RunKeys.WARMUP, WARMUP, minutes, WARMUP_MINUTES_MAX, "min"));
     for (Unsupported one : UNSUPPORTED) {
       if (fields.containsKey(one.field()) && !text(one.field()).matches("(?i)" + one.harmless())) {
-        note(one.field(), "not honoured: " + one.reason());
+        note(one.field(), Kind.UNSUPPORTED, "not honoured: " + one.reason());
       }
     }
   }
@@ -106,9 +121,42 @@ final class WorkloadFile {
     return values;
   }
 
-  /** One line for each field that does not take effect as written. */
-  List<String> notes() {
-    return notes;
+  /** The fields that do not take effect as written. */
+  List<Deviation> deviations() {
+    return deviations;
+  }
+
+  /**
+   * Shortens the file's times until a load at this rate fits into the client's memory. The rate
+   * stays, because it decides the latency. The warm-up gives way only down to half of the load.
+   */
+  void shorten(int rate, Duration warmUp, Duration measured) {
+    Duration room = Duration.ofSeconds(KeyChecks.APPENDS_MAX / rate);
+    if (warmUp.plus(measured).compareTo(room) <= 0) {
+      return;
+    }
+    boolean ownsDuration = values.containsKey(RunKeys.DURATION.key());
+    Duration least =
+        ownsDuration ? Collections.min(List.of(measured, room.dividedBy(2))) : measured;
+    Duration left = room.minus(shorten(RunKeys.WARMUP, WARMUP, warmUp, room.minus(least), rate));
+    var unused = shorten(RunKeys.DURATION, DURATION, measured, left, rate);
+  }
+
+  /** Returns the time in effect. A time that the file did not set is left alone. */
+  private Duration shorten(
+      Setting<Duration> key, String field, Duration time, Duration max, int rate) {
+    long seconds = max.toSeconds();
+    if (!values.containsKey(key.key()) || time.compareTo(max) <= 0 || seconds < 1) {
+      return time;
+    }
+    values.put(key.key(), new Sourced(seconds + "s", input(field).origin()));
+    deviations.removeIf(earlier -> earlier.key().equals(input(field).key()));
+    note(
+        field,
+        Kind.REDUCED,
+        "not honoured: a load has at most %s appends, so at %s/s it is %ss instead of %smin"
+            .formatted(KeyChecks.APPENDS_MAX, rate, seconds, text(field)));
+    return Duration.ofSeconds(seconds);
   }
 
   private void add(Input input) {
@@ -116,7 +164,7 @@ final class WorkloadFile {
     if (field.isEmpty()) {
       // Forks of the benchmark add fields of their own.
       String hint = Settings.suggestion(input.key(), FIELDS).replaceFirst("; known: .*", "");
-      note(input, "not honoured: unknown field" + hint);
+      note(input, Kind.UNKNOWN, "not honoured: unknown field" + hint);
     } else if (!(input.value() instanceof YamlNode.Empty) && fields.put(field, input) != null) {
       problems.add(input.key(), input.origin(), "is given twice; remove one");
     }
@@ -128,14 +176,33 @@ final class WorkloadFile {
     if (topics > 1) {
       note(
           TOPICS,
+          Kind.UNSUPPORTED,
           "not honoured: one topic gets the partitions, producers and consumers of all " + topics);
     }
     number(PARTITIONS)
-        .ifPresent(each -> set(WorkloadKeys.PARTITIONS, PARTITIONS, "" + topics * each));
-    number(PRODUCERS).ifPresent(each -> set(WorkloadKeys.PRODUCERS, PRODUCERS, "" + topics * each));
+        .ifPresent(
+            each ->
+                setAtMost(
+                    WorkloadKeys.PARTITIONS,
+                    PARTITIONS,
+                    topics * each,
+                    WorkloadKeys.PARTITIONS_MAX,
+                    ""));
+    number(PRODUCERS)
+        .ifPresent(
+            each ->
+                setAtMost(
+                    WorkloadKeys.PRODUCERS,
+                    PRODUCERS,
+                    topics * each,
+                    WorkloadKeys.CLIENTS_MAX,
+                    ""));
     long groups = number(SUBSCRIPTIONS).orElse(1);
     if (groups > 1) {
-      note(SUBSCRIPTIONS, "not honoured: there is one consumer group, so each record is read once");
+      note(
+          SUBSCRIPTIONS,
+          Kind.UNSUPPORTED,
+          "not honoured: there is one consumer group, so each record is read once");
     }
     OptionalLong each = number(CONSUMERS);
     if (groups == 0) {
@@ -144,10 +211,15 @@ final class WorkloadFile {
       Sourced own = values.get(WorkloadKeys.PARTITIONS.key());
       long partitions = own == null ? otherwise : Long.parseLong(own.text());
       long wanted = topics * each.getAsLong();
-      set(WorkloadKeys.CONSUMERS, CONSUMERS, "" + Math.min(wanted, partitions));
-      if (wanted > partitions && override.apply(WorkloadKeys.CONSUMERS).isEmpty()) {
+      if (wanted <= partitions
+          || partitions > WorkloadKeys.CLIENTS_MAX
+          || override.apply(WorkloadKeys.CONSUMERS).isPresent()) {
+        setAtMost(WorkloadKeys.CONSUMERS, CONSUMERS, wanted, WorkloadKeys.CLIENTS_MAX, "");
+      } else {
+        set(WorkloadKeys.CONSUMERS, CONSUMERS, "" + partitions);
         note(
             CONSUMERS,
+            Kind.REDUCED,
             "not honoured: each partition has one consumer, so "
                 + partitions
                 + " of "
@@ -170,14 +242,24 @@ final class WorkloadFile {
               : "ratePerSecond " + complaint + ", not " + rate;
       note(
           RATE,
+          Kind.UNSUPPORTED,
           "not honoured: " + reason + "; the default rate applies unless you set ratePerSecond");
+    }
+  }
+
+  private void setAtMost(Setting<?> key, String field, long wanted, long max, String unit) {
+    set(key, field, Math.min(wanted, max) + unit);
+    if (wanted > max && override.apply(key).isEmpty()) {
+      String limit =
+          "%s is limited to %s%s instead of %s%s".formatted(key.key(), max, unit, wanted, unit);
+      note(field, Kind.REDUCED, "not honoured: " + limit);
     }
   }
 
   private void set(Setting<?> key, String field, String text) {
     Optional<String> winner = override.apply(key);
     if (winner.isPresent()) {
-      note(field, "overridden by " + winner.get());
+      note(field, Kind.OVERRIDDEN, "overridden by " + winner.get());
       return;
     }
     try {
@@ -217,11 +299,11 @@ final class WorkloadFile {
     return Objects.requireNonNull(fields.get(field));
   }
 
-  private void note(String field, String text) {
-    note(input(field), text);
+  private void note(String field, Kind kind, String text) {
+    note(input(field), kind, text);
   }
 
-  private void note(Input input, String text) {
-    notes.add(Problems.oneLine(Problems.at(input.key(), input.origin()) + text));
+  private void note(Input input, Kind kind, String text) {
+    deviations.add(new Deviation(input.key(), input.origin(), kind, text));
   }
 }

@@ -26,12 +26,56 @@ final class NativeKeysTest {
     "kafka.node.id, 7, remove the key",
     "kafka.advertised.listeners, none, remove the key",
     "kafka.producer.acks, 1, remove the key",
+    "kafka.log.flush.interval.messages, 1, set flush=each",
+    "kafka.log.flush.interval.ms, 100, set flush=each",
+    "kafka.message.max.bytes, 100, no record fits",
+    "kafka.producer.max.request.size, 1024, raise it to at least 1113",
+    "kafka.producer.buffer.memory, 1000, no record fits",
     "num.io.threads, 4, no such key"
   })
   void shouldNameTheKeyAndTheRemedy(String key, String value, String remedy) {
     shell.run(ExitCode.CONFIGURATION, "plan", "-P", "backend=kafka", "-P", key + "=" + value);
 
     assertThat(shell.errors()).contains(key, remedy).hasLineCount(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "none, producer.acks=all",
+    "none, producer.acks=-1",
+    "none, producer.enable.idempotence=TRUE",
+    "none, producer.linger.ms=0",
+    "none, producer.security.protocol=PLAINTEXT",
+    "none, num.partitions=1",
+    "none, default.replication.factor=3",
+    "each, log.flush.interval.messages=1"
+  })
+  void shouldAcceptTheValueInEffect(String flush, String setting) {
+    shell.run(
+        ExitCode.FINE,
+        "config",
+        "-Pbackend=isr,kafka",
+        "-Preplicas=3",
+        "-Pflush=" + flush,
+        "-Pkafka." + setting);
+
+    assertThat(shell.errors()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"num.partitions, partitions", "default.replication.factor, replicas"})
+  void shouldNameTheKeyThatDecidesInstead(String key, String decider) {
+    shell.run(ExitCode.FINE, "config", "-Pbackend=kafka", "-Pkafka." + key + "=12");
+
+    assertThat(shell.errors())
+        .contains("not used, because " + decider + " decides", "kafka." + key);
+  }
+
+  @Test
+  void shouldRefuseAClientBufferThatHoldsNoRecord() {
+    shell.run(ExitCode.CONFIGURATION, "plan", "-PpendingBytes=1KiB", "-PrecordBytes=2KiB");
+
+    assertThat(shell.errors()).contains("pendingBytes (command line): no record fits");
   }
 
   @Test

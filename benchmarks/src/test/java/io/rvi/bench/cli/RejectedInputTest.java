@@ -9,7 +9,6 @@ import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -81,7 +80,7 @@ final class RejectedInputTest {
             "batch.size: 1 / testDurationMinutes: 1 / replicationFactor: 1 / producerRate: 1"
                 + " / messageSize: 1 / flush: often / backend: rafd");
 
-    assertThat(rvi(Map.of("RVI_SEDE", "1"), "plan", "-c", file).errors(3))
+    assertThat(rvi("plan", "-c", file, "-P", "sede=1").errors(3))
         .extracting(line -> line.substring(line.lastIndexOf(' ') + 1))
         .containsExactly(
             "batchBytes?",
@@ -90,7 +89,7 @@ final class RejectedInputTest {
             "ratePerSecond?",
             "recordBytes?",
             "none",
-            "RVI_SEED?",
+            "seed?",
             "raft?");
     assertThat(rvi("predict", write("mttf: 5 / messageSize: 1")).errors(3)).hasSize(2);
   }

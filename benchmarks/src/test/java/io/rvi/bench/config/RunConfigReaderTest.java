@@ -267,12 +267,13 @@ final class RunConfigReaderTest {
   }
 
   @Test
-  void shouldRefuseAnUnknownVariable() {
-    assertThatThrownBy(
-            () -> reader.read(new ConfigSources(null, Map.of("RVI_BAKEND", "isr"), List.of())))
-        .isInstanceOf(ConfigException.class)
-        .hasMessageContaining("RVI_BAKEND")
-        .hasMessageContaining("did you mean RVI_BACKEND?");
+  void shouldWarnOfAMisspeltVariable() {
+    RunConfig config = reader.read(new ConfigSources(null, Map.of("RVI_BAKEND", "isr"), List.of()));
+
+    assertThat(config.deviations())
+        .singleElement()
+        .matches(one -> one.key().equals("RVI_BAKEND"))
+        .matches(one -> one.reason().endsWith("did you mean RVI_BACKEND?"));
   }
 
   @Test

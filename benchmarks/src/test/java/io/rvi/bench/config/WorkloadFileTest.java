@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rvi.bench.experiment.Workload.Layout;
 import io.rvi.bench.internal.input.WorkloadKeys;
+import io.rvi.bench.internal.stored.Deviations;
 import io.rvi.bench.lab.Lab;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -70,6 +71,50 @@ final class WorkloadFileTest {
   }
 
   @Test
+  void shouldCapTheLayout() throws IOException {
+    RunConfig config =
+        read(
+            "topics: 50\npartitionsPerTopic: 40\nproducersPerTopic: 4\nconsumerPerSubscription: 3");
+
+    assertThat(WorkloadKeys.layout(config)).isEqualTo(new Layout(1_000, 100, 100));
+    assertThat(String.join("\n", notes))
+        .contains(
+            "partitions is limited to 1000 instead of 2000",
+            "producers is limited to 100 instead of 200",
+            "consumers is limited to 100 instead of 150");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "10000, 0, 10, 0, 400, 1",
+    "10000, 1, 10, 60, 340, 1",
+    "20000, 5, 5, 100, 100, 2",
+    "20000, 5, 1, 140, 60, 1",
+    "10, 90, 2000, 3540, 86400, 2"
+  })
+  void shouldKeepTheRateAndShortenTheLoad(
+      int rate, int warmUpMinutes, int minutes, int warmUpSeconds, int seconds, int reduced)
+      throws IOException {
+    RunConfig config =
+        read(
+            "producerRate: %s\nwarmupDurationMinutes: %s\ntestDurationMinutes: %s"
+                .formatted(rate, warmUpMinutes, minutes));
+
+    assertThat(config.load().ratePerSecond()).isEqualTo(rate);
+    assertThat(config.load().warmup()).hasSeconds(warmUpSeconds);
+    assertThat(config.load().duration()).hasSeconds(seconds);
+    assertThat(config.deviations())
+        .hasSize(reduced)
+        .allMatch(one -> one.kind() == Deviations.Kind.REDUCED);
+  }
+
+  @Test
+  void shouldNotShortenADurationThatAKeySets() {
+    assertThatThrownBy(() -> read("producerRate: 10000\ntestDurationMinutes: 1", "duration=10min"))
+        .hasMessageContaining("duration (command line): exceeds 4000000 appends");
+  }
+
+  @Test
   void shouldBeSilentAboutValuesThatAskForNothing() throws IOException {
     RunConfig config =
         read(
@@ -107,13 +152,13 @@ final class WorkloadFileTest {
 
   @ParameterizedTest
   @CsvSource({
-    "'partitionsPerTopic: 10000', 'must be 1 to 1000; change it or set partitions'",
+    "'partitionsPerTopic: 0', 'must be 1 to 1000; change it or set partitions'",
     "'messageSize: 20', set recordBytes",
     "'producerRate: fast', producerRate (file",
     "'producerRate: [1, 2]', producerRate (file",
     "'topics: 0', must be at least 1",
     "'{topics: 1, Topics: 2}', given twice",
-    "'driverClass: KafkaBenchmarkDriver', is not an OpenMessaging Benchmark workload",
+    "'driverClass: KafkaBenchmarkDriver', is an OpenMessaging Benchmark driver file",
     "'', is not an OpenMessaging Benchmark workload",
     "'topics: [', not YAML"
   })

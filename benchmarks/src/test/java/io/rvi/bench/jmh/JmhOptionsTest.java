@@ -32,7 +32,10 @@ final class JmhOptionsTest {
     assertThat(options.getParameter("backend").get()).containsExactly("raft");
     assertThat(options.getParameter("replicas").get()).containsExactly("1", "5");
     assertThat(options.getParameter("flush").hasValue()).isFalse();
-    assertThat(warnings).isEmpty();
+    assertThat(warnings)
+        .satisfiesExactly(
+            warning -> assertThat(warning).endsWith("overridden by environment RVI_BACKEND"),
+            warning -> assertThat(warning).endsWith("overridden by environment RVI_REPLICAS"));
   }
 
   @Test

@@ -12,6 +12,7 @@ import io.rvi.bench.internal.trial.Room;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.spi.Setting;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -77,6 +78,16 @@ public interface Experiment {
 
   /** Its configuration keys. */
   List<Setting<?>> keys();
+
+  /** The keys of other experiments that it reads too. */
+  default Set<String> borrowedKeys() {
+    return Set.of();
+  }
+
+  /** The shared keys that it does not read, each with the key that it reads instead. */
+  default Map<String, String> replacedKeys() {
+    return Map.of();
+  }
 
   /** Throws {@link RunConfig#refusal} for values that cannot work together. */
   default void check(RunConfig config) {}

@@ -4,11 +4,14 @@ import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.analysis.CellFilter;
+import io.rvi.bench.internal.input.Deviation;
+import io.rvi.bench.internal.stored.Deviations;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.JvmSpec;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.ServiceSpec;
 import io.rvi.bench.result.Json;
+import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Settings;
 import io.rvi.spi.StartException;
 import io.rvi.spi.server.Installation;
@@ -17,6 +20,7 @@ import java.io.File;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,6 +44,9 @@ public record PlannedRun(
     Set<String> needVolumes) {
   private static final int JMH_REPLICAS = 3;
   private static final double REHEARSAL_S = 15;
+
+  /** A well-formed address that never resolves (RFC 6761). */
+  private static final String EXTERNAL_ZOOKEEPER = "external.invalid:2181";
 
   /**
    * The cells that JMH drives too: one of each backend, of the first flush class, and of three
@@ -75,9 +82,34 @@ public record PlannedRun(
     return found;
   }
 
-  /** JSON for the bundle: a backend setting that names a file keeps only the file's own name. */
+  /** What the run does not honour, and the guarantees that its cells' names do not show. */
+  public Deviations deviations() {
+    Set<Deviations.DurabilityChange> changes = new LinkedHashSet<>();
+    for (Cell cell : CellFilter.cells(plan).toList()) {
+      Settings settings =
+          config.settingsOf(cell.backend()).with(CommonSettings.FLUSH, cell.flush());
+      new TreeMap<>(Lab.backend(cell.backend()).durabilityChanges(settings))
+          .forEach(
+              (key, phrase) ->
+                  changes.add(
+                      new Deviations.DurabilityChange(
+                          cell.name(),
+                          cell.backend() + "." + key,
+                          cell.backend() + " with " + phrase)));
+    }
+    return new Deviations(
+        config.deviations().stream().map(Deviation::stored).toList(), List.copyOf(changes));
+  }
+
+  /**
+   * JSON for the bundle: a backend setting that names a file keeps only the file's own name, and an
+   * external ZooKeeper loses its address.
+   */
   public String withoutDirectories(String json) {
-    String text = json;
+    String text =
+        config.ownsZooKeeper()
+            ? json
+            : json.replace(quoted(config.zookeeper()), quoted(EXTERNAL_ZOOKEEPER));
     for (Settings settings : config.settings().values()) {
       for (String value : settings.given().values()) {
         File file = new File(value);

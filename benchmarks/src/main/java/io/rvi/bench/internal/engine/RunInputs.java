@@ -5,6 +5,7 @@ import io.rvi.bench.config.ParitySheet;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.internal.backend.BackendPath;
 import io.rvi.bench.internal.input.EffectiveSettings;
+import io.rvi.bench.internal.stored.Deviations;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.survey.FleetRecord;
 import io.rvi.bench.lab.Lab;
@@ -57,6 +58,10 @@ public final class RunInputs {
       writer.add(Section.CONFIG, own.getKey(), run.withoutDirectories(own.getValue()));
     }
     writer.add(Section.CONFIG, "backends.json", Json.text(backends(run)));
+    Deviations deviations = run.deviations();
+    if (!deviations.equals(Deviations.NONE)) {
+      writer.add(Section.CONFIG, Deviations.NAME, RunFiles.write(deviations));
+    }
     ObjectNode sheet = Json.object();
     for (ParitySheet.Row row : parity.rows()) {
       ObjectNode node = sheet.putObject(row.key());

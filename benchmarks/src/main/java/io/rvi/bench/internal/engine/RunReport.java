@@ -20,6 +20,7 @@ import io.rvi.bench.internal.report.Described;
 import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.report.ReportData;
 import io.rvi.bench.internal.report.ReportDocument;
+import io.rvi.bench.internal.stored.Deviations;
 import io.rvi.bench.internal.stored.Interruptions;
 import io.rvi.bench.internal.stored.MeaningFiles;
 import io.rvi.bench.internal.stored.RunFiles;
@@ -172,6 +173,9 @@ public final class RunReport {
             tables());
     if (run.has(ReportData.BACKENDS_PATH)) {
       data = data.withBackends(read(ReportData.BACKENDS_PATH));
+    }
+    if (run.has(Deviations.PATH)) {
+      data = data.withDeviations(read(Deviations.PATH));
     }
     document = new ReportDocument(reports, data);
     return document.files();

@@ -6,6 +6,7 @@ import io.rvi.bench.internal.legacy.LegacyQualifiers;
 import io.rvi.bench.internal.meaning.Basis;
 import io.rvi.bench.internal.meaning.Qualifiers;
 import io.rvi.bench.internal.report.ReportData;
+import io.rvi.bench.internal.stored.Deviations;
 import io.rvi.bench.internal.stored.MeaningFiles;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.report.Conditions;
@@ -46,8 +47,11 @@ public final class StoredReport {
             bundle.read(RunFiles.PLAN),
             bundle.read(Conditions.PARITY_PATH),
             sections(bundle));
-    return bundle.has(ReportData.BACKENDS_PATH)
-        ? RunReport.parse(bundle, ReportData.BACKENDS_PATH, data::withBackends)
+    if (bundle.has(ReportData.BACKENDS_PATH)) {
+      data = RunReport.parse(bundle, ReportData.BACKENDS_PATH, data::withBackends);
+    }
+    return bundle.has(Deviations.PATH)
+        ? RunReport.parse(bundle, Deviations.PATH, data::withDeviations)
         : data;
   }
 

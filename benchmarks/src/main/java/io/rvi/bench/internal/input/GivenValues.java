@@ -1,7 +1,10 @@
 package io.rvi.bench.internal.input;
 
 import io.rvi.bench.config.Origin;
+import io.rvi.bench.internal.stored.Deviations;
+import io.rvi.spi.Setting;
 import io.rvi.spi.SettingException;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +16,7 @@ public final class GivenValues {
   public record Sourced(String text, Origin origin) {}
 
   private final Map<String, Sourced> values = new LinkedHashMap<>();
+  private final List<Deviation> overridden = new ArrayList<>();
 
   /**
    * Keeps the valid inputs and reports the others. A later input overrides an earlier one, whose
@@ -46,6 +50,39 @@ public final class GivenValues {
             problems.add(key, input.origin(), e.complaint());
           }
         });
+    inputs.forEach(input -> names.find(input.key()).ifPresent(match -> noteIfLost(input, match)));
+  }
+
+  private void noteIfLost(Input input, KeyNames.Match match) {
+    Sourced winner = values.get(match.key());
+    if (winner == null || means(input, match, winner.text())) {
+      return;
+    }
+    String reason = "overridden by " + winner.origin().withoutDirectory();
+    if (input.origin().kind() == Origin.Kind.COMMAND_LINE) {
+      boolean isList = match.setting().parse(winner.text()) instanceof List;
+      reason =
+          "overridden by a later option"
+              + (isList ? "; to select several values, separate them with commas" : "");
+    }
+    Deviation lost = new Deviation(match.key(), input.origin(), Deviations.Kind.OVERRIDDEN, reason);
+    if (!overridden.contains(lost)) {
+      overridden.add(lost);
+    }
+  }
+
+  private static boolean means(Input input, KeyNames.Match match, String text) {
+    Setting<?> setting = match.setting();
+    try {
+      return setting.parse(match.normalize(input.textFor(setting))).equals(setting.parse(text));
+    } catch (SettingException invalid) {
+      return false;
+    }
+  }
+
+  /** The inputs that lost to another value. */
+  public List<Deviation> overridden() {
+    return overridden;
   }
 
   /** The valid values. */

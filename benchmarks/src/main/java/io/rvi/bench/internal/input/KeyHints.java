@@ -56,20 +56,23 @@ final class KeyHints {
               .map(hint -> hint.replace(MEANT, MEANT + parent))
               .orElse(typed.contains("flush") ? "; see flush" : "; " + otherwise);
     }
+    return "no such key" + hint(typed, names).orElse("; " + otherwise);
+  }
+
+  /** The key that was probably meant, as the end of a message. */
+  static Optional<String> hint(String typed, KeyNames names) {
     UnaryOperator<String> shown =
         typed.startsWith(KeyNames.VARIABLE_PREFIX) ? KeyNames::variable : key -> key;
-    List<String> known = keys.stream().map(shown).toList();
-    return "no such key"
-        + OTHER_TOOLS.entrySet().stream()
-            .filter(other -> KeyNames.fold(typed).matches("(isr|raft)?(" + other.getKey() + ")"))
-            .map(Map.Entry::getValue)
-            .filter(key -> !names.candidates(key).isEmpty())
-            .map(key -> MEANT + shown.apply(key) + "?")
-            .findFirst()
-            .or(() -> near(typed, known))
-            .or(() -> completion(typed, known))
-            .or(() -> near(typed, names.all().values().stream().map(Setting::key).toList()))
-            .orElse("; " + otherwise);
+    List<String> known = names.all().keySet().stream().map(shown).toList();
+    return OTHER_TOOLS.entrySet().stream()
+        .filter(other -> KeyNames.fold(typed).matches("(isr|raft)?(" + other.getKey() + ")"))
+        .map(Map.Entry::getValue)
+        .filter(key -> !names.candidates(key).isEmpty())
+        .map(key -> MEANT + shown.apply(key) + "?")
+        .findFirst()
+        .or(() -> near(typed, known))
+        .or(() -> completion(typed, known))
+        .or(() -> near(typed, names.all().values().stream().map(Setting::key).toList()));
   }
 
   private static Optional<String> near(String typed, List<String> keys) {

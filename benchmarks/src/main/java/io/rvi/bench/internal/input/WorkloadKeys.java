@@ -10,6 +10,11 @@ public final class WorkloadKeys {
   /** The value of {@link #FILE} that names no file. */
   public static final String NO_FILE = "none";
 
+  public static final int PARTITIONS_MAX = 1_000;
+
+  /** The limit on producers, and on consumers. */
+  public static final int CLIENTS_MAX = 100;
+
   public static final Setting<String> FILE =
       UserPaths.file(
           "workload",
@@ -18,18 +23,26 @@ public final class WorkloadKeys {
 
   public static final Setting<Integer> PARTITIONS =
       KeyChecks.range(
-          "partitions", 1, 1, 1_000, "Partitions of the topic under load, with spread leaders.");
+          "partitions",
+          1,
+          1,
+          PARTITIONS_MAX,
+          "Partitions of the topic under load, with spread leaders.");
 
   public static final Setting<Integer> PRODUCERS =
       KeyChecks.range(
-          "producers", 1, 1, 100, "Producers that share ratePerSecond, each with its own client.");
+          "producers",
+          1,
+          1,
+          CLIENTS_MAX,
+          "Producers that share ratePerSecond, each with its own client.");
 
   public static final Setting<Integer> CONSUMERS =
       KeyChecks.range(
           "consumers",
           0,
           0,
-          100,
+          CLIENTS_MAX,
           "Consumers in one group that shares the partitions. They add end-to-end latency.");
 
   /** The keys of a {@link Layout}. */

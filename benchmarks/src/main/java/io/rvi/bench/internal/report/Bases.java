@@ -10,6 +10,7 @@ import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.meaning.Basis;
 import io.rvi.bench.internal.meaning.Sample;
 import io.rvi.bench.internal.report.Measurement.Condition;
+import io.rvi.bench.internal.stored.Deviations;
 import io.rvi.bench.internal.survey.FleetRecord;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.report.Conditions;
@@ -39,6 +40,7 @@ public final class Bases {
   private final RunData run;
   private final Map<String, Cell> cells = new HashMap<>();
   private final JsonNode parity;
+  private final Deviations deviations;
   private final boolean isCold;
   private final boolean sharesKernel;
   private final List<String> javaReleases;
@@ -48,6 +50,7 @@ public final class Bases {
     this.run = run;
     CellFilter.cells(run.plan()).forEach(cell -> cells.putIfAbsent(cell.name(), cell));
     parity = read(Conditions.PARITY_PATH);
+    deviations = run.read(Deviations.PATH, Deviations.class).orElse(Deviations.NONE);
     isCold =
         read(Conditions.CONFIG_PATH).at("/optimizingCompiler/value").asString("").equals("false");
     sharesKernel = !read(Conditions.ENV_PATH).at("/hosts/sharedKernels").isEmpty();
@@ -82,8 +85,11 @@ public final class Bases {
                       && SPEEDS.contains(described.figure().unit());
               case OWN_MARKS -> how.traits.contains(trait) && run.plan().marksFigures();
             };
-    List<String> caveats =
-        new ArrayList<>(isCold && has.test(Basis.Trait.SPEED) ? List.of("cold JVMs") : List.of());
+    // First, because a citation drops its last caveats when it is too long.
+    List<String> caveats = new ArrayList<>(deviations.labels(how.cells::contains));
+    if (isCold && has.test(Basis.Trait.SPEED)) {
+      caveats.add("cold JVMs");
+    }
     if (javaReleases.size() > 1
         && run.plan().rules() >= Pairing.RULES
         && has.test(Basis.Trait.SPEED)) {

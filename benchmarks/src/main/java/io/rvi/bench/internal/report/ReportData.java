@@ -11,6 +11,7 @@ import io.rvi.bench.internal.document.Section;
 import io.rvi.bench.internal.document.Sentence;
 import io.rvi.bench.internal.meaning.Meanings;
 import io.rvi.bench.internal.meaning.Qualifiers;
+import io.rvi.bench.internal.stored.Deviations;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.report.Conditions;
 import io.rvi.bench.report.Derived;
@@ -36,7 +37,7 @@ import tools.jackson.databind.JsonNode;
  * @param tables the experiments' own sections
  * @param marksFigures whether figures have their own marks, as they do from rules version 2
  * @param declarations what each backend declared of itself
- * @param notes what the plan left out, and why
+ * @param notes what the run did not honour or left out, and why
  */
 public record ReportData(
     DecisionTable table,
@@ -117,6 +118,26 @@ public record ReportData(
         marksFigures,
         declarations,
         root.path("notes").valueStream().map(JsonNode::asString).toList());
+  }
+
+  /** With the settings that were not honoured, from the text of {@link Deviations#PATH}. */
+  public ReportData withDeviations(String text) {
+    List<String> lines = new ArrayList<>(RunFiles.read(text, Deviations.class).lines());
+    lines.addAll(notes);
+    return new ReportData(
+        table,
+        book,
+        meanings,
+        qualifiers,
+        differences,
+        conditions,
+        parity,
+        predictions,
+        claims,
+        tables,
+        marksFigures,
+        declarations,
+        lines);
   }
 
   /** The marks of a row. */

@@ -55,7 +55,9 @@ public final class ReportDocument {
     if (!data.notes().isEmpty()) {
       body.add(
           new Section(
-              "skipped", "Skipped work and other limits of the plan", Items.of(data.notes())));
+              "skipped",
+              "Settings not honoured, skipped work and other limits",
+              Items.of(data.notes())));
     }
     if (!outline.unmeasured.isEmpty()) {
       body.add(new Section("unmeasured", "Not answered by this run", unmeasured()));

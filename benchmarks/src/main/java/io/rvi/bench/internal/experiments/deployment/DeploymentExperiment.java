@@ -47,6 +47,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -106,6 +107,11 @@ public final class DeploymentExperiment implements Experiment {
   @Override
   public List<Setting<?>> keys() {
     return List.of(CHOICES, PAUSE, TRIALS);
+  }
+
+  @Override
+  public Set<String> borrowedKeys() {
+    return Set.of("linkDelay");
   }
 
   @Override

@@ -35,6 +35,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -113,6 +114,11 @@ public final class DurabilityExperiment implements Experiment {
   @Override
   public List<Setting<?>> keys() {
     return List.of(TRIALS, REPLICAS, FLUSH, EVENTS, WRITE_BACK);
+  }
+
+  @Override
+  public Map<String, String> replacedKeys() {
+    return Map.of("replicas", REPLICAS.key(), "flush", FLUSH.key());
   }
 
   @Override

@@ -151,6 +151,11 @@ public final class OutageExperiment implements Experiment {
   }
 
   @Override
+  public Map<String, String> replacedKeys() {
+    return Map.of("ratePerSecond", RATE.key(), "duration", TRIALS.key());
+  }
+
+  @Override
   public void plan(PlanDraft draft) {
     RunConfig config = draft.config();
     ExperimentChoice experiments = config.experiments();

@@ -29,6 +29,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
@@ -95,6 +96,11 @@ public final class RateExperiment implements Experiment {
   @Override
   public List<Setting<?>> keys() {
     return List.of(RATES, TIME, LATENCY_MAX, STEPS, REPLICAS);
+  }
+
+  @Override
+  public Map<String, String> replacedKeys() {
+    return Map.of("replicas", REPLICAS.key(), "ratePerSecond", RATES.key(), "duration", TIME.key());
   }
 
   private static String complainOfRates(List<Integer> rates) {

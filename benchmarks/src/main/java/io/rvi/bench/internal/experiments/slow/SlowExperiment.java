@@ -40,6 +40,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
@@ -110,6 +111,12 @@ public final class SlowExperiment implements Experiment {
   @Override
   public List<Setting<?>> keys() {
     return List.of(DELAYS, FOLLOWERS, PAUSE, TIME, REPLICAS, LINK_CUT, MATCHED);
+  }
+
+  @Override
+  public Map<String, String> replacedKeys() {
+    return Map.of(
+        "replicas", REPLICAS.key(), "ratePerSecond", "outageRatePerSecond", "duration", TIME.key());
   }
 
   private static String complainOfDelays(List<Duration> delays) {

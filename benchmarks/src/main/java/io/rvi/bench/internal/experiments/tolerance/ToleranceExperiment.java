@@ -114,6 +114,11 @@ public final class ToleranceExperiment implements Experiment {
     return List.of(CRASHES, MIN_IN_SYNC, LOSS_RECORDS, COLOCATED);
   }
 
+  @Override
+  public Set<String> borrowedKeys() {
+    return Set.of(OneJvm.KEY.key());
+  }
+
   private static String complainOfColocated(List<String> values) {
     boolean areKnown =
         values.equals(List.of(NONE))

@@ -98,6 +98,19 @@ public final class DetectionExperiment implements Experiment {
   }
 
   @Override
+  public Map<String, String> replacedKeys() {
+    return Map.of(
+        "replicas",
+        OutageExperiment.REPLICAS.key(),
+        "ratePerSecond",
+        OutageExperiment.RATE.key(),
+        "duration",
+        PAUSES.key(),
+        "failureDetection",
+        TIMES.key());
+  }
+
+  @Override
   public void plan(PlanDraft draft) {
     RunConfig config = draft.config();
     if (config.topology() == Topology.EMBEDDED) {
