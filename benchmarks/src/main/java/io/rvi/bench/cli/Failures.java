@@ -32,7 +32,9 @@ final class Failures implements IExecutionExceptionHandler, IParameterExceptionH
 
   @Override
   public int handleParseException(ParameterException e, String[] arguments) {
-    terminal.complain(firstLine(e) + suggestion(e));
+    String hint =
+        e instanceof UnmatchedArgumentException unmatched ? ArgumentHints.of(unmatched) : "";
+    terminal.complain(firstLine(e) + Problems.oneLine(hint));
     terminal.say("See \"" + e.getCommandLine().getCommandSpec().qualifiedName() + " --help\".");
     if (Arrays.asList(arguments).contains("--verbose")) {
       e.printStackTrace(terminal.err());
@@ -47,14 +49,6 @@ final class Failures implements IExecutionExceptionHandler, IParameterExceptionH
     } catch (InvalidPathException e) {
       throw new CommandLine.TypeConversionException(firstLine(e));
     }
-  }
-
-  private static String suggestion(ParameterException e) {
-    if (!(e instanceof UnmatchedArgumentException unmatched)
-        || unmatched.getSuggestions().isEmpty()) {
-      return "";
-    }
-    return "; did you mean " + unmatched.getSuggestions().get(0) + "?";
   }
 
   int report(Throwable e, boolean isVerbose) {

@@ -23,9 +23,10 @@ record Found(Bundle bundle, @Nullable CitedFigure figure) {
    * Resolves an id.
    *
    * @param shelf where to look
-   * @param name of a bundle, or a result id
+   * @param typed the name of a bundle, or a result id
    */
-  static Found of(BundleShelf shelf, String name) throws BundleException, NoSuchBundleException {
+  static Found of(BundleShelf shelf, String typed) throws BundleException, NoSuchBundleException {
+    String name = Files.isDirectory(Path.of(typed)) ? typed : withoutBibtex(typed);
     if (!name.contains("#") || Files.isDirectory(Path.of(name))) {
       return new Found(shelf.find(name), null);
     }
@@ -52,5 +53,13 @@ record Found(Bundle bundle, @Nullable CitedFigure figure) {
             + " has no figure "
             + id.figure()
             + (suggestion.startsWith("; did") ? suggestion : "; its report lists them"));
+  }
+
+  /** Undoes what a BibTeX citation does to an id, in its key and in its fields. */
+  private static String withoutBibtex(String name) {
+    if (name.matches("rvi-[0-9a-f]{" + ResultId.HEX_DIGITS + "}(:.+)?")) {
+      return name.replace(':', '#').replaceFirst("-", ":").replace('+', '=');
+    }
+    return name.matches("\\{?rvi:.*") ? name.replaceAll("[{}\\\\]", "") : name;
   }
 }

@@ -1,0 +1,69 @@
+package io.rvi.bench.cli;
+
+import io.rvi.bench.config.Preset;
+import io.rvi.bench.config.RunKeys;
+import io.rvi.bench.internal.input.KeyNames;
+import io.rvi.spi.CommonSettings;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.UnmatchedArgumentException;
+
+/** Says what to type instead of an argument that a command does not take. */
+final class ArgumentHints {
+  private ArgumentHints() {}
+
+  /** The end of an error message; empty if there is no advice. */
+  static String of(UnmatchedArgumentException e) {
+    return configuration(e.getCommandLine().getCommandSpec(), e.getUnmatched())
+        .or(() -> e.getSuggestions().stream().findFirst())
+        .map(meant -> "; did you mean " + meant + "?")
+        .orElse("");
+  }
+
+  private static Optional<String> configuration(CommandSpec command, List<String> unmatched) {
+    if (unmatched.isEmpty()) {
+      return Optional.empty();
+    }
+    String first = unmatched.get(0);
+    Optional<String> preset =
+        Stream.of(Preset.values())
+            .map(Preset::label)
+            .filter(label -> label.equalsIgnoreCase(first.replaceFirst("^--", "")))
+            .findFirst()
+            .map(label -> "--preset " + label);
+    if (command.parent() == null) {
+      return preset.map("rvi run "::concat);
+    }
+    if (command.findOption("-P") == null) {
+      return Optional.empty();
+    }
+    if (!first.startsWith("-") && first.matches("(?i)[^=]*\\.(ya?ml|json)")) {
+      return Optional.of("-c " + first);
+    }
+    Optional<String> next =
+        unmatched.stream().skip(1).findFirst().filter(text -> !text.startsWith("-"));
+    return preset.or(() -> setting(first, next).map("-P "::concat));
+  }
+
+  /** The {@code key=value} in JMH's {@code -p}, Java's {@code -D}, a long option or a bare pair. */
+  private static Optional<String> setting(String first, Optional<String> next) {
+    if (first.equals("-p") || first.equals("-D")) {
+      return next.filter(text -> text.contains("=")).or(() -> Optional.of("KEY=VALUE"));
+    }
+    String[] pair = first.replaceFirst("^(--|-[pD])", "").split("=", 2);
+    Optional<String> value = pair.length == 2 ? Optional.of(pair[1]) : next;
+    KeyNames names = new KeyNames().add("", RunKeys.all());
+    names.addYielding(
+        "",
+        CommonSettings.all().stream().filter(key -> !names.all().containsKey(key.key())).toList());
+    // Backends' own keys have dots, which no option has.
+    return names
+        .find(pair[0])
+        .filter(match -> match.unit().isEmpty())
+        .map(KeyNames.Match::key)
+        .or(() -> Optional.of(pair[0]).filter(key -> key.contains(".") && value.isPresent()))
+        .map(key -> key + "=" + value.orElse("VALUE"));
+  }
+}

@@ -1,0 +1,90 @@
+package io.rvi.bench.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Input that is meant for another option, or another tool, is answered with what to type. */
+final class HintsTest {
+  @TempDir private Path temp;
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          plan -p backend=raft             | -P backend=raft
+          run -pbackend=raft               | -P backend=raft
+          config -Dreplicas=3              | -P replicas=3
+          plan --backend raft              | -P backend=raft
+          doctor --record-bytes=64         | -P recordBytes=64
+          plan --linger                    | -P linger=VALUE
+          plan --isr.min.insync.replicas 2 | -P isr.min.insync.replicas=2
+          plan backend=raft                | -P backend=raft
+          plan smoke                       | --preset smoke
+          run --three-zones                | --preset three-zones
+          smoke                            | rvi run --preset smoke
+          plan mine.yaml                   | -c mine.yaml
+          plan --prest smoke               | --preset
+          """)
+  void shouldSayWhichOptionWasMeant(String line, String meant) {
+    Typed outcome = Typed.rvi(line.split(" "));
+
+    assertThat(outcome.code()).isEqualTo(ExitCode.USAGE);
+    assertThat(outcome.err()).contains("; did you mean " + meant + "?");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--config=", "-Pworkload="})
+  void shouldNameTheKeysThatReplaceADriverFile(String option) throws IOException {
+    String yaml =
+        """
+        name: Durable
+        driverClass: a.KafkaDriver
+        replicationFactor: 3
+        topicConfig: |
+          flush.messages=1
+        producerConfig: |
+          acks=all
+        """;
+    Path file = Files.writeString(temp.resolve("driver.yaml"), yaml);
+
+    assertThat(String.join("\n", Typed.rvi("plan", option + file).errors(ExitCode.CONFIGURATION)))
+        .contains(
+            "OpenMessaging Benchmark driver file",
+            "set replicas",
+            "flush=each",
+            "kafka.producer.KEY")
+        .doesNotContain("no such key");
+  }
+
+  @Test
+  void shouldCiteAnIdAsItsOwnBibtexSpellsIt() {
+    String id = "rvi:338679cd5bb8#latency/raft-n3-none-1024/append.response.p50";
+    String bibtex = cite(id);
+    List<String> spellings =
+        Pattern.compile("@misc\\{(.*),|howpublished = \\{(.*)},")
+            .matcher(bibtex)
+            .results()
+            .map(found -> found.group(found.group(1) == null ? 2 : 1))
+            .toList();
+
+    assertThat(spellings).hasSize(2).doesNotContain(id);
+    assertThat(spellings).extracting(HintsTest::cite).containsOnly(bibtex);
+  }
+
+  private static String cite(String id) {
+    Typed outcome = Typed.rvi("cite", "-o", "../results", "--style", "bibtex", id);
+    assertThat(outcome.code()).as(outcome.err()).isZero();
+    return outcome.out();
+  }
+}
