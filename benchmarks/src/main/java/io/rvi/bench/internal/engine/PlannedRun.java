@@ -84,7 +84,7 @@ public record PlannedRun(
 
   /** What the run does not honour, and the guarantees that its cells' names do not show. */
   public Deviations deviations() {
-    Set<Deviations.DurabilityChange> changes = new LinkedHashSet<>();
+    Set<Deviations.ChangedGuarantee> changes = new LinkedHashSet<>();
     for (Cell cell : CellFilter.cells(plan).toList()) {
       Settings settings =
           config.settingsOf(cell.backend()).with(CommonSettings.FLUSH, cell.flush());
@@ -92,7 +92,7 @@ public record PlannedRun(
           .forEach(
               (key, phrase) ->
                   changes.add(
-                      new Deviations.DurabilityChange(
+                      new Deviations.ChangedGuarantee(
                           cell.name(),
                           cell.backend() + "." + key,
                           cell.backend() + " with " + phrase)));

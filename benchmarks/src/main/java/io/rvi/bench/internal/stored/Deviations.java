@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * from what its cells' names imply. A run that does neither has no such file.
  */
 public record Deviations(
-    int version, List<Unhonoured> settings, List<DurabilityChange> durability) {
+    int version, List<Unhonoured> settings, List<ChangedGuarantee> durability) {
   /** Its name in {@code config/}. */
   public static final String NAME = "deviations.json";
 
@@ -49,10 +49,10 @@ public record Deviations(
    *
    * @param label such as {@code isr with unclean leader election}
    */
-  public record DurabilityChange(String cell, String key, String label) {}
+  public record ChangedGuarantee(String cell, String key, String label) {}
 
   /** In the current format. */
-  public Deviations(List<Unhonoured> settings, List<DurabilityChange> durability) {
+  public Deviations(List<Unhonoured> settings, List<ChangedGuarantee> durability) {
     this(1, settings, durability);
   }
 
@@ -60,7 +60,7 @@ public record Deviations(
   public List<String> labels(Predicate<String> isWanted) {
     return durability.stream()
         .filter(change -> isWanted.test(change.cell()))
-        .map(DurabilityChange::label)
+        .map(ChangedGuarantee::label)
         .distinct()
         .toList();
   }
