@@ -71,7 +71,9 @@ final class WorkloadRunTest {
     assertThat(summary).contains("End-to-end latency", "End-to-end latency by rate", WORKLOAD);
     assertThat(bundle.read("report/report.md"))
         .contains("3000 appends/s, " + WORKLOAD, "3072 appends in flight");
-    assertThat(bundle.read("report/figures/throughput-by-replicas.svg")).contains("6 partitions");
+    // A caption may wrap between any two words.
+    assertThat(bundle.read("report/figures/throughput-by-replicas.svg").replaceAll("<[^>]*>", ""))
+        .contains("6 partitions");
     shell.run(0, "verify", bundle.directory());
   }
 
@@ -151,7 +153,10 @@ final class WorkloadRunTest {
     assertThat(shell.errors()).contains("do not apply to tolerance:", "no baseline");
     assertThat(clusters(both + "producers=2")).hasSize(1);
     assertThat(clusters(both + "partitions=1")).hasSize(1);
-    assertThat(shell.errors()).isEmpty();
+    // These keys repeat two of COMMON.
+    assertThat(shell.errors().lines())
+        .hasSize(2)
+        .allMatch(note -> note.contains("overridden by a later option"));
   }
 
   @Test
