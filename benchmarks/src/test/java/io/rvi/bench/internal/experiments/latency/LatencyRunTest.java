@@ -186,7 +186,7 @@ final class LatencyRunTest {
     assertThat(found.cells).hasSize(2).extracting(one -> slices(one).set()).doesNotHaveDuplicates();
     assertThat(verdict.problems())
         .extracting(Problem::label)
-        .containsExactly("backends not paired", "backends not paired");
+        .containsExactly("not paired", "not paired");
   }
 
   private static List<Cell> bothFlushClasses(String backend) {
