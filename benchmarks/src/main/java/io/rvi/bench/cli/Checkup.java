@@ -9,7 +9,6 @@ import io.rvi.bench.internal.fleet.Fleet;
 import io.rvi.bench.internal.host.ChildJvm;
 import io.rvi.bench.internal.host.CpuQuota;
 import io.rvi.bench.internal.host.LocalHost;
-import io.rvi.bench.internal.host.TemporaryDirectory;
 import io.rvi.bench.internal.trial.Room;
 import io.rvi.bench.lab.ExternalZooKeeper;
 import io.rvi.bench.lab.LoopVolume;
@@ -82,10 +81,11 @@ final class Checkup {
     results.add(new DiskCheck(config).result());
     results.add(volumes());
     results.add(StartChecks.loopback());
-    results.add(StartChecks.temporary(TemporaryDirectory.path()));
+    Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
+    results.add(StartChecks.temporary(temporary));
     results.add(
         StartChecks.nativeLibraries(
-            isOnHosts ? TemporaryDirectory.path() : BundleWriter.nearestExisting(config.work())));
+            isOnHosts ? temporary : BundleWriter.nearestExisting(config.work())));
     results.add(zooKeeper());
     results.add(jvmOptions());
     ProgramCheck.result(config).ifPresent(results::add);

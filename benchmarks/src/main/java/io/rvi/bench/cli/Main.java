@@ -1,7 +1,9 @@
 package io.rvi.bench.cli;
 
 import io.rvi.bench.internal.host.Linux;
+import io.rvi.bench.internal.host.NativeLibraries;
 import io.rvi.bench.lab.Lab;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -16,6 +18,10 @@ public final class Main {
    * @param arguments the command and its arguments
    */
   public static void main(String[] arguments) {
+    if (!Path.of(System.getProperty("user.home", "")).isAbsolute()) {
+      // A user id without a passwd entry has the home "?", which JNA would create here.
+      NativeLibraries.unpackIn(Path.of(System.getProperty("java.io.tmpdir")));
+    }
     // Libraries that log by java.util.logging would talk between the lines of a progress display.
     Logger.getLogger("").setLevel(Level.SEVERE);
     if (Boolean.getBoolean("rvi.portable")) {

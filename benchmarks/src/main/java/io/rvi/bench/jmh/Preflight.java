@@ -310,7 +310,7 @@ final class Preflight {
         problems.add("cannot write " + file + "; name a file in an existing, writable directory");
       }
     }
-    TemporaryDirectory.failure(TemporaryDirectory.path()).ifPresent(problems::add);
+    TemporaryDirectory.failure().ifPresent(problems::add);
     problems.throwIfAny();
     Path jvm = Path.of(options.getJvm().orElse("java"));
     if (jvm.getParent() != null && (Files.isDirectory(jvm) || !Files.isExecutable(jvm))) {

@@ -22,13 +22,22 @@ public final class NativeLibraries {
    * which is {@code ?} for a user id without a passwd entry, so it is only the fallback.
    */
   static synchronized void prepare() {
-    if (!isPrepared && System.getProperty(JNA_DIRECTORY) == null) {
-      Path temporary = TemporaryDirectory.path();
-      if (canLoadFrom(temporary) || !Path.of(System.getProperty("user.home", "")).isAbsolute()) {
-        System.setProperty(JNA_DIRECTORY, temporary.toString());
+    if (!isPrepared) {
+      try {
+        Path temporary = TemporaryDirectory.probe();
+        if (canLoadFrom(temporary)) {
+          unpackIn(temporary);
+        }
+      } catch (IOException e) {
+        // JNA makes its own choice, and failure() reports it if that is unusable too.
       }
     }
     isPrepared = true;
+  }
+
+  /** Has JNA unpack its library in a directory, unless one is already chosen. */
+  public static void unpackIn(Path directory) {
+    System.getProperties().putIfAbsent(JNA_DIRECTORY, directory.toString());
   }
 
   /** Loads JNA, which pauses need, and returns the reason if that fails. */

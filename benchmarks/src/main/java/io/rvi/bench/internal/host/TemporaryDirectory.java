@@ -14,24 +14,47 @@ public final class TemporaryDirectory {
 
   private TemporaryDirectory() {}
 
-  /** That of this process. */
-  public static Path path() {
-    return Path.of(System.getProperty("java.io.tmpdir"));
+  /** Writes a file to this process's, and returns its path. */
+  static Path probe() throws IOException {
+    return fill(Files.createTempFile("rvi-probe", null)).toAbsolutePath().resolveSibling("");
   }
 
-  /** Writes a file there, and returns the cause and the remedy if that fails. */
-  public static Optional<String> failure(Path directory) {
+  /** Writes a file to this process's, and returns the cause and the remedy if that fails. */
+  public static Optional<String> failure() {
     try {
-      Path probe = Files.createTempFile(directory, "rvi-probe", null);
-      try {
-        Files.write(probe, new byte[PROBE_BYTES]);
-      } finally {
-        Files.delete(probe);
-      }
+      probe();
       return Optional.empty();
     } catch (IOException e) {
-      return Optional.of(
-          "cannot write to " + directory + " (" + e + "); " + REMEDY + " to a writable directory");
+      return Optional.of(problem("the temporary directory", e));
     }
+  }
+
+  /** Writes a file to a directory, and returns the cause and the remedy if that fails. */
+  public static Optional<String> failure(Path directory) {
+    try {
+      fill(Files.createTempFile(directory, "rvi-probe", null));
+      return Optional.empty();
+    } catch (IOException e) {
+      return Optional.of(problem(directory.toString(), e));
+    }
+  }
+
+  /** A full disk still lets an empty file be created. */
+  private static Path fill(Path probe) throws IOException {
+    try {
+      return Files.write(probe, new byte[PROBE_BYTES]);
+    } finally {
+      Files.delete(probe);
+    }
+  }
+
+  private static String problem(String directory, IOException cause) {
+    return "cannot write to "
+        + directory
+        + " ("
+        + cause
+        + "); "
+        + REMEDY
+        + " to a writable directory";
   }
 }
