@@ -157,13 +157,21 @@ final class CliTest {
   }
 
   @Test
-  void shouldCiteAReleasedFigureInWordsAndNameItsImplementation() {
+  void shouldCiteInWordsAFigureWhoseBundleStoresNoMeanings() {
     String id = "rvi:36083275bfeb#outage/raft-n3-none-1024/leader-kill";
 
     assertThat(run("cite", id, "-o", "../results")).isZero();
     assertThat(out.toString(UTF_8))
         .startsWith("Median of the longest gap in writes after a crash trial's first leader kill: ")
-        .contains("for raft (Ratis 3.3.0");
+        .contains("for raft, 3 replicas");
+  }
+
+  @Test
+  void shouldNameTheImplementationThatTheBundleRecords() {
+    String id = "rvi:4acd7188d76f#outage/raft-n3-none-1024/leader-kill.p50";
+
+    assertThat(run("cite", id, "-o", "../results")).isZero();
+    assertThat(out.toString(UTF_8)).contains("for raft (Ratis 3.3.0");
   }
 
   @Test
