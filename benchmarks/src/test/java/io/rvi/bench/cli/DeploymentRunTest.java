@@ -109,7 +109,7 @@ final class DeploymentRunTest {
     assertThat(value(bundle, cell, "records.lost")).isZero();
     assertThat(bundle.read("report/report.md"))
         .contains("fsynced on a majority of 2", "Killing one node stalled", "| Median latency |")
-        .doesNotContain("After losing a zone");
+        .doesNotContain("Losing a zone");
     String id = "rvi:" + bundle.digest().orElseThrow().substring(0, ResultId.HEX_DIGITS);
     assertThat(
             rvi(

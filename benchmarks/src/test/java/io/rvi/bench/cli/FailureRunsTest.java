@@ -98,7 +98,11 @@ final class FailureRunsTest {
   @Tag("clusters")
   void shouldTolerateOneOfThreeMachinesWithZooKeeperColocated() throws IOException {
     tolerance("run", "replicas=3", "colocatedReplicas=3", "resumeMax=8s")
-        .expect(ExitCode.FINE, "isr, m = 1", "3+3", "1 of 3");
+        .expect(
+            ExitCode.FINE,
+            "survives 2 crashes on 3 replicas",
+            "co-located, crashes tolerated: 1",
+            "isr survives 1.");
 
     Bundle bundle = verified();
     assertThat(value(bundle, "tolerance" + ISR + "writes-resume.measured")).isEqualTo(2);
@@ -106,10 +110,9 @@ final class FailureRunsTest {
     assertThat(value(bundle, "tolerance" + ISR + "colocated.lost.measured")).isZero();
     assertThat(bundle.read(Rederivation.HTML_PATH))
         .contains(
-            "on 3 machines instead of 6",
-            "isr, min ISR 1, co-located",
-            "Crashes, ZooKeeper co-located",
-            "min ISR 1, ZooKeeper co-located");
+            "with ZooKeeper on the same machines",
+            "3 replicas, ZooKeeper co-located",
+            "min ISR 1, no fsync wait, ZooKeeper co-located");
   }
 
   @Test
