@@ -171,7 +171,7 @@ final class ReportLayoutTest {
   void shouldShowWhichConfigurationsQualifyAndCountZooKeeper() throws IOException {
     open(SharedRuns.rendered(SharedRuns.DEFAULT, ReportFiles.HTML), 1440);
     String machines = "[data-verdict=yes] [data-label=Machines]";
-    assertThat(texts(machines)).startsWith("3", "5\n(2 + 3 ZooKeeper)");
+    assertThat(texts(machines)).startsWith("3", "5\n2 + 3 ZooKeeper");
 
     require("crashes", "2");
     assertThat(judged("yes"))

@@ -124,7 +124,7 @@ record Designs(ReportData data, Headlines headlines) {
         : new Table.Cell(
             Integer.toString(row.replicas() + Deployments.ZOOKEEPER_MACHINES),
             List.of(),
-            "(" + row.replicas() + " + " + Deployments.ZOOKEEPER_MACHINES + " " + service + ")");
+            row.replicas() + " + " + Deployments.ZOOKEEPER_MACHINES + " " + service);
   }
 
   Table.Cell crashCell(Row row) {

@@ -184,7 +184,7 @@ record OutageAnswers(ReportData data, Outline outline) {
         overheads.statement(
             after(main, overheads) + ", the mean outage exceeded the detection timer by", TRIAL);
     Setup setup = new Setup(data);
-    String title = "Mean write outage: detection timer (dark) + overhead (light)";
+    String title = "Mean write outage: detection timer (left) + overhead (right)";
     outline.answer(
         Topic.OTHER,
         "How much of an outage is the timer?",
