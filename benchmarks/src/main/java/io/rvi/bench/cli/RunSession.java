@@ -9,6 +9,7 @@ import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.analysis.CellFilter;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.document.TextRenderer;
+import io.rvi.bench.internal.engine.BundleCloser;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.internal.engine.RunInputs;
@@ -32,12 +33,9 @@ import io.rvi.bench.report.Rederivation;
 import io.rvi.bench.report.RunJson;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
-import io.rvi.bench.result.BundleIndex;
 import io.rvi.bench.result.BundleWriter;
-import io.rvi.bench.result.Environment;
 import io.rvi.bench.result.Json;
 import io.rvi.bench.result.NoSuchBundleException;
-import io.rvi.bench.result.Section;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -248,29 +246,21 @@ final class RunSession {
     RemoteHost lost = findings.complete() ? null : Fleet.current().lost().orElse(null);
     RunData run = new RunData(plan, findings, writer.directory());
 
-    writer.add(Section.RAW, "findings.json", RunJson.write(findings));
-    String digest = writer.seal();
-
-    Verdict verdict = judge(run, lost);
-    RunReport report = new RunReport(run);
-    report.write(
-        writer,
-        new Conditions.Standing(writer.id(), digest, verdict.validity(), verdict.reasons()),
-        verdict.problems());
+    String digest = BundleCloser.seal(writer, run);
+    Verdict verdict = BundleCloser.judge(run, config, hosts);
+    Optional.ofNullable(lost)
+        .flatMap(RemoteHost::loss)
+        .ifPresent(why -> verdict.add(Severity.INVALID, why));
     List<String> circumstances = new ArrayList<>(planned.deviations().labels(cell -> true));
     circumstances.addAll(plan.circumstances());
     if (journal.interruptions() > 0) {
       circumstances.add(Figures.count(journal.interruptions(), "interruption", "interruptions"));
     }
-    writer.addTop("README.md", BundleReadme.text(writer.id(), digest));
-    writer.addTop(
-        "CITATION.cff", BundleReadme.citation(writer.started(), digest, verdict, circumstances));
-    writer.measuredUnder(circumstances);
-    writer.close(verdict.validity(), verdict.reasons());
+    RunReport report = BundleCloser.close(writer, digest, run, verdict, circumstances);
     if (lost == null) {
       journal.delete();
     }
-    updateIndex();
+    BundleCloser.updateIndex(config.output(), context.terminal()::say);
     if (json) {
       context.terminal().out().print(report.json());
     } else {
@@ -292,18 +282,6 @@ final class RunSession {
     return ExitCode.of(verdict);
   }
 
-  private Verdict judge(RunData run, @Nullable RemoteHost lost) throws IOException {
-    if (hosts == null) {
-      return Verdict.of(run, config, Environment.isInMemory(config.work()));
-    }
-    Verdict verdict = Verdict.of(run, config, hosts.hasDiskInMemory());
-    verdict.addIf(!hosts.sharedKernels().isEmpty(), Severity.DEGRADED, "hosts share a kernel");
-    Optional.ofNullable(lost)
-        .flatMap(RemoteHost::loss)
-        .ifPresent(why -> verdict.add(Severity.INVALID, why));
-    return verdict;
-  }
-
   private void conclude(Verdict verdict, BundleWriter writer) {
     Terminal terminal = context.terminal();
     for (String line : verdict.lines()) {
@@ -311,17 +289,5 @@ final class RunSession {
     }
     Path report = writer.directory().resolve(Rederivation.HTML_PATH);
     terminal.say("Report: " + report + " (or rvi show " + writer.id() + ")");
-  }
-
-  /** A damaged index must not hide the results of a finished run. */
-  private void updateIndex() throws BundleException {
-    try {
-      new BundleIndex(config.output()).update();
-    } catch (BundleException e) {
-      if (!e.isDamaged()) {
-        throw e;
-      }
-      context.terminal().say("note: the index was not updated: " + e.getMessage());
-    }
   }
 }

@@ -1,6 +1,5 @@
-package io.rvi.bench.cli;
+package io.rvi.bench.internal.engine;
 
-import io.rvi.bench.internal.engine.Verdict;
 import io.rvi.bench.result.Citation;
 import io.rvi.bench.result.ResultId;
 import java.util.List;

@@ -1,0 +1,74 @@
+package io.rvi.bench.internal.engine;
+
+import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.internal.analysis.RunData;
+import io.rvi.bench.internal.meaning.Severity;
+import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.internal.survey.FleetRecord;
+import io.rvi.bench.report.Conditions;
+import io.rvi.bench.result.BundleException;
+import io.rvi.bench.result.BundleIndex;
+import io.rvi.bench.result.BundleWriter;
+import io.rvi.bench.result.Environment;
+import io.rvi.bench.result.Section;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Turns a bundle whose trials have ended into a finished one. */
+public final class BundleCloser {
+
+  private BundleCloser() {}
+
+  /** Judges a run and the machines that it ran on; {@code hosts} is null for a local run. */
+  public static Verdict judge(RunData run, RunConfig config, @Nullable FleetRecord hosts)
+      throws IOException {
+    if (hosts == null) {
+      return Verdict.of(run, config, Environment.isInMemory(config.work()));
+    }
+    Verdict verdict = Verdict.of(run, config, hosts.hasDiskInMemory());
+    verdict.addIf(!hosts.sharedKernels().isEmpty(), Severity.DEGRADED, "hosts share a kernel");
+    return verdict;
+  }
+
+  /** Stores the findings and returns the digest. Call it first: judging may throw. */
+  public static String seal(BundleWriter writer, RunData run) throws IOException {
+    writer.add(Section.RAW, "findings.json", RunFiles.write(run.findings()));
+    return writer.seal();
+  }
+
+  /**
+   * Writes all that follows from a sealed bundle, and closes it.
+   *
+   * @param circumstances what all figures were measured under
+   */
+  public static RunReport close(
+      BundleWriter writer, String digest, RunData run, Verdict verdict, List<String> circumstances)
+      throws IOException {
+    RunReport report = new RunReport(run);
+    report.write(
+        writer,
+        new Conditions.Standing(writer.id(), digest, verdict.validity(), verdict.reasons()),
+        verdict.problems());
+    writer.addTop("README.md", BundleReadme.text(writer.id(), digest));
+    writer.addTop(
+        "CITATION.cff", BundleReadme.citation(writer.started(), digest, verdict, circumstances));
+    writer.measuredUnder(circumstances);
+    writer.close(verdict.validity(), verdict.reasons());
+    return report;
+  }
+
+  /** A damaged index must not hide the results of a finished run, so it only causes a note. */
+  public static void updateIndex(Path output, Consumer<String> notes) throws BundleException {
+    try {
+      new BundleIndex(output).update();
+    } catch (BundleException e) {
+      if (!e.isDamaged()) {
+        throw e;
+      }
+      notes.accept("note: the index was not updated: " + e.getMessage());
+    }
+  }
+}
