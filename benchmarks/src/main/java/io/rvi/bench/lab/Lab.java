@@ -99,6 +99,19 @@ public final class Lab implements AutoCloseable {
     return made.isPresent();
   }
 
+  /**
+   * Shares the classes that another lab has archived. That lab must have the same JVM and class
+   * path, and stay open for as long as this one starts servers.
+   */
+  public synchronized void shareClasses(Path archive) {
+    classArchive = archive;
+  }
+
+  /** The archive from which servers take their classes, if they share them. */
+  public synchronized Optional<Path> classArchive() {
+    return Optional.ofNullable(classArchive);
+  }
+
   /** Sets the listener that sees each cluster once it has started. */
   public void onStart(Consumer<Cluster> listener) {
     onStart = listener;
