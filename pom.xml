@@ -210,6 +210,8 @@
           <groups>${tests.groups}</groups>
           <excludedGroups>${tests.excludedGroups}</excludedGroups>
           <systemPropertyVariables>
+            <!-- JVMs of tests run side by side, and JMH reads this only once. -->
+            <jmh.ignoreLock>true</jmh.ignoreLock>
             <junit.jupiter.execution.timeout.default>${tests.timeout}</junit.jupiter.execution.timeout.default>
             <junit.jupiter.execution.timeout.thread.mode.default>SEPARATE_THREAD</junit.jupiter.execution.timeout.thread.mode.default>
           </systemPropertyVariables>

@@ -2,6 +2,7 @@ package io.rvi.bench.cli;
 
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.jmh.JmhCommand;
+import io.rvi.bench.result.BundleException;
 import java.io.IOException;
 import java.util.List;
 
@@ -27,7 +28,10 @@ public final class JmhLauncher {
   int run(List<String> options) {
     Terminal terminal = context.terminal();
     try {
-      return new JmhCommand(terminal.out(), terminal.err()).run(options, context.environment());
+      return new JmhCommand(terminal.out(), terminal.err())
+          .runWithBundle(options, context.environment(), VersionProvider.version());
+    } catch (BundleException e) {
+      return new Failures(terminal).report(e, false);
     } catch (IOException e) {
       terminal.complain("JMH: " + e.getMessage());
       return ExitCode.INTERNAL;

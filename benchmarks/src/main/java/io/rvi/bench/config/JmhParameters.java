@@ -8,6 +8,7 @@ import io.rvi.bench.internal.ssh.HostSpec;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingType;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -94,6 +95,17 @@ public final class JmhParameters {
     return Map.copyOf(values);
   }
 
+  /** What was asked for and does not take effect as written. */
+  public List<Deviation> deviations() {
+    return List.copyOf(layers.deviations());
+  }
+
+  /** The directory for result bundles. A caller that asks for it gets no warning about the key. */
+  public Path output() {
+    used.add(RunKeys.OUTPUT.key());
+    return Path.of(layers.expand(layers.value(RunKeys.OUTPUT)));
+  }
+
   /** One warning for each key that the user set and that does not take full effect. */
   public List<String> warnings() {
     Stream<String> unused =
@@ -124,6 +136,9 @@ public final class JmhParameters {
   private String whyUnused(String key) {
     if (HostKeys.ALL.stream().anyMatch(host -> host.key().equals(key))) {
       return "not used, because the topology is not hosts";
+    }
+    if (key.equals(RunKeys.OUTPUT.key())) {
+      return "not used, because only \"rvi jmh\" writes a bundle";
     }
     if (key.equals(RunKeys.PRESET.key())) {
       return "JMH uses only the preset's backend settings";

@@ -4,7 +4,9 @@ import io.rvi.bench.cli.JmhLauncher;
 import java.io.IOException;
 import java.util.List;
 
-/** The entry point of {@code java -jar benchmarks.jar}, equivalent to {@code rvi jmh}. */
+/**
+ * The entry point of {@code java -jar benchmarks.jar}, which is {@code rvi jmh} without a bundle.
+ */
 public final class BenchmarksMain {
   private BenchmarksMain() {}
 

@@ -60,8 +60,8 @@ public class ClusterParams {
   public String dataDir = "";
 
   /**
-   * The file that describes the SSH hosts. rvi writes this file when the topology is {@code hosts}.
-   * Passing a file keeps host names out of JMH's results.
+   * A file that describes the SSH hosts. rvi leaves it empty and passes its own through {@link
+   * ForkFiles}, which keeps host names and a random path out of JMH's results.
    */
   @Param("")
   public String hostsFile = "";
@@ -69,6 +69,10 @@ public class ClusterParams {
   /** Connects to the SSH hosts, if the topology uses any. The connections end with the fork. */
   @Setup(Level.Trial)
   public void connect() throws IOException {
+    connect(hostsFile.isEmpty() ? ForkFiles.hostsFile() : hostsFile, topology);
+  }
+
+  static void connect(String hostsFile, String topology) throws IOException {
     if (!hostsFile.isEmpty()) {
       boolean isUsed = SettingType.oneOf(Topology.class).parse(topology) == Topology.HOSTS;
       List<HostSpec> hosts = isUsed ? HostSpec.read(Path.of(hostsFile)) : List.of();

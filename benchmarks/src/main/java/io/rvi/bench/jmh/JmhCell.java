@@ -101,7 +101,9 @@ public final class JmhCell {
             .output(log.toString());
     if (cell.topology() == Topology.HOSTS) {
       List<HostSpec> hosts = Fleet.current().hosts().stream().map(RemoteHost::spec).toList();
-      options.param(ClusterParams.HOSTS_FILE, HostSpec.write(hosts).toString());
+      options.addProfiler(
+          ForkFiles.class,
+          ForkFiles.Places.NONE.withHosts(HostSpec.write(hosts).toString()).text());
     }
     if (!cell.settings().isEmpty()) {
       options.param("settings", settings(cell));

@@ -1,25 +1,23 @@
 package io.rvi.bench.jmh;
 
 import io.rvi.bench.config.ConfigException;
+import io.rvi.bench.config.ConfigFile;
 import io.rvi.bench.internal.input.Problems;
 import io.rvi.bench.internal.trial.LostRecordsException;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.Main;
-import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.runner.ProfilersFailedException;
 import org.openjdk.jmh.runner.Runner;
 import org.openjdk.jmh.runner.RunnerException;
 import org.openjdk.jmh.runner.options.CommandLineOptionException;
-import org.openjdk.jmh.runner.options.VerboseMode;
 
 /** JMH's command line, extended by configuration files and a summary of the results. */
 public final class JmhCommand {
@@ -42,6 +40,8 @@ public final class JmhCommand {
                                     workload file.
         -p hosts=<a,b,c>            With -p topology=hosts, run the nodes on these SSH
                                     hosts. The other keys of that topology work too.
+        -p output=<dir>             Where "rvi jmh" writes its result bundle (default:
+                                    results).
       """;
 
   private final PrintStream out;
@@ -62,6 +62,26 @@ public final class JmhCommand {
    * @throws ConfigException if the configuration file or an environment variable is invalid
    */
   public int run(List<String> arguments, Map<String, String> environment) throws IOException {
+    return dispatch(arguments, environment, null);
+  }
+
+  /**
+   * Like {@link #run}, and also checks parity and writes a result bundle.
+   *
+   * @param version of rvi, for the bundle
+   */
+  public int runWithBundle(List<String> arguments, Map<String, String> environment, String version)
+      throws IOException {
+    return dispatch(arguments, environment, version);
+  }
+
+  /** Writes no bundle if {@code version} is null. */
+  private int dispatch(
+      List<String> arguments, Map<String, String> environment, @Nullable String version)
+      throws IOException {
+    if (arguments.stream().anyMatch(argument -> argument.startsWith("-P"))) {
+      return fail(USAGE, "-P: JMH sets parameters with -p, as in -p backend=raft; -lp lists them");
+    }
     List<String> forJmh = new ArrayList<>(arguments);
     Path file = JmhOptions.removeFile(forJmh);
     JmhOptions options;
@@ -81,61 +101,67 @@ public final class JmhCommand {
     }
     boolean lists =
         options.shouldList() || options.shouldListProfilers() || options.shouldListResultFormats();
-    List<String> warnings =
-        new ArrayList<>(lists ? List.of() : options.configure(file, environment));
     try {
-      Selection selection = new Selection(options);
-      if (lists) {
-        Main.main(forJmh.toArray(String[]::new));
-        return 0;
+      if (!lists && !options.shouldListWithParams()) {
+        JmhPaths.checkTemporary();
       }
-      warnings.addAll(Preflight.prepare(options, selection));
-      return execute(options, warnings);
-    } catch (ConfigException e) {
-      e.problems().forEach(problem -> err.println("error: " + problem));
-      return USAGE;
-    } catch (ProfilersFailedException e) {
-      return fail(USAGE, "-prof: " + cause(e) + "; -lprof lists the profilers");
-    } catch (RunnerException e) {
-      return fail(LostRecordsException.isIn(e) ? SAFETY : FAILED, cause(e));
-    }
-  }
-
-  private int execute(JmhOptions options, List<String> warnings)
-      throws RunnerException, IOException {
-    warnings.forEach(warning -> err.println("warning: " + warning));
-    if (options.shouldListWithParams()) {
-      new Runner(options).listWithParams(options);
-      return 0;
-    }
-    Preflight.checkPaths(options);
-    try {
-      Preflight.install(options);
-      Preflight.checkHosts(options);
+      List<String> warnings =
+          lists ? List.of() : options.configure(file, environment, version != null);
+      try {
+        Selection selection = new Selection(options);
+        if (lists) {
+          Main.main(forJmh.toArray(String[]::new));
+        } else {
+          execute(options, selection, warnings, file, version);
+        }
+        return 0;
+      } catch (ConfigException e) {
+        e.problems().forEach(problem -> err.println("error: " + problem));
+        return USAGE;
+      }
     } catch (StartException e) {
       return fail(
           e.kind() == StartException.Kind.CONFIGURATION ? USAGE : MACHINE,
           String.valueOf(e.getMessage()));
+    } catch (ProfilersFailedException e) {
+      return fail(USAGE, "-prof: " + cause(e) + "; -lprof lists the profilers");
+    } catch (RunnerException e) {
+      return fail(LostRecordsException.isIn(e) ? SAFETY : FAILED, cause(e));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return fail(FAILED, "interrupted");
     }
-    Collection<RunResult> results = new Runner(options).run();
-    if (options.verbosity().orElse(VerboseMode.NORMAL) != VerboseMode.SILENT) {
-      SummaryTable.lines(results).forEach(out::println);
-      // Repeat the warnings, because JMH's output has scrolled them off the screen.
-      warnings.forEach(warning -> out.println("warning: " + warning));
+  }
+
+  private void execute(
+      JmhOptions options,
+      Selection selection,
+      List<String> ofConfiguration,
+      @Nullable Path file,
+      @Nullable String version)
+      throws RunnerException, IOException, StartException, InterruptedException {
+    List<String> warnings = new ArrayList<>(ofConfiguration);
+    warnings.addAll(Preflight.prepare(options, selection));
+    warnings.forEach(warning -> err.println("warning: " + warning));
+    if (options.shouldListWithParams()) {
+      new Runner(options).listWithParams(options);
+      return;
     }
-    // JMH ignores errors when it writes the result file, so check that the file is not empty.
-    Path result = Path.of(options.getResult().orElse(""));
-    if (!results.isEmpty() && Files.isRegularFile(result) && Files.size(result) == 0) {
-      return fail(MACHINE, "nothing was written to " + result + "; is the disk full?");
+    JmhPaths.check(options, selection, version != null, Path.of(""));
+    Preflight.install(options);
+    JmhSession session = new JmhSession(out, err, options, selection, warnings);
+    if (version == null) {
+      session.run();
+    } else {
+      session.runWithBundle(file == null ? null : ConfigFile.read(file), version);
     }
-    return 0;
   }
 
   /**
    * Describes a failure in one line. JMH attaches a fork's failure as a suppressed exception, and
    * has already logged that exception's stack trace.
    */
-  private static String cause(Throwable e) {
+  static String cause(Throwable e) {
     Throwable wrapped = Objects.requireNonNullElse(e.getCause(), e);
     Throwable first = wrapped.getSuppressed().length > 0 ? wrapped.getSuppressed()[0] : wrapped;
     return first.toString().lines().findFirst().orElse("");

@@ -3,6 +3,8 @@ package io.rvi.bench.jmh;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.ConfigSources;
 import io.rvi.bench.config.JmhParameters;
+import io.rvi.bench.internal.experiments.jmh.Combination;
+import io.rvi.bench.internal.input.Deviation;
 import io.rvi.bench.internal.input.HostKeys;
 import io.rvi.bench.internal.input.UserPaths;
 import io.rvi.bench.internal.input.WorkloadKeys;
@@ -20,8 +22,11 @@ import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.openjdk.jmh.annotations.Mode;
+import org.openjdk.jmh.annotations.Threads;
 import org.openjdk.jmh.runner.options.CommandLineOptionException;
 import org.openjdk.jmh.runner.options.CommandLineOptions;
+import org.openjdk.jmh.runner.options.ProfilerConfig;
 import org.openjdk.jmh.util.Optional;
 
 /**
@@ -38,21 +43,39 @@ final class JmhOptions extends CommandLineOptions {
    */
   private static final String WORKLOAD = WorkloadKeys.FILE.key();
 
+  /** The key for the bundles' directory, which {@code -p} also accepts. */
+  static final String OUTPUT = "output";
+
+  /** Each list of a paired benchmark, with the parameter whose values it joins. */
+  static final Map<String, String> LISTS =
+      Map.of(Combination.BACKENDS, "backend", Combination.REPLICA_COUNTS, "replicas");
+
   private static final List<String> HOST_KEYS = HostKeys.ALL.stream().map(Setting::key).toList();
 
   private final TreeMap<String, List<String>> configured = new TreeMap<>();
   private final TreeSet<String> explicitNames = new TreeSet<>();
   private String home = "";
+  private String output = "";
+  private ForkFiles.Places places = ForkFiles.Places.NONE;
+  private boolean hasFile;
+
+  /** Only the bundle needs them, and forks do not write it. */
+  private transient List<Deviation> deviations = List.of();
 
   JmhOptions(List<String> arguments) throws CommandLineOptionException {
     super(withDefaults(arguments));
     // JMH cannot list the parameter names that it parsed, so look up each argument as a name.
     for (String argument : arguments) {
       String name = argument.replaceFirst("^--?p=?", "").split("=", 2)[0];
-      if (!explicit(name).isEmpty() && !name.equals(WORKLOAD) && !HOST_KEYS.contains(name)) {
+      if (!explicit(name).isEmpty() && runKeys().noneMatch(name::equals)) {
         explicitNames.add(name);
       }
     }
+  }
+
+  /** The configuration keys that {@code -p} accepts although they are no parameters. */
+  private static Stream<String> runKeys() {
+    return Stream.concat(Stream.of(WORKLOAD, OUTPUT), HOST_KEYS.stream());
   }
 
   private static String[] withDefaults(List<String> arguments) throws CommandLineOptionException {
@@ -94,13 +117,14 @@ final class JmhOptions extends CommandLineOptions {
   }
 
   /** Applies a configuration, and returns a warning for each key that JMH cannot use. */
-  List<String> configure(@Nullable Path file, Map<String, String> environment) {
+  List<String> configure(
+      @Nullable Path file, Map<String, String> environment, boolean writesBundle) {
     if (explicit(WORKLOAD).size() > 1) {
       throw new ConfigException("-p workload: give one file, without a comma in its path");
     }
     // JMH has split these values at their commas; join them again.
     List<String> keys =
-        Stream.concat(Stream.of(WORKLOAD), HOST_KEYS.stream())
+        runKeys()
             .filter(key -> !explicit(key).isEmpty())
             .map(key -> key + "=" + String.join(",", explicit(key)))
             .toList();
@@ -108,7 +132,13 @@ final class JmhOptions extends CommandLineOptions {
         new JmhParameters(
             Lab.backends(), new ConfigSources(file, environment, keys), this::explicit);
     home = UserPaths.home(environment);
+    hasFile = file != null;
+    deviations = parameters.deviations();
+    output = writesBundle ? parameters.output().toString() : "";
     configured.putAll(parameters.values());
+    // Its name is random, so it must not become a parameter.
+    useHosts(configured.getOrDefault(ClusterParams.HOSTS_FILE, List.of("")).get(0));
+    configured.remove(ClusterParams.HOSTS_FILE);
     boolean ownWarmUp = getWarmupIterations().hasValue() || getWarmupTime().hasValue();
     if (ownWarmUp && explicit(WARM_UP_MAX).isEmpty()) {
       // An explicit -wi or -w replaces the automatic warm-up.
@@ -125,16 +155,74 @@ final class JmhOptions extends CommandLineOptions {
     if (!explicit(name).isEmpty()) {
       List<String> before = configured.getOrDefault(name, List.of());
       String prefix = before.isEmpty() ? "" : before.get(0) + ClusterParams.SETTING_END;
-      configured.put(name, explicit(name).stream().map(normalize).map(prefix::concat).toList());
+      configured.put(
+          name, explicit(name).stream().map(normalize).map(prefix::concat).distinct().toList());
     }
   }
 
-  void replace(String name, String value) {
-    configured.put(name, List.of(value));
+  /** What the configuration asked for and does not get. */
+  List<Deviation> deviations() {
+    return deviations;
   }
 
   String home() {
     return home;
+  }
+
+  Path output() {
+    return Path.of(output);
+  }
+
+  boolean hasFile() {
+    return hasFile;
+  }
+
+  /** The files that list SSH hosts; none unless the topology has hosts. */
+  Collection<String> hostsFiles() {
+    return places.hosts().isEmpty() ? explicit(ClusterParams.HOSTS_FILE) : List.of(places.hosts());
+  }
+
+  /** Makes forks use the SSH hosts in a file, without making its name a parameter. */
+  void useHosts(String file) {
+    places = places.withHosts(file);
+  }
+
+  /** Makes the servers of forks load their classes from an archive. */
+  void shareClasses(Path archive) {
+    places = places.withClasses(archive);
+  }
+
+  /** Makes forks copy their raw files to a directory of a bundle. */
+  void keepRawFilesIn(Path directory) {
+    places = places.withRaw(directory);
+  }
+
+  /** The given options that change what is measured, by their names without the hyphen. */
+  Map<String, String> iterationOptions() {
+    Map<String, Optional<?>> all =
+        Map.of(
+            "f", getForkCount(),
+            "wf", getWarmupForkCount(),
+            "i", getMeasurementIterations(),
+            "wi", getWarmupIterations(),
+            "r", getMeasurementTime(),
+            "w", getWarmupTime(),
+            "bs", getMeasurementBatchSize(),
+            "opi", getOperationsPerInvocation(),
+            "t", getThreads());
+    Map<String, String> given = new TreeMap<>();
+    all.forEach(
+        (name, value) -> {
+          if (value.hasValue()) {
+            given.put(name, value.get().toString().replace(" ", ""));
+          }
+        });
+    given.replace("t", Integer.toString(Threads.MAX), "max");
+    getBenchModes().stream()
+        .map(Mode::shortLabel)
+        .sorted()
+        .forEach(mode -> given.merge("bm", mode, (a, b) -> a + "," + b));
+    return given;
   }
 
   /** The names given with {@code -p}. */
@@ -157,7 +245,18 @@ final class JmhOptions extends CommandLineOptions {
 
   @Override
   public Optional<Collection<String>> getParameter(String name) {
+    String joined = LISTS.get(name);
+    if (joined != null && getParameter(joined).hasValue()) {
+      return Optional.of(List.of(String.join(LatencyByReplicas.AND, getParameter(joined).get())));
+    }
     List<String> values = configured.get(name);
     return values == null ? super.getParameter(name) : Optional.of(values);
+  }
+
+  @Override
+  public List<ProfilerConfig> getProfilers() {
+    List<ProfilerConfig> profilers = new ArrayList<>(super.getProfilers());
+    profilers.add(new ProfilerConfig(ForkFiles.class.getName(), places.text()));
+    return profilers;
   }
 }

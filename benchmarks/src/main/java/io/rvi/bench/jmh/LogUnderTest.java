@@ -123,6 +123,8 @@ public class LogUnderTest {
       return;
     }
     WarmUpLimits limits = new WarmUpLimits(Duration.ZERO, Duration.ofSeconds(warmUpMaxSeconds));
+    System.out.printf(
+        "%n# Warming up until latency is steady, for at most %d s%n", warmUpMaxSeconds);
     try {
       curve =
           ClusterWarmUp.forClosedLoop(

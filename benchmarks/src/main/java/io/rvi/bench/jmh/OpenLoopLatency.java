@@ -6,6 +6,7 @@ import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.PacedFloor;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Workload;
+import io.rvi.bench.internal.experiments.jmh.Labels;
 import io.rvi.bench.internal.report.EndToEnd;
 import io.rvi.bench.internal.trial.Baselines;
 import io.rvi.bench.lab.Lab;
@@ -19,7 +20,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -199,8 +199,7 @@ public class OpenLoopLatency {
     if (percentile.carried()) {
       TrialFigures.report(name, percentile.valueNs() / NS_PER_MS, "ms");
       for (Mark mark : marks) {
-        String label = mark.label().toLowerCase(Locale.ROOT).replace(' ', '-');
-        TrialFigures.count("mark." + name + "." + label, 1, "marked");
+        TrialFigures.count(Labels.mark(name, mark), 1, "marked");
       }
     }
   }

@@ -7,9 +7,9 @@ import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.OutageEvent;
 import io.rvi.bench.internal.cell.Support;
 import io.rvi.bench.internal.engine.HostRoles;
+import io.rvi.bench.internal.experiments.jmh.Combination;
 import io.rvi.bench.internal.experiments.outage.OutageExperiment;
 import io.rvi.bench.internal.fleet.Fleet;
-import io.rvi.bench.internal.host.TemporaryDirectory;
 import io.rvi.bench.internal.input.KeyChecks;
 import io.rvi.bench.internal.input.Problems;
 import io.rvi.bench.internal.input.WorkloadKeys;
@@ -27,14 +27,13 @@ import io.rvi.spi.Settings;
 import io.rvi.spi.StartException;
 import io.rvi.spi.server.ServerBackend;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
+import java.util.function.ToLongFunction;
 import tools.jackson.core.JacksonException;
 
 /**
@@ -80,7 +79,7 @@ final class Preflight {
   }
 
   private Collection<String> values(String name) {
-    return options.getParameter(name).orElse(defaults.getOrDefault(name, List.of()));
+    return selection.values(options, name);
   }
 
   private void normalize() {
@@ -151,19 +150,26 @@ final class Preflight {
     reason.ifPresent(why -> impossible(backend + " cannot run " + what + ": " + why));
   }
 
-  /** Connects to each SSH host once, so that an unusable host is reported before the first fork. */
-  static void checkHosts(JmhOptions options) throws IOException, StartException {
-    for (String file : options.getParameter(ClusterParams.HOSTS_FILE).orElse(List.of())) {
-      try (Fleet fleet = Fleet.open(HostSpec.read(Path.of(file)))) {
-        var unused = fleet.hosts();
-      } catch (LabException e) {
-        throw new StartException(StartException.Kind.MACHINE, String.valueOf(e.getMessage()), e);
-      }
+  /**
+   * Connects to the SSH hosts, if any, so that an unusable one is reported before the first fork.
+   */
+  static Fleet connect(JmhOptions options) throws IOException, StartException {
+    List<HostSpec> hosts = new ArrayList<>();
+    for (String file : options.hostsFiles()) {
+      hosts.addAll(HostSpec.read(Path.of(file)));
+    }
+    Fleet fleet = Fleet.open(hosts);
+    try {
+      var unused = fleet.hosts();
+      return fleet;
+    } catch (LabException e) {
+      fleet.close();
+      throw new StartException(StartException.Kind.MACHINE, String.valueOf(e.getMessage()), e);
     }
   }
 
   private void checkHostCount() {
-    for (String file : options.getParameter(ClusterParams.HOSTS_FILE).orElse(List.of())) {
+    for (String file : options.hostsFiles()) {
       try {
         List<HostSpec> listed = HostSpec.read(Path.of(file));
         int hosts = listed.size();
@@ -171,8 +177,7 @@ final class Preflight {
             HostRoles.used(
                 values("backend"), largest("replicas"), selection.experiments().values());
         if (used < hosts) {
-          options.replace(
-              ClusterParams.HOSTS_FILE, HostSpec.write(listed.subList(0, used)).toString());
+          options.useHosts(HostSpec.write(listed.subList(0, used)).toString());
         }
         if (largest("replicas") > hosts) {
           impossible(
@@ -227,14 +232,24 @@ final class Preflight {
   }
 
   private void checkOpenLoop() {
-    long seconds = (long) largest("seconds") + Math.max(1, largest("warmUpSeconds"));
-    if (defaults.containsKey("arrivals")
-        && seconds * largest("ratePerSecond") > KeyChecks.APPENDS_MAX) {
+    if (selection.entries().stream()
+        .flatMap(entry -> Combinations.of(options, entry).stream())
+        .anyMatch(one -> operations(one) > KeyChecks.APPENDS_MAX)) {
       impossible(
           "ratePerSecond and seconds exceed "
               + KeyChecks.APPENDS_MAX
               + " operations; lower either");
     }
+  }
+
+  /** Of one open-loop load; 0 for a benchmark that has no such load of a given length. */
+  private static long operations(Combination one) {
+    ToLongFunction<String> number = name -> Long.parseLong(one.params().getOrDefault(name, "0"));
+    long seconds = number.applyAsLong("seconds");
+    return seconds == 0
+        ? 0
+        : (seconds + Math.max(1, number.applyAsLong("warmUpSeconds")))
+            * number.applyAsLong("ratePerSecond");
   }
 
   private void checkWorkload() {
@@ -285,40 +300,5 @@ final class Preflight {
     } else {
       warnings.add(combination);
     }
-  }
-
-  /** Throws a {@link ConfigException} for paths that cannot be used. */
-  static void checkPaths(JmhOptions options) {
-    Problems problems = new Problems();
-    for (String name : List.of("dataDir", "rawDir")) {
-      for (String text : options.getParameter(name).orElse(List.of())) {
-        Path existing = Path.of(text).toAbsolutePath();
-        while (existing != null && !Files.exists(existing)) {
-          existing = existing.getParent();
-        }
-        if (!isWritableDirectory(existing)) {
-          problems.add("-p " + name + ": " + existing + " is not a writable directory");
-        }
-      }
-    }
-    for (Path file : options.outputFiles()) {
-      boolean writable =
-          Files.exists(file)
-              ? Files.isWritable(file) && !Files.isDirectory(file)
-              : isWritableDirectory(file.toAbsolutePath().getParent());
-      if (!writable) {
-        problems.add("cannot write " + file + "; name a file in an existing, writable directory");
-      }
-    }
-    TemporaryDirectory.failure().ifPresent(problems::add);
-    problems.throwIfAny();
-    Path jvm = Path.of(options.getJvm().orElse("java"));
-    if (jvm.getParent() != null && (Files.isDirectory(jvm) || !Files.isExecutable(jvm))) {
-      throw new ConfigException("-jvm " + jvm + " is not executable; name a JDK's bin/java");
-    }
-  }
-
-  private static boolean isWritableDirectory(@Nullable Path path) {
-    return path != null && Files.isDirectory(path) && Files.isWritable(path);
   }
 }

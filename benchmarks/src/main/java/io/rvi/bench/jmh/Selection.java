@@ -8,12 +8,14 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
+import java.util.stream.Stream;
 import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.runner.BenchmarkList;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
@@ -57,6 +59,16 @@ final class Selection {
     return parameters(selected);
   }
 
+  /** The values that a parameter will have; none if it is neither given nor declared. */
+  Collection<String> values(JmhOptions options, String name) {
+    return options.getParameter(name).orElse(defaults().getOrDefault(name, List.of()));
+  }
+
+  /** Each once, although several patterns may match it. */
+  List<BenchmarkListEntry> entries() {
+    return selected.stream().distinct().toList();
+  }
+
   /** The experiment that each selected benchmark corresponds to. */
   Map<String, String> experiments() {
     Map<String, String> experiments = new TreeMap<>();
@@ -82,7 +94,14 @@ final class Selection {
   void check(JmhOptions options, Problems problems) {
     Set<String> known = parameters(all).keySet();
     for (String name : options.explicitNames()) {
-      if (!known.contains(name)) {
+      if (JmhOptions.LISTS.containsKey(name)) {
+        problems.add(
+            "-p "
+                + name
+                + ": is set by rvi; use -p "
+                + JmhOptions.LISTS.get(name)
+                + " with commas");
+      } else if (!known.contains(name)) {
         problems.add("-p " + name + ": no benchmark has it" + Settings.suggestion(name, known));
       } else if (!defaults().containsKey(name)) {
         problems.add("-p " + name + ": no selected benchmark has it; -lp lists their parameters");
@@ -114,9 +133,18 @@ final class Selection {
       entry
           .getParams()
           .orElse(Map.of())
-          .forEach((name, values) -> parameters.put(name, List.of(values)));
+          .forEach((name, values) -> add(name, List.of(values), parameters));
     }
     return parameters;
+  }
+
+  /** A paired benchmark's list counts as the values of the parameter that sets it. */
+  private static void add(String name, List<String> values, Map<String, List<String>> parameters) {
+    String joined = JmhOptions.LISTS.get(name);
+    parameters.merge(
+        joined == null ? name : joined,
+        joined == null ? values : LatencyByReplicas.split(values.get(0)),
+        (some, more) -> Stream.concat(some.stream(), more.stream()).distinct().toList());
   }
 
   private static String name(BenchmarkListEntry entry) {

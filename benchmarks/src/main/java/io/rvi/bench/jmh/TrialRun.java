@@ -2,16 +2,21 @@ package io.rvi.bench.jmh;
 
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellFinding;
+import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
+import io.rvi.bench.internal.engine.Trial;
 import io.rvi.bench.internal.engine.TrialRunner;
+import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.trial.LoadAudit;
 import io.rvi.bench.lab.Lab;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.UnaryOperator;
 
 /** Runs one cell of an experiment on a fresh cluster, using the same code as {@code rvi run}. */
@@ -37,22 +42,67 @@ final class TrialRun {
    */
   CellFinding of(Cell cell, Shape shape) throws IOException, InterruptedException, StartException {
     Step.CellStep step = new Step.CellStep(cell, 0);
-    Path raw = Files.createDirectories(Path.of(rawDir).toAbsolutePath());
-    Path directory = Files.createTempDirectory(raw, step.name() + "-");
-    try (Lab lab = Lab.open(base)) {
+    Path directory = directory(step.name());
+    try (Lab lab = ForkFiles.openLab(base)) {
       CellFinding finding =
           new TrialRunner(
                   lab, base, UnaryOperator.identity(), (part, name) -> directory.resolve(name))
               .run(shape, step, 1);
-      // A lost record is graver than a later failure of the trial.
+      ForkFiles.keep(directory, cell.name());
+      requireSuccess(List.of(finding));
+      return finding;
+    }
+  }
+
+  /**
+   * Runs all trials of a plan with one repetition, and stores the plan and its findings.
+   *
+   * @throws IllegalStateException if any cell failed
+   */
+  Findings of(Plan plan) throws IOException, StartException, InterruptedException {
+    Path directory = directory(plan.name());
+    try (Lab lab = ForkFiles.openLab(base)) {
+      TrialRunner runner =
+          new TrialRunner(
+              lab,
+              base,
+              UnaryOperator.identity(),
+              (step, name) ->
+                  Files.createDirectories(directory.resolve(step.name())).resolve(name));
+      for (Trial trial : Trial.of(plan)) {
+        runner.run(plan.seed(), trial, phase -> System.out.printf("%n# %s%n", phase));
+      }
+      runner.finish();
+      Findings findings = runner.findings();
+      Files.writeString(directory.resolve("plan.json"), RunFiles.write(plan));
+      Files.writeString(directory.resolve("findings.json"), RunFiles.write(findings));
+      ForkFiles.keep(directory, "");
+      requireSuccess(findings.cells());
+      findings.floors().stream()
+          .filter(found -> found.failure() != null)
+          .forEach(
+              found -> System.out.printf("%n# %s failed: %s%n", found.floor(), found.failure()));
+      return findings;
+    }
+  }
+
+  private Path directory(String name) throws IOException {
+    Path raw = Files.createDirectories(Path.of(rawDir).toAbsolutePath());
+    return Files.createTempDirectory(raw, name + "-");
+  }
+
+  private static void requireSuccess(List<CellFinding> findings) {
+    // A lost record is graver than a later failure of the trial.
+    for (CellFinding finding : findings) {
       LoadFinding load = finding.load();
       if (load != null && load.audit() != null) {
         LoadAudit.requireRecords(load.audit());
       }
+    }
+    for (CellFinding finding : findings) {
       if (finding.failure() != null) {
-        throw new IllegalStateException(step.name() + ": " + finding.failure());
+        throw new IllegalStateException(finding.cell() + ": " + finding.failure());
       }
-      return finding;
     }
   }
 }

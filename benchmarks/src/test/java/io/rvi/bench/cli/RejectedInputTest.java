@@ -132,6 +132,8 @@ final class RejectedInputTest {
           -l *Read*                            | not a regular expression
           Read                                 | is not executable
           Read -e Read                         | excludes every
+          -P backend=raft                      | with -p, as in -p backend=raft
+          Read -p output=/dev/null/results     | -p output: /dev/null is not a writable
           Read -bm fast                        | fast
           Read -rf xml                         | unknown value XML
           Read -rff /dev/null/a.json           | cannot write

@@ -24,7 +24,7 @@ final class DocumentedJmhTest {
 
     JmhOptions options = new JmhOptions(arguments);
 
-    assertThat(options.configure(file, command.environment())).as("%s", command).isEmpty();
+    assertThat(options.configure(file, command.environment(), true)).as("%s", command).isEmpty();
     assertThat(Preflight.prepare(options, new Selection(options))).as("%s", command).isEmpty();
   }
 }

@@ -25,10 +25,11 @@ final class JmhHostsTest {
                 "hosts=a,b,c,d,e,f,g",
                 "-p",
                 "backend=" + backend));
-    var unusedWarnings = options.configure(null, Map.of());
+    var unusedWarnings = options.configure(null, Map.of(), true);
     var unused = Preflight.prepare(options, new Selection(options));
 
-    String file = options.getParameter(ClusterParams.HOSTS_FILE).get().iterator().next();
+    assertThat(options.getParameter(ClusterParams.HOSTS_FILE).hasValue()).isFalse();
+    String file = options.hostsFiles().iterator().next();
     assertThat(HostSpec.read(Path.of(file)))
         .extracting(HostSpec::destination)
         .containsExactly(hosts.split(""));

@@ -222,7 +222,7 @@ final class JmhOptionsTest {
         List.of("-c", Files.writeString(directory.resolve("run.yaml"), yaml).toString()));
     Path file = JmhOptions.removeFile(arguments);
     JmhOptions options = new JmhOptions(arguments);
-    warnings.addAll(options.configure(file, environment));
+    warnings.addAll(options.configure(file, environment, true));
     warnings.addAll(Preflight.prepare(options, new Selection(options)));
     return options;
   }

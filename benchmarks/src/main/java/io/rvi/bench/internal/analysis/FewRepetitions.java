@@ -56,7 +56,7 @@ public final class FewRepetitions {
   }
 
   /** The standard errors that a 95% interval reaches to either side. */
-  static double student(int degrees) {
+  public static double student(int degrees) {
     return new TDistribution(null, degrees).inverseCumulativeProbability(UPPER_QUANTILE);
   }
 }

@@ -43,7 +43,9 @@ public record PlannedRun(
     Set<String> notes,
     Set<String> needVolumes) {
   private static final int JMH_REPLICAS = 3;
-  private static final double REHEARSAL_S = 15;
+
+  /** The seconds that it takes to archive the servers' classes. */
+  public static final double REHEARSAL_S = 15;
 
   /** A well-formed address that never resolves (RFC 6761). */
   private static final String EXTERNAL_ZOOKEEPER = "external.invalid:2181";

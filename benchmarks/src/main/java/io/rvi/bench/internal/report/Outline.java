@@ -21,6 +21,7 @@ public final class Outline {
   private final Headlines headlines;
   boolean hasSteadyLoad;
   boolean variesDetection;
+  private boolean listsUnmeasured = true;
 
   Outline(FigureBook book) {
     headlines = new Headlines(book);
@@ -88,7 +89,15 @@ public final class Outline {
 
   /** Names something that the run lacks, and the arguments of {@code run} that measure it. */
   public void unmeasured(String what, String arguments) {
-    unmeasured.put(what, arguments);
+    if (listsUnmeasured) {
+      unmeasured.put(what, arguments);
+    }
+  }
+
+  /** For figures that do not come from {@code run}, whose experiments would report them missing. */
+  public void omitUnmeasured() {
+    listsUnmeasured = false;
+    unmeasured.clear();
   }
 
   /**

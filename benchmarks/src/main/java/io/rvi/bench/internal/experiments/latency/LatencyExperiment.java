@@ -151,6 +151,7 @@ public final class LatencyExperiment implements Experiment {
         "AgainstFloor",
         "AppendLatency",
         "AppendThroughput",
+        "LatencyByReplicas",
         "OpenLoopLatency",
         "ReadLatency",
         "ReadThroughput",
@@ -213,9 +214,7 @@ public final class LatencyExperiment implements Experiment {
     }
   }
 
-  /**
-   * Links that are as slow as a failure is noticed look like one: a set shrinks, leaders change.
-   */
+  /** Links as slow as failure detection look like failures: the ISR shrinks, leaders change. */
   private static void checkDelay(RunConfig config, String name) {
     Duration most =
         config.settingsOf(name).get(CommonSettings.FAILURE_DETECTION).dividedBy(TRIPS_A_DETECTION);

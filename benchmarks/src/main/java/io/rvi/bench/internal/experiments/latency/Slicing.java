@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /** How finely a load can be sliced. */
-final class Slicing {
+public final class Slicing {
   private static final int SLICE_APPENDS_MIN = 10;
   private static final int ROUNDS_MIN = 3;
 
@@ -19,7 +19,7 @@ final class Slicing {
    *
    * @param leadIn of all slices together
    */
-  static int rounds(int wanted, double appends, Duration leadIn, Optional<Delay> linkDelay) {
+  public static int rounds(int wanted, double appends, Duration leadIn, Optional<Delay> linkDelay) {
     double byLinks =
         linkDelay
             .map(delay -> leadIn.toNanos() / Math.max(1, LEAD_IN_ROUND_TRIPS * 2 * delay.meanNs()))

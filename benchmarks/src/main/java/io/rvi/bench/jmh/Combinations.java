@@ -1,0 +1,74 @@
+package io.rvi.bench.jmh;
+
+import io.rvi.api.Flush;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.internal.experiments.jmh.Combination;
+import io.rvi.bench.lab.Topology;
+import io.rvi.spi.SettingType;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import org.openjdk.jmh.runner.BenchmarkListEntry;
+import org.openjdk.jmh.runner.Defaults;
+
+/** Crosses the parameters of the selected benchmarks, as JMH will. */
+final class Combinations {
+
+  private Combinations() {}
+
+  static List<Combination> of(JmhOptions options, BenchmarkListEntry entry) {
+    List<Map<String, String>> all = List.of(Map.of());
+    for (Map.Entry<String, String[]> parameter :
+        new TreeMap<>(entry.getParams().orElse(Map.of())).entrySet()) {
+      String name = parameter.getKey();
+      Collection<String> values = options.getParameter(name).orElse(List.of(parameter.getValue()));
+      if (values.size() > 1 || !Combination.LOCATIONS.contains(name)) {
+        all =
+            all.stream()
+                .flatMap(some -> values.stream().map(value -> with(some, name, value)))
+                .toList();
+      }
+    }
+    // With -f 0, the benchmark runs once in this JVM.
+    int forks =
+        Math.max(
+            1, options.getForkCount().orElse(entry.getForks().orElse(Defaults.MEASUREMENT_FORKS)));
+    return all.stream()
+        .map(params -> new Combination(entry.getUsername(), params, cells(params), forks))
+        .toList();
+  }
+
+  private static Map<String, String> with(Map<String, String> params, String name, String value) {
+    Map<String, String> more = new HashMap<>(params);
+    more.put(name, value);
+    return more;
+  }
+
+  /** The cells that one fork measures. */
+  static List<Cell> cells(Map<String, String> params) {
+    UnaryOperator<String> value = name -> Objects.requireNonNull(params.get(name), name);
+    boolean isPaired = params.containsKey(Combination.BACKENDS);
+    List<Cell> cells = new ArrayList<>();
+    for (String count :
+        LatencyByReplicas.split(value.apply(isPaired ? Combination.REPLICA_COUNTS : "replicas"))) {
+      for (String backend :
+          LatencyByReplicas.split(value.apply(isPaired ? Combination.BACKENDS : "backend"))) {
+        cells.add(
+            new Cell(
+                backend,
+                Integer.parseInt(count),
+                SettingType.oneOf(Flush.class).parse(value.apply("flush")),
+                Integer.parseInt(value.apply("recordBytes")),
+                SettingType.oneOf(Topology.class).parse(value.apply("topology")),
+                ClusterParams.settingsOf(backend, value.apply("settings")),
+                false));
+      }
+    }
+    return cells;
+  }
+}

@@ -1,0 +1,145 @@
+package io.rvi.bench.jmh;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.internal.analysis.Repetitions;
+import io.rvi.bench.internal.engine.PlannedRun;
+import io.rvi.bench.internal.engine.Planner;
+import io.rvi.bench.internal.engine.Trial;
+import io.rvi.bench.internal.experiments.jmh.Combination;
+import io.rvi.bench.internal.trial.Estimates;
+import io.rvi.bench.lab.Topology;
+import io.rvi.bench.load.warmup.WarmUpLimits;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.openjdk.jmh.annotations.Mode;
+import org.openjdk.jmh.runner.BenchmarkListEntry;
+import org.openjdk.jmh.runner.Defaults;
+import org.openjdk.jmh.runner.options.TimeValue;
+
+/** How long a JMH command is likely to take on an idle two-core machine. */
+final class ExpectedTime {
+
+  /** Starting and ending a fork's JVM. */
+  private static final double FORK_S = 2;
+
+  /** Settling, one event, and the restart of the node that it hit. */
+  private static final double EVENT_S = 4;
+
+  /** The baseline before and after the cluster, and the cluster itself. */
+  private static final int LOADS_AROUND_BASELINE = 3;
+
+  /** With fewer nodes in crash trials, a class archive takes longer to make than it saves. */
+  private static final int NODES_FOR_ARCHIVE = 10;
+
+  private ExpectedTime() {}
+
+  /**
+   * Whether to archive the servers' classes first, because crash trials spend most of their time
+   * starting servers. Another JVM could not use the archive.
+   */
+  static boolean sharesClasses(JmhOptions options, Selection selection) {
+    int nodes = 0;
+    for (BenchmarkListEntry entry : selection.entries()) {
+      if (entry.getUserClassQName().equals(FailuresTolerated.class.getName())) {
+        for (Combination one : Combinations.of(options, entry)) {
+          Cell cell = one.cells().get(0);
+          if (cell.topology() == Topology.PROCESSES && !cell.has(Cell.Trait.EXTERNAL)) {
+            nodes += one.forks() * cell.replicas();
+          }
+        }
+      }
+    }
+    return nodes >= NODES_FOR_ARCHIVE && !options.getJvm().hasValue();
+  }
+
+  static Duration of(JmhOptions options, Selection selection) {
+    double seconds = sharesClasses(options, selection) ? PlannedRun.REHEARSAL_S : 0;
+    for (BenchmarkListEntry entry : selection.entries()) {
+      Collection<Mode> modes = options.getBenchModes();
+      int runs = modes.contains(Mode.All) ? Mode.values().length - 1 : Math.max(1, modes.size());
+      for (Combination one : Combinations.of(options, entry)) {
+        int forks = one.forks() + options.getWarmupForkCount().orElse(0);
+        seconds += runs * forks * (FORK_S + fork(options, entry, one));
+      }
+    }
+    return Duration.ofSeconds(Math.round(seconds));
+  }
+
+  private static double fork(JmhOptions options, BenchmarkListEntry entry, Combination one) {
+    Cell cell = one.cells().get(0);
+    int warmUps = options.getWarmupIterations().orElse(entry.getWarmupIterations().orElse(0));
+    int measured =
+        options.getMeasurementIterations().orElse(entry.getMeasurementIterations().orElse(1));
+    if (entry.getMode() != Mode.SingleShotTime) {
+      return Estimates.start(cell, 1)
+          + warmUp(
+              cell,
+              new WarmUpLimits(Duration.ZERO, Duration.ofSeconds(number(one, "warmUpMaxSeconds"))))
+          + warmUps
+              * seconds(
+                  options
+                      .getWarmupTime()
+                      .orElse(entry.getWarmupTime().orElse(Defaults.WARMUP_TIME)))
+          + measured
+              * seconds(
+                  options
+                      .getMeasurementTime()
+                      .orElse(entry.getMeasurementTime().orElse(Defaults.MEASUREMENT_TIME)))
+          + Estimates.READ_BACK_S;
+    }
+    return entry.getUserClassQName().equals(Failover.class.getName())
+        ? Estimates.start(cell, 1) + (warmUps + measured) * EVENT_S
+        : (warmUps + measured) * trial(entry.getUserClassQName(), one);
+  }
+
+  private static double trial(String benchmark, Combination one) {
+    Cell cell = one.cells().get(0);
+    int seconds = number(one, "seconds");
+    if (one.isPaired()) {
+      return seconds(
+          LatencyByReplicas.plan(
+              one.cells(), number(one, "ratePerSecond"), number(one, "warmUpSeconds"), seconds, 1));
+    }
+    if (benchmark.equals(FailuresTolerated.class.getName())) {
+      FailuresTolerated.Faults faults = new FailuresTolerated.Faults();
+      faults.ratePerSecond = number(one, "ratePerSecond");
+      faults.resumeMaxMs = number(one, "resumeMaxMs");
+      faults.lossRecords = number(one, "lossRecords");
+      List<Cell> cells = List.of(Repetitions.withCrashes(cell, true));
+      return seconds(
+          Planner.plan(
+              one.name(), 1, 1, faults.shape(), cells, new Plan.Trials(null, null, null, null)));
+    }
+    WarmUpLimits limits = JmhWarmUp.limits(number(one, "warmUpSeconds"));
+    double loads =
+        benchmark.equals(OpenLoopLatency.class.getName())
+            ? Estimates.seconds(limits.min()) + seconds + 2.0 * number(one, "floorSeconds")
+            : LOADS_AROUND_BASELINE * (double) seconds;
+    return Estimates.start(cell, 1) + warmUp(cell, limits) + loads + Estimates.READ_BACK_S;
+  }
+
+  private static double warmUp(Cell cell, WarmUpLimits limits) {
+    Shape shape =
+        new Shape(1, limits.min(), Duration.ZERO, Duration.ZERO, Duration.ZERO, null)
+            .warmingUpTo(limits.max());
+    return cell.topology() == Topology.EMBEDDED
+        ? Estimates.warmUpInOneJvm(shape, cell)
+        : Estimates.warmUp(shape, cell);
+  }
+
+  private static double seconds(Plan plan) {
+    return Trial.of(plan).stream().mapToDouble(trial -> trial.task().seconds()).sum();
+  }
+
+  private static double seconds(TimeValue time) {
+    return time.convertTo(TimeUnit.MILLISECONDS) / 1e3;
+  }
+
+  private static int number(Combination one, String parameter) {
+    return Integer.parseInt(one.params().getOrDefault(parameter, "0"));
+  }
+}

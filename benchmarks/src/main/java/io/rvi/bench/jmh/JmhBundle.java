@@ -1,0 +1,112 @@
+package io.rvi.bench.jmh;
+
+import io.rvi.bench.config.ConfigFile;
+import io.rvi.bench.config.ParitySheet;
+import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.experiment.Findings;
+import io.rvi.bench.internal.analysis.RunData;
+import io.rvi.bench.internal.engine.BundleCloser;
+import io.rvi.bench.internal.engine.PlannedRun;
+import io.rvi.bench.internal.engine.RunInputs;
+import io.rvi.bench.internal.engine.Verdict;
+import io.rvi.bench.internal.experiments.jmh.JmhPlan;
+import io.rvi.bench.internal.fleet.Fleet;
+import io.rvi.bench.internal.fleet.RemoteHost;
+import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.internal.survey.FleetRecord;
+import io.rvi.bench.load.Calibration;
+import io.rvi.bench.load.Calibrator;
+import io.rvi.bench.result.BundleWriter;
+import io.rvi.bench.result.Section;
+import io.rvi.spi.StartException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The result bundle of one JMH command. Forks add their raw files through {@link ForkFiles}. */
+final class JmhBundle {
+
+  /** For each part of the machine's calibration. */
+  private static final Duration CALIBRATION = Duration.ofMillis(300);
+
+  private final PlannedRun planned;
+  private final @Nullable FleetRecord hosts;
+  private final BundleWriter writer;
+
+  /** Measures the machines in use, and writes the plan, the settings and the environment. */
+  JmhBundle(PlannedRun planned, ParitySheet parity, @Nullable ConfigFile file, String version)
+      throws IOException, StartException, InterruptedException {
+    this.planned = planned;
+    RunConfig config = planned.config();
+    int bytes = config.load().recordBytes();
+    Calibration own =
+        new Calibrator(Files.createDirectories(config.work()), bytes, CALIBRATION).measure();
+    List<RemoteHost> remote = Fleet.current().hosts();
+    hosts = remote.isEmpty() ? null : FleetRecord.measure(remote, bytes, CALIBRATION);
+    writer =
+        BundleWriter.create(
+            config.output(),
+            Instant.now(),
+            planned
+                .withoutDirectories(RunFiles.write(planned.plan()))
+                .getBytes(StandardCharsets.UTF_8));
+    RunInputs.write(
+        writer,
+        planned,
+        file,
+        parity,
+        hosts == null ? own : hosts.calibration(own),
+        hosts,
+        version);
+  }
+
+  Path directory() {
+    return writer.directory();
+  }
+
+  /** Where forks put their files; it exists only once one has. */
+  Path raw() {
+    return directory().resolve("raw/jmh").toAbsolutePath();
+  }
+
+  /** Stores JMH's results and closes the bundle. */
+  Verdict close(String json, Consumer<String> notes) throws IOException {
+    writer.add(Section.RAW, JmhPlan.FILE, json);
+    RunData run =
+        new RunData(
+            planned.plan(), new Findings(List.of(), List.of(), List.of(), true), directory());
+    String digest = BundleCloser.seal(writer, run);
+    Verdict verdict = BundleCloser.judge(run, planned.config(), hosts);
+    List<String> circumstances = new ArrayList<>(planned.deviations().labels(cell -> true));
+    circumstances.addAll(planned.plan().circumstances());
+    BundleCloser.close(writer, digest, run, verdict, circumstances);
+    BundleCloser.updateIndex(planned.config().output(), notes);
+    return verdict;
+  }
+
+  /**
+   * Keeps the bundle of a failed command, marked incomplete, if a fork left raw files in it, and
+   * otherwise removes it. Returns whether it was kept.
+   */
+  boolean abandon(String reason) throws IOException {
+    if (Files.exists(raw())) {
+      writer.abandon("it failed: " + reason);
+      return true;
+    }
+    try (Stream<Path> files = Files.walk(directory())) {
+      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+        Files.delete(file);
+      }
+    }
+    return false;
+  }
+}

@@ -1,0 +1,98 @@
+package io.rvi.bench.jmh;
+
+import io.rvi.bench.config.ConfigException;
+import io.rvi.bench.internal.host.TemporaryDirectory;
+import io.rvi.bench.internal.input.Problems;
+import io.rvi.bench.result.BundleWriter;
+import io.rvi.spi.StartException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/** Checks, before the first fork, the places that a JMH command writes to. */
+final class JmhPaths {
+
+  private JmhPaths() {}
+
+  /**
+   * Throws a {@link ConfigException} for paths that cannot be used.
+   *
+   * @param base what relative paths start from
+   */
+  static void check(JmhOptions options, Selection selection, boolean writesBundle, Path base) {
+    Problems problems = new Problems();
+    Map<Path, Set<String>> unwritable = new LinkedHashMap<>();
+    BiConsumer<String, Path> require =
+        (name, directory) -> {
+          Path existing = BundleWriter.nearestExisting(base.resolve(directory));
+          if (!isWritableDirectory(existing)) {
+            unwritable.computeIfAbsent(existing, key -> new LinkedHashSet<>()).add("-p " + name);
+          }
+        };
+    for (String name : List.of("dataDir", "rawDir")) {
+      selection.values(options, name).forEach(text -> require.accept(name, Path.of(text)));
+    }
+    if (writesBundle) {
+      require.accept(JmhOptions.OUTPUT, options.output());
+    }
+    unwritable.forEach(
+        (place, names) ->
+            problems.add(
+                String.join(", ", names)
+                    + ": "
+                    + place
+                    + " is not a writable directory; name another"));
+    for (Path named : options.outputFiles()) {
+      Path file = base.resolve(named);
+      boolean writable =
+          Files.exists(file)
+              ? Files.isWritable(file) && !Files.isDirectory(file)
+              : isWritableDirectory(file.toAbsolutePath().getParent());
+      if (!writable) {
+        problems.add("cannot write " + named + "; name a file in an existing, writable directory");
+      }
+    }
+    problems.throwIfAny();
+    Path jvm = Path.of(options.getJvm().orElse("java"));
+    if (jvm.getParent() != null && (Files.isDirectory(jvm) || !Files.isExecutable(jvm))) {
+      throw new ConfigException("-jvm " + jvm + " is not executable; name a JDK's bin/java");
+    }
+  }
+
+  private static boolean isWritableDirectory(@Nullable Path path) {
+    return path != null && Files.isDirectory(path) && Files.isWritable(path);
+  }
+
+  /** JMH keeps its lock and each fork's output in the temporary directory. */
+  static void checkTemporary() throws StartException {
+    Optional<String> failure = TemporaryDirectory.failure();
+    if (failure.isPresent()) {
+      throw new StartException(StartException.Kind.MACHINE, failure.get(), null);
+    }
+  }
+
+  /** The general check would advise {@code -o}, which names JMH's log here. */
+  static void checkSpace(Path output) throws IOException, StartException {
+    long free = Files.getFileStore(BundleWriter.nearestExisting(output)).getUsableSpace();
+    if (free < BundleWriter.FREE_BYTES_MIN) {
+      throw new StartException(
+          StartException.Kind.MACHINE,
+          "-p output: "
+              + output
+              + " has "
+              + (free >> 20)
+              + " MiB free and needs "
+              + (BundleWriter.FREE_BYTES_MIN >> 20)
+              + " MiB; free some or name another",
+          null);
+    }
+  }
+}

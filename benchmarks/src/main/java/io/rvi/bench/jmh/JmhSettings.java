@@ -1,0 +1,251 @@
+package io.rvi.bench.jmh;
+
+import io.rvi.bench.config.Assignment;
+import io.rvi.bench.config.ConfigException;
+import io.rvi.bench.config.ConfigSources;
+import io.rvi.bench.config.Origin;
+import io.rvi.bench.config.ParitySheet;
+import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.config.RunConfigReader;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.internal.backend.BackendPath;
+import io.rvi.bench.internal.engine.PlannedRun;
+import io.rvi.bench.internal.engine.Planner;
+import io.rvi.bench.internal.engine.RunInputs;
+import io.rvi.bench.internal.experiments.jmh.Combination;
+import io.rvi.bench.internal.experiments.jmh.JmhExperiment;
+import io.rvi.bench.internal.experiments.jmh.JmhPlan;
+import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.lab.Lab;
+import io.rvi.bench.lab.Topology;
+import io.rvi.spi.CommonSettings;
+import io.rvi.spi.ParityItem;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The settings of a JMH command, in the forms in which a bundle stores those of a run. */
+final class JmhSettings {
+
+  private final JmhOptions options;
+  private final List<Combination> combinations;
+  private final Map<String, List<String>> values = new TreeMap<>();
+
+  /** One for each value of the parameter {@code settings} that some cluster can start with. */
+  private final List<RunConfig> configs = new ArrayList<>();
+
+  JmhSettings(JmhOptions options, List<Combination> combinations) {
+    this.options = options;
+    this.combinations = combinations;
+    for (Combination one : combinations) {
+      one.params().forEach((name, value) -> values.merge(name, List.of(value), JmhSettings::union));
+    }
+    values.keySet().removeAll(Combination.LOCATIONS);
+    List<ConfigException> refusals = new ArrayList<>();
+    for (String settings : values.getOrDefault(SettingsParameter.NAME, List.of())) {
+      List<Cell> cells =
+          combinations.stream()
+              .filter(one -> settings.equals(one.params().get(SettingsParameter.NAME)))
+              .flatMap(one -> one.cells().stream())
+              .toList();
+      read(cells, refusals).ifPresent(configs::add);
+    }
+    if (configs.isEmpty()) {
+      throw refusals.get(0);
+    }
+  }
+
+  private static List<String> union(List<String> some, List<String> more) {
+    return Stream.concat(some.stream(), more.stream()).distinct().toList();
+  }
+
+  /**
+   * With {@code -foe false}, settings may need more replicas than the smallest clusters have. Those
+   * forks will fail, so their clusters are left out.
+   */
+  private Optional<RunConfig> read(List<Cell> cells, List<ConfigException> refusals) {
+    for (int least : cells.stream().map(Cell::replicas).distinct().sorted().toList()) {
+      try {
+        return Optional.of(read(cells.stream().filter(cell -> cell.replicas() >= least).toList()));
+      } catch (ConfigException e) {
+        if (options.shouldFailOnError().get()) {
+          throw e;
+        }
+        refusals.add(e);
+      }
+    }
+    return Optional.empty();
+  }
+
+  private RunConfig read(List<Cell> cells) {
+    List<String> keys = new ArrayList<>();
+    keys.add("backend=" + join(cells.stream().map(Cell::backend)));
+    keys.add("replicas=" + join(cells.stream().map(Cell::replicas)));
+    keys.add("flush=" + join(cells.stream().map(Cell::flush)));
+    keys.add("recordBytes=" + cells.stream().mapToInt(Cell::recordBytes).min().orElseThrow());
+    if (cells.stream().allMatch(cell -> cell.topology() == Topology.EMBEDDED)) {
+      keys.add("topology=embedded");
+    }
+    // JMH runs unequal backends, and the bundle marks them.
+    keys.add(
+        "allow="
+            + join(
+                Stream.of(ParityItem.values())
+                    .filter(item -> !item.isInherent())
+                    .map(ParityItem::key)));
+    if (!BackendPath.entries().isEmpty()) {
+      keys.add("backendPath=" + join(BackendPath.entries().stream()));
+    }
+    Map<String, String> settings = new TreeMap<>();
+    cells.forEach(
+        cell ->
+            cell.settings().forEach((key, text) -> settings.put(cell.backend() + "." + key, text)));
+    // The parameter flush overrides the setting.
+    cells.forEach(cell -> settings.remove(cell.backend() + "." + CommonSettings.FLUSH.key()));
+    settings.forEach((key, text) -> keys.add(key + "=" + text));
+    return new RunConfigReader(Lab.backends()).read(new ConfigSources(null, Map.of(), keys));
+  }
+
+  private static String join(Stream<?> items) {
+    return items.map(String::valueOf).distinct().collect(Collectors.joining(","));
+  }
+
+  /** The backends' effective settings; several values of {@code settings} are joined by "or". */
+  ParitySheet parity() {
+    Map<String, List<ParitySheet.Row>> byKey = new LinkedHashMap<>();
+    configs.stream()
+        .flatMap(config -> ParitySheet.of(config, Lab.backends()).rows().stream())
+        .forEach(row -> byKey.computeIfAbsent(row.key(), key -> new ArrayList<>()).add(row));
+    return new ParitySheet(byKey.values().stream().map(JmhSettings::merge).toList());
+  }
+
+  /** Values keep their positions, so that a difference under one value of settings stays one. */
+  private static ParitySheet.Row merge(List<ParitySheet.Row> all) {
+    List<ParitySheet.Row> rows = all.stream().distinct().toList();
+    Map<String, String> texts = new TreeMap<>();
+    rows.forEach(
+        row ->
+            row.values()
+                .forEach((backend, text) -> texts.merge(backend, text, (a, b) -> a + " or " + b)));
+    boolean isInherent =
+        rows.stream().anyMatch(ParitySheet.Row::isInherent)
+            && rows.stream().allMatch(row -> row.isInherent() || row.isEqual());
+    return new ParitySheet.Row(rows.get(0).key(), texts, isInherent);
+  }
+
+  /** A run without steps, whose trials are JMH's forks. */
+  PlannedRun planned(List<String> differences, Path work) {
+    // A report takes a cell's topology from the first cell of that name, and must not miss ONE JVM.
+    List<Plan.Extra> forks =
+        combinations.stream()
+            .flatMap(one -> one.cells().stream().flatMap(cell -> forks(cell, one.forks())))
+            .distinct()
+            .sorted(Comparator.comparing(fork -> fork.cell().topology() != Topology.EMBEDDED))
+            .toList();
+    Shape noLoad = new Shape(1, Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ZERO, 0);
+    RunConfig config = config(work);
+    Plan plan =
+        Planner.plan(
+                "jmh", config.seed(), 1, noLoad, List.of(), new Plan.Trials(null, null, null, null))
+            .withExtras(forks)
+            .withDifferences(differences);
+    Map<String, String> files =
+        Map.of(
+            JmhPlan.FILE,
+            RunFiles.write(new JmhPlan(JmhPlan.VERSION, combinations)),
+            RunInputs.COMMAND,
+            command() + "\n");
+    return new PlannedRun(config, plan, List.of(), files, Set.of(), Set.of());
+  }
+
+  private static Stream<Plan.Extra> forks(Cell cell, int count) {
+    return IntStream.range(0, count)
+        .mapToObj(fork -> new Plan.Extra(JmhExperiment.NAME, cell, fork));
+  }
+
+  /** Lists JMH's parameters in place of the keys of a run, which had no effect. */
+  private RunConfig config(Path work) {
+    RunConfig first = configs.get(0);
+    List<Assignment> assignments = new ArrayList<>();
+    values.forEach(
+        (name, texts) ->
+            assignments.add(
+                assignment(name, String.join(", ", texts), options.getParameter(name).hasValue())));
+    options
+        .iterationOptions()
+        .forEach((option, text) -> assignments.add(assignment(option, text, true)));
+    first.assignments().stream()
+        .filter(
+            one ->
+                one.key().equals("backendPath")
+                    || (configs.size() == 1 && isBackends(one.key(), first)))
+        .forEach(assignments::add);
+    return new RunConfig(
+        first.preset(),
+        first.grid(),
+        first.allowed(),
+        first.load(),
+        first.experiments(),
+        first.topology(),
+        first.zookeeper(),
+        first.nodeHeapBytes(),
+        first.optimizingCompiler(),
+        first.jmh(),
+        first.faults(),
+        first.repetitions(),
+        first.seed(),
+        first.settings(),
+        options.output(),
+        work,
+        assignments,
+        options.deviations());
+  }
+
+  private static Assignment assignment(String name, String text, boolean isGiven) {
+    Origin origin = new Origin(isGiven ? Origin.Kind.COMMAND_LINE : Origin.Kind.DEFAULT, "");
+    return new Assignment("jmh." + name, text, origin, "A parameter or option of JMH.");
+  }
+
+  private static boolean isBackends(String key, RunConfig config) {
+    return config.grid().backends().stream().anyMatch(backend -> key.startsWith(backend + "."));
+  }
+
+  /** The command that repeats the run, without paths and hosts. */
+  private String command() {
+    List<String> words = new ArrayList<>(List.of("./rvi", "jmh"));
+    options.getIncludes().forEach(pattern -> words.add(quote(pattern)));
+    options.getExcludes().forEach(pattern -> words.add("-e " + quote(pattern)));
+    Set<String> names = new TreeSet<>(values.keySet());
+    names.removeAll(Set.of(Combination.BACKENDS, Combination.REPLICA_COUNTS));
+    names.addAll(Set.of("backend", "replicas"));
+    for (String name : names) {
+      Collection<String> given = options.getParameter(name).orElse(List.of());
+      // JMH would split a value at its commas, so only the file can repeat it.
+      if (!given.isEmpty() && given.stream().noneMatch(text -> text.contains(","))) {
+        words.add("-p " + quote(name + "=" + String.join(",", given)));
+      }
+    }
+    options
+        .iterationOptions()
+        .forEach((option, text) -> words.add("-" + option + " " + quote(text)));
+    return String.join(" ", words) + (options.hasFile() ? " -c input.yaml" : "");
+  }
+
+  private static String quote(String word) {
+    return word.matches("[\\w.,=:-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+  }
+}

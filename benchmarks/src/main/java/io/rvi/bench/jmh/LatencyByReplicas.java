@@ -1,0 +1,241 @@
+package io.rvi.bench.jmh;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.DecisionTable;
+import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.experiment.Findings;
+import io.rvi.bench.experiment.LoadScope;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.internal.analysis.DecisionTables;
+import io.rvi.bench.internal.analysis.PairedRatio;
+import io.rvi.bench.internal.analysis.Pairing;
+import io.rvi.bench.internal.engine.Planner;
+import io.rvi.bench.internal.experiments.jmh.Combination;
+import io.rvi.bench.internal.experiments.jmh.Labels;
+import io.rvi.bench.internal.experiments.latency.Slicing;
+import io.rvi.bench.lab.Topology;
+import io.rvi.bench.load.warmup.WarmUpLimits;
+import io.rvi.bench.stats.Mark;
+import io.rvi.spi.StartException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.openjdk.jmh.annotations.Benchmark;
+import org.openjdk.jmh.annotations.BenchmarkMode;
+import org.openjdk.jmh.annotations.Fork;
+import org.openjdk.jmh.annotations.Level;
+import org.openjdk.jmh.annotations.Measurement;
+import org.openjdk.jmh.annotations.Mode;
+import org.openjdk.jmh.annotations.OutputTimeUnit;
+import org.openjdk.jmh.annotations.Param;
+import org.openjdk.jmh.annotations.Scope;
+import org.openjdk.jmh.annotations.Setup;
+import org.openjdk.jmh.annotations.State;
+import org.openjdk.jmh.annotations.Threads;
+import org.openjdk.jmh.annotations.Timeout;
+import org.openjdk.jmh.annotations.Warmup;
+
+/**
+ * Measures open-loop append latency of several backends at several replica counts. Each fork is one
+ * repetition of the {@code latency} experiment: it warms up one cluster per backend, and all loads
+ * then take short slices in random order, so that the machine's changing speed meets them all.
+ *
+ * <p>The primary score is only the trial's duration. The secondary results, here for three
+ * replicas, are {@code isr.n3.p50}, {@code isr.n3.p99}, the baseline's {@code isr.n3.floor.p50},
+ * and the paired ratio {@code raft.n3.p50.against-isr}.
+ *
+ * <p>How to run: {@code java -jar benchmarks/target/benchmarks.jar LatencyByReplicas -p
+ * backend=isr,raft -p replicas=1,3,5}
+ */
+@BenchmarkMode(Mode.SingleShotTime)
+@OutputTimeUnit(TimeUnit.SECONDS)
+@Warmup(iterations = 0)
+@Measurement(iterations = 1)
+@Fork(3)
+@Threads(1)
+@Timeout(time = 1, timeUnit = TimeUnit.DAYS) // One iteration includes every warm-up and load.
+public class LatencyByReplicas {
+
+  /** Joins the values of a list, because JMH would give each value between commas its own fork. */
+  static final String AND = "+";
+
+  /** These three slice a load as the default run and the {@code quick} preset slice theirs. */
+  private static final int ROUNDS_MAX = 30;
+
+  private static final int ROUNDS_PER_SECOND = 2;
+
+  private static final Duration SLICE_LEAD_IN = Duration.ofMillis(20);
+
+  /** Runs one repetition on fresh clusters, and throws if any load failed. */
+  @Benchmark
+  public Findings trial(Loads loads) throws IOException, StartException, InterruptedException {
+    // A fork does not know its number, and forks must not share one order. The plan keeps the seed.
+    Plan plan =
+        plan(
+            loads.cells(),
+            loads.ratePerSecond,
+            loads.warmUpSeconds,
+            loads.seconds,
+            ThreadLocalRandom.current().nextInt());
+    Findings findings =
+        new TrialRun(Path.of(loads.dataDir).toAbsolutePath(), loads.rawDir).of(plan);
+    findings
+        .cells()
+        .forEach(found -> OpenLoopLatency.requireFigures(Objects.requireNonNull(found.load())));
+    report(plan, findings);
+    return findings;
+  }
+
+  static Plan plan(List<Cell> cells, int ratePerSecond, int warmUpSeconds, int seconds, long seed) {
+    WarmUpLimits limits = JmhWarmUp.limits(warmUpSeconds);
+    boolean isAutomatic = warmUpSeconds == JmhWarmUp.AUTOMATIC;
+    int rounds =
+        Slicing.rounds(
+            (int) Math.min(ROUNDS_MAX, (long) ROUNDS_PER_SECOND * seconds),
+            (double) ratePerSecond * seconds,
+            Duration.ZERO,
+            Optional.empty());
+    Duration leadIn = isAutomatic ? SLICE_LEAD_IN.multipliedBy(rounds) : limits.min();
+    Shape shape =
+        new Shape(
+            ratePerSecond,
+            leadIn,
+            Duration.ofSeconds(seconds),
+            Duration.ZERO,
+            Duration.ofSeconds(1),
+            0,
+            null,
+            isAutomatic ? limits.max() : null,
+            null,
+            rounds);
+    LoadScope scope =
+        new LoadScope(
+            cells.stream().map(Cell::name).toList(),
+            1,
+            cells.get(0).topology() == Topology.EMBEDDED);
+    return Planner.plan(
+        LatencyByReplicas.class.getSimpleName(),
+        seed,
+        1,
+        shape,
+        cells,
+        new Plan.Trials(null, null, null, null, scope));
+  }
+
+  static List<String> split(String list) {
+    return Stream.of(list.split(Pattern.quote(AND), -1)).distinct().toList();
+  }
+
+  private static void report(Plan plan, Findings findings) {
+    Map<String, DecisionTable.Load> loads =
+        DecisionTables.of(plan, findings).rows().stream()
+            .collect(Collectors.toMap(DecisionTable.Row::cell, DecisionTable.Row::load));
+    Function<Cell, DecisionTable.Load> load =
+        cell -> Objects.requireNonNull(loads.get(cell.name()));
+    for (Cell cell : plan.cells()) {
+      Figure p50 = load.apply(cell).p50();
+      report(cell, "p50", p50);
+      report(cell, "p99", load.apply(cell).p99());
+      report(cell, "floor.p50", load.apply(cell).floorP50());
+      for (Cell other : Labels.denominators(cell, plan.cells())) {
+        List<Mark> marks = Mark.union(p50.marks(), load.apply(other).p50().marks());
+        PairedRatio.of(Pairing.medians(findings, cell), Pairing.medians(findings, other))
+            .ifPresent(
+                ratio -> report(cell, Labels.against(other), ratio.figure().withMarks(marks)));
+      }
+      if (Pairing.wasApart(plan, findings, cell)) {
+        System.out.printf(
+            "%n# %s has no ratio: memory was short, so clusters ran one after another%n",
+            cell.name());
+      }
+    }
+  }
+
+  private static void report(Cell cell, String name, Figure figure) {
+    Double value = figure.value();
+    if (value != null) {
+      String label = Labels.of(cell, name);
+      TrialFigures.report(label, value, figure.unit());
+      figure.marks().forEach(mark -> TrialFigures.count(Labels.mark(label, mark), 1, "marked"));
+    }
+  }
+
+  /** The parameters. Those without a comment are as in {@link ClusterParams}. */
+  @State(Scope.Benchmark)
+  public static class Loads {
+
+    /** The backends of each fork. rvi sets it from {@code -p backend}. */
+    @Param("isr+raft")
+    public String backends = "";
+
+    /** The replica counts of each fork. rvi sets it from {@code -p replicas}. */
+    @Param("3")
+    public String replicaCounts = "";
+
+    @Param("1024")
+    public int recordBytes;
+
+    @Param("none")
+    public String flush = "";
+
+    /** With {@code embedded}, all nodes share the fork's JVM, which warms up much sooner. */
+    @Param("processes")
+    public String topology = "";
+
+    @Param("")
+    public String settings = "";
+
+    @Param("rvi-lab")
+    public String dataDir = "";
+
+    /** Appends per second. At 250, five Raft processes and the client can fill two cores. */
+    @Param("150")
+    public int ratePerSecond;
+
+    /** Seconds of warm-up; -1 warms up each backend until steady, for at most eight minutes. */
+    @Param("" + JmhWarmUp.AUTOMATIC)
+    public int warmUpSeconds;
+
+    /** Seconds of measurement for each load. The defaults give the 3,000 appends of a p99. */
+    @Param("20")
+    public int seconds;
+
+    /** The directory for the raw measurement files, with one subdirectory per trial. */
+    @Param("rvi-raw")
+    public String rawDir = "";
+
+    /** Connects to the SSH hosts, if the topology uses any. */
+    @Setup(Level.Trial)
+    public void connect() throws IOException {
+      ClusterParams.connect(ForkFiles.hostsFile(), topology);
+    }
+
+    List<Cell> cells() {
+      return Combinations.cells(
+          Map.of(
+              Combination.BACKENDS,
+              backends,
+              Combination.REPLICA_COUNTS,
+              replicaCounts,
+              "recordBytes",
+              Integer.toString(recordBytes),
+              "flush",
+              flush,
+              "topology",
+              topology,
+              "settings",
+              settings));
+    }
+  }
+}

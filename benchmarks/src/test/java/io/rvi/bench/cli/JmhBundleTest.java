@@ -1,0 +1,132 @@
+package io.rvi.bench.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
+
+import io.rvi.bench.result.Bundle;
+import io.rvi.bench.result.Json;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+
+/** {@code rvi jmh} on embedded nodes, and the commands that read its bundle. */
+@Tag("slow")
+@Timeout(value = 5, unit = TimeUnit.MINUTES)
+final class JmhBundleTest {
+
+  private static final String APPENDS = "AppendLatency -p replicas=1 -f 0 -wi 0 -i 1 -r 100ms";
+
+  @TempDir private Path temp;
+
+  @Test
+  void shouldCiteAPairedRatioThatAForkMeasured() throws IOException {
+    Typed run =
+        jmh(
+            "LatencyByReplicas -p backend=isr,memory -p replicas=1,2 -p seconds=1 -p warmUpSeconds=0 -f 1 -p rawDir="
+                + temp.resolve("raw"));
+    Bundle bundle = bundle(run);
+    String id =
+        BundleText.key(bundle) + "#jmh/memory-n2-none-1024/LatencyByReplicas.p50.against-isr";
+
+    assertThat(run.err()).contains("Expected duration: about");
+    assertThat(run.out()).contains("memory/isr p50", "all nodes in one JVM (not citable)");
+    JsonNode own = Json.parse(bundle.read("raw/jmh.json"));
+    assertThat(own).hasSize(1);
+    JsonNode figure = Typed.rvi("show", id, "--json", "-o", output()).json();
+    assertThat(figure.path("value").asDouble())
+        .isCloseTo(
+            own.at("/0/secondaryMetrics/memory.n2.p50.against-isr/score").asDouble(),
+            withinPercentage(0.001));
+    assertThat(figure.path("raw").findValuesAsString("path"))
+        .contains("raw/jmh.json")
+        .anyMatch(path -> path.endsWith("/f00/memory-n2-none-1024/latency.csv.gz"));
+    assertThat(succeed("verify", bundle.directory().toString())).contains(bundle.id());
+    assertThat(succeed("cite", id)).contains(id, "1 trial on 1 cluster", "ONE JVM");
+    assertThat(succeed("show", bundle.id())).contains("Append latency by replica count");
+    assertThat(bundle.read("report/report.md"))
+        .contains("memory/isr p50", "./rvi jmh LatencyByReplicas -p backend=isr,memory")
+        .contains("Median latency |")
+        .doesNotContain("Not answered by this run");
+  }
+
+  @Test
+  void shouldCompareTwoBundlesAndNameEqualSeriesEqually() throws IOException {
+    Bundle first = bundle(jmh(APPENDS + " -p backend=memory"));
+    Bundle second = bundle(jmh(APPENDS + " -p backend=memory -t 2"));
+
+    assertThat(succeed("compare", first.id(), second.id(), "--all"))
+        .contains("jmh.t: none against 2", "jmh/memory-n1-none-1024/AppendLatency.p50");
+    assertThat(series(first))
+        .hasSize(3)
+        .isEqualTo(series(second))
+        .noneMatch(name -> name.contains(temp.toString()));
+    assertThat(
+            first.read("config/resolved.json")
+                + first.read("config/jmh.json")
+                + first.read("config/command.txt"))
+        .doesNotContain(temp.toString());
+    assertThat(first.reasons()).contains("PREVIEW, fewer than 3 forks");
+  }
+
+  @Test
+  void shouldWarnOfUnequalSettingsAndMarkTheResults() throws IOException {
+    Typed run = jmh(APPENDS + " -p backend=isr,memory -p settings=isr:linger=2ms");
+    Bundle bundle = bundle(run);
+
+    assertThat(run.err()).contains("warning: parity: backends differ in", "linger (isr 2ms");
+    assertThat(Json.parse(bundle.read("config/parity.json")).at("/linger/equal").asBoolean())
+        .isFalse();
+    assertThat(succeed("cite", BundleText.key(bundle) + "#jmh/isr-n1-none-1024/AppendLatency.p50"))
+        .contains("DEGRADED PAIR", "linger");
+  }
+
+  @Test
+  void shouldLeaveNoBundleIfNothingWasMeasured() throws IOException {
+    Typed run = jmh(APPENDS + " -p backend=memory -prof nonsense");
+
+    assertThat(run.code()).as(run.err()).isEqualTo(ExitCode.USAGE);
+    assertThat(Path.of(output())).isEmptyDirectory();
+  }
+
+  private static List<String> series(Bundle bundle) throws IOException {
+    return Json.parse(bundle.read("derived/jmh-scores.json"))
+        .valueStream()
+        .map(entry -> entry.path("benchmark").asString() + entry.path("params"))
+        .toList();
+  }
+
+  private Typed jmh(String options) {
+    String line =
+        "jmh "
+            + options
+            + " -p topology=embedded -p dataDir="
+            + temp.resolve("data")
+            + " -p output="
+            + output();
+    return Typed.rvi(line.split(" ", -1));
+  }
+
+  private String succeed(String... arguments) {
+    Typed typed =
+        Typed.rvi(
+            Stream.concat(Stream.of(arguments), Stream.of("-o", output())).toArray(String[]::new));
+    assertThat(typed.code()).as(typed.out() + typed.err()).isZero();
+    return typed.out();
+  }
+
+  private String output() {
+    return temp.resolve("results").toString();
+  }
+
+  private static Bundle bundle(Typed run) throws IOException {
+    assertThat(run.code()).as(run.err()).isZero();
+    return Bundle.open(Path.of(run.out().lines().reduce("", (earlier, later) -> later)));
+  }
+}

@@ -1,0 +1,175 @@
+package io.rvi.bench.jmh;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.analysis.Pairing;
+import io.rvi.bench.internal.experiments.jmh.Combination;
+import io.rvi.bench.internal.ssh.HostSpec;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What a JMH command works out before its first fork. */
+final class JmhSetupTest {
+
+  @TempDir private Path temp;
+
+  @Test
+  void shouldGiveOneForkAllBackendsAndReplicaCounts() throws Exception {
+    JmhOptions options =
+        options("LatencyByReplicas AppendLatency -p backend=raft,isr -p replicas=3,1,3");
+
+    assertThat(combinations(options))
+        .map(
+            one ->
+                one.name()
+                    + one.cells().stream().map(cell -> cell.backend() + cell.replicas()).toList())
+        .containsExactlyInAnyOrder(
+            "LatencyByReplicas[raft3, isr3, raft1, isr1]",
+            "AppendLatency[raft3]",
+            "AppendLatency[raft1]",
+            "AppendLatency[isr3]",
+            "AppendLatency[isr1]");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"first-look, 300, 10", "quick, 150, 20"})
+  void shouldSliceALoadAsARunDoes(String preset, int rate, int seconds) throws Exception {
+    Properties run = new Properties();
+    try (InputStream in =
+        RunConfig.class.getResourceAsStream("presets/" + preset + ".properties")) {
+      run.load(in);
+    }
+    List<Cell> cells =
+        combinations(options("LatencyByReplicas -p topology=embedded")).get(0).cells();
+
+    Plan plan = LatencyByReplicas.plan(cells, rate, JmhWarmUp.AUTOMATIC, seconds, 1);
+
+    assertThat(Pairing.applies(plan) && Pairing.isInOneJvm(plan)).isTrue();
+    assertThat(run)
+        .containsEntry("ratePerSecond", Integer.toString(rate))
+        .containsEntry("duration", plan.shape().measured().toSeconds() + "s")
+        .containsEntry("warmup", plan.shape().warmUp().toMillis() + "ms")
+        .containsEntry("latencyRounds", String.valueOf(plan.shape().rounds()));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "FailuresTolerated -p replicas=5 -f 1, true",
+    "FailuresTolerated -p replicas=2 -f 1, false",
+    "FailuresTolerated -p replicas=5 -p topology=embedded, false",
+    "FailuresTolerated -p replicas=5 -jvm java, false",
+    "AppendLatency -p replicas=5, false"
+  })
+  void shouldArchiveClassesOnlyForManyServerStarts(String line, boolean shares) throws Exception {
+    JmhOptions options = options(line);
+
+    assertThat(ExpectedTime.sharesClasses(options, new Selection(options))).isEqualTo(shares);
+  }
+
+  @Test
+  void shouldCheckSettingsAgainstThePairedDefaults() {
+    assertThatThrownBy(() -> options("LatencyByReplicas -p settings=min.insync.replicas=4"))
+        .hasMessageContaining("4 exceeds replicas 3");
+    assertThatThrownBy(() -> options("LatencyByReplicas -p backends=isr"))
+        .hasMessageContaining("use -p backend ");
+  }
+
+  @Test
+  void shouldGiveEqualCommandsEqualParametersOnHosts() throws Exception {
+    String line = "AppendLatency -p topology=hosts -p hosts=a,b,c";
+    JmhOptions options = options(line);
+
+    assertThat(options.getParameter(ClusterParams.HOSTS_FILE).hasValue()).isFalse();
+    assertThat(combinations(options)).isEqualTo(combinations(options(line)));
+    String file = options.hostsFiles().iterator().next();
+    assertThat(HostSpec.read(Path.of(file)))
+        .map(HostSpec::destination)
+        .containsExactly("a", "b", "c");
+    assertThat(options.getProfilers()).anyMatch(profiler -> profiler.getOpts().startsWith(file));
+  }
+
+  @Test
+  void shouldNameTheDefaultDirectoriesInOneLineIfTheWorkingOneIsUnwritable() throws Exception {
+    // Permissions do not stop root, but a file in place of the directory does.
+    Path base = Files.createFile(temp.resolve("file"));
+    JmhOptions options = options("AppendLatency");
+
+    assertThatThrownBy(() -> JmhPaths.check(options, new Selection(options), true, base))
+        .hasMessage(
+            "-p dataDir, -p output: " + base + " is not a writable directory; name another");
+  }
+
+  @Test
+  void shouldFindADifferenceUnderAnyValueOfSettings() throws Exception {
+    assertThat(differences("-p settings=linger=1ms,linger=2ms")).isEmpty();
+    assertThat(differences("-p settings=isr:linger=1ms,raft:linger=1ms"))
+        .singleElement()
+        .asString()
+        .startsWith("linger");
+    assertThat(differences("-foe false -p replicas=1,3 -p settings=min.insync.replicas=2"))
+        .isEmpty();
+  }
+
+  @Test
+  void shouldExpectEachForkAndIterationToTakeTime() throws Exception {
+    Duration one = expected("AppendLatency -p backend=isr -f 1 -wi 0 -i 1 -r 10s");
+
+    assertThat(expected("AppendLatency -p backend=isr -f 1 -wi 0 -i 4 -r 10s"))
+        .isEqualTo(one.plusSeconds(30));
+    assertThat(expected("jmh -f 2")).isGreaterThan(expected("jmh -f 1"));
+    assertThat(expected("LatencyByReplicas -p topology=embedded"))
+        .isLessThan(expected("LatencyByReplicas"));
+  }
+
+  @Test
+  @SuppressWarnings("try") // Progress is printed until it is closed.
+  void shouldPrintTheExpectedDurationAndThenProgress() throws Exception {
+    BlockingQueue<String> lines = new LinkedBlockingQueue<>();
+
+    try (JmhProgress unused =
+        new JmhProgress(lines::add, Duration.ofSeconds(290), Duration.ofMillis(1))) {
+      assertThat(lines.poll()).contains("Expected duration: about 5 min");
+      assertThat(lines.poll(1, TimeUnit.MINUTES))
+          .containsPattern("Running for \\d+:\\d\\d of about 5 min");
+    }
+  }
+
+  private static Duration expected(String line) throws Exception {
+    JmhOptions options = options(line);
+    return ExpectedTime.of(options, new Selection(options));
+  }
+
+  private static List<String> differences(String line) throws Exception {
+    JmhOptions options = options("AppendLatency " + line);
+    return new JmhSettings(options, combinations(options)).parity().differences();
+  }
+
+  private static List<Combination> combinations(JmhOptions options) throws IOException {
+    return new Selection(options)
+        .entries().stream().flatMap(entry -> Combinations.of(options, entry).stream()).toList();
+  }
+
+  private static JmhOptions options(String line) throws Exception {
+    JmhOptions options = new JmhOptions(List.of(line.split(" ", -1)));
+    assertThat(options.configure(null, Map.of(), true)).isEmpty();
+    var unused = Preflight.prepare(options, new Selection(options));
+    return options;
+  }
+}
