@@ -58,13 +58,19 @@ public final class PairingBench {
           Duration.ofMillis(200),
           1_000,
           DEADLINE);
+
+  /** Shorter than failure detection: an election would leave the neighbours busy compiling. */
+  private static final OpenLoopPlan BRIEF_SLICE =
+      new OpenLoopPlan(
+          SLICE.arrivals(), Duration.ofMillis(20), Duration.ofMillis(80), 1_000, DEADLINE);
+
   private static final int ROUNDS = 30;
-  private static final int BLOCK_SLICES = 10;
+  private static final int BLOCK_SLICES = 20;
   private static final double SLOWED_BY = 0.15;
   private static final double NEIGHBOUR_MAX = 1.05;
 
-  /** For the elections and catching up that follow a stop. */
-  private static final Duration SETTLING = Duration.ofSeconds(2);
+  /** For the heartbeats that a stop has delayed. */
+  private static final Duration SETTLING = Duration.ofMillis(200);
 
   private final Lab lab;
   private final WarmUpLimits limits;
@@ -164,10 +170,16 @@ public final class PairingBench {
       List<Series> beside = new ArrayList<>();
       List<Series> alone = new ArrayList<>();
       for (int block = 0; block < blocks; block++) {
-        for (boolean stops : block % 2 == 0 ? List.of(false, true) : List.of(true, false)) {
-          (stops ? alone : beside)
-              .add(new Series(block, 0, block(measured, stops ? others : List.of())));
+        List<Double> idle = new ArrayList<>();
+        List<Double> stopped = new ArrayList<>();
+        for (int pair = 0; pair < BLOCK_SLICES; pair++) {
+          boolean stopsFirst = order.nextBoolean();
+          for (boolean stops : List.of(stopsFirst, !stopsFirst)) {
+            (stops ? stopped : idle).add(briefSlice(measured, stops ? others : List.of()));
+          }
         }
+        beside.add(new Series(block, 0, idle));
+        alone.add(new Series(block, 0, stopped));
       }
       holds &=
           say(measured.backend + " beside idle over stopped neighbours", beside, alone).high()
@@ -176,22 +188,22 @@ public final class PairingBench {
     return holds;
   }
 
-  private static List<Double> block(Warm measured, List<Warm> stopped) throws Exception {
-    List<Double> medians = new ArrayList<>();
+  private static double briefSlice(Warm measured, List<Warm> stopped) throws InterruptedException {
+    Thread.sleep(SETTLING.toMillis());
     stopped.forEach(one -> one.cluster().nodes().forEach(one.cluster()::pause));
-    for (int i = 0; i < BLOCK_SLICES; i++) {
-      medians.add(slice(measured::append));
+    try {
+      return slice(BRIEF_SLICE, measured::append);
+    } finally {
+      stopped.forEach(one -> one.cluster().nodes().forEach(one.cluster()::resume));
     }
-    stopped.forEach(one -> one.cluster().nodes().forEach(one.cluster()::resume));
-    for (Warm one : stopped) {
-      one.level();
-    }
-    Thread.sleep(stopped.isEmpty() ? 0 : SETTLING.toMillis());
-    return medians;
   }
 
   private static double slice(Operation append) throws InterruptedException {
-    try (RunningLoad load = RunningLoad.start(SLICE, append)) {
+    return slice(SLICE, append);
+  }
+
+  private static double slice(OpenLoopPlan plan, Operation append) throws InterruptedException {
+    try (RunningLoad load = RunningLoad.start(plan, append)) {
       return (double) SliceMarks.slice(load.await()).p50Ns();
     }
   }
