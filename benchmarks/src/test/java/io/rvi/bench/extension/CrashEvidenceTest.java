@@ -115,6 +115,6 @@ final class CrashEvidenceTest {
     assertThat(run.bundle().validity()).isEqualTo(Validity.DEGRADED);
     assertThat(run.bundle().read("derived/claims.json")).doesNotContain("REFUTED");
     assertThat(run.bundle().read("report/report.md")).contains("undecided");
-    assertThat(run.output()).containsPattern("2 +lagging.* undecided");
+    assertThat(run.output()).containsPattern("lagging, 2 replicas.* undecided");
   }
 }

@@ -55,6 +55,8 @@ final class ConclusionsTest {
             "raft, 5 replicas, no fsync wait");
     assertThat(table.select("[data-id*=isr-n3-none-1024/permanent-loss]").text())
         .isEqualTo("2 / 0");
+    assertThat(page(SharedRuns.WARM).select(".decision + p").text())
+        .contains("Latency was measured at min ISR 1");
   }
 
   @Test

@@ -63,6 +63,9 @@ record Decision(Designs designs) {
             : " Machines include three for "
                 + data.services().replace(" and ", " or ")
                 + ", assumed to stay up.")
+        + (rows.stream().anyMatch(designs::borrowsLatency)
+            ? " Latency was measured at min ISR 1; appends wait for the whole ISR either way."
+            : "")
         + (data.hasControllers() ? " Crash and latency trials ran one controller." : "")
         + (stores.isEmpty() ? "" : " Key-value stores used as a log: " + stores + ".")
         + (noticing.isEmpty()

@@ -200,6 +200,14 @@ record Designs(ReportData data, Headlines headlines) {
         .orElse(isSaturated(row) ? Table.Cell.of("saturated") : MISSING);
   }
 
+  /** Whether the median is that of the cell which differs only in its min ISR. */
+  boolean borrowsLatency(Row row) {
+    return headlines
+        .measured(Role.P50, row)
+        .filter(one -> !one.id().cell().equals(row.cell()))
+        .isPresent();
+  }
+
   boolean isSaturated(Row row) {
     return data.table().rows().stream()
         .anyMatch(

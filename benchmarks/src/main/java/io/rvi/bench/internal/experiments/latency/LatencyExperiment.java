@@ -82,8 +82,8 @@ public final class LatencyExperiment implements Experiment {
           0,
           0,
           100,
-          "Repetitions of the latency experiment; 0 uses repetitions. Confidence"
-              + " intervals need 6.");
+          "Repetitions of the latency experiment; 0 uses repetitions. Paired ratios"
+              + " need 5 for an interval, other figures 6.");
 
   public static final Setting<Integer> ROUNDS =
       KeyChecks.range(
