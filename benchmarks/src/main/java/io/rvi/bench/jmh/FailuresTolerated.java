@@ -6,6 +6,7 @@ import io.rvi.bench.experiment.CrashFinding;
 import io.rvi.bench.experiment.LossFinding;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.internal.analysis.CrashCounts;
+import io.rvi.bench.internal.experiments.jmh.Labels;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -46,6 +47,8 @@ import org.openjdk.jmh.annotations.Warmup;
  *       survives if it is stored on all replicas
  *   <li>{@code acked}, {@code atRisk} (acknowledged before the last kill), {@code lost} and {@code
  *       duplicated}: record counts, summed over the crash trial and its repeats
+ *   <li>{@code violations}, {@code unavailable} and {@code unexplainedLoss}: above 0 if a guarantee
+ *       was broken or could not be checked
  *   <li>{@code outage} and {@code followerOutage}: how long writes stall after a leader crash and
  *       after a follower crash, respectively
  * </ul>
@@ -70,8 +73,9 @@ public class FailuresTolerated {
     CrashFinding crash = Objects.requireNonNull(finding.crash());
     LossFinding loss = finding.loss();
     if (loss != null) {
-      TrialFigures.report("permanentLoss", loss.permanentLoss(), "losses");
-      TrialFigures.report("permanentLossFull", loss.permanentLossFull(), "losses");
+      reportLosses("permanentLoss", loss, loss.permanentLoss());
+      reportLosses("permanentLossFull", loss, loss.permanentLossFull());
+      TrialFigures.count(Labels.UNEXPLAINED_LOSS, loss.promiseBroken() ? 1 : 0, "trials");
     }
     TrialFigures.count("undecided", crash.undecided() == null ? 0 : 1, "trials");
     if (crash.undecided() == null) {
@@ -82,9 +86,20 @@ public class FailuresTolerated {
     reportRecords("atRisk", crash, AckAudit::atRisk);
     reportRecords("lost", crash, AckAudit::lost);
     reportRecords("duplicated", crash, AckAudit::duplicated);
+    reportRecords(Labels.UNAVAILABLE, crash, AckAudit::unavailable);
+    reportRecords(
+        Labels.VIOLATIONS,
+        crash,
+        audit -> audit.violations().values().stream().reduce(0L, Long::sum));
     reportOutage("outage", crash.kills().isEmpty() ? null : crash.kills().get(0));
     reportOutage("followerOutage", crash.follower());
     return crash;
+  }
+
+  private static void reportLosses(String name, LossFinding loss, int survived) {
+    if (loss.decides(survived)) {
+      TrialFigures.report(name, survived, "losses");
+    }
   }
 
   private static void reportRecords(

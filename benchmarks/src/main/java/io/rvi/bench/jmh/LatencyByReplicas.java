@@ -155,6 +155,7 @@ public class LatencyByReplicas {
                 ratio -> report(cell, Labels.against(other), ratio.figure().withMarks(marks)));
       }
       if (Pairing.wasApart(plan, findings, cell)) {
+        TrialFigures.count(Labels.of(cell, Labels.UNPAIRED), 1, "trials");
         System.out.printf(
             "%n# %s has no ratio: memory was short, so clusters ran one after another%n",
             cell.name());

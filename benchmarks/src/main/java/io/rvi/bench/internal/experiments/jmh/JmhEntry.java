@@ -46,7 +46,7 @@ record JmhEntry(Combination combination, JsonNode json, String variant) {
     return json.path("secondaryMetrics").path(label);
   }
 
-  private boolean isSet(String label) {
+  boolean isSet(String label) {
     return secondary(label).path("score").asDouble(0) > 0;
   }
 

@@ -2,6 +2,7 @@ package io.rvi.bench.internal.experiments.jmh;
 
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.DecisionTable;
+import io.rvi.bench.internal.analysis.Predictions;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.engine.CellVerdict;
 import io.rvi.bench.internal.engine.Experiment;
@@ -12,9 +13,11 @@ import io.rvi.bench.internal.meaning.Problem;
 import io.rvi.bench.internal.meaning.Severity;
 import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.report.Figures;
+import io.rvi.bench.model.Tolerance;
 import io.rvi.bench.stats.Mark;
 import io.rvi.spi.Setting;
 import java.util.List;
+import java.util.Map;
 
 /** Judges and reports the bundles of {@code rvi jmh}. JMH runs the trials, so it plans none. */
 public final class JmhExperiment implements Experiment {
@@ -63,7 +66,38 @@ public final class JmhExperiment implements Experiment {
                     Mark.FAILED, failed + " of " + Figures.count(one.forks(), "fork", "forks")));
       }
     }
+    results.entries().forEach(entry -> judge(entry, verdict));
     results.scores().forEach(score -> judge(score, verdict));
+  }
+
+  private static void judge(JmhEntry entry, Verdict verdict) {
+    for (Cell measured : entry.combination().cells()) {
+      CellVerdict cell = of(verdict, measured, entry.name());
+      cell.addIf(entry.isSet(Labels.VIOLATIONS), Severity.UNSAFE, new Warning(Mark.PROMISE_BROKEN));
+      cell.addIf(
+          entry.isSet(Labels.UNEXPLAINED_LOSS),
+          Severity.UNSAFE,
+          new Warning(Mark.PROMISE_BROKEN_BY_LOSSES));
+      cell.addIf(
+          entry.isSet(Labels.UNAVAILABLE),
+          Severity.INVALID,
+          new Warning(Mark.FAILED, "acknowledged records could not be read back"));
+      cell.addIfApart(entry.isSet(Labels.of(measured, Labels.UNPAIRED)));
+    }
+  }
+
+  private static boolean contradictsTheory(Score score) {
+    Tolerance theory = Predictions.tolerance(score.cell());
+    int expected =
+        Map.of(
+                MainFigure.CRASHES, theory.writesResume(),
+                MainFigure.DISK_LOSSES, theory.permanentLoss(),
+                MainFigure.DISK_LOSSES_IN_SYNC, theory.permanentLossFull())
+            .getOrDefault(score.main(), DecisionTable.Tolerance.NO_THEORY);
+    Double measured = score.figure().value();
+    return expected != DecisionTable.Tolerance.NO_THEORY
+        && measured != null
+        && measured != expected;
   }
 
   private static void judge(Score score, Verdict verdict) {
@@ -72,6 +106,10 @@ public final class JmhExperiment implements Experiment {
     if (kind != MainFigure.Kind.TAIL) {
       cell.addMarks(score.figure().marks());
     }
+    cell.addIf(
+        contradictsTheory(score),
+        Severity.CONTRADICTED,
+        "the failures tolerated contradict the declared protocol");
     cell.addIf(score.entry().isUndecided(), Severity.DEGRADED, "crashes undecided");
     cell.addIf(
         score.main().equals(MainFigure.LOST) && Figures.value(score.cited()) > 0,

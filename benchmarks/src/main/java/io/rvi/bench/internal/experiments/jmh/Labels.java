@@ -9,6 +9,13 @@ import java.util.Locale;
 /** The names of JMH's secondary results, for both the forks that write them and the readers. */
 public final class Labels {
 
+  /** Counts that are above 0 only if something went wrong in a trial. */
+  public static final String VIOLATIONS = "violations";
+
+  public static final String UNAVAILABLE = "unavailable";
+  public static final String UNEXPLAINED_LOSS = "unexplainedLoss";
+  public static final String UNPAIRED = "unpaired";
+
   private Labels() {}
 
   /** A figure of one of the cells of a paired benchmark, such as {@code isr.n3.p50}. */

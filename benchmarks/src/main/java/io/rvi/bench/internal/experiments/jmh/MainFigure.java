@@ -43,6 +43,15 @@ record MainFigure(String name, Kind kind, String heading, String meaning) {
       new MainFigure(
           "writesResumeAfter", Kind.TOLERANCE, "%s crashes", "Crashes after which writes resumed");
 
+  static final MainFigure DISK_LOSSES =
+      new MainFigure(
+          "permanentLoss",
+          Kind.TOLERANCE,
+          "%s disk losses",
+          "Disk losses survived by a record on the fewest replicas that acknowledge it");
+  static final MainFigure DISK_LOSSES_IN_SYNC =
+      of("permanentLossFull", Kind.TOLERANCE, "Disk losses survived by a record on all replicas");
+
   /** Those that single-shot benchmarks report as secondary results. */
   static final List<MainFigure> SECONDARY =
       List.of(
@@ -61,15 +70,8 @@ record MainFigure(String name, Kind kind, String heading, String meaning) {
           of("floor.rate", Kind.RATE, "Throughput of the baseline"),
           of("rate.ratio", Kind.RATE, "Throughput over the baseline's"),
           CRASHES,
-          new MainFigure(
-              "permanentLoss",
-              Kind.TOLERANCE,
-              "%s disk losses",
-              "Disk losses survived by a record on the fewest replicas that acknowledge it"),
-          of(
-              "permanentLossFull",
-              Kind.TOLERANCE,
-              "Disk losses survived by a record on all replicas"),
+          DISK_LOSSES,
+          DISK_LOSSES_IN_SYNC,
           LOST,
           of("duplicated", Kind.TOTAL, "Records stored more than once"),
           of("outage", Kind.OUTAGE, "The gap in acknowledgements after the event or leader crash"),

@@ -10,6 +10,7 @@ import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.engine.Verdict;
+import io.rvi.bench.internal.meaning.Problem;
 import io.rvi.bench.internal.meaning.Severity;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.lab.Topology;
@@ -22,8 +23,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -125,13 +129,35 @@ final class JmhResultsTest {
         .containsExactly("isr-n3-none-1024 under FailuresTolerated: FAILED: 1 of 2 forks");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "violations, 1, UNSAFE",
+    "unexplainedLoss, 1, UNSAFE",
+    "unavailable, 1, INVALID",
+    "isr.n3.unpaired, 1, DEGRADED",
+    "writesResumeAfter, 1, CONTRADICTED",
+    "permanentLoss, 1, CONTRADICTED",
+    "writesResumeAfter, 2,",
+    "violations, 0,"
+  })
+  void shouldJudgeATrialAsARunDoes(String label, double value, @Nullable Severity severity)
+      throws IOException {
+    assertThat(judge(Map.of("lost", List.of(0.0, 0.0), label, List.of(value, value))).problems())
+        .map(Problem::severity)
+        .isEqualTo(Stream.ofNullable(severity).toList());
+  }
+
   private Verdict judge(List<Double> lost) throws IOException {
+    return judge(Map.of("lost", lost));
+  }
+
+  private Verdict judge(Map<String, List<Double>> secondary) throws IOException {
     Files.writeString(
         Files.createDirectories(bundle.resolve("config")).resolve(JmhPlan.FILE),
         RunFiles.write(new JmhPlan(JmhPlan.VERSION, List.of(FAILURES))));
     Files.writeString(
         Files.createDirectories(bundle.resolve("raw")).resolve(JmhPlan.FILE),
-        "[" + entry(FAILURES, Map.of("lost", lost)) + "]");
+        "[" + entry(FAILURES, secondary) + "]");
     Shape shape = new Shape(1, Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ZERO, 0);
     Plan plan = Plan.of("jmh", 1, 1, shape, List.of(), null);
     Verdict verdict = new Verdict();
