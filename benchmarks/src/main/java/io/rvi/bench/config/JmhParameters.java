@@ -5,6 +5,7 @@ import io.rvi.bench.internal.input.HostKeys;
 import io.rvi.bench.internal.input.Problems;
 import io.rvi.bench.internal.input.WorkloadKeys;
 import io.rvi.bench.internal.ssh.HostSpec;
+import io.rvi.bench.internal.stored.Deviations;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingType;
@@ -42,7 +43,7 @@ public final class JmhParameters {
   private final Function<String, Collection<String>> explicit;
   private final Map<String, List<String>> values = new TreeMap<>();
   private final Set<String> used = new HashSet<>();
-  private final List<String> hostNotes = new ArrayList<>();
+  private final List<Deviation> unhonoured = new ArrayList<>();
 
   /**
    * Reads and checks a configuration.
@@ -85,8 +86,10 @@ public final class JmhParameters {
         values.getOrDefault("topology", List.copyOf(explicit.apply("topology")));
     if (topologies.stream().anyMatch(name -> name.strip().equalsIgnoreCase("hosts"))) {
       HostKeys.ALL.forEach(key -> used.add(key.key()));
-      values.put(
-          "hostsFile", List.of(HostSpec.write(HostKeys.hosts(layers, hostNotes::add)).toString()));
+      List<HostSpec> hosts =
+          HostKeys.hosts(
+              layers, reason -> add(HostKeys.INVENTORY, Deviations.Kind.UNSUPPORTED, reason));
+      values.put("hostsFile", List.of(HostSpec.write(hosts).toString()));
     }
   }
 
@@ -97,7 +100,21 @@ public final class JmhParameters {
 
   /** What was asked for and does not take effect as written. */
   public List<Deviation> deviations() {
-    return List.copyOf(layers.deviations());
+    return Stream.of(layers.deviations(), unhonoured, unused()).flatMap(List::stream).toList();
+  }
+
+  private void add(Setting<?> key, Deviations.Kind kind, String reason) {
+    unhonoured.add(new Deviation(key.key(), layers.origin(key.key()), kind, reason));
+  }
+
+  private List<Deviation> unused() {
+    return layers.assignments(layers.backends()).stream()
+        .filter(given -> given.origin().isUsers() && !used.contains(given.key()))
+        .map(
+            given ->
+                new Deviation(
+                    given.key(), given.origin(), Deviations.Kind.UNUSED, whyUnused(given.key())))
+        .toList();
   }
 
   /** The directory for result bundles. A caller that asks for it gets no warning about the key. */
@@ -108,11 +125,10 @@ public final class JmhParameters {
 
   /** One warning for each key that the user set and that does not take full effect. */
   public List<String> warnings() {
-    Stream<String> unused =
-        layers.assignments(layers.backends()).stream()
-            .filter(given -> given.origin().isUsers() && !used.contains(given.key()))
-            .map(given -> layers.at(given.key()) + whyUnused(given.key()));
-    return Stream.of(Deviation.notes(layers.deviations()).stream(), hostNotes.stream(), unused)
+    return Stream.of(
+            Deviation.notes(layers.deviations()).stream(),
+            Deviation.notes(unhonoured).stream(),
+            unused().stream().map(one -> layers.at(one.key()) + one.reason()))
         .flatMap(Function.identity())
         .toList();
   }
@@ -150,8 +166,16 @@ public final class JmhParameters {
 
   private <T> void map(String parameter, Setting<T> setting, Function<T, List<String>> texts) {
     used.add(setting.key());
-    if (layers.isUsers(setting) && explicit.apply(parameter).isEmpty()) {
-      values.put(parameter, texts.apply(layers.value(setting)));
+    if (!layers.isUsers(setting)) {
+      return;
+    }
+    List<String> configured = texts.apply(layers.value(setting));
+    List<String> given = explicit.apply(parameter).stream().map(String::strip).toList();
+    if (given.isEmpty()) {
+      values.put(parameter, configured);
+    } else if (!Set.copyOf(texts(given)).equals(Set.copyOf(texts(configured)))
+        && layers.deviations().stream().noneMatch(one -> one.key().equals(setting.key()))) {
+      add(setting, Deviations.Kind.OVERRIDDEN, "overridden by -p " + parameter);
     }
   }
 

@@ -133,8 +133,8 @@ final class JmhOptions extends CommandLineOptions {
             Lab.backends(), new ConfigSources(file, environment, keys), this::explicit);
     home = UserPaths.home(environment);
     hasFile = file != null;
-    deviations = parameters.deviations();
     output = writesBundle ? parameters.output().toString() : "";
+    deviations = parameters.deviations();
     configured.putAll(parameters.values());
     // Its name is random, so it must not become a parameter.
     useHosts(configured.getOrDefault(ClusterParams.HOSTS_FILE, List.of("")).get(0));

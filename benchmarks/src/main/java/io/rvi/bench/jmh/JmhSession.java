@@ -5,6 +5,7 @@ import io.rvi.bench.config.ParitySheet;
 import io.rvi.bench.internal.experiments.jmh.Combination;
 import io.rvi.bench.internal.experiments.jmh.JmhResults;
 import io.rvi.bench.internal.fleet.Fleet;
+import io.rvi.bench.internal.input.Deviation;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.result.Json;
 import io.rvi.bench.stats.Mark;
@@ -67,15 +68,14 @@ final class JmhSession {
       throws IOException, RunnerException, StartException, InterruptedException {
     JmhPaths.checkSpace(options.output());
     JmhSettings settings = new JmhSettings(options, combinations);
+    Deviation.notes(settings.unhonoured()).forEach(this::warn);
     ParitySheet parity = settings.parity();
     if (!parity.differences().isEmpty()) {
-      String warning =
+      warn(
           "parity: backends differ in "
               + String.join("; ", parity.differences())
               + "; the results are marked "
-              + Mark.DEGRADED_PAIR.label();
-      warnings.add(warning);
-      err.println("warning: " + warning);
+              + Mark.DEGRADED_PAIR.label());
     }
     JmhBundle bundle;
     try (Fleet unused = Preflight.connect(options)) {
@@ -118,6 +118,11 @@ final class JmhSession {
     } catch (IOException e) {
       say("note: servers start slowly: " + e.getMessage());
     }
+  }
+
+  private void warn(String warning) {
+    warnings.add(warning);
+    err.println("warning: " + warning);
   }
 
   private Path work() {

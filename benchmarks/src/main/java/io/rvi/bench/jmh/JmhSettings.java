@@ -17,6 +17,7 @@ import io.rvi.bench.internal.engine.RunInputs;
 import io.rvi.bench.internal.experiments.jmh.Combination;
 import io.rvi.bench.internal.experiments.jmh.JmhExperiment;
 import io.rvi.bench.internal.experiments.jmh.JmhPlan;
+import io.rvi.bench.internal.input.Deviation;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
@@ -212,7 +213,16 @@ final class JmhSettings {
         options.output(),
         work,
         assignments,
-        options.deviations());
+        Stream.concat(options.deviations().stream(), unhonoured().stream()).toList());
+  }
+
+  /** The backends' own keys that do not take effect as written. */
+  List<Deviation> unhonoured() {
+    return configs.stream()
+        .flatMap(
+            config -> config.deviations().stream().filter(one -> isBackends(one.key(), config)))
+        .distinct()
+        .toList();
   }
 
   private static Assignment assignment(String name, String text, boolean isGiven) {

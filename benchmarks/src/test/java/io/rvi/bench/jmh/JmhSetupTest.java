@@ -7,6 +7,7 @@ import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.analysis.Pairing;
+import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.internal.experiments.jmh.Combination;
 import io.rvi.bench.internal.ssh.HostSpec;
 import java.io.IOException;
@@ -149,6 +150,23 @@ final class JmhSetupTest {
       assertThat(lines.poll(1, TimeUnit.MINUTES))
           .containsPattern("Running for \\d+:\\d\\d of about 5 min");
     }
+  }
+
+  @Test
+  void shouldRecordEverySettingThatIsNotHonoured() throws Exception {
+    Path file =
+        Files.writeString(temp.resolve("my.yaml"), "replicas: 5\nflush: none\nnodeHeap: 2GiB");
+    String line =
+        "AppendLatency -p replicas=3 -p flush=none -p backend=kafka -p settings=kafka.num.partitions=12";
+    JmhOptions options = new JmhOptions(List.of(line.split(" ", -1)));
+    assertThat(options.configure(file, Map.of(), true)).hasSize(2);
+    var unused = Preflight.prepare(options, new Selection(options));
+
+    PlannedRun run = new JmhSettings(options, combinations(options)).planned(List.of(), temp);
+
+    assertThat(run.deviations().settings())
+        .map(one -> one.key() + " " + one.kind())
+        .containsExactly("replicas OVERRIDDEN", "nodeHeap UNUSED", "kafka.num.partitions UNUSED");
   }
 
   private static Duration expected(String line) throws Exception {
