@@ -165,6 +165,42 @@ final class ConclusionsTest {
         .contains(cause);
   }
 
+  @Test
+  void shouldNotSayThatABackendNeedsMoreReplicasThanWereTried() {
+    DecisionTable table =
+        Samples.table(
+            Samples.row("isr", 2, 1, 1), Samples.row("raft", 2, 0, 0),
+            Samples.row("isr", 4, 3, 3), Samples.row("raft", 4, 1, 1));
+
+    assertThat(Samples.page(Samples.data(table)).select(".findings").text())
+        .contains("crash")
+        .doesNotContain("needs 4");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1.15, raft takes 1.20", "0.95, No backend is clearly slower"})
+  void shouldLetThePairedRatioDecideWhereMediansOverlap(double low, String finding) {
+    DecisionTable table = Samples.table(Samples.row("isr", 3, 2, 2), Samples.row("raft", 3, 1, 1));
+    List<CitedFigure> figures = new ArrayList<>(DecisionFigures.of(table));
+    figures.addAll(List.of(median("isr", 1), median("raft", 1.1)));
+    figures.add(
+        new CitedFigure(
+            FigureId.parse("ratio/raft-n3-none-1024/p50.against-isr"),
+            1.2,
+            low,
+            1.25,
+            false,
+            6,
+            "x",
+            ""));
+    Conditions.Standing standing =
+        new Conditions.Standing("id", "0123456789abcdef", Validity.VALID, List.of());
+    ReportData data =
+        Samples.data(table, figures, new Conditions(standing, List.of(), "./rvi run"));
+
+    assertThat(Samples.page(data).select(".findings").text()).contains(finding);
+  }
+
   private static CitedFigure median(String backend, double ms) {
     FigureId id = new FigureId("latency", backend + "-n3-none-1024", "append.response.p50");
     return new CitedFigure(id, ms, ms * 0.95, ms * 1.05, false, 6, "ms", "");

@@ -187,6 +187,9 @@ record Designs(ReportData data, Headlines headlines) {
   }
 
   Table.Cell stallCell(Row row, Role role) {
+    if (role == Role.FOLLOWER_STALL && row.replicas() == 1) {
+      return MISSING;
+    }
     if (Objects.equals(row.faults().writesResume().measured(), 0)) {
       return Table.Cell.of("writes stop");
     }

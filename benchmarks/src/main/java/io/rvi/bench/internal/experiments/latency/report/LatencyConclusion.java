@@ -17,6 +17,8 @@ import io.rvi.bench.internal.report.Setup;
 import io.rvi.bench.load.floor.FloorSpec;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.spi.ReplicationProtocol;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -29,11 +31,13 @@ record LatencyConclusion(ReportData data, Outline outline) {
     String under = " with " + medians.replicas() + " and " + Setup.flush(medians.rows().get(0));
     Optional<Contrast> split = Contrast.of(medians, DIFFERENT);
     if (split.isEmpty()) {
+      List<Sentence> ratios = clearRatios(medians);
       String opening =
-          medians.all().size() == 1
+          medians.all().size() == 1 || !ratios.isEmpty() || hasDistinctExtremes(medians)
               ? "Median append latency" + under + " is"
               : "No backend is clearly slower" + under + ":";
       Sentence words = medians.statement(opening, "cluster");
+      ratios.forEach(words::append);
       rules(medians).ifPresent(ratio -> words.append(rulesInWords(ratio).between("; ", "")));
       outline.conclude(Topic.LATENCY, Cause.NONE, words);
       return;
@@ -62,6 +66,32 @@ record LatencyConclusion(ReportData data, Outline outline) {
     }
     Cause cause = explain(medians, contrast, words);
     outline.conclude(Topic.LATENCY, cause, words);
+  }
+
+  /**
+   * A paired ratio can be clear although the host's noise makes both medians' intervals overlap.
+   */
+  private List<Sentence> clearRatios(Readings medians) {
+    List<Sentence> clear = new ArrayList<>();
+    for (Row over : medians.rows()) {
+      for (Row under : medians.rows()) {
+        ratio(over.cell(), LatencyRatios.P50_AGAINST + under.backend())
+            .filter(one -> Figures.low(one) >= DIFFERENT || Figures.high(one) <= 1 / DIFFERENT)
+            .map(
+                one ->
+                    inWords(one)
+                        .between(
+                            "; " + over.backend() + " takes ", " as long as " + under.backend()))
+            .ifPresent(clear::add);
+      }
+    }
+    return clear;
+  }
+
+  private static boolean hasDistinctExtremes(Readings medians) {
+    List<CitedFigure> all = medians.all().stream().map(Readings.Reading::figure).toList();
+    return all.stream().mapToDouble(Figures::low).max().orElseThrow()
+        >= DIFFERENT * all.stream().mapToDouble(Figures::high).min().orElseThrow();
   }
 
   /** Appends the evidence for the cause that it returns. */

@@ -119,13 +119,11 @@ record OutageAnswers(ReportData data, Outline outline) {
                 opening + gaps.replicas() + ", the gap in writes was ",
                 split.isPresent() ? gaps.limits(TRIAL) : gaps.reservations(TRIAL));
     String detection = new Setup(data).detection();
-    if (split.isPresent() && !detection.isEmpty()) {
+    Cause cause = split.map(one -> one.cause(ReplicationProtocol.IN_SYNC_SET)).orElse(Cause.NONE);
+    if (cause == Cause.PROTOCOL && !detection.isEmpty()) {
       words.say("; its length follows from " + detection);
     }
-    outline.conclude(
-        Topic.STALLS,
-        split.map(one -> one.cause(ReplicationProtocol.IN_SYNC_SET)).orElse(Cause.NONE),
-        words);
+    outline.conclude(Topic.STALLS, cause, words);
   }
 
   private Optional<OutageEvent> first(List<OutageEvent> events) {

@@ -147,6 +147,7 @@ record ToleranceAnswers(ReportData data, Outline outline) {
     // A cell that survived more, or an undecided one, could hide a smaller cluster that suffices.
     if (!smallest.keySet().containsAll(data.backends())
         || all.all().stream().anyMatch(one -> one.value() > need)
+        || all.rows().stream().anyMatch(row -> skipsSmaller(rows, row, need))
         || rows.stream().anyMatch(row -> row.faults().writesResume().undecided())) {
       return false;
     }
@@ -171,6 +172,14 @@ record ToleranceAnswers(ReportData data, Outline outline) {
         more.isEmpty() ? Cause.NONE : cause(new Contrast(more, few), ReplicationProtocol.MAJORITY),
         words);
     return true;
+  }
+
+  /** A majority of 2f + 2 replicas survives no more than one of 2f + 1, which may not have run. */
+  private static boolean skipsSmaller(List<Row> rows, Row row, int need) {
+    return row.replicas() > 2 * need + 1
+        && rows.stream()
+            .noneMatch(
+                one -> one.backend().equals(row.backend()) && one.replicas() == row.replicas() - 1);
   }
 
   /** What the smaller cluster needs besides its replicas; may be empty. */
