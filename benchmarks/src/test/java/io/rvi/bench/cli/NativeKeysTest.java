@@ -71,6 +71,18 @@ final class NativeKeysTest {
         .contains("not used, because " + decider + " decides", "kafka." + key);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "producer.sasl.jaas.config",
+    "delegation.token.secret.key",
+    "password.encoder.secret"
+  })
+  void shouldRefuseASecretThatABundleWouldStore(String key) {
+    shell.run(ExitCode.CONFIGURATION, "config", "-Pbackend=kafka", "-Pkafka." + key + "=x");
+
+    assertThat(shell.errors()).contains(key, "remove the key");
+  }
+
   @Test
   void shouldRefuseAClientBufferThatHoldsNoRecord() {
     shell.run(ExitCode.CONFIGURATION, "plan", "-PpendingBytes=1KiB", "-PrecordBytes=2KiB");

@@ -21,6 +21,7 @@ final class NativeKeys {
               + "|controller\\.quorum\\.(voters|bootstrap\\.servers)"
               + "|(advertised\\.)?listeners|(.*\\.)?listener\\..*"
               + "|(producer\\.)?((ssl|sasl|security)\\..*|config\\.providers.*)"
+              + "|delegation\\.token\\..*|password\\.encoder\\..*"
               + "|producer\\.(bootstrap\\.servers|client\\.id)",
           "rvi assigns identities, directories and plaintext listeners; remove the key",
           "producer\\.(acks|enable\\.idempotence|transactional\\.id|max\\.block\\.ms"
