@@ -153,7 +153,7 @@ record LatencyConclusion(ReportData data, Outline outline) {
   private Sentence rulesInWords(CitedFigure ratio) {
     return inWords(ratio)
         .between(
-            "in the same minimal code, waiting for all replicas takes ",
+            "in a minimal implementation of both rules, waiting for all replicas takes ",
             " as long as waiting for a majority");
   }
 
