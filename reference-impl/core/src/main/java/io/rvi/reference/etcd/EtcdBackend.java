@@ -5,7 +5,6 @@ import io.rvi.api.LogClient;
 import io.rvi.reference.internal.BackendJars;
 import io.rvi.reference.kv.KvBackend;
 import io.rvi.reference.kv.KvClient;
-import io.rvi.reference.kv.Store;
 import io.rvi.spi.Capability;
 import io.rvi.spi.ClientSpec;
 import io.rvi.spi.CommonSettings;
@@ -208,19 +207,6 @@ public final class EtcdBackend extends KvBackend {
 
   @Override
   public LogClient connect(ClientSpec spec) throws StartException {
-    try {
-      Store store =
-          Class.forName(STORE, true, BackendJars.of(name()).loader())
-              .asSubclass(Store.class)
-              .getConstructor(ClientSpec.class)
-              .newInstance(spec);
-      return new KvClient(spec, store, true, 0);
-    } catch (ReflectiveOperationException | LinkageError e) {
-      Throwable cause = e.getCause() == null ? e : e.getCause();
-      throw new StartException(
-          StartException.Kind.MACHINE,
-          "backend etcd: cannot load its client (" + cause + "); rebuild or reinstall rvi",
-          e);
-    }
+    return new KvClient(spec, loadStore(STORE, spec), true, 0);
   }
 }

@@ -2,7 +2,6 @@ package io.rvi.reference.internal;
 
 import io.rvi.spi.StartException;
 import java.io.IOException;
-import java.net.MalformedURLException;
 import java.net.URISyntaxException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -29,11 +28,15 @@ public final class BackendJars {
   // Guarded by the class. Loaders stay open, because client libraries keep threads of their own.
   private static final Map<String, BackendJars> FOUND = new HashMap<>();
 
+  private final Path directory;
   private final List<Path> jars;
   private final ClassLoader loader;
 
-  private BackendJars(String name, List<Path> jars) throws MalformedURLException {
-    this.jars = jars;
+  private BackendJars(String name, Path directory) throws IOException {
+    this.directory = directory;
+    try (Stream<Path> files = Files.list(directory)) {
+      jars = files.filter(file -> file.toString().endsWith(".jar")).sorted().toList();
+    }
     URL[] urls = new URL[jars.size()];
     for (int i = 0; i < urls.length; i++) {
       urls[i] = jars.get(i).toUri().toURL();
@@ -45,16 +48,19 @@ public final class BackendJars {
   public static synchronized BackendJars of(String name) throws StartException {
     BackendJars found = FOUND.get(name);
     if (found == null) {
-      try (Stream<Path> files = Files.list(directory(name))) {
-        found =
-            new BackendJars(
-                name, files.filter(file -> file.toString().endsWith(".jar")).sorted().toList());
+      try {
+        found = new BackendJars(name, locate(name));
       } catch (IOException | URISyntaxException e) {
         throw missing(name, "cannot read its jars: " + e, e);
       }
       FOUND.put(name, found);
     }
     return found;
+  }
+
+  /** Where the jars are. */
+  public Path directory() {
+    return directory;
   }
 
   /** The jars, by name. */
@@ -67,8 +73,7 @@ public final class BackendJars {
     return loader;
   }
 
-  private static Path directory(String name)
-      throws StartException, IOException, URISyntaxException {
+  private static Path locate(String name) throws StartException, IOException, URISyntaxException {
     Path own =
         Path.of(BackendJars.class.getProtectionDomain().getCodeSource().getLocation().toURI());
     Path beside = own.resolveSibling(name);

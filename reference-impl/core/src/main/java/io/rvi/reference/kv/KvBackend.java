@@ -1,11 +1,14 @@
 package io.rvi.reference.kv;
 
 import io.rvi.api.Flush;
+import io.rvi.reference.internal.BackendJars;
+import io.rvi.spi.ClientSpec;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Feature;
 import io.rvi.spi.ParityItem;
 import io.rvi.spi.ReplicationProtocol;
 import io.rvi.spi.Settings;
+import io.rvi.spi.StartException;
 import io.rvi.spi.server.ServerBackend;
 import java.time.Duration;
 import java.util.EnumMap;
@@ -33,6 +36,23 @@ public abstract class KvBackend implements ServerBackend {
         + Math.max(
             settings.get(CommonSettings.RECORD_BYTES_MAX),
             settings.get(CommonSettings.BATCH_BYTES));
+  }
+
+  /** Creates a store whose class is on the backend's own class path. */
+  protected final Store loadStore(String className, ClientSpec spec) throws StartException {
+    try {
+      return Class.forName(className, true, BackendJars.of(name()).loader())
+          .asSubclass(Store.class)
+          .getConstructor(ClientSpec.class)
+          .newInstance(spec);
+    } catch (ReflectiveOperationException | LinkageError e) {
+      Throwable cause = e.getCause() == null ? e : e.getCause();
+      throw new StartException(
+          StartException.Kind.MACHINE,
+          "backend %s: cannot load its client (%s); rebuild or reinstall rvi"
+              .formatted(name(), cause),
+          e);
+    }
   }
 
   @Override

@@ -1,0 +1,64 @@
+package io.rvi.reference.internal;
+
+import io.rvi.spi.StartException;
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Finds a server that the user installs.
+ *
+ * @param remedy how to install it
+ */
+public record Executables(String backend, String remedy) {
+  private static final long VERSION_SECONDS = 30;
+
+  /** Resolves a name without a slash in {@code searchPath}, as a shell does. */
+  public Path find(String name, String searchPath) throws StartException {
+    boolean isPath = name.contains("/");
+    try {
+      for (String directory :
+          isPath ? new String[] {""} : searchPath.split(File.pathSeparator, -1)) {
+        Path file = Path.of(directory, name).toAbsolutePath();
+        if (Files.isRegularFile(file) && Files.isExecutable(file)) {
+          return file;
+        }
+      }
+    } catch (InvalidPathException e) {
+      throw unusable("cannot look for " + name + ": " + e.getReason());
+    }
+    throw unusable("no executable " + name + (isPath ? "" : " in PATH"));
+  }
+
+  /** What the program prints for {@code --version}. */
+  public String versionOutput(Path executable) throws StartException {
+    ProcessBuilder builder = new ProcessBuilder(executable.toString(), "--version");
+    try {
+      Process process = builder.redirectErrorStream(true).start();
+      try {
+        if (!process.waitFor(VERSION_SECONDS, TimeUnit.SECONDS)) {
+          throw unusable(executable + " --version did not end");
+        }
+        return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+      } finally {
+        process.destroyForcibly();
+      }
+    } catch (IOException e) {
+      throw unusable("cannot run " + executable + ": " + e.getMessage());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new StartException(
+          StartException.Kind.MACHINE, "backend " + backend + ": interrupted", e);
+    }
+  }
+
+  /** A refusal that ends with the remedy. */
+  public StartException unusable(String why) {
+    return new StartException(
+        StartException.Kind.MACHINE, "backend " + backend + ": " + why + "; " + remedy, null);
+  }
+}
