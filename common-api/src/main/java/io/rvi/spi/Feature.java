@@ -21,7 +21,14 @@ public enum Feature {
    * Each partition has its own replicas and leader. Without this feature, one consensus group holds
    * every partition on every node.
    */
-  PLACEMENT;
+  PLACEMENT,
+  /** Nodes that run on other machines than the harness. */
+  REMOTE_HOSTS,
+  /**
+   * A crashed node still counts toward the size of the quorum. Without this feature, a majority
+   * survives more crashes one after the other than at once.
+   */
+  FIXED_MEMBERSHIP;
 
   /** The feature that a flush class needs. */
   public static Feature of(Flush flush) {

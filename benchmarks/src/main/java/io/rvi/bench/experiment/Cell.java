@@ -5,14 +5,18 @@ import io.rvi.bench.check.Payload;
 import io.rvi.bench.internal.cell.Support;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
+import io.rvi.spi.CommonSettings;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.ReplicationProtocol;
 import io.rvi.spi.Service;
 import io.rvi.spi.SettingException;
+import io.rvi.spi.SettingType;
 import io.rvi.spi.Settings;
+import io.rvi.spi.server.ServerBackend;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * One combination to measure, each time on a fresh cluster.
@@ -71,7 +75,11 @@ public record Cell(
     /** Every node holds every partition. */
     NO_PLACEMENT,
     /** A stopped node's log cannot be read. */
-    NO_OFFLINE_READING
+    NO_OFFLINE_READING,
+    /** Its failure detection time cannot be set, so its outages compare with no other's. */
+    FIXED_DETECTION,
+    /** Its group expels crashed nodes, which lowers the quorum. */
+    NO_FIXED_MEMBERSHIP
   }
 
   /** A cell with what its backend declares for these settings. */
@@ -89,7 +97,7 @@ public record Cell(
         flush,
         recordBytes,
         topology,
-        settings,
+        inEffect(backend, settings),
         crashes,
         declared(backend, settings));
   }
@@ -116,6 +124,22 @@ public record Cell(
               + ", so that a record can be told from all others, not "
               + recordBytes);
     }
+  }
+
+  /** Trials take their waits from {@code failureDetection}, so it must be the real time. */
+  private static Map<String, String> inEffect(String name, Map<String, String> given) {
+    Map<String, String> settings = new TreeMap<>(given);
+    try {
+      if (Lab.backend(name) instanceof ServerBackend servers) {
+        servers
+            .fixedFailureDetection()
+            .map(SettingType.DURATION.writer())
+            .ifPresent(time -> settings.put(CommonSettings.FAILURE_DETECTION.key(), time));
+      }
+    } catch (SettingException unknownBackend) {
+      // Starting the cluster reports it.
+    }
+    return settings;
   }
 
   private static Declaration declared(String name, Map<String, String> given) {

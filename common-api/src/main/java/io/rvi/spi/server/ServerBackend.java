@@ -6,6 +6,8 @@ import io.rvi.spi.NodeSpec;
 import io.rvi.spi.Service;
 import io.rvi.spi.Settings;
 import io.rvi.spi.StartException;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 
@@ -60,6 +62,14 @@ public interface ServerBackend extends LogBackend {
    */
   default boolean noticesKills() {
     return false;
+  }
+
+  /**
+   * The mean time to detect a crash, if the product cannot be configured to follow {@code
+   * failureDetection}. Trials then use this time, and reports do not compare the outages.
+   */
+  default Optional<Duration> fixedFailureDetection() {
+    return Optional.empty();
   }
 
   /** Whether a cluster needs servers that hold no records, such as Kafka's controllers. */

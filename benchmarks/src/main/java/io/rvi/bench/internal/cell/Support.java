@@ -36,6 +36,9 @@ public record Support(LogBackend backend) {
       case NOTICES_KILLS -> backend instanceof ServerBackend servers && servers.noticesKills();
       case NO_LINK_FAULTS -> lacks(Feature.LINK_FAULTS).isPresent();
       case NO_PLACEMENT -> lacks(Feature.PLACEMENT).isPresent();
+      case FIXED_DETECTION ->
+          backend instanceof ServerBackend servers && servers.fixedFailureDetection().isPresent();
+      case NO_FIXED_MEMBERSHIP -> lacks(Feature.FIXED_MEMBERSHIP).isPresent();
       case NO_OFFLINE_READING -> lacksOfflineReading().isPresent();
     };
   }
@@ -58,6 +61,9 @@ public record Support(LogBackend backend) {
 
   /** Why it cannot run in a topology, and which to use. */
   public Optional<String> lacks(Topology topology) {
+    if (topology == Topology.HOSTS) {
+      return lacks(Feature.REMOTE_HOSTS).map(why -> why + "; use topology=processes");
+    }
     return lacks(Feature.EMBEDDED)
         .or(
             () ->

@@ -23,6 +23,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -81,7 +82,8 @@ public final class PlanDraft {
 
   /** Whether a backend can run the experiment being planned; if not, the user is told why. */
   public boolean supports(String backend) {
-    return !skips(backend, "topology=embedded", support -> support.lacks(config.topology()))
+    String topology = "topology=" + config.topology().name().toLowerCase(Locale.ROOT);
+    return !skips(backend, topology, support -> support.lacks(config.topology()))
         && !skips(backend, experiment, support -> support.lacksExperiment(experiment));
   }
 
@@ -141,6 +143,10 @@ public final class PlanDraft {
             false);
     if (!cell.declaresProtocol()) {
       note(cell.backend() + " declares no protocol: it gets no prediction, baseline or claim");
+    }
+    if (cell.has(Cell.Trait.FIXED_DETECTION)) {
+      String key = CommonSettings.FAILURE_DETECTION.key();
+      note(cell.backend() + " cannot follow " + key + ": it takes " + cell.settings().get(key));
     }
     int partitions = config.value(WorkloadKeys.PARTITIONS);
     Lab.backend(cell.backend())

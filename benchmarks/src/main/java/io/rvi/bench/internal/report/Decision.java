@@ -56,6 +56,9 @@ record Decision(Designs designs) {
     String noticing =
         Sentence.names(
             data.backends().stream().filter(name -> data.has(name, Cell.Trait.NOTICES_KILLS)));
+    String fixed =
+        Sentence.names(
+            data.backends().stream().filter(name -> data.has(name, Cell.Trait.FIXED_DETECTION)));
     return "Disk losses: with all replicas in sync / worst case. Power loss: of all replicas at once."
         + " Parentheses: theory. -: not measured."
         + (data.services().isEmpty()
@@ -71,6 +74,9 @@ record Decision(Designs designs) {
         + (noticing.isEmpty()
             ? ""
             : " A kill closes connections, which " + noticing + " notices without its timer.")
+        + (fixed.isEmpty()
+            ? ""
+            : " The stalls of " + fixed + " follow from a fixed timer; do not compare them.")
         + designs.markLegend(rows, Role.FOLLOWER_STALL, Role.FAILOVER, Role.P50);
   }
 }

@@ -40,6 +40,9 @@ public final class Estimates {
 
   private static final double BROKER_RESTART_S = 5;
 
+  /** As for MySQL, whose servers start slowly and join their group one at a time. */
+  private static final double MEMBER_S = 6;
+
   /** Warming one more load shape until steady. */
   private static final double FURTHER_SHAPE_S = 30;
 
@@ -53,12 +56,23 @@ public final class Estimates {
 
   /** One server's share of a start. */
   public static double server(Cell cell) {
+    if (cell.has(Cell.Trait.NO_FIXED_MEMBERSHIP)) {
+      return MEMBER_S;
+    }
     return cell.has(Cell.Trait.CONTROLLERS) ? BROKER_S : SERVER_S;
   }
 
   /** Restarting a node until it has caught up. */
   public static double restart(Cell cell) {
+    if (cell.has(Cell.Trait.NO_FIXED_MEMBERSHIP)) {
+      return MEMBER_S;
+    }
     return cell.has(Cell.Trait.CONTROLLERS) ? BROKER_RESTART_S : RESTART_S;
+  }
+
+  /** A detection time that cannot be shortened; the other estimates include the usual one. */
+  public static double fixedDetection(Cell cell) {
+    return cell.has(Cell.Trait.FIXED_DETECTION) ? seconds(CellSettings.failureDetection(cell)) : 0;
   }
 
   /** Warming a fresh cluster. */

@@ -78,10 +78,15 @@ final class OutageClaims {
             claim.id(), claim.claim(), "the backends detect failures in unequal times");
   }
 
+  /** The claims compare outages, so they leave out a backend with a timer of its own. */
   private List<Cell> cells(Predicate<Cell> which) {
     return plan.outages() == null
         ? List.of()
-        : plan.outages().cells().stream().map(OutagePlan.Scope::cell).filter(which).toList();
+        : plan.outages().cells().stream()
+            .map(OutagePlan.Scope::cell)
+            .filter(cell -> !cell.has(Cell.Trait.FIXED_DETECTION))
+            .filter(which)
+            .toList();
   }
 
   private static boolean isInSync(Cell cell) {

@@ -34,7 +34,6 @@ import io.rvi.bench.internal.trial.LoadedCluster;
 import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.stats.Mark;
-import io.rvi.spi.Feature;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingType;
 import java.util.ArrayList;
@@ -43,7 +42,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /** Injects one failure after another under load, and times the stall after each. */
 public final class OutageExperiment implements Experiment {
@@ -115,16 +113,6 @@ public final class OutageExperiment implements Experiment {
   /** Trials of what stops writes until it is undone: each takes all the time there is. */
   private static final int OF_WHAT_DOES_NOT_RESUME = 3;
 
-  private static final Set<OutageEvent> CUTS =
-      Set.of(OutageEvent.LEADER_ISOLATED, OutageEvent.LEADER_CUT_OFF);
-
-  private static final Set<OutageEvent> OF_ZOOKEEPER =
-      Set.of(
-          OutageEvent.CONTROLLER_KILL,
-          OutageEvent.ZOOKEEPER_SERVER_LOST,
-          OutageEvent.ZOOKEEPER_QUORUM_LOST,
-          OutageEvent.QUORUM_AND_FOLLOWER_LOST);
-
   @Override
   public String name() {
     return "outage";
@@ -174,7 +162,7 @@ public final class OutageExperiment implements Experiment {
         int clusters =
             Math.max(LoadFigures.hasInterval(trials, 2) ? 2 : 1, trials / TRIALS_A_CLUSTER);
         List<OutageEvent> wanted = isMain ? events : elsewhere;
-        noteSkipped(draft, cell, wanted);
+        SkippedEvents.note(draft, cell, wanted);
         if (wanted.stream().anyMatch(event -> appliesTo(event, cell))) {
           scopes.add(new OutagePlan.Scope(cell, clusters, trials, isMain ? null : elsewhere));
         } else {
@@ -185,30 +173,6 @@ public final class OutageExperiment implements Experiment {
     }
     OutagePlan own = new OutagePlan(scopes, experiments.outageRatePerSecond(), events);
     draft.trials(all -> new Plan.Trials(own, all.durability(), all.slow(), all.rate()));
-  }
-
-  private static void noteSkipped(PlanDraft draft, Cell cell, List<OutageEvent> wanted) {
-    String cuts = labels(wanted, CUTS);
-    if (!cuts.isEmpty() && cell.replicas() > 1) {
-      draft.skips(cell.backend(), cuts, Feature.LINK_FAULTS);
-    }
-    String ofZooKeeper = labels(wanted, OF_ZOOKEEPER);
-    if (ofZooKeeper.isEmpty() || cell.declaration().zooKeeper()) {
-      return;
-    }
-    if (cell.has(Cell.Trait.CONTROLLERS)) {
-      draft.note(cell.backend() + " skips " + ofZooKeeper + ": rvi does not kill its controllers");
-    } else if (wanted.size() < OutageEvent.values().length) {
-      draft.note(
-          cell.backend() + " skips " + ofZooKeeper + ": it has no separate coordination service");
-    }
-  }
-
-  private static String labels(List<OutageEvent> wanted, Set<OutageEvent> among) {
-    return wanted.stream()
-        .filter(among::contains)
-        .map(OutageEvent::label)
-        .collect(Collectors.joining(", "));
   }
 
   private static List<OutageEvent> outageEvents(String key, List<String> names) {
@@ -306,6 +270,7 @@ public final class OutageExperiment implements Experiment {
     return EVENT_S
         + (event.takesTheLeader() ? 0 : Estimates.UNNOTICED_S)
         + (event == OutageEvent.LEADER_STOP ? orderlyStop(cell) : 0)
+        + (event.takesTheLeader() ? 1 : 2) * Estimates.fixedDetection(cell)
         + heal(event, cell)
         + (resumes ? 0 : Estimates.seconds(shape.resumeMax()));
   }
@@ -376,6 +341,9 @@ public final class OutageExperiment implements Experiment {
 
   /** Whether an event can happen to a cell's cluster. */
   public static boolean appliesTo(OutageEvent event, Cell cell) {
+    if (SkippedEvents.isUntimed(event, cell)) {
+      return false;
+    }
     boolean zooKeeper = cell.declaration().zooKeeper();
     return switch (event) {
       case NONE, LEADER_KILL, LEADER_STOP -> true;

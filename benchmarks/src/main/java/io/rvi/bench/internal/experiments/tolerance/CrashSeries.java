@@ -115,7 +115,7 @@ public final class CrashSeries {
                 new Machines(cluster, isColocated),
                 cell,
                 shape,
-                Variants.crash(step.fork(), cell.replicas()),
+                Variants.crash(step.fork(), cell),
                 history,
                 context.seed())
             .run(trials.rate(shape.ratePerSecond()));

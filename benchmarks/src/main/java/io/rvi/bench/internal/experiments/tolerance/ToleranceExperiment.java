@@ -35,6 +35,7 @@ import io.rvi.bench.internal.trial.CellSettings;
 import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.stats.Mark;
+import io.rvi.spi.Feature;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingType;
 import java.time.Duration;
@@ -93,6 +94,9 @@ public final class ToleranceExperiment implements Experiment {
 
   /** Appends of a loss trial, its kills, and the disks read after each. */
   private static final double LOSS_S = 2.5;
+
+  /** Two kills are detected, and a stop is watched for five detection times. */
+  private static final int DETECTIONS_PER_TRIAL = 7;
 
   @Override
   public String name() {
@@ -162,6 +166,10 @@ public final class ToleranceExperiment implements Experiment {
                 .map(settings -> Repetitions.withCrashes(draft.cell(point, settings), true))
                 .toList();
         draft.grid(point, cells);
+        if (!Variants.killsInTurn(cells.get(0))) {
+          draft.skips(
+              point.backend(), "crashes in turn above 3 replicas", Feature.FIXED_MEMBERSHIP);
+        }
         if (config.experiments().lossRecords() > 0
             && !draft.skips(point.backend(), "disk losses", Support::lacksOfflineReading)
             && !cells.get(0).declaresProtocol()) {
@@ -269,7 +277,7 @@ public final class ToleranceExperiment implements Experiment {
         Estimates.start(cell, 1)
             + 2 * Estimates.READ_BACK_S
             + crash(shape, cell, Predictions.tolerance(cell).writesResume())
-            + (FollowerCrash.precedes(Variants.crash(own.fork(), cell.replicas()), cell)
+            + (FollowerCrash.precedes(Variants.crash(own.fork(), cell), cell)
                 ? 2 * KILL_S + Estimates.restart(cell)
                 : 0)
             + (CellTrial.triesLosses(shape, cell) ? loss(shape, cell, own.fork()) : 0);
@@ -289,6 +297,7 @@ public final class ToleranceExperiment implements Experiment {
     boolean stops = writesResume < cell.replicas() - 1;
     return KILL_S * cell.replicas()
         + (stops ? Estimates.seconds(shape.resumeMax()) : 0)
+        + DETECTIONS_PER_TRIAL * Estimates.fixedDetection(cell)
         + Estimates.server(cell) * cell.replicas();
   }
 

@@ -1,16 +1,28 @@
 package io.rvi.bench.internal.experiments.tolerance;
 
+import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CrashVariant;
 import io.rvi.bench.experiment.LossVariant;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** Which variant each repetition runs, and what it does. */
 public final class Variants {
 
   private Variants() {}
 
-  static CrashVariant crash(int fork, int replicas) {
-    CrashVariant[] all = CrashVariant.values();
-    return replicas == 1 ? CrashVariant.IN_TURN_LEADER_FIRST : all[fork % all.length];
+  static CrashVariant crash(int fork, Cell cell) {
+    List<CrashVariant> all =
+        Stream.of(CrashVariant.values()).filter(one -> atOnce(one) || killsInTurn(cell)).toList();
+    return cell.replicas() == 1 ? CrashVariant.IN_TURN_LEADER_FIRST : all.get(fork % all.size());
+  }
+
+  /**
+   * A group that shrinks between kills goes on until two members are left, so the count would
+   * depend on the pace of the kills. Up to three replicas, that is the majority anyway.
+   */
+  static boolean killsInTurn(Cell cell) {
+    return !cell.has(Cell.Trait.NO_FIXED_MEMBERSHIP) || cell.replicas() <= 3;
   }
 
   static LossVariant loss(int fork) {

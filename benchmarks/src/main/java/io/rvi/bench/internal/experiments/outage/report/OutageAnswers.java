@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.experiments.outage.report;
 
+import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.experiment.OutageEvent;
 import io.rvi.bench.internal.document.BarPlot;
@@ -96,8 +97,7 @@ record OutageAnswers(ReportData data, Outline outline) {
   /** A follower crash is where the protocols differ by design. */
   private void concludeFollower() {
     Readings medians = medians(OutageEvent.FOLLOWER_KILL);
-    Readings gaps =
-        medians.isEmpty() ? Readings.of(data, OUTAGE, OutageEvent.FOLLOWER_KILL.label()) : medians;
+    Readings gaps = medians.isEmpty() ? comparable(OutageEvent.FOLLOWER_KILL.label()) : medians;
     if (gaps.isEmpty()) {
       return;
     }
@@ -131,7 +131,16 @@ record OutageAnswers(ReportData data, Outline outline) {
   }
 
   private Readings medians(OutageEvent event) {
-    return Readings.of(data, OUTAGE, event.label() + ".p50");
+    return comparable(event.label() + ".p50");
+  }
+
+  private Readings comparable(String metric) {
+    return Readings.of(data, OUTAGE, metric, row -> isComparable(row.backend()));
+  }
+
+  /** A backend with a fixed detection time appears only in tables, unless it ran alone. */
+  private boolean isComparable(String backend) {
+    return data.backends().size() == 1 || !data.has(backend, Cell.Trait.FIXED_DETECTION);
   }
 
   private Sentence finding(OutageEvent event) {
@@ -255,7 +264,7 @@ record OutageAnswers(ReportData data, Outline outline) {
 
   /** Without outage trials, the leader kills of the crash trials give a first impression. */
   private void crashTrials() {
-    Readings gaps = Readings.of(data, OUTAGE, "leader-kill");
+    Readings gaps = comparable("leader-kill");
     if (gaps.isEmpty()) {
       return;
     }
@@ -266,6 +275,7 @@ record OutageAnswers(ReportData data, Outline outline) {
               row.replicas() + " replicas", ReportData.differences(row, data.table().rows()));
       data.book()
           .measured(OUTAGE, row.cell(), "leader-kill")
+          .filter(gap -> isComparable(row.backend()))
           .ifPresent(
               gap ->
                   plot.add(group, row.backend(), Setup.join(row.backend(), data.minIsr(row)), gap));
