@@ -150,7 +150,7 @@
   <profiles>
     <profile>
       <!-- Only orders the build: tests and the archive use these modules' jars, never as a class path.
-           The launcher skips them, so that the default run fetches neither Kafka nor jetcd. -->
+           The launcher skips them, so that the default run fetches none of their libraries. -->
       <id>reference</id>
       <activation><property><name>!reference.skip</name></property></activation>
       <dependencies>
@@ -160,6 +160,10 @@
         </dependency>
         <dependency>
           <groupId>io.rvi</groupId><artifactId>reference-etcd</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
+          <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
+        <dependency>
+          <groupId>io.rvi</groupId><artifactId>reference-mysql</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
           <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
         </dependency>
       </dependencies>

@@ -10,6 +10,7 @@
     <module>core</module>
     <module>kafka</module>
     <module>etcd</module>
+    <module>mysql</module>
   </modules>
 
   <!-- For the modules that inherit from this one: target/backend is the backend's own class path. -->

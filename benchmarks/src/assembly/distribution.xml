@@ -18,6 +18,11 @@
     <fileSet><directory>../docs</directory><outputDirectory>docs</outputDirectory></fileSet>
     <fileSet><directory>../reference-impl/kafka/target/backend</directory><outputDirectory>lib/kafka</outputDirectory></fileSet>
     <fileSet><directory>../reference-impl/etcd/target/backend</directory><outputDirectory>lib/etcd</outputDirectory></fileSet>
+    <!-- Without the JDBC driver, which is under the GPL. -->
+    <fileSet>
+      <directory>../reference-impl/mysql/target/backend</directory><outputDirectory>lib/mysql</outputDirectory>
+      <includes><include>reference-mysql-*.jar</include></includes>
+    </fileSet>
   </fileSets>
   <dependencySets>
     <!-- To compile another backend against. -->

@@ -38,7 +38,7 @@ public enum Preset {
    * What people deploy: three zones, twelve partitions, and two copies before an acknowledgement.
    */
   THREE_ZONES,
-  /** isr and raft beside Kafka, etcd and ZooKeeper, at three replicas. */
+  /** isr and raft beside Kafka, etcd, ZooKeeper and MySQL, at three replicas. */
   REFERENCE;
 
   /** The texts that it sets, by key. */

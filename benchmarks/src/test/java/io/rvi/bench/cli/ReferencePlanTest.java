@@ -11,11 +11,14 @@ import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.SlowLevel;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.internal.analysis.SharedClusters;
+import io.rvi.bench.internal.cell.Support;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.PlannedRun;
+import io.rvi.bench.internal.trial.CellSettings;
 import io.rvi.bench.internal.trial.Room;
 import io.rvi.bench.jmh.JmhCommand;
 import io.rvi.bench.lab.Lab;
+import io.rvi.bench.lab.Topology;
 import io.rvi.bench.report.RunJson;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -58,6 +61,8 @@ final class ReferencePlanTest {
         "kafka | flush=group | kafka skips flush=group | none or each",
         "etcd | flush=each | etcd skips flush=each | none or group",
         "zookeeper | topology=embedded | zookeeper skips topology=embedded | topology=processes",
+        "mysql | flush=group | mysql skips flush=group | only in memory; use flush none",
+        "mysql | experiment=detection | mysql skips detection | detection time is fixed",
         "kafka | experiment=durability | kafka skips durability | stopped",
       })
   void shouldExplainAnEmptyPlan(String backend, String property, String skipped, String remedy) {
@@ -151,7 +156,31 @@ final class ReferencePlanTest {
         .filteredOn(one -> one.metric().equals("leader-kill.p50"))
         .map(one -> one.cell().replaceFirst("-.*", ""))
         .as("ZooKeeper does not wait for a timer after a kill")
-        .containsExactly("isr", "raft", "kafka", "etcd");
+        .containsExactly("isr", "raft", "kafka", "etcd", "mysql");
+  }
+
+  @Test
+  void shouldGiveTrialsTheDetectionTimeThatAProductCannotChange() {
+    Plan plan = planned("backend=raft,mysql", "replicas=3", "flush=none", "failureDetection=1s");
+
+    assertThat(plan.cells())
+        .extracting(cell -> cell.backend() + " " + CellSettings.failureDetection(cell).toMillis())
+        .containsOnly("raft 1000", "mysql 5500");
+  }
+
+  @Test
+  void shouldSayWhatMysqlSkips() {
+    plan(ExitCode.FINE, "backend=mysql", "replicas=3,5", "experiment=tolerance,outage,rate,slow");
+
+    assertThat(shell.errors())
+        .contains(
+            "mysql cannot follow failureDetection: it takes 5500ms",
+            "mysql skips crashes in turn above 3 replicas",
+            "mysql skips leader-paused, leader-stop, rolling-restart",
+            "mysql skips rate",
+            "mysql skips slow");
+    assertThat(Support.of("mysql").lacks(Topology.HOSTS).orElseThrow()).contains("loopback");
+    assertThat(Support.of("etcd").lacks(Topology.HOSTS)).isEmpty();
   }
 
   @Test
@@ -245,6 +274,7 @@ final class ReferencePlanTest {
         "AppendLatency -p backend=kafka -p flush=group | kafka cannot run -p flush=group",
         "AppendLatency -p backend=etcd -p topology=embedded | use topology=processes",
         "Failover -p backend=etcd -p event=LEADER_ISOLATED | LEADER_ISOLATED cannot happen",
+        "Failover -p backend=mysql -p event=LEADER_STOP | LEADER_STOP cannot happen",
         "ReadLatency -p backend=kafka | use -p consistency=COMMITTED",
       })
   void shouldRefuseTheSameUnderJmh(String arguments, String complaint) throws IOException {

@@ -29,6 +29,7 @@ final class BackendPagesTest {
     "isr, isr-protocol.md",
     "raft, raft.md",
     "kafka, reference-backends.md",
+    "mysql, reference-backends.md",
     "etcd, reference-backends.md",
     "zookeeper, reference-backends.md"
   })

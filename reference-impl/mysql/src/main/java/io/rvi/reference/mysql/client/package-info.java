@@ -1,0 +1,5 @@
+/** The client adapter of the {@code mysql} backend. It has its own class path. Not public API. */
+@NullMarked
+package io.rvi.reference.mysql.client;
+
+import org.jspecify.annotations.NullMarked;
