@@ -5,8 +5,10 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -27,7 +29,6 @@ final class Operator {
   private static final Duration STATEMENT_MAX = Duration.ofMinutes(2);
 
   private static final String START = "START GROUP_REPLICATION USER = 'rvi'";
-  private static final String STOP = "STOP GROUP_REPLICATION";
 
   private static final String VIEW =
       """
@@ -49,6 +50,9 @@ final class Operator {
   private final ExecutorService thread = MysqlStore.threads("mysql-operator");
   private int clients;
 
+  /** One of these that goes offline by itself is shutting down; a join would delay its exit. */
+  private final Set<Server> joined = new HashSet<>();
+
   /** What one server knows: the state of each member, by id. */
   private record View(Server server, String id, boolean isForming, Map<String, String> members) {
     boolean isOffline() {
@@ -63,7 +67,7 @@ final class Operator {
       return members.keySet().stream().filter(this::isActive).count();
     }
 
-    private boolean isActive(String member) {
+    boolean isActive(String member) {
       return List.of("ONLINE", "RECOVERING").contains(members.getOrDefault(member, ""));
     }
   }
@@ -115,9 +119,15 @@ final class Operator {
     List<View> views = new ArrayList<>();
     for (Server server : servers) {
       try {
-        views.add(view(server));
+        View view = view(server);
+        if (view.isActive(view.id())) {
+          joined.add(server);
+        }
+        if (!view.isOffline() || !joined.contains(server)) {
+          views.add(view);
+        }
       } catch (SQLException down) {
-        // It is missing from the views.
+        joined.remove(server);
       }
     }
     List<View> group = views.stream().filter(View::hasMajority).toList();
@@ -145,11 +155,12 @@ final class Operator {
     for (View view : views) {
       // The group refuses a server until it has expelled that server's earlier self.
       if (group.stream().noneMatch(member -> member.members().containsKey(view.id()))) {
-        if (!view.isOffline()) {
-          view.server().execute(STOP);
+        if (view.isOffline()) {
+          view.server().execute("CALL forming(FALSE)");
+          view.server().execute(START);
+        } else if (!view.isActive(view.id())) {
+          leave(view.server());
         }
-        view.server().execute("CALL forming(FALSE)");
-        view.server().execute(START);
         return;
       }
     }
@@ -161,10 +172,15 @@ final class Operator {
     }
   }
 
+  private void leave(Server server) throws SQLException {
+    joined.remove(server);
+    server.execute("STOP GROUP_REPLICATION");
+  }
+
   private void restart(List<View> views) throws SQLException {
     for (View view : views) {
       if (!view.isOffline()) {
-        view.server().execute(STOP);
+        leave(view.server());
         return;
       }
     }
