@@ -148,10 +148,14 @@ final class ReferencePlanTest {
   }
 
   @Test
-  void shouldFitTheReferencePresetInto25Minutes() {
+  void shouldFitTheReferencePresetInto25MinutesAnd10ForMysql() {
     PlannedRun run = PlanDraft.plan(config("preset=reference"));
+    PlannedRun others =
+        PlanDraft.plan(config("preset=reference", "backend=isr,raft,kafka,etcd,zookeeper"));
 
-    assertThat(PlannedRun.total(PlannedRun.times(run.trials()))).isLessThan(Duration.ofMinutes(25));
+    assertThat(PlannedRun.total(PlannedRun.times(others.trials())))
+        .isLessThan(Duration.ofMinutes(25));
+    assertThat(PlannedRun.total(PlannedRun.times(run.trials()))).isLessThan(Duration.ofMinutes(35));
     assertThat(run.plan().predictions())
         .filteredOn(one -> one.metric().equals("leader-kill.p50"))
         .map(one -> one.cell().replaceFirst("-.*", ""))
