@@ -152,6 +152,10 @@ final class Operator {
   }
 
   private void join(List<View> group, List<View> views) throws SQLException {
+    if (group.stream().noneMatch(view -> "ONLINE".equals(view.members().get(view.id())))) {
+      // The first member is still applying its backlog, and a joiner would find no donor.
+      return;
+    }
     for (View view : views) {
       // The group refuses a server until it has expelled that server's earlier self.
       if (group.stream().noneMatch(member -> member.members().containsKey(view.id()))) {
