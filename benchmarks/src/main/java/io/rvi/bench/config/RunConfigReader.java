@@ -17,6 +17,7 @@ import io.rvi.spi.LogBackend;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingException;
 import io.rvi.spi.Settings;
+import io.rvi.spi.server.ServerBackend;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,6 +25,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -121,7 +123,7 @@ public final class RunConfigReader {
    * Setting {@code flush} alone runs every class at every count; a preset's {@code flushReplicas}
    * hold as far as they are among {@code replicas}.
    */
-  private static Grid grid(ConfigLayers layers, int hosts, List<Deviation> deviations) {
+  private Grid grid(ConfigLayers layers, int hosts, List<Deviation> deviations) {
     List<Integer> replicas = layers.value(RunKeys.REPLICAS).stream().sorted().toList();
     List<Integer> fitting = replicas.stream().filter(count -> count <= hosts).toList();
     if (!layers.isUsers(RunKeys.REPLICAS) && !fitting.isEmpty() && !fitting.equals(replicas)) {
@@ -135,7 +137,27 @@ public final class RunConfigReader {
         layers.isUsers(RunKeys.FLUSH) && !layers.isUsers(RunKeys.FLUSH_REPLICAS)
             ? replicas
             : replicas.stream().filter(layers.value(RunKeys.FLUSH_REPLICAS)::contains).toList();
-    return new Grid(layers.value(RunKeys.BACKEND), replicas, layers.value(RunKeys.FLUSH), further);
+    return new Grid(backends(layers, deviations), replicas, layers.value(RunKeys.FLUSH), further);
+  }
+
+  private List<String> backends(ConfigLayers layers, List<Deviation> deviations) {
+    List<String> names = new ArrayList<>(layers.value(RunKeys.BACKEND));
+    String key = RunKeys.BACKEND.key();
+    for (LogBackend backend : given) {
+      String name = backend.name();
+      if (!layers.isUsers(RunKeys.BACKEND)
+          && names.contains(name)
+          && backend instanceof ServerBackend servers) {
+        Optional<String> why =
+            servers.leftOutOfPresets(Settings.resolve(backend.settings(), layers.textsOf(name)));
+        if (why.isPresent()) {
+          names.remove(name);
+          String reason = name + " is left out: " + why.get();
+          deviations.add(new Deviation(key, layers.origin(key), Deviations.Kind.REDUCED, reason));
+        }
+      }
+    }
+    return names;
   }
 
   private List<LogBackend> selected(Grid grid) {

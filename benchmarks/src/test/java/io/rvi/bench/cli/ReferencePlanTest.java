@@ -1,6 +1,7 @@
 package io.rvi.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.rvi.bench.config.ConfigSources;
 import io.rvi.bench.config.ParitySheet;
@@ -20,6 +21,8 @@ import io.rvi.bench.jmh.JmhCommand;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.report.RunJson;
+import io.rvi.spi.Settings;
+import io.rvi.spi.server.ServerBackend;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -149,7 +152,7 @@ final class ReferencePlanTest {
 
   @Test
   void shouldFitTheReferencePresetInto25MinutesAnd10ForMysql() {
-    PlannedRun run = PlanDraft.plan(config("preset=reference"));
+    PlannedRun run = PlanDraft.plan(config("preset=reference", "mysql.executable=mysqld"));
     PlannedRun others =
         PlanDraft.plan(config("preset=reference", "backend=isr,raft,kafka,etcd,zookeeper"));
 
@@ -170,6 +173,25 @@ final class ReferencePlanTest {
     assertThat(plan.cells())
         .extracting(cell -> cell.backend() + " " + CellSettings.failureDetection(cell).toMillis())
         .containsOnly("raft 1000", "mysql 5500");
+  }
+
+  @Test
+  void shouldRunTheReleasedReferencePresetWithoutMysql() {
+    assumeTrue(
+        ((ServerBackend) Lab.backend("mysql"))
+            .leftOutOfPresets(Settings.resolve(Lab.backend("mysql").settings(), Map.of()))
+            .isPresent(),
+        "MySQL is in PATH");
+
+    RunConfig config = config("preset=reference");
+
+    assertThat(config.grid().backends())
+        .containsExactly("isr", "raft", "kafka", "etcd", "zookeeper");
+    assertThat(config.deviations())
+        .singleElement()
+        .asString()
+        .contains("mysql is left out", "micromamba");
+    assertThat(config("backend=mysql").grid().backends()).containsExactly("mysql");
   }
 
   @Test

@@ -72,6 +72,14 @@ public interface ServerBackend extends LogBackend {
     return Optional.empty();
   }
 
+  /**
+   * Why a preset leaves this backend out on this machine. A backend that joins a released preset
+   * needs this, so that the preset still runs where its program is not installed.
+   */
+  default Optional<String> leftOutOfPresets(Settings settings) {
+    return Optional.empty();
+  }
+
   /** Whether a cluster needs servers that hold no records, such as Kafka's controllers. */
   default boolean hasCoordinators() {
     return false;

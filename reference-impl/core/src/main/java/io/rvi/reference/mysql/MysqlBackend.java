@@ -148,10 +148,7 @@ public final class MysqlBackend extends KvBackend {
   @Override
   public Installation install(Settings settings) throws StartException {
     Path executable = executable(settings);
-    Matcher version = VERSION.matcher(SERVER.versionOutput(executable));
-    if (!version.find() || Integer.parseInt(version.group(2)) < OLDEST_MAJOR) {
-      throw SERVER.unusable(executable + " is not MySQL " + OLDEST_MAJOR + " or later");
-    }
+    String version = version(executable);
     BackendJars client = BackendJars.of(name());
     if (client.loader().getResource("com/mysql/cj/jdbc/Driver.class") == null) {
       throw new StartException(
@@ -163,7 +160,28 @@ public final class MysqlBackend extends KvBackend {
     }
     List<Path> files = new ArrayList<>(List.of(executable));
     files.addAll(client.jars());
-    return new Installation("MySQL " + version.group(1), files);
+    return new Installation("MySQL " + version, files);
+  }
+
+  @Override
+  public Optional<String> leftOutOfPresets(Settings settings) {
+    if (settings.given().containsKey(EXECUTABLE.key())) {
+      return Optional.empty();
+    }
+    try {
+      var unused = version(executable(settings));
+      return Optional.empty();
+    } catch (StartException e) {
+      return Optional.of("PATH has no MySQL " + OLDEST_MAJOR + " server; " + SERVER.remedy());
+    }
+  }
+
+  private static String version(Path executable) throws StartException {
+    Matcher version = VERSION.matcher(SERVER.versionOutput(executable));
+    if (!version.find() || Integer.parseInt(version.group(2)) < OLDEST_MAJOR) {
+      throw SERVER.unusable(executable + " is not MySQL " + OLDEST_MAJOR + " or later");
+    }
+    return version.group(1);
   }
 
   private static Path executable(Settings settings) throws StartException {
