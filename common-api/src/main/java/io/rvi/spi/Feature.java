@@ -28,7 +28,9 @@ public enum Feature {
    * A crashed node still counts toward the size of the quorum. Without this feature, a majority
    * survives more crashes one after the other than at once.
    */
-  FIXED_MEMBERSHIP;
+  FIXED_MEMBERSHIP,
+  /** A node under load exits when asked to. */
+  ORDERLY_STOP;
 
   /** The feature that a flush class needs. */
   public static Feature of(Flush flush) {

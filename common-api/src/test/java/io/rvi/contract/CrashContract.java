@@ -46,6 +46,7 @@ abstract class CrashContract extends FaultPart {
   @EnumSource
   void shouldGoOnWithoutAFollowerAndBringItLevelAgain(Stop stop) throws Exception {
     // given
+    assumeStops(stop);
     ContractCluster cluster = cluster(3);
     LogClient client = clientWithTopic(cluster);
     ReplicatedLog log = client.open(TOPIC, 0);
@@ -69,6 +70,7 @@ abstract class CrashContract extends FaultPart {
   @EnumSource
   void shouldGoOnUnderANewLeaderAndBringTheOldOneLevelAgain(Stop stop) throws Exception {
     // given
+    assumeStops(stop);
     ContractCluster cluster = cluster(3);
     LogClient client = clientWithTopic(cluster);
     ReplicatedLog log = client.open(TOPIC, 0);
@@ -95,6 +97,7 @@ abstract class CrashContract extends FaultPart {
   @EnumSource
   void shouldKeepEveryAcknowledgedRecordWhileEachReplicaRestartsInTurn(Stop stop) throws Exception {
     // given
+    assumeStops(stop);
     ContractCluster cluster = cluster(3);
     LogClient client = clientWithTopic(cluster);
     ReplicatedLog log = client.open(TOPIC, 0);

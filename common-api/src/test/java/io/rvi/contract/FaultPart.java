@@ -1,9 +1,12 @@
 package io.rvi.contract;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import io.rvi.api.LogClient;
 import io.rvi.api.NodeId;
 import io.rvi.api.ReplicatedLog;
 import io.rvi.api.TopicDescription;
+import io.rvi.spi.Feature;
 import io.rvi.spi.NodeStatus;
 import java.util.List;
 import org.junit.jupiter.api.Timeout;
@@ -70,5 +73,11 @@ abstract class FaultPart extends ContractPart {
   static List<String> everything(ReplicatedLog log) {
     long last = Outcomes.append(log, "the end").offset();
     return Outcomes.readTexts(log, last + 1);
+  }
+
+  final void assumeStops(CrashContract.Stop stop) {
+    assumeTrue(
+        stop == CrashContract.Stop.KILLED || has(Feature.ORDERLY_STOP),
+        "the backend has no orderly stop");
   }
 }

@@ -33,6 +33,7 @@ abstract class OfflineContract extends FaultPart {
       throws Exception {
     // given a leader change, whose internal entries must stay hidden
     assumeCapable(Capability.OFFLINE_READING);
+    assumeStops(stop);
     ContractCluster cluster = cluster(3);
     LogClient client = clientWithTopic(cluster);
     ReplicatedLog log = client.open(TOPIC, 0);

@@ -39,6 +39,7 @@ abstract class OutageContract extends FaultPart {
   void shouldHaveEveryAcknowledgedRecordAfterAllNodesWereDown(CrashContract.Stop stop)
       throws Exception {
     // given
+    assumeStops(stop);
     assumeCapable(Capability.DURABLE);
     ContractCluster cluster = cluster(3);
     LogClient client = clientWithTopic(cluster);

@@ -97,6 +97,7 @@ public final class MysqlBackend extends KvBackend {
     missing.put(Feature.FLUSH_EACH, inMemory);
     missing.put(Feature.REMOTE_HOSTS, "its servers take no password, so they bind loopback only");
     missing.put(Feature.FIXED_MEMBERSHIP, "its group expels a crashed member and shrinks");
+    missing.put(Feature.ORDERLY_STOP, "a primary with writes in flight hangs on SIGTERM");
     return missing;
   }
 
