@@ -21,6 +21,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Concludes which backend is slower, and whether its acknowledgement rule explains that. */
 record LatencyConclusion(ReportData data, Outline outline) {
@@ -157,10 +159,12 @@ record LatencyConclusion(ReportData data, Outline outline) {
             " as long as waiting for a majority");
   }
 
+  /** Searches, because a backend's name need not make a valid id. */
   private Optional<CitedFigure> ratio(String cell, String metric) {
-    return data.book()
-        .measured(LatencyRatios.RATIO, cell, metric)
-        .or(() -> data.book().measured(LatencyRatios.RATIO, cell, metric + RatioTable.WITHIN_RUN));
+    return Stream.of(metric, metric + RatioTable.WITHIN_RUN)
+        .flatMap(name -> data.book().matching(LatencyRatios.RATIO, Pattern.quote(name)))
+        .filter(one -> one.id().cell().equals(cell) && one.value() != null)
+        .findFirst();
   }
 
   private static Sentence inWords(CitedFigure ratio) {
