@@ -1,15 +1,6 @@
 package io.rvi.bench.lab;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import io.rvi.api.LogClient;
-import io.rvi.api.NodeId;
-import io.rvi.bench.internal.host.ChildJvm;
-import io.rvi.bench.internal.host.Posix;
-import java.lang.management.ManagementFactory;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,54 +17,8 @@ final class KilledHarnessEtcdTest {
 
   @Test
   void shouldLeaveNoServerAfterASigkillPausedOrNot() throws Exception {
-    // given a cluster that started although variables contradict its configuration
-    Path ready = directory.resolve("ready");
-    Path log = directory.resolve("harness.log");
-    String classPath = ManagementFactory.getRuntimeMXBean().getClassPath();
-    ProcessBuilder builder =
-        ChildJvm.builder(List.of("-cp", classPath, Harness.class.getName(), directory.toString()));
-    builder.environment().put("ETCD_NAME", "another");
-    builder.environment().put("ETCD_MAX_REQUEST_BYTES", "1");
-    Process harness = builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
-    List<ProcessHandle> children = List.of();
-    try {
-      Waits.until("a paused server", () -> Files.exists(ready) || !harness.isAlive());
-      assertThat(ready).as(Files.readString(log)).exists();
-      children = harness.descendants().toList();
-      assertThat(children)
-          .filteredOn(child -> child.info().command().orElse("").endsWith("etcd"))
-          .hasSize(3)
-          .filteredOn(server -> Posix.isStopped(server.pid()))
-          .hasSize(1);
-
-      // when
-      harness.destroyForcibly().waitFor();
-
-      // then, without another run to clean up; a zombie has no command
-      for (ProcessHandle child : children) {
-        Waits.until(child + " has ended", () -> child.info().command().isEmpty());
-      }
-    } finally {
-      harness.destroyForcibly();
-      children.forEach(ProcessHandle::destroyForcibly);
-    }
-  }
-
-  /** Starts three servers, pauses one, and waits until its input ends. */
-  static final class Harness {
-    private Harness() {}
-
-    public static void main(String[] arguments) throws Exception {
-      Path directory = Path.of(arguments[0]);
-      try (Lab lab = Lab.open(directory.resolve("labs"))) {
-        Cluster cluster = lab.start(ClusterSpec.of("etcd", 3, Topology.PROCESSES));
-        LogClient client = cluster.connect("client", Map.of("request.deadline", "50s"));
-        client.createTopic("topic", 1, 3).join();
-        cluster.pause(new NodeId(1));
-        Waits.until("paused", () -> cluster.isPaused(new NodeId(1)));
-        Files.createFile(directory.resolve("ready"));
-        var unused = System.in.read();
-      }
-    }
+    // The cluster must start although these variables contradict its configuration.
+    Map<String, String> variables = Map.of("ETCD_NAME", "another", "ETCD_MAX_REQUEST_BYTES", "1");
+    NativeServers.assertEndWithHarness(directory, "etcd", "group", "etcd", variables);
   }
 }
