@@ -1,6 +1,6 @@
 # Latency and throughput against the flush class: what an fsync before each acknowledgement costs.
 #   ./rvi run -c benchmarks/src/main/resources/examples/flush.yaml
-# About 65 min.
+# About 40 min.
 experiment: latency
 replicas: 3
 flush: none, group, each

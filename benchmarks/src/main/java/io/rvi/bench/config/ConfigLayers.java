@@ -97,6 +97,10 @@ final class ConfigLayers implements HostKeys.Values {
     if (preset == Preset.QUICK && overridden.isEmpty() && isFirstLook(BackendPath.addTo(builtIn))) {
       presets.putAll(Preset.firstLook());
     }
+    if (given.containsKey("experiment")) {
+      // A preset saves this time only among its own experiments.
+      presets.remove("slowMatchedWindows");
+    }
     Origin origin = new Origin(Kind.PRESET, preset.label());
     presets.forEach((key, text) -> given.putIfAbsent(key, new Sourced(text, origin)));
     loadWorkload(overridden, problems);

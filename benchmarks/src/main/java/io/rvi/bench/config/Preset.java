@@ -17,7 +17,7 @@ public enum Preset {
   QUICK,
   /**
    * Latency and throughput with intervals at one to five replicas, with and without fsync; failures
-   * tolerated; leader and follower outages.
+   * tolerated; outages; and at three replicas a slow follower, power loss and the sustained rate.
    */
   STANDARD,
   /** All experiments at one to seven replicas, with repetitions that carry intervals. */
@@ -39,7 +39,9 @@ public enum Preset {
    */
   THREE_ZONES,
   /** isr and raft beside Kafka, etcd, ZooKeeper and MySQL, at three replicas. */
-  REFERENCE;
+  REFERENCE,
+  /** Latency of the backends and both baseline rules at three round trips between nodes. */
+  DISTANCE;
 
   /** The texts that it sets, by key. */
   Map<String, String> texts() {

@@ -34,7 +34,7 @@ public final class RunKeys {
           SettingType.oneOf(Preset.class),
           "quick",
           "Starting values, which other keys override: smoke, quick, standard, full,"
-              + " parity, kafka-defaults, ratis-defaults, three-zones or reference.");
+              + " parity, kafka-defaults, ratis-defaults, three-zones, distance or reference.");
 
   static final Setting<List<String>> BACKEND =
       new Setting<>(
@@ -184,8 +184,7 @@ public final class RunKeys {
           25,
           100,
           "JIT compilation thresholds of node processes under load, in percent of the JVM's"
-              + " defaults. Lower values shorten the warm-up of all latency repetitions but the"
-              + " first.");
+              + " defaults. Lower values shorten each backend's warm-ups after its first.");
 
   static final Setting<Long> SEED =
       Setting.of("seed", SettingType.LONG, "1", "Seed for all random choices.");

@@ -79,7 +79,9 @@ public record Cell(
     /** Its failure detection time cannot be set, so its outages compare with no other's. */
     FIXED_DETECTION,
     /** Its group expels crashed nodes, which lowers the quorum. */
-    NO_FIXED_MEMBERSHIP
+    NO_FIXED_MEMBERSHIP,
+    /** Its nodes run in JVMs of rvi, but no two in the same one. */
+    NEEDS_OWN_JVM
   }
 
   /** A cell with what its backend declares for these settings. */

@@ -53,10 +53,11 @@ public record Plan(
    * 3 judges claims per backend; version 4 judges direction and size separately; version 5 counts
    * machines, records at risk and detection overhead, and lets flush classes share JVMs; version 6
    * measures failures first, bases counts on evidence and checks every load; version 7 measures
-   * loads in slices, on clusters that are alive together. A bundle is always derived under the
-   * rules it was recorded with.
+   * loads in slices, on clusters that are alive together; version 8 runs the flush classes of a
+   * load in the same JVMs, and crashes each of them. A bundle is always derived under the rules it
+   * was recorded with.
    */
-  public static final int RULES = 7;
+  public static final int RULES = 8;
 
   /** One trial of an experiment that has no {@link Step} type of its own. */
   public record Extra(String experiment, Cell cell, int fork) {}

@@ -13,7 +13,7 @@ import io.rvi.bench.internal.analysis.Pairing;
 import io.rvi.bench.internal.engine.Planner;
 import io.rvi.bench.internal.experiments.jmh.Combination;
 import io.rvi.bench.internal.experiments.jmh.Labels;
-import io.rvi.bench.internal.experiments.latency.Slicing;
+import io.rvi.bench.internal.trial.Slicing;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.warmup.WarmUpLimits;
 import io.rvi.bench.stats.Mark;

@@ -49,6 +49,9 @@ public final class Cluster implements AutoCloseable {
   private final Wires wires;
   private final Placement placement;
 
+  /** The cluster whose JVMs run this one's nodes too; null if they have their own. */
+  private final @Nullable Cluster host;
+
   // Filled by startAll before anyone else sees the cluster.
   private final Map<NodeId, Slot> nodes = new ConcurrentSkipListMap<>();
   private final Map<NodeId, Endpoint> endpoints = new ConcurrentSkipListMap<>();
@@ -65,6 +68,7 @@ public final class Cluster implements AutoCloseable {
       Path directory,
       @Nullable Path classArchive,
       Placement placement,
+      @Nullable Cluster host,
       Consumer<Cluster> onClose) {
     this.spec = spec;
     this.backend = backend;
@@ -80,13 +84,9 @@ public final class Cluster implements AutoCloseable {
     this.clients = new ClientRoster(name);
     this.onClose = onClose;
     this.wires = new Wires(spec, directory, placement);
-    this.launcher =
-        switch (spec.topology()) {
-          case EMBEDDED -> new EmbeddedLauncher();
-          case PROCESSES ->
-              new ProcessLauncher(directory, spec.jvm(), classArchive, wires::entering);
-          case HOSTS -> new RemoteLauncher(placement, spec.jvm());
-        };
+    this.host = host;
+    Launcher own = Launcher.of(spec, directory, classArchive, placement, wires);
+    this.launcher = host == null ? own : new GuestLauncher(host, own);
     this.external =
         backend instanceof ServerBackend servers
             ? new ExternalServers(servers, spec, settings, name, placement, wires)
@@ -303,7 +303,7 @@ public final class Cluster implements AutoCloseable {
    * there is no such file.
    */
   public Path logFile(NodeId node) {
-    return place(node).directory().resolve(node + ".log");
+    return host == null ? place(node).directory().resolve(node + ".log") : host.logFile(node);
   }
 
   /** The last 256 KiB of {@link #logFile}, on whichever host; empty if there is no such file. */

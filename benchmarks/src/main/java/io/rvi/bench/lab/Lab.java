@@ -151,6 +151,27 @@ public final class Lab implements AutoCloseable {
    * @throws SettingException naming the unknown backend or the bad setting, before anything starts
    */
   public Cluster start(ClusterSpec spec) throws StartException {
+    return start(spec, null);
+  }
+
+  /**
+   * Starts a cluster whose nodes run in the JVMs of another's, so that one warm-up serves both.
+   * Closing either cluster, or harming a node's process, affects both.
+   *
+   * @param host has the same backend and node count, in processes of rvi's own on this machine
+   */
+  public Cluster startBeside(Cluster host, ClusterSpec spec) throws StartException {
+    if (host.isExternal()
+        || host.spec().topology() != Topology.PROCESSES
+        || spec.topology() != Topology.PROCESSES
+        || !spec.backend().equals(host.spec().backend())
+        || spec.nodes() != host.spec().nodes()) {
+      throw new IllegalArgumentException("the JVMs of " + host.name() + " cannot run " + spec);
+    }
+    return start(spec, host);
+  }
+
+  private Cluster start(ClusterSpec spec, @Nullable Cluster host) throws StartException {
     LogBackend backend = backend(spec.backend());
     Settings settings = Settings.resolve(backend.settings(), spec.settings());
     if (backend instanceof ServerBackend servers) {
@@ -165,7 +186,8 @@ public final class Lab implements AutoCloseable {
       Path directory = Objects.requireNonNull(run).path().resolve("c" + started);
       Placement placement = Placement.of(spec, local.place(directory));
       cluster =
-          new Cluster(spec, backend, settings, directory, classArchive, placement, this::forget);
+          new Cluster(
+              spec, backend, settings, directory, classArchive, placement, host, this::forget);
       clusters.add(cluster);
     }
     try {

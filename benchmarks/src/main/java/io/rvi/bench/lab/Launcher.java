@@ -6,9 +6,24 @@ import io.rvi.spi.StartException;
 import io.rvi.spi.server.ServerId;
 import io.rvi.spi.server.ServerLaunch;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 
 /** Starts servers: the one difference between the topologies. */
 interface Launcher extends AutoCloseable {
+  /** The launcher of a cluster's topology. */
+  static Launcher of(
+      ClusterSpec spec,
+      Path directory,
+      @Nullable Path classArchive,
+      Placement placement,
+      Wires wires) {
+    return switch (spec.topology()) {
+      case EMBEDDED -> new EmbeddedLauncher();
+      case PROCESSES -> new ProcessLauncher(directory, spec.jvm(), classArchive, wires::entering);
+      case HOSTS -> new RemoteLauncher(placement, spec.jvm());
+    };
+  }
+
   /**
    * Starts a node and returns when it serves.
    *

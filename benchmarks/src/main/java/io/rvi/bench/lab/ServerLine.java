@@ -31,6 +31,9 @@ record ServerLine(String event, String kind, String text) {
    */
   static final String START_NODE = "start-node";
 
+  /** Like {@link #START_NODE}, but for a node of another cluster, beside those that run. */
+  static final String ADD_NODE = "add-node";
+
   static final String READY = "ready";
   static final String ERROR = "error";
   static final String STATUS = "status";

@@ -13,6 +13,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.Supplier;
 import tools.jackson.core.JacksonException;
 
@@ -178,7 +179,9 @@ public final class ServerProcess {
           server.halt().run();
           print(new ServerLine(line, "", ""));
         } else if (line.startsWith(ServerLine.START_NODE + " ")) {
-          server = replace(server, line.substring(ServerLine.START_NODE.length()));
+          server = start(ServerLine.START_NODE, line).orElse(server);
+        } else if (line.startsWith(ServerLine.ADD_NODE + " ")) {
+          server = start(ServerLine.ADD_NODE, line).map(server::and).orElse(server);
         }
       }
     } catch (IOException e) {
@@ -187,14 +190,16 @@ public final class ServerProcess {
     return server;
   }
 
-  private Running replace(Running halted, String json) {
+  /** Starts the node that follows the request in a line, and responds. Empty if it failed. */
+  private Optional<Running> start(String request, String line) {
     try {
-      Running next = startNode(ServerJson.MAPPER.readValue(json, NodeFile.class));
-      print(new ServerLine(ServerLine.START_NODE, "", ""));
-      return next;
+      Running node =
+          startNode(ServerJson.MAPPER.readValue(line.substring(request.length()), NodeFile.class));
+      print(new ServerLine(request, "", ""));
+      return Optional.of(node);
     } catch (StartException | SettingException | IllegalArgumentException | JacksonException e) {
-      print(new ServerLine(ServerLine.START_NODE, "", firstLine(e)));
-      return halted;
+      print(new ServerLine(request, "", firstLine(e)));
+      return Optional.empty();
     }
   }
 
@@ -231,7 +236,25 @@ public final class ServerProcess {
   }
 
   /** A server that serves. */
-  private record Running(Supplier<NodeStatus> status, AutoCloseable closeable, Runnable halt) {}
+  private record Running(Supplier<NodeStatus> status, AutoCloseable closeable, Runnable halt) {
+    /** Both as one server, which runs only while both do. */
+    Running and(Running other) {
+      return new Running(
+          () -> {
+            NodeStatus own = status.get();
+            return own.state() == NodeStatus.State.RUNNING ? other.status.get() : own;
+          },
+          () -> {
+            try (closeable) {
+              other.closeable.close();
+            }
+          },
+          () -> {
+            other.halt.run();
+            halt.run();
+          });
+    }
+  }
 
   /** Starts a server. */
   private interface Starter {

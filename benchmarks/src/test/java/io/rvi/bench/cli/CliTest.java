@@ -42,7 +42,7 @@ final class CliTest {
 
   @Test
   void shouldPlanThePresetStandardInTheDocumentedTime() throws IOException {
-    assertThat(run("plan", "--preset", "standard")).isZero();
+    assertThat(run("plan", "--preset", "standard", "-PdurabilityEvents=ack-set,all")).isZero();
 
     Matcher minutes = Pattern.compile("about (\\d+) min").matcher(out.toString(UTF_8));
     assertThat(minutes.find()).isTrue();

@@ -151,14 +151,13 @@ final class ReferencePlanTest {
   }
 
   @Test
-  void shouldFitTheReferencePresetInto25MinutesAnd10ForMysql() {
+  void shouldFitSixRepetitionsOfTheReferencePresetInto90MinutesAnd20ForMysql() {
     PlannedRun run = PlanDraft.plan(config("preset=reference", "mysql.executable=mysqld"));
     PlannedRun others =
         PlanDraft.plan(config("preset=reference", "backend=isr,raft,kafka,etcd,zookeeper"));
 
-    assertThat(PlannedRun.total(PlannedRun.times(others.trials())))
-        .isLessThan(Duration.ofMinutes(25));
-    assertThat(PlannedRun.total(PlannedRun.times(run.trials()))).isLessThan(Duration.ofMinutes(35));
+    assertThat(PlannedRun.total(others.times())).isLessThan(Duration.ofMinutes(90));
+    assertThat(PlannedRun.total(run.times())).isLessThan(Duration.ofMinutes(110));
     assertThat(run.plan().predictions())
         .filteredOn(one -> one.metric().equals("leader-kill.p50"))
         .map(one -> one.cell().replaceFirst("-.*", ""))

@@ -58,8 +58,7 @@ final class RunConfigReaderTest {
     assertThat(config.grid().replicas()).containsExactly(1, 2, 3, 4, 5, 7);
     assertThat(config.experiments().slow().linkCut()).isEqualTo(Duration.ofSeconds(60));
     assertThat(read("preset=standard").experiments().kinds())
-        .containsExactlyInAnyOrder(
-            ExperimentKind.LATENCY, ExperimentKind.TOLERANCE, ExperimentKind.OUTAGE);
+        .containsExactlyInAnyOrder(ExperimentKind.values());
     assertThat(read("preset=quick").experiments().kinds()).doesNotContain(ExperimentKind.RATE);
   }
 

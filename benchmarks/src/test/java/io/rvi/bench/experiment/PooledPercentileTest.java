@@ -8,10 +8,12 @@ import io.rvi.bench.load.SlowestTimes;
 import io.rvi.bench.stats.Bootstrap;
 import io.rvi.bench.stats.Interval;
 import io.rvi.bench.stats.Mark;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -41,6 +43,16 @@ final class PooledPercentileTest {
                 12,
                 "pooled over 3000 operations"));
     assertThat(expected.low()).isLessThan(expected.high());
+  }
+
+  @Test
+  void shouldPoolTimesWithoutFindingsAlike() {
+    List<long[]> forks = forks(12, 250, 100);
+    List<SlowestTimes> times =
+        loads(forks, 0).stream().map(load -> Objects.requireNonNull(load.slowest())).toList();
+
+    assertThat(PooledPercentile.ofTimes(0.99, times, Duration.ofSeconds(10), SEED))
+        .isEqualTo(p99(forks, 0));
   }
 
   @Test

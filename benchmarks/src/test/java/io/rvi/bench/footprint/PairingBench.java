@@ -14,6 +14,7 @@ import io.rvi.bench.internal.trial.Together;
 import io.rvi.bench.internal.trial.Topics;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.ClusterSpec;
+import io.rvi.bench.lab.JvmSpec;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.Arrivals;
@@ -47,6 +48,9 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@code neighbour BACKEND,NEIGHBOUR... BLOCKS WARM_UP_MAX_S DIRECTORY}: five nodes of each,
  *       with topics of one to five replicas. Each block measures every cluster beside idle and
  *       beside stopped neighbours. The effect should be under 5%.
+ *   <li>{@code thresholds BACKEND REPETITIONS WARM_UP_MAX_S DIRECTORY}: like {@code itself}, but
+ *       the second cluster has a quarter of the JIT thresholds. The ratio should be within 10% of
+ *       1.
  * </ul>
  */
 public final class PairingBench {
@@ -68,6 +72,8 @@ public final class PairingBench {
   private static final int BLOCK_SLICES = 20;
   private static final double SLOWED_BY = 0.15;
   private static final double NEIGHBOUR_MAX = 1.05;
+  private static final double THRESHOLDS = 0.25;
+  private static final double EQUIVALENT_WITHIN = 0.1;
 
   /** For the heartbeats that a stop has delayed. */
   private static final Duration SETTLING = Duration.ofMillis(200);
@@ -94,21 +100,39 @@ public final class PairingBench {
       holds =
           switch (args[0]) {
             case "itself" -> bench.itself(args[1], count);
+            case "thresholds" -> bench.thresholds(args[1], count);
             case "neighbour" -> bench.neighbours(List.of(args[1].split(",")), count);
             default ->
-                throw new IllegalArgumentException("use itself or neighbour, not " + args[0]);
+                throw new IllegalArgumentException(
+                    "use itself, thresholds or neighbour, not " + args[0]);
           };
     }
     System.exit(holds ? 0 : 1);
   }
 
   private boolean itself(String backend, int repetitions) throws Exception {
-    List<Series> first = new ArrayList<>();
-    List<Series> second = new ArrayList<>();
-    List<Series> slowed = new ArrayList<>();
+    Pairs pairs = pairs(backend, repetitions, JvmSpec.DEFAULT);
+    Interval same = say(backend + " against itself", pairs.second(), pairs.first());
+    return say(backend + " slowed by 15% against itself", pairs.slowed(), pairs.first()).low() > 1
+        && same.low() <= 1
+        && same.high() >= 1;
+  }
+
+  private boolean thresholds(String backend, int repetitions) throws Exception {
+    Pairs pairs = pairs(backend, repetitions, JvmSpec.DEFAULT.withThresholdScaling(THRESHOLDS));
+    Interval ratio =
+        say(backend + " with lower over default thresholds", pairs.second(), pairs.first());
+    return ratio.low() >= 1 - EQUIVALENT_WITHIN && ratio.high() <= 1 + EQUIVALENT_WITHIN;
+  }
+
+  /** The slices of a cluster of default JVMs, of a second one, and of the second slowed down. */
+  private record Pairs(List<Series> first, List<Series> second, List<Series> slowed) {}
+
+  private Pairs pairs(String backend, int repetitions, JvmSpec secondJvm) throws Exception {
+    Pairs pairs = new Pairs(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
     for (int fork = 0; fork < repetitions; fork++) {
-      Warm one = new Warm(backend, 3);
-      Warm other = new Warm(backend, 3);
+      Warm one = new Warm(backend, 3, JvmSpec.DEFAULT);
+      Warm other = new Warm(backend, 3, secondJvm);
       List<List<Double>> medians = List.of(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
       Map<Warm, String> failures =
           Together.run(
@@ -129,14 +153,11 @@ public final class PairingBench {
       if (!failures.isEmpty()) {
         throw new IllegalStateException(failures.values().toString());
       }
-      first.add(new Series(fork, 0, medians.get(0)));
-      second.add(new Series(fork, 0, medians.get(1)));
-      slowed.add(new Series(fork, 0, medians.get(2)));
+      pairs.first().add(new Series(fork, 0, medians.get(0)));
+      pairs.second().add(new Series(fork, 0, medians.get(1)));
+      pairs.slowed().add(new Series(fork, 0, medians.get(2)));
     }
-    Interval same = say(backend + " against itself", second, first);
-    return say(backend + " slowed by 15% against itself", slowed, first).low() > 1
-        && same.low() <= 1
-        && same.high() >= 1;
+    return pairs;
   }
 
   private static Operation slowed(Operation append) {
@@ -156,7 +177,8 @@ public final class PairingBench {
   }
 
   private boolean neighbours(List<String> backends, int blocks) throws Exception {
-    List<Warm> all = backends.stream().map(backend -> new Warm(backend, 5)).toList();
+    List<Warm> all =
+        backends.stream().map(backend -> new Warm(backend, 5, JvmSpec.DEFAULT)).toList();
     for (Warm one : all) {
       one.start();
     }
@@ -230,13 +252,15 @@ public final class PairingBench {
   private final class Warm implements Together.Member {
     private final String backend;
     private final int nodes;
+    private final JvmSpec jvm;
     private final Payloads payloads = new Payloads(1_024, 1);
     private @Nullable Cluster cluster;
     private @Nullable LogClient client;
     private @Nullable ReplicatedLog log;
     private @Nullable ClusterWarmUp warmUp;
 
-    Warm(String backend, int nodes) {
+    Warm(String backend, int nodes, JvmSpec jvm) {
+      this.jvm = jvm;
       this.backend = backend;
       this.nodes = nodes;
     }
@@ -254,7 +278,7 @@ public final class PairingBench {
     }
 
     void start() throws StartException, TrialException, InterruptedException {
-      cluster = lab.start(ClusterSpec.of(backend, nodes, Topology.PROCESSES));
+      cluster = lab.start(ClusterSpec.of(backend, nodes, Topology.PROCESSES).withJvm(jvm));
       client = cluster.connect("load", Map.of());
       Topics.create(client, "n" + nodes, nodes);
       for (int replicas = 1; replicas < nodes; replicas++) {

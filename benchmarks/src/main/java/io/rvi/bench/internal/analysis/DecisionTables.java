@@ -10,6 +10,7 @@ import io.rvi.bench.experiment.FloorFinding;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.LossFinding;
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.RatePlan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Tables;
 import io.rvi.bench.internal.marks.Warning;
@@ -34,6 +35,9 @@ public final class DecisionTables {
   private static final double NS_PER_MS = 1e6;
 
   private static final String NOT_MEASURED = "not measured in this preset";
+
+  /** From these rules on, a rate sweep is judged by its own clusters, not by the loads. */
+  private static final int OWN_SWEEPS_RULES = 8;
 
   private final Plan plan;
   private final Findings findings;
@@ -92,8 +96,14 @@ public final class DecisionTables {
   /** Whether a plan repeats its loads too rarely for intervals. */
   public static boolean isPreview(Plan plan) {
     int repetitions = Repetitions.of(plan).underLoad();
-    return (Loads.hasLoad(plan.shape()) && repetitions < Pairing.repetitionsNeeded(plan))
-        || (plan.rate() != null && repetitions < Tables.FORKS_FOR_INTERVAL);
+    RatePlan sweep = plan.rate();
+    boolean sweepsTooRarely =
+        sweep != null
+            && (plan.rules() >= OWN_SWEEPS_RULES
+                ? sweep.clusters() < LoadFigures.FORKS_FOR_RANKS
+                : repetitions < Tables.FORKS_FOR_INTERVAL);
+    return sweepsTooRarely
+        || (Loads.hasLoad(plan.shape()) && repetitions < Pairing.repetitionsNeeded(plan));
   }
 
   /** The part of the stamp that says how the backends differ; empty if they do not. */
@@ -183,8 +193,7 @@ public final class DecisionTables {
         plan.shape().ratePerSecond(),
         figures.median(loads, LoadFinding::achievedPerSecond, "records/s"),
         p50,
-        PooledPercentile.p99(loads, plan.seed())
-            .orElseGet(() -> figures.percentile(loads, LoadFinding::p99)),
+        figures.p99(loads),
         plan.shape().saturation().isZero() && !loads.isEmpty()
             ? Figure.missing("records/s", NOT_MEASURED)
             : figures.throughput(loads),

@@ -61,6 +61,11 @@ public record LoadFigures(long seed, boolean marksFigures, boolean ranksFew) {
         LoadFinding::throughputMarks);
   }
 
+  /** The p99 in milliseconds, pooled if only all loads together have enough operations. */
+  public Figure p99(List<LoadFinding> loads) {
+    return PooledPercentile.p99(loads, seed).orElseGet(() -> percentile(loads, LoadFinding::p99));
+  }
+
   /** A percentile in milliseconds. */
   public Figure percentile(List<LoadFinding> loads, Function<LoadFinding, Percentile> which) {
     if (loads.stream().anyMatch(LoadFinding::saturated)) {

@@ -99,6 +99,9 @@ public final class LoadNotes {
         "A repetition starts fresh clusters that are alive together. Each load takes "
             + Loads.rounds(plan.shape())
             + " slices, in random order with the others. Crash trials use separate clusters.");
+    if (new SharedClusters(plan).mixFlushClasses()) {
+      notes.add("Each node process ran one node for every flush class.");
+    }
     if (Pairing.isInOneJvm(plan)) {
       notes.add(
           "Under load, the nodes of all backends and the client shared one JVM; crash trials use processes.");

@@ -8,6 +8,7 @@ import io.rvi.bench.load.SlowestTimes;
 import io.rvi.bench.stats.Interval;
 import io.rvi.bench.stats.Mark;
 import io.rvi.bench.stats.SampleSize;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -73,7 +74,7 @@ public final class PooledPercentile {
     Ranking responses = new Ranking(quantile, times, SlowestTimes::responseNs);
     Ranking services = new Ranking(quantile, times, SlowestTimes::serviceNs);
     long valueNs = responses.at(once);
-    String remark = "pooled over " + operations + " operations";
+    String remark = remark(operations);
     // Lateness and slices are judged on the pooled times, so this percentile has no service time
     // and no single load carries it.
     Percentile punctual = new Percentile(quantile, valueNs, false, false, operations);
@@ -87,22 +88,57 @@ public final class PooledPercentile {
     if (valueNs == FAILED) {
       return Optional.of(amongFailed(quantile, loads, remark, marks));
     }
-    Figure figure = Figure.of(valueNs / NS_PER_MS, "ms", forks).withRemark(remark);
-    if (forks >= Pairing.repetitionsNeeded(loads)) {
-      Interval interval = FewRepetitions.bootstrap(seed, forks).ofForks(forks, responses::at);
-      double low = interval.low() / NS_PER_MS;
-      double high = interval.high() / NS_PER_MS;
-      figure =
-          interval.high() >= (double) FAILED
-              ? figure.withRemark(remark + "; its interval reaches failed operations")
-              : new Figure(valueNs / NS_PER_MS, "ms", low, high, false, forks, remark);
-    }
+    Figure figure =
+        figure(responses, valueNs, forks >= Pairing.repetitionsNeeded(loads), seed, remark);
     boolean isLate =
         new Percentile(quantile, valueNs, false, true, operations, services.at(once)).senderLate();
     return Optional.of(
         responses.isExact && services.isExact
             ? figure.withMarks(marks).withMarks(isLate ? List.of(Mark.SENDER_LATE) : List.of())
-            : Figure.missing("ms", "one repetition is too slow to pool; raise duration"));
+            : tooSlow());
+  }
+
+  /**
+   * The unmarked figure of times that belong to no finding, one set for each repetition.
+   *
+   * @param deadline what a failed operation took at least
+   */
+  public static Figure ofTimes(
+      double quantile, List<SlowestTimes> times, Duration deadline, long seed) {
+    int forks = times.size();
+    int[] once = new int[forks];
+    Arrays.fill(once, 1);
+    Ranking responses = new Ranking(quantile, times, SlowestTimes::responseNs);
+    long valueNs = responses.at(once);
+    String remark = remark(times.stream().mapToLong(SlowestTimes::operations).sum());
+    if (valueNs == FAILED) {
+      return Figure.atLeast(deadline.toNanos() / NS_PER_MS, "ms", forks).withRemark(remark);
+    }
+    Figure figure = figure(responses, valueNs, forks >= LoadFigures.FORKS_FOR_RANKS, seed, remark);
+    return responses.isExact ? figure : tooSlow();
+  }
+
+  private static Figure figure(
+      Ranking responses, long valueNs, boolean hasInterval, long seed, String remark) {
+    int forks = responses.forks.size();
+    Figure figure = Figure.of(valueNs / NS_PER_MS, "ms", forks).withRemark(remark);
+    if (!hasInterval) {
+      return figure;
+    }
+    Interval interval = FewRepetitions.bootstrap(seed, forks).ofForks(forks, responses::at);
+    double low = interval.low() / NS_PER_MS;
+    double high = interval.high() / NS_PER_MS;
+    return interval.high() >= (double) FAILED
+        ? figure.withRemark(remark + "; its interval reaches failed operations")
+        : new Figure(valueNs / NS_PER_MS, "ms", low, high, false, forks, remark);
+  }
+
+  private static String remark(long operations) {
+    return "pooled over " + operations + " operations";
+  }
+
+  private static Figure tooSlow() {
+    return Figure.missing("ms", "one repetition is too slow to pool; raise duration");
   }
 
   /** One starved repetition can supply the whole tail, so its mark is not outvoted. */

@@ -1,11 +1,14 @@
 package io.rvi.bench.internal.analysis;
 
+import io.rvi.api.Flush;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.LoadScope;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
 import java.time.Duration;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -15,11 +18,24 @@ import org.jspecify.annotations.Nullable;
  * @param usual fresh clusters per cell, 1 or more
  * @param shape how each is measured
  * @param scope which cells are loaded, and how often; null for all of them, as often as usual
+ * @param crashedOnce the flush classes that only the first repetition crashes
  */
-public record Repetitions(int usual, Shape shape, @Nullable LoadScope scope) {
+public record Repetitions(
+    int usual, Shape shape, @Nullable LoadScope scope, Set<Flush> crashedOnce) {
+  /** From these rules on, every flush class has crash trials. */
+  private static final int FSYNC_CRASHES_RULES = 8;
+
   /** The repetitions of a plan. */
   public static Repetitions of(Plan plan) {
-    return new Repetitions(plan.repetitions(), plan.shape(), plan.load());
+    // A crash leaves the page cache intact, so further flush classes only confirm the first.
+    Set<Flush> further =
+        plan.cells().stream()
+            .filter(cell -> plan.rules() >= FSYNC_CRASHES_RULES && cell.crashes())
+            .map(Cell::flush)
+            .distinct()
+            .skip(1)
+            .collect(Collectors.toSet());
+    return new Repetitions(plan.repetitions(), plan.shape(), plan.load(), further);
   }
 
   /** Fresh clusters of the cell that has most. */
@@ -39,7 +55,9 @@ public record Repetitions(int usual, Shape shape, @Nullable LoadScope scope) {
 
   /** Whether a cell has this repetition. */
   public boolean has(Cell cell, int fork) {
-    return scope == null ? fork < usual : loads(cell, fork) || crashes(cell, fork);
+    return (scope == null && !crashedOnce.contains(cell.flush()))
+        ? fork < usual
+        : loads(cell, fork) || crashes(cell, fork);
   }
 
   /** Whether this repetition puts the cell under load. */
@@ -59,7 +77,7 @@ public record Repetitions(int usual, Shape shape, @Nullable LoadScope scope) {
 
   /** Whether this repetition kills the cell's replicas. */
   public boolean crashes(Cell cell, int fork) {
-    return cell.crashes() && fork < usual;
+    return cell.crashes() && fork < (crashedOnce.contains(cell.flush()) ? 1 : usual);
   }
 
   /** Whether loads are steps of their own, in which replica counts share a cluster. */

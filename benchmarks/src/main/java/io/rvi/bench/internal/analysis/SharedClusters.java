@@ -14,10 +14,13 @@ public record SharedClusters(Plan plan) {
    */
   public static final int SHARED_JVMS_RULES = 5;
 
+  /** From these rules on, the clusters of all flush classes run together in the same JVMs. */
+  private static final int COMMON_JVMS_RULES = 8;
+
   /**
-   * Equal for cells that can share a cluster. Several partitions cannot: they would spread over the
-   * nodes of the widest cell, and the idle ones of other cells would take CPU time. Nor can a
-   * backend that puts every topic on every node.
+   * Equal for cells that can share a cluster or its JVMs. Several partitions cannot: they would
+   * spread over the nodes of the widest cell, and the idle ones of other cells would take CPU time.
+   * Nor can a backend that puts every topic on every node.
    */
   public Cell clusterOf(Cell cell) {
     if (Layouts.of(plan.shape()).partitions() > 1 || cell.has(Cell.Trait.NO_PLACEMENT)) {
@@ -26,15 +29,15 @@ public record SharedClusters(Plan plan) {
     return new Cell(
         cell.backend(),
         1,
-        renewsNodes(cell) ? Flush.NONE : cell.flush(),
+        renewsNodes(cell) || sharesJvms(cell) ? Flush.NONE : cell.flush(),
         cell.recordBytes(),
         cell.topology(),
         cell.settings(),
         false);
   }
 
-  /** Whether some cluster is loaded in several flush classes. */
-  boolean mixFlushClasses() {
+  /** Whether some JVMs are loaded in several flush classes. */
+  public boolean mixFlushClasses() {
     Repetitions repetitions = Repetitions.of(plan);
     return repetitions.sharesClusters()
         && plan.cells().stream()
@@ -52,6 +55,15 @@ public record SharedClusters(Plan plan) {
     return plan.rules() >= SHARED_JVMS_RULES
         && plan.rules() < Pairing.RULES
         && cell.topology() != Topology.EMBEDDED
+        && !cell.has(Cell.Trait.EXTERNAL);
+  }
+
+  /** A node JVM costs minutes of warm-up, and a second node in it next to nothing. */
+  private boolean sharesJvms(Cell cell) {
+    return plan.rules() >= COMMON_JVMS_RULES
+        && cell.topology() == Topology.PROCESSES
+        && !Pairing.isInOneJvm(plan)
+        && !cell.has(Cell.Trait.NEEDS_OWN_JVM)
         && !cell.has(Cell.Trait.EXTERNAL);
   }
 }

@@ -39,6 +39,7 @@ public record Support(LogBackend backend) {
       case FIXED_DETECTION ->
           backend instanceof ServerBackend servers && servers.fixedFailureDetection().isPresent();
       case NO_FIXED_MEMBERSHIP -> lacks(Feature.FIXED_MEMBERSHIP).isPresent();
+      case NEEDS_OWN_JVM -> !has(Trait.EXTERNAL) && lacks(Feature.EMBEDDED).isPresent();
       case NO_OFFLINE_READING -> lacksOfflineReading().isPresent();
     };
   }

@@ -127,6 +127,30 @@ public final class PlanDraft {
     return cells;
   }
 
+  /** {@link #cells}, each followed by its other {@link #designs(Cell)}. */
+  public List<Cell> designs(List<Integer> counts, Flush flush) {
+    return cells(counts, flush).stream().flatMap(cell -> designs(cell).stream()).toList();
+  }
+
+  /** A cell as configured, then with each other value that key {@code minInSync} gives it. */
+  public List<Cell> designs(Cell configured) {
+    Map<String, Cell> byName = new LinkedHashMap<>(Map.of(configured.name(), configured));
+    variants(new Grid.Point(configured.backend(), configured.replicas(), configured.flush()))
+        .forEach(cell -> byName.putIfAbsent(cell.name(), cell));
+    return List.copyOf(byName.values());
+  }
+
+  /** A cell for each value of key {@code minInSync}; just the configured one where none applies. */
+  public List<Cell> variants(Grid.Point point) {
+    List<Integer> values = config.experiments().minInSyncAt(point.replicas());
+    boolean hasKey =
+        Lab.backend(point.backend()).settings().stream()
+            .anyMatch(setting -> setting.key().equals(Cell.MIN_IN_SYNC));
+    return hasKey && !values.isEmpty()
+        ? values.stream().map(one -> cell(point, Map.of(Cell.MIN_IN_SYNC, one.toString()))).toList()
+        : List.of(cell(point, Map.of()));
+  }
+
   /** The cell of a point, with some of its backend's settings overridden. */
   public Cell cell(Grid.Point point, Map<String, String> overrides) {
     Map<String, String> settings = new TreeMap<>(config.settingsOf(point.backend()).given());

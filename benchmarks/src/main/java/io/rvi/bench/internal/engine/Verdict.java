@@ -3,8 +3,10 @@ package io.rvi.bench.internal.engine;
 import io.rvi.api.Flush;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.experiment.DecisionTable;
+import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.analysis.CellWarnings;
 import io.rvi.bench.internal.analysis.DecisionTables;
+import io.rvi.bench.internal.analysis.LoadFigures;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.marks.Warning;
 import io.rvi.bench.internal.meaning.Problem;
@@ -81,6 +83,16 @@ public final class Verdict {
   public void addIf(boolean applies, Severity severity, String reason) {
     if (applies) {
       add(severity, reason);
+    }
+  }
+
+  /** Degrades an experiment's loads if the plan repeats them too rarely for intervals. */
+  public void addIfPreview(String experiment, Plan plan) {
+    if (plan.repetitions() < LoadFigures.FORKS_FOR_RANKS) {
+      String text = DecisionTable.PREVIEW + ", too few repetitions for latency intervals";
+      add(
+          new Problem(
+              Severity.DEGRADED, new Problem.Scope(experiment, "", "", true), null, text, text));
     }
   }
 

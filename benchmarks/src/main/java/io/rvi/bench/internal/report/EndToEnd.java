@@ -5,6 +5,7 @@ import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.analysis.Layouts;
 import io.rvi.bench.internal.analysis.LoadFigures;
+import io.rvi.bench.internal.analysis.PooledPercentile;
 import io.rvi.bench.internal.document.Section;
 import io.rvi.bench.internal.marks.ConditionMarks;
 import io.rvi.bench.load.Percentile;
@@ -56,6 +57,10 @@ public final class EndToEnd {
     return Objects.requireNonNull(load.endToEnd());
   }
 
+  private static List<LoadFinding> received(List<LoadFinding> loads) {
+    return loads.stream().map(EndToEnd::received).toList();
+  }
+
   /** The citable figures. */
   public List<Described> figures() {
     return columns().described(rows, row -> row.how().get());
@@ -76,7 +81,9 @@ public final class EndToEnd {
     c.show("p50", row -> percentile(row.loads(), LoadFinding::p50))
         .cite(P50)
         .means("Median time from an append's intended start until a consumer has the record.");
-    c.show("p99", row -> percentile(row.loads(), LoadFinding::p99))
+    c.show("p99", row -> p99(row.loads()))
+        .measured(
+            (row, how) -> how.pooledOver(PooledPercentile.operations(0.99, received(row.loads()))))
         .cite(P99)
         .means(
             "The p99 of the time from an append's intended start until a consumer has the record.");
@@ -89,9 +96,16 @@ public final class EndToEnd {
   private Figure percentile(List<LoadFinding> loads, Function<LoadFinding, Percentile> which) {
     LoadFigures figures = new LoadFigures(plan);
     return figures.marked(
-        figures.percentile(loads.stream().map(EndToEnd::received).toList(), which),
-        loads,
-        load -> marks(load, which));
+        figures.percentile(received(loads), which), loads, load -> marks(load, which));
+  }
+
+  private Figure p99(List<LoadFinding> loads) {
+    return PooledPercentile.p99(received(loads), plan.seed())
+        .map(
+            pooled ->
+                new LoadFigures(plan)
+                    .marked(pooled, loads, load -> ConditionMarks.ofConditions(load, 0.99)))
+        .orElseGet(() -> percentile(loads, LoadFinding::p99));
   }
 
   private static Figure unreceived(List<LoadFinding> loads) {

@@ -152,6 +152,12 @@ public final class Measurement {
     return this;
   }
 
+  /** Removes conditions. */
+  public Measurement without(Condition... fewer) {
+    conditions.removeAll(List.of(fewer));
+    return this;
+  }
+
   /** Adds conditions. */
   public Measurement under(Condition... more) {
     conditions.addAll(List.of(more));

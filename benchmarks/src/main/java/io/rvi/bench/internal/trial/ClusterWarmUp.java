@@ -18,6 +18,8 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The warm-up of a cluster's JVMs. It watches their compilers, and fails as soon as a node does.
@@ -28,6 +30,12 @@ public final class ClusterWarmUp {
 
   /** Nodes in one JVM all count towards the same thresholds. */
   private static final double SHARED_JVM_SCALING = 1 / 3.0;
+
+  /**
+   * The backends whose client code this JVM has compiled. It keeps the default thresholds, so only
+   * later clusters gain from lower ones in their nodes.
+   */
+  private static final Set<String> WARM_CLIENTS = ConcurrentHashMap.newKeySet();
 
   private boolean isPrimed;
   private boolean isWarm;
@@ -60,6 +68,9 @@ public final class ClusterWarmUp {
               return compilation.nextMs();
             },
             LoadClock.system());
+    if (WARM_CLIENTS.contains(cluster.backend().name())) {
+      warmUp.scaleThresholds(cluster.spec().jvm().thresholdScaling());
+    }
   }
 
   /** The whole warm-up for a closed loop with this many operations in flight. */
@@ -71,14 +82,6 @@ public final class ClusterWarmUp {
     return depth == 1
         ? warmUp.apply(single)
         : warmUp.primeAndApply(WarmUpLoad.saturation(operation, depth, deadline), single);
-  }
-
-  /**
-   * Needs fewer operations if the nodes' thresholds are lowered. The client keeps the default ones,
-   * so it must be warm already.
-   */
-  public void withWarmClient() {
-    warmUp.scaleThresholds(cluster.spec().jvm().thresholdScaling());
   }
 
   /** Needs fewer operations, for a preview whose nodes share the client's JVM. */
@@ -94,6 +97,9 @@ public final class ClusterWarmUp {
     if (!isPrimed) {
       warmUp.prime(openLoop, closedLoop);
       isPrimed = true;
+      if (warmUp.hasRunEnough()) {
+        WARM_CLIENTS.add(cluster.backend().name());
+      }
     }
     Heaps.collect(cluster);
   }

@@ -3,6 +3,7 @@ package io.rvi.bench.internal.trial;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Replication;
 import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.warmup.WarmUpLimits;
 import java.time.Duration;
 
@@ -85,7 +86,14 @@ public final class Estimates {
     return within(shape.warmUpLimits(), jvm * (cell.replicas() + 1));
   }
 
-  /** The same with all nodes in the client's JVM, which compiles their code once. */
+  /** The part of {@link #warmUp} that lower JIT thresholds shorten. */
+  public static double scalableWarmUp(Shape shape, Cell cell) {
+    return cell.topology() == Topology.EMBEDDED || cell.has(Cell.Trait.NATIVE)
+        ? 0
+        : warmUp(shape, cell) - seconds(shape.warmUpLimits().min());
+  }
+
+  /** Warming a fresh cluster with all nodes in the client's JVM, which compiles their code once. */
   public static double warmUpInOneJvm(Shape shape, Cell cell) {
     return within(
         shape.warmUpLimits(),

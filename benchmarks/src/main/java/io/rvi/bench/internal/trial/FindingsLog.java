@@ -22,9 +22,6 @@ public final class FindingsLog {
   public final List<SlowFinding> slow = new CopyOnWriteArrayList<>();
   public final List<RateFinding> rate = new CopyOnWriteArrayList<>();
 
-  /** The first repetition of which no earlier process ran a load. */
-  private int firstOwnRepetition;
-
   /** What was added or replaced since a snapshot. */
   public Findings since(Findings before) {
     return new Findings(
@@ -53,20 +50,12 @@ public final class FindingsLog {
       } else {
         cells.set(at, found);
       }
-      if (found.load() != null) {
-        firstOwnRepetition = Math.max(firstOwnRepetition, found.fork() + 1);
-      }
     }
     floors.addAll(added.floors());
     outages.addAll(added.outages());
     durability.addAll(added.durability());
     slow.addAll(added.slow());
     rate.addAll(added.rate());
-  }
-
-  /** Whether this process has run a whole repetition of loads before the given one. */
-  public boolean hasWarmClient(int fork) {
-    return fork > firstOwnRepetition;
   }
 
   private int indexOf(CellFinding found) {

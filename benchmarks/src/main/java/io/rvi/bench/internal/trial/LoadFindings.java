@@ -9,6 +9,7 @@ import io.rvi.bench.load.OperationsFile;
 import io.rvi.bench.load.Outcome;
 import io.rvi.bench.load.OutcomeCounts;
 import io.rvi.bench.load.Rounds;
+import io.rvi.bench.load.SlowestTimes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -25,8 +26,14 @@ final class LoadFindings {
         : new Slices(set, rounds.results().stream().map(SliceMarks::slice).toList(), cpu);
   }
 
+  /** What a pooled p99 needs; null if the load has its own. */
+  static @Nullable SlowestTimes slowest(LoadResult load) {
+    return load.percentile(0.99).carried() ? null : load.slowest().stored();
+  }
+
   /** The finding of appends that were timed to their receipt; writes them to a file. */
-  static LoadFinding endToEnd(Rounds all, OpenLoopPlan whole, @Nullable Integer set, Path file)
+  static LoadFinding endToEnd(
+      Rounds all, OpenLoopPlan whole, @Nullable Integer set, boolean keepsSlowest, Path file)
       throws IOException {
     LoadResult load = all.joined(whole);
     OperationsFile.write(load.operations(), file);
@@ -50,7 +57,7 @@ final class LoadFindings {
         null,
         null,
         null,
-        null,
+        keepsSlowest ? slowest(load) : null,
         null,
         null,
         slices(set, all, null));

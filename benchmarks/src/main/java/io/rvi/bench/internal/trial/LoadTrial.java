@@ -333,8 +333,9 @@ public final class LoadTrial implements AutoCloseable {
                 new Rounds(receipts),
                 load.plan(),
                 set,
+                keepsSlowest,
                 raw.file(step, name + Layouts.END_TO_END_FILE)),
-        keepsSlowest && !load.percentile(0.99).carried() ? load.slowest().stored() : null,
+        keepsSlowest ? LoadFindings.slowest(load) : null,
         readLatencyBack(),
         saturations.isEmpty() ? null : throughputAudit.readBack(),
         LoadFindings.slices(set, all, watch.cpu()));

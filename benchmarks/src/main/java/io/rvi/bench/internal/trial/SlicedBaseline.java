@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +31,7 @@ public final class SlicedBaseline {
   private final boolean hasJitter;
   private final List<FloorSpec> specs;
   private final Delay delay;
+  private Function<FloorSpec, String> names;
   private final Held held = new Held();
   private final List<Rule> rules = new ArrayList<>();
 
@@ -51,6 +53,13 @@ public final class SlicedBaseline {
         hasJitter
             ? Delay.parse(Floors.JITTER)
             : Floors.delay(specs.get(0), shape).orElse(Delay.NONE);
+    this.names = hasJitter ? Floors::jitterName : spec -> Floors.name(spec, shape);
+  }
+
+  /** Gives its findings other names than those of the latency experiment. */
+  public SlicedBaseline named(Function<FloorSpec, String> others) {
+    names = others;
+    return this;
   }
 
   /** The rule that waits for all followers. */
@@ -122,7 +131,7 @@ public final class SlicedBaseline {
   /** One finding for each rule. */
   public List<FloorFinding> findings(int fork, int set, @Nullable String failure) {
     return failure != null
-        ? specs.stream().map(spec -> Baselines.failed(name(spec), fork, failure)).toList()
+        ? specs.stream().map(spec -> Baselines.failed(names.apply(spec), fork, failure)).toList()
         : rules.stream().map(rule -> finding(rule, fork, set)).toList();
   }
 
@@ -139,7 +148,7 @@ public final class SlicedBaseline {
                 each.deadline()));
     FloorFinding all =
         Baselines.finding(
-            name(rule.spec()),
+            names.apply(rule.spec()),
             fork,
             rule.closed(),
             joined,
@@ -159,10 +168,6 @@ public final class SlicedBaseline {
             all.pacedP99Ns(),
             all.pacedOperations(),
             LoadFindings.slices(set, rounds, null));
-  }
-
-  private String name(FloorSpec spec) {
-    return hasJitter ? Floors.jitterName(spec) : Floors.name(spec, shape);
   }
 
   /** Ends the processes. */

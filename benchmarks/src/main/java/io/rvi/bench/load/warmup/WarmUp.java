@@ -66,6 +66,11 @@ public final class WarmUp {
     cold = !run(load.primedBy(closedLoop), Math.round(share * limits.max().toMillis()));
   }
 
+  /** Whether the JVMs have run the operations that get their code compiled. */
+  public boolean hasRunEnough() {
+    return operationsNeeded <= 0;
+  }
+
   /** {@link #prime}, then {@link #apply}. */
   public WarmUpCurve primeAndApply(WarmUpLoad load, WarmUpLoad closedLoop)
       throws InterruptedException {
@@ -111,7 +116,7 @@ public final class WarmUp {
       elapsedMs += window.lengthMs();
       emptyWindows = window.operations() == 0 ? emptyWindows + 1 : 0;
       operationsNeeded -= window.operations();
-      steady = operationsNeeded <= 0 && SteadyState.isReached(windows, first);
+      steady = hasRunEnough() && SteadyState.isReached(windows, first);
     }
     return steady;
   }

@@ -5,11 +5,9 @@ import io.rvi.bench.config.Grid;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.experiment.AckAudit;
 import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
-import io.rvi.bench.internal.analysis.LoadFigures;
 import io.rvi.bench.internal.analysis.Loads;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.engine.CellVerdict;
@@ -24,8 +22,6 @@ import io.rvi.bench.internal.experiments.deployment.report.Deployed;
 import io.rvi.bench.internal.experiments.deployment.report.DeploymentReporter;
 import io.rvi.bench.internal.input.KeyChecks;
 import io.rvi.bench.internal.input.WorkloadKeys;
-import io.rvi.bench.internal.meaning.Problem;
-import io.rvi.bench.internal.meaning.Severity;
 import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.trial.CellSettings;
@@ -84,7 +80,7 @@ public final class DeploymentExperiment implements Experiment {
           "Zone losses, and as many node kills, on each cluster of the deployment experiment.");
 
   /** Several for each partition of a usual deployment. */
-  private static final int SLICE_APPENDS = 100;
+  private static final int SLICE_APPENDS = 60;
 
   private static final int SLICES_MAX = 30;
 
@@ -186,8 +182,14 @@ public final class DeploymentExperiment implements Experiment {
     double seconds = cells.stream().mapToDouble(cell -> seconds(cell, shape, plan)).sum();
     for (int fork = 0; fork < config.repetitions() && !cells.isEmpty(); fork++) {
       Collections.shuffle(cells, order);
+      double scalable =
+          fork == 0
+              ? 0
+              : cells.stream().mapToDouble(cell -> Estimates.scalableWarmUp(shape, cell)).sum();
       draft.trial(
-          cells, fork, places -> new Task(size, seconds, trial -> run(trial, places, shape, plan)));
+          cells,
+          fork,
+          places -> new Task(size, seconds, scalable, trial -> run(trial, places, shape, plan)));
     }
   }
 
@@ -302,12 +304,7 @@ public final class DeploymentExperiment implements Experiment {
       found.audits().forEach(audit -> cell.addTrial(null, audit));
     }
     for (Deployed row : Deployed.of(run)) {
-      if (run.plan().repetitions() < LoadFigures.FORKS_FOR_RANKS) {
-        String text = DecisionTable.PREVIEW + ", too few repetitions for latency intervals";
-        verdict.add(
-            new Problem(
-                Severity.DEGRADED, new Problem.Scope(name(), "", "", true), null, text, text));
-      }
+      verdict.addIfPreview(name(), run.plan());
       String cell = row.cell().name();
       verdict
           .cell(name(), cell, name() + ", " + cell)

@@ -149,6 +149,7 @@ final class DeploymentRun implements Together.Member {
     Zones zones = new Zones(cluster);
     LoadTrial trial = held.add(new LoadTrial(cluster, clients, cell, shape, context.seed()));
     trial.joinSet(set);
+    trial.keepSlowest();
     ClusterWarmUp warmUp = new ClusterWarmUp(cluster, shape.warmUpLimits(), clients.partitions());
     started = new Started(cluster, clients, zones, trial, warmUp);
     warmUp.prepare(trial.openLoop(), trial.closedLoop());

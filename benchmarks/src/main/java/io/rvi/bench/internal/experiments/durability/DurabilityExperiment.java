@@ -2,6 +2,7 @@ package io.rvi.bench.internal.experiments.durability;
 
 import io.rvi.api.Flush;
 import io.rvi.bench.config.ExperimentChoice;
+import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Claims.Claim;
 import io.rvi.bench.experiment.DurabilityEvent;
@@ -17,6 +18,7 @@ import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.cell.Support;
 import io.rvi.bench.internal.engine.CellVerdict;
 import io.rvi.bench.internal.engine.Experiment;
+import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.StepOrder;
 import io.rvi.bench.internal.engine.Task;
@@ -28,6 +30,8 @@ import io.rvi.bench.internal.meaning.Severity;
 import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.trial.CellSettings;
 import io.rvi.bench.internal.trial.Estimates;
+import io.rvi.bench.lab.LoopVolume;
+import io.rvi.bench.result.BundleWriter;
 import io.rvi.bench.stats.Mark;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingType;
@@ -38,6 +42,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /** Cuts power or applies an unsafe setting, and counts the acknowledged records lost. */
 public final class DurabilityExperiment implements Experiment {
@@ -117,6 +122,11 @@ public final class DurabilityExperiment implements Experiment {
   }
 
   @Override
+  public Set<String> borrowedKeys() {
+    return Set.of("minInSync");
+  }
+
+  @Override
   public Map<String, String> replacedKeys() {
     return Map.of("replicas", REPLICAS.key(), "flush", FLUSH.key());
   }
@@ -124,14 +134,12 @@ public final class DurabilityExperiment implements Experiment {
   @Override
   public void plan(PlanDraft draft) {
     ExperimentChoice.Durability chosen = draft.config().experiments().durability();
-    List<DurabilityEvent> events =
-        KeyChecks.named(
-            "durabilityEvents",
-            chosen.events(),
-            List.of(DurabilityEvent.values()),
-            DurabilityEvent::label);
+    List<DurabilityEvent> events = events(draft);
+    if (events.isEmpty()) {
+      return;
+    }
     List<Cell> cells = new ArrayList<>();
-    chosen.flushes().forEach(flush -> cells.addAll(draft.cells(chosen.replicas(), flush)));
+    chosen.flushes().forEach(flush -> cells.addAll(draft.designs(chosen.replicas(), flush)));
     cells.removeIf(cell -> draft.skips(cell.backend(), name(), Support::lacksOfflineReading));
     for (Cell cell : cells) {
       if (!cell.declaresProtocol()) {
@@ -152,6 +160,25 @@ public final class DurabilityExperiment implements Experiment {
         new DurabilityPlan(
             cells, events, chosen.trials(), DURABILITY_RECORDS, waits ? writeBack(draft) : null);
     draft.trials(all -> new Plan.Trials(all.outages(), own, all.slow(), all.rate()));
+  }
+
+  /** A preset goes without power loss where it is impossible; a run that asks for it is refused. */
+  private static List<DurabilityEvent> events(PlanDraft draft) {
+    RunConfig config = draft.config();
+    List<DurabilityEvent> chosen =
+        KeyChecks.named(
+            EVENTS.key(),
+            config.experiments().durability().events(),
+            List.of(DurabilityEvent.values()),
+            DurabilityEvent::label);
+    if (config.origin(Experiments.KEY).isUsers() || config.origin(EVENTS).isUsers()) {
+      return chosen;
+    }
+    Optional<String> obstacle = LoopVolume.unavailable(BundleWriter.nearestExisting(config.work()));
+    obstacle.ifPresent(
+        why ->
+            draft.note("durability skips power loss, which needs root and loop devices: " + why));
+    return chosen.stream().filter(event -> obstacle.isEmpty() || !event.takesPower()).toList();
   }
 
   private static WriteBack writeBack(PlanDraft draft) {
@@ -217,8 +244,10 @@ public final class DurabilityExperiment implements Experiment {
     if (writeBack == null || !WriteBacks.matter(own.cell(), own.event())) {
       return Optional.of(new Task("", seconds, work));
     }
-    // One period, and half of the next on average.
-    double writing = 1.5 * Estimates.seconds(writeBack.period());
+    // The phase is half a period on average.
+    double writing =
+        Estimates.seconds(WriteBacks.untilFirst(writeBack))
+            + Estimates.seconds(writeBack.period()) / 2;
     return Optional.of(new Task(WriteBacks.words(writeBack), seconds + writing, work));
   }
 

@@ -14,6 +14,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
@@ -22,6 +24,8 @@ import java.util.concurrent.TimeUnit;
 public final class WriteBacks {
   /** The period under Linux's default settings. */
   static final Duration LINUX_DEFAULT = Duration.ofSeconds(35);
+
+  private static final Duration BEFORE_SIMULATED_MAX = Duration.ofSeconds(2);
 
   private static final Duration APPEND_INTERVAL_MIN = Duration.ofMillis(10);
 
@@ -67,12 +71,22 @@ public final class WriteBacks {
     return Duration.ofNanos(new SplittableRandom(seed).nextLong(period.toNanos()));
   }
 
-  /** Repeats an append for one write-back period, and then for the phase. */
+  /**
+   * How long a trial writes before the first write-back. Only what follows it can be lost, so the
+   * harness need not wait out a period that it ends itself.
+   */
+  static Duration untilFirst(WriteBack writeBack) {
+    return writeBack.simulated()
+        ? Collections.min(List.of(writeBack.period(), BEFORE_SIMULATED_MAX))
+        : writeBack.period();
+  }
+
+  /** Repeats an append until the first write-back, and then for the phase. */
   static void outlast(
       WriteBack writeBack, Duration phase, Cluster cluster, int recordBytes, StepWork append)
       throws StartException, TrialException, IOException, InterruptedException {
     Duration interval = appendInterval(writeBack.period(), recordBytes);
-    repeat(append, interval, writeBack.period());
+    repeat(append, interval, untilFirst(writeBack));
     if (writeBack.simulated()) {
       cluster.nodes().forEach(node -> cluster.volume(node).orElseThrow().writeBack());
     }

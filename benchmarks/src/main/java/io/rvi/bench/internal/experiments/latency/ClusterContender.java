@@ -18,6 +18,7 @@ import io.rvi.bench.internal.marks.AuditMarks;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.trial.ClusterWarmUp;
 import io.rvi.bench.internal.trial.Clusters;
+import io.rvi.bench.internal.trial.Contender;
 import io.rvi.bench.internal.trial.FindingsLog;
 import io.rvi.bench.internal.trial.Held;
 import io.rvi.bench.internal.trial.LoadTrial;
@@ -42,6 +43,7 @@ import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,8 +53,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One fresh cluster with a topic for each of its cells, which differ only in their replica count.
- * One node leads them all, so that JVMs keep their roles and one warm-up serves every topic.
+ * Fresh JVMs with a cluster for each flush class and a topic for each cell. The cells differ in
+ * nothing but those and their replica count. One JVM leads all topics, so that JVMs keep their
+ * roles and one warm-up serves every topic.
  */
 final class ClusterContender implements Contender {
   /** Counting bytes lists every file, so only so many slices of a topic do it. */
@@ -70,12 +73,12 @@ final class ClusterContender implements Contender {
   private final Held held = new Held();
   private final List<Topic> topics = new ArrayList<>();
   private final Map<Cell, LoadFinding> loads = new HashMap<>();
-  private @Nullable Started started;
-  private @Nullable Injected delayed;
+  private List<NodeId> placement = List.of();
+  private @Nullable ClusterWarmUp warmUp;
+  private final List<Cluster> clusters = new ArrayList<>();
+  private final List<Injected> delayed = new ArrayList<>();
   private @Nullable WarmUpCurve latencyCurve;
   private @Nullable WarmUpCurve throughputCurve;
-
-  private record Started(Cluster cluster, LogClient client, ClusterWarmUp warmUp) {}
 
   /** {@code cells} start with the widest. */
   ClusterContender(TrialContext context, Plan plan, List<Cell> cells, int fork) {
@@ -100,12 +103,16 @@ final class ClusterContender implements Contender {
         own.volumes());
   }
 
-  private Optional<Delay> delay() {
-    return Loads.delay(shape, cells.get(0));
+  /** The flush classes share their node JVMs, but each has its own services. */
+  static Room.Need need(ClusterSpec spec, List<Cell> cells) {
+    Room.Need one = Room.Need.of(spec, cells.get(0));
+    long clusters = cells.stream().map(Cell::flush).distinct().count();
+    return new Room.Need(
+        one.nodes(), one.nodeBytes(), clusters * one.serviceBytes(), one.isEmbedded());
   }
 
-  private Started started() {
-    return Objects.requireNonNull(started);
+  private Optional<Delay> delay() {
+    return Loads.delay(shape, cells.get(0));
   }
 
   @Override
@@ -115,7 +122,7 @@ final class ClusterContender implements Contender {
 
   @Override
   public Flush flush() {
-    return cells.get(0).flush();
+    return Collections.min(cells.stream().map(Cell::flush).toList());
   }
 
   @Override
@@ -125,42 +132,51 @@ final class ClusterContender implements Contender {
 
   @Override
   public Room.Need need() {
-    return Room.Need.of(spec, cells.get(0));
+    return need(spec, cells);
   }
 
   @Override
   public void start(int set) throws StartException, TrialException, InterruptedException {
-    Cluster cluster = held.add(context.lab().start(spec));
-    LogClient client = held.add(cluster.connect("load", Map.of()));
-    createTopics(cluster, client);
+    List<WarmUpLoad> closedLoops = new ArrayList<>();
+    for (List<Cell> flushClass : Room.group(cells, Cell::flush)) {
+      List<Topic> own = startCluster(flushClass);
+      // With a common leader, the widest topic alone exercises every node in its role.
+      boolean hasCommonLeader =
+          clusters.get(0).backend().capabilities().contains(Capability.REASSIGNMENT);
+      own.subList(0, hasCommonLeader ? 1 : own.size())
+          .forEach(topic -> closedLoops.add(topic.trial.closedLoop()));
+    }
     if (Pairing.applies(plan)) {
       topics.forEach(topic -> topic.trial.joinSet(set));
     }
-    ClusterWarmUp warmUp =
+    warmUp =
         new ClusterWarmUp(
-            cluster,
+            clusters.get(0),
             shape.warmUpLimits(),
             topics.stream().map(topic -> topic.clients.partitions().get(0)).toList());
     if (Pairing.isInOneJvm(plan)) {
       warmUp.inOneJvm();
-    } else if (context.found().hasWarmClient(fork)) {
-      warmUp.withWarmClient();
     }
-    started = new Started(cluster, client, warmUp);
-    // With a common leader, the widest topic alone exercises every node in its role.
-    WarmUpLoad closedLoop =
-        cluster.backend().capabilities().contains(Capability.REASSIGNMENT)
-            ? topics.get(0).trial.closedLoop()
-            : onAllTopics(LoadTrial::closedLoop);
-    warmUp.prepare(onAllTopics(LoadTrial::openLoop), closedLoop);
+    warmUp.prepare(onAllTopics(LoadTrial::openLoop), WarmUpLoad.inTurn(closedLoops));
   }
 
-  private void createTopics(Cluster cluster, LogClient client)
+  /** Starts the cluster of one flush class, as wide as the first, and returns its topics. */
+  private List<Topic> startCluster(List<Cell> own)
       throws StartException, TrialException, InterruptedException {
+    Cluster cluster =
+        held.add(
+            clusters.isEmpty()
+                ? context.lab().start(spec)
+                : context
+                    .lab()
+                    .startBeside(
+                        clusters.get(0), spec.withSettings(context.spec(own.get(0)).settings())));
+    clusters.add(cluster);
+    LogClient client = held.add(cluster.connect("load", Map.of()));
     Workload.Layout layout = Layouts.of(shape);
-    List<NodeId> placement = List.of();
-    for (Cell cell : cells) {
-      String name = topics.isEmpty() ? LoadTrial.TOPIC : LoadTrial.TOPIC + "-" + topics.size();
+    List<Topic> created = new ArrayList<>();
+    for (Cell cell : own) {
+      String name = created.isEmpty() ? LoadTrial.TOPIC : LoadTrial.TOPIC + "-" + created.size();
       if (placement.isEmpty()) {
         Topics.create(client, name, layout.partitions(), cell.replicas());
         placement = Topics.placement(client, name);
@@ -173,8 +189,10 @@ final class ClusterContender implements Contender {
               new TopicClients(cluster, client, name, layout, cell.recordBytes(), context.seed()));
       LoadTrial trial = held.add(new LoadTrial(cluster, clients, cell, shape, context.seed()));
       trial.keepSlowest();
-      topics.add(new Topic(cell, clients, trial));
+      created.add(new Topic(cell, cluster, client, clients, trial));
     }
+    topics.addAll(created);
+    return created;
   }
 
   private WarmUpLoad onAllTopics(Function<LoadTrial, WarmUpLoad> load) {
@@ -190,7 +208,7 @@ final class ClusterContender implements Contender {
           topic.trial.measureOwnTime();
         }
       }
-      delayed = Harm.delayLinks(started().cluster(), delay().get());
+      clusters.forEach(cluster -> delayed.add(Harm.delayLinks(cluster, delay().get())));
     }
     latencyCurve = warm(LoadTrial::openLoop, "warm-up.json");
   }
@@ -198,7 +216,7 @@ final class ClusterContender implements Contender {
   /** A curve that several cells share is stored once, with the widest; findings get its stages. */
   private WarmUpCurve warm(Function<LoadTrial, WarmUpLoad> load, String file)
       throws TrialException, IOException, InterruptedException {
-    WarmUpCurve curve = started().warmUp().apply(onAllTopics(load));
+    WarmUpCurve curve = Objects.requireNonNull(warmUp).apply(onAllTopics(load));
     if (topics.size() == 1) {
       return curve;
     }
@@ -209,12 +227,13 @@ final class ClusterContender implements Contender {
 
   @Override
   public void level() throws TrialException, IOException, InterruptedException {
-    Cluster cluster = started().cluster();
     for (Topic topic : topics) {
-      LoadedCluster.awaitLevel(cluster, topic.clients.topic(), "after the warm-up");
-      Topics.spreadLeaders(cluster, started().client(), topic.clients.topic());
+      LoadedCluster.awaitLevel(topic.cluster, topic.clients.topic(), "after the warm-up");
+      Topics.spreadLeaders(topic.cluster, topic.client, topic.clients.topic());
     }
-    DirtyPages.writeBack(cluster);
+    for (Cluster cluster : clusters) {
+      DirtyPages.writeBack(cluster);
+    }
   }
 
   @Override
@@ -226,14 +245,14 @@ final class ClusterContender implements Contender {
       throws StartException, TrialException, IOException, InterruptedException {
     turn(topic, topic.slices++ < COUNTED_SLICES, topic.trial::latencyRound);
     if ((topic.trial.sent() - topic.written) * topic.cell.recordBytes() > UNWRITTEN_BYTES_MAX) {
-      DirtyPages.writeBack(started().cluster());
+      DirtyPages.writeBack(topic.cluster);
       topic.written = topic.trial.sent();
     }
   }
 
   private void turn(Topic topic, boolean countsBytes, StepWork load)
       throws StartException, TrialException, IOException, InterruptedException {
-    Cluster cluster = started().cluster();
+    Cluster cluster = topic.cluster;
     ByteCount before = countsBytes ? ByteCount.of(cluster, topic.clients) : null;
     load.run();
     // A follower that is still catching up would work during the next turn.
@@ -278,7 +297,7 @@ final class ClusterContender implements Contender {
             topic ->
                 () -> {
                   turn(topic, true, topic.trial::throughputRound);
-                  DirtyPages.writeBack(started().cluster());
+                  DirtyPages.writeBack(topic.cluster);
                 })
         .toList();
   }
@@ -288,9 +307,9 @@ final class ClusterContender implements Contender {
     for (Topic topic : topics) {
       finish(topic);
     }
-    if (delayed != null) {
-      Clusters.evidence(delayed);
-      delayed.heal();
+    for (Injected delay : delayed) {
+      Clusters.evidence(delay);
+      delay.heal();
     }
   }
 
@@ -313,7 +332,7 @@ final class ClusterContender implements Contender {
     held.close();
   }
 
-  /** The cells share a cluster, so a failure fails them all. */
+  /** The cells share their JVMs, so a failure fails them all. */
   @Override
   public void record(FindingsLog found, @Nullable String failure) {
     for (Cell cell : cells) {
@@ -327,6 +346,8 @@ final class ClusterContender implements Contender {
   /** One cell's topic, and what was measured on it besides the trial's own figures. */
   private static final class Topic {
     private final Cell cell;
+    private final Cluster cluster;
+    private final LogClient client;
     private final TopicClients clients;
     private final LoadTrial trial;
     private ByteCount bytes = ByteCount.ZERO;
@@ -335,8 +356,10 @@ final class ClusterContender implements Contender {
     /** The appends that were sent before the last write-back. */
     private long written;
 
-    Topic(Cell cell, TopicClients clients, LoadTrial trial) {
+    Topic(Cell cell, Cluster cluster, LogClient client, TopicClients clients, LoadTrial trial) {
       this.cell = cell;
+      this.client = client;
+      this.cluster = cluster;
       this.clients = clients;
       this.trial = trial;
     }

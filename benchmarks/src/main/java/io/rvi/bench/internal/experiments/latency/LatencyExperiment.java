@@ -44,6 +44,7 @@ import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.trial.Baselines;
 import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.bench.internal.trial.Room;
+import io.rvi.bench.internal.trial.Slicing;
 import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.Topology;
@@ -82,7 +83,7 @@ public final class LatencyExperiment implements Experiment {
           0,
           0,
           100,
-          "Repetitions of the latency experiment; 0 uses repetitions. Paired ratios"
+          "Repetitions of the latency experiment, and the least of the rate sweep; 0 uses repetitions. Paired ratios"
               + " need 5 for an interval, other figures 6.");
 
   public static final Setting<Integer> ROUNDS =

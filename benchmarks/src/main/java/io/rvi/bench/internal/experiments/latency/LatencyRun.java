@@ -8,6 +8,8 @@ import io.rvi.bench.internal.analysis.Layouts;
 import io.rvi.bench.internal.analysis.Loads;
 import io.rvi.bench.internal.analysis.Pairing;
 import io.rvi.bench.internal.analysis.SharedClusters;
+import io.rvi.bench.internal.trial.BaselineContender;
+import io.rvi.bench.internal.trial.Contender;
 import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.bench.internal.trial.Room;
 import io.rvi.bench.internal.trial.SlicedBaseline;
@@ -49,12 +51,10 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
     }
   }
 
-  /** The cells of each cluster, the widest first. Clusters take turns at being warmed first. */
+  /** The cells of each set of JVMs, the widest first. The sets take turns at being warmed first. */
   List<List<Cell>> clusters() {
     SharedClusters sharing = new SharedClusters(plan);
-    List<List<Cell>> clusters =
-        new ArrayList<>(
-            Room.group(step.cells(), cell -> List.of(sharing.clusterOf(cell), cell.flush())));
+    List<List<Cell>> clusters = new ArrayList<>(Room.group(step.cells(), sharing::clusterOf));
     clusters.sort(Comparator.comparing(cells -> cells.get(0).name()));
     Collections.rotate(clusters, Math.floorMod(plan.seed() + step.fork(), clusters.size()));
     return clusters;
@@ -69,12 +69,14 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
 
   /** The memory of each set that {@link #run} would like to keep alive together. */
   List<List<Room.Need>> needs(Function<Cell, ClusterSpec> specs) {
-    List<Cell> widest = clusters().stream().map(cells -> cells.get(0)).toList();
     List<List<Room.Need>> sets = new ArrayList<>();
-    for (List<Cell> cells : wanted(widest, cell -> List.of(cell.replicas(), cell.flush()))) {
+    for (List<List<Cell>> together :
+        wanted(clusters(), cells -> List.of(cells.get(0).replicas(), cells.get(0).flush()))) {
       List<Room.Need> set = new ArrayList<>();
-      for (Cell cell : cells) {
-        set.add(Room.Need.of(ClusterContender.spec(plan, cell, specs.apply(cell)), cell));
+      for (List<Cell> cells : together) {
+        Cell widest = cells.get(0);
+        set.add(
+            ClusterContender.need(ClusterContender.spec(plan, widest, specs.apply(widest)), cells));
       }
       // There are baselines only with one partition, and thus with one set.
       baselines(plan.seed()).forEach(one -> set.add(Room.Need.ofBaseline(one.widest().replicas())));
@@ -107,16 +109,7 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
   private void measure(Together<Contender> set, int number, Consumer<String> phases)
       throws InterruptedException {
     Shape shape = plan.shape();
-    set.each(
-        one -> {
-          phases.accept("warming up " + one.name());
-          one.start(number);
-        });
-    phases.accept("waiting for steady latency");
-    set.each(Contender::settle);
-    set.each(Contender::level);
-    phases.accept("measuring latency");
-    set.inRounds(Loads.rounds(shape), Contender::latencySlices);
+    Contender.measureLatency(set, number, Loads.rounds(shape), phases);
     if (!idle().isZero()) {
       set.each(Contender::beginIdle);
       Thread.sleep(idle().toMillis());
@@ -173,10 +166,7 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
     return step.fork() == 0 || isEmbedded()
         ? 0
         : clusters().stream()
-            .map(cells -> cells.get(0))
-            .filter(cell -> !cell.has(Cell.Trait.EXTERNAL))
-            .mapToDouble(
-                cell -> warmUpSeconds(cell) - Estimates.seconds(plan.shape().warmUpLimits().min()))
+            .mapToDouble(cells -> Estimates.scalableWarmUp(plan.shape(), cells.get(0)))
             .sum();
   }
 

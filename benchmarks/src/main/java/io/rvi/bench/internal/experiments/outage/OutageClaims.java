@@ -209,6 +209,7 @@ final class OutageClaims {
     List<String> names =
         cells(cell -> cell.replicas() == REPLICAS && isInSync(cell) == inSync).stream()
             .map(Cell::name)
+            .limit(1)
             .toList();
     return findings.outages().stream()
         .filter(finding -> names.contains(finding.cell()))

@@ -139,6 +139,11 @@ public final class OutageExperiment implements Experiment {
   }
 
   @Override
+  public Set<String> borrowedKeys() {
+    return Set.of("minInSync");
+  }
+
+  @Override
   public Map<String, String> replacedKeys() {
     return Map.of("ratePerSecond", RATE.key(), "duration", TRIALS.key());
   }
@@ -157,17 +162,19 @@ public final class OutageExperiment implements Experiment {
       boolean isMain = experiments.outageReplicas().contains(point.replicas());
       int trials = isMain ? experiments.outageTrials() : experiments.outageTrialsElsewhere();
       if (point.flush() == config.grid().mainFlush() && trials > 0) {
-        Cell cell = draft.cell(point, Map.of());
+        Cell configured = draft.cell(point, Map.of());
         // Trials that suffice for an interval also need a second cluster.
         int clusters =
             Math.max(LoadFigures.hasInterval(trials, 2) ? 2 : 1, trials / TRIALS_A_CLUSTER);
         List<OutageEvent> wanted = isMain ? events : elsewhere;
-        SkippedEvents.note(draft, cell, wanted);
-        if (wanted.stream().anyMatch(event -> appliesTo(event, cell))) {
-          scopes.add(new OutagePlan.Scope(cell, clusters, trials, isMain ? null : elsewhere));
-        } else {
-          draft.note(
-              cell.name() + " skips outage: none of its events applies; add one to outageEvents");
+        for (Cell cell : isMain ? draft.designs(configured) : List.of(configured)) {
+          SkippedEvents.note(draft, cell, wanted);
+          if (wanted.stream().anyMatch(event -> appliesTo(event, cell))) {
+            scopes.add(new OutagePlan.Scope(cell, clusters, trials, isMain ? null : elsewhere));
+          } else {
+            draft.note(
+                cell.name() + " skips outage: none of its events applies; add one to outageEvents");
+          }
         }
       }
     }

@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /** Raises the offered rate until the cluster no longer sustains it. */
 public final class RateExperiment implements Experiment {
@@ -99,6 +100,11 @@ public final class RateExperiment implements Experiment {
   }
 
   @Override
+  public Set<String> borrowedKeys() {
+    return Set.of("minInSync", "latencyRepetitions");
+  }
+
+  @Override
   public Map<String, String> replacedKeys() {
     return Map.of("replicas", REPLICAS.key(), "ratePerSecond", RATES.key(), "duration", TIME.key());
   }
@@ -134,13 +140,13 @@ public final class RateExperiment implements Experiment {
     ExperimentChoice.Rate chosen = config.experiments().rate();
     RatePlan plan =
         new RatePlan(
-            draft.cells(chosen.replicas(), config.grid().mainFlush()),
+            draft.designs(chosen.replicas(), config.grid().mainFlush()),
             chosen.rates(),
             chosen.time(),
             config.load().warmup(),
             chosen.latencyMax(),
             chosen.steps(),
-            config.repetitions());
+            Math.max(config.repetitions(), config.experiments().latency().repetitions()));
     if (plan.ladder().stream().noneMatch(plan::carries)) {
       throw new ConfigException(
           "rateTime: at none of rates are there the "
@@ -185,7 +191,8 @@ public final class RateExperiment implements Experiment {
           trial.found().rate.add(found);
           return progress(found, rates);
         };
-    return Optional.of(new Task("at most " + loads + " rates", seconds, work));
+    double scalable = Estimates.scalableWarmUp(plan.shape(), own.cell());
+    return Optional.of(new Task("at most " + loads + " rates", seconds, scalable, work));
   }
 
   static String progress(RateFinding finding, RatePlan plan) {

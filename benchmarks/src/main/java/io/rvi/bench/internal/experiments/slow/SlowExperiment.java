@@ -11,6 +11,7 @@ import io.rvi.bench.experiment.SlowFinding;
 import io.rvi.bench.experiment.SlowLevel;
 import io.rvi.bench.experiment.SlowPlan;
 import io.rvi.bench.experiment.Step;
+import io.rvi.bench.internal.analysis.Floors;
 import io.rvi.bench.internal.analysis.Pairing;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.cell.SlowLevels;
@@ -39,11 +40,13 @@ import io.rvi.spi.SettingType;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -114,6 +117,11 @@ public final class SlowExperiment implements Experiment {
   }
 
   @Override
+  public Set<String> borrowedKeys() {
+    return Set.of("minInSync");
+  }
+
+  @Override
   public Map<String, String> replacedKeys() {
     return Map.of(
         "replicas", REPLICAS.key(), "ratePerSecond", "outageRatePerSecond", "duration", TIME.key());
@@ -155,7 +163,8 @@ public final class SlowExperiment implements Experiment {
     }
     addLevel(SlowLevel.Kind.PAUSES, chosen.pause(), levels);
     addLevel(SlowLevel.Kind.LINK_CUT, chosen.linkCut(), levels);
-    List<Cell> planned = draft.cells(chosen.replicas(), config.grid().mainFlush());
+    List<Cell> planned =
+        new ArrayList<>(draft.designs(chosen.replicas(), config.grid().mainFlush()));
     planned.removeIf(
         cell ->
             draft.skips(cell.backend(), "delayed and cut links to a follower", Feature.LINK_FAULTS)
@@ -199,6 +208,7 @@ public final class SlowExperiment implements Experiment {
                 extra ->
                     seconds(shape, slow, extra.cell(), MatchedWindows.levels(slow, extra.cell())))
             .sum(),
+        extras.stream().mapToDouble(one -> Estimates.scalableWarmUp(shape, one.cell())).sum(),
         trial -> {
           Random random = new Random(trial.seed());
           List<SlowLevel> order = new ArrayList<>(levels);
@@ -286,6 +296,9 @@ public final class SlowExperiment implements Experiment {
         new Task(
             own.levels().size() + " levels" + others,
             seconds,
+            together.stream()
+                .mapToDouble(one -> Estimates.scalableWarmUp(plan.shape(), one.cell()))
+                .sum(),
             trial -> run(trial, plan, together)));
   }
 
@@ -314,7 +327,13 @@ public final class SlowExperiment implements Experiment {
             Room.here(),
             new Random(trial.seed()));
     trial.found().slow.addAll(found);
-    for (Step.SlowStep step : steps) {
+    for (List<Step.SlowStep> alike : Room.group(steps, one -> Floors.under(one.cell()))) {
+      // Cells with one rule share its baseline, which needs the levels of them all.
+      Step.SlowStep step =
+          Collections.max(
+              alike,
+              Comparator.comparingInt(
+                  one -> one.cell().declaresProtocol() ? one.levels().size() : 0));
       trial.found().floors.addAll(new Baselines(trial.work()).measure(step, slow, trial.seed()));
     }
     return progress(found);

@@ -236,7 +236,9 @@ record ToleranceClaims(Plan plan, Findings findings) {
         List<Survived> ofSet = survived(set);
         List<Survived> ofMajority = survived(majority);
         int pairs = Math.min(ofSet.size(), ofMajority.size());
-        if (majority.replicas() != set.replicas() || pairs == 0) {
+        if (majority.replicas() != set.replicas()
+            || majority.flush() != set.flush()
+            || pairs == 0) {
           continue;
         }
         for (int i = 0; i < pairs; i++) {

@@ -33,7 +33,6 @@ import io.rvi.bench.internal.meaning.Severity;
 import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.trial.CellSettings;
 import io.rvi.bench.internal.trial.Estimates;
-import io.rvi.bench.lab.Lab;
 import io.rvi.bench.stats.Mark;
 import io.rvi.spi.Feature;
 import io.rvi.spi.Setting;
@@ -41,7 +40,6 @@ import io.rvi.spi.SettingType;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -63,8 +61,8 @@ public final class ToleranceExperiment implements Experiment {
           "minInSync",
           KeyChecks.listOf(SettingType.NAME),
           AS_SET,
-          "Values of min.insync.replicas for the tolerance experiment: numbers, majority,"
-              + " or as-set for the backend's own setting.",
+          "Values of min.insync.replicas for tolerance, which outage (at outageReplicas), slow, rate and durability"
+              + " add to the backend's own: numbers, majority, or as-set for that alone.",
           ToleranceExperiment::complainOfMinInSync);
 
   public static final Setting<Integer> LOSS_RECORDS =
@@ -159,11 +157,10 @@ public final class ToleranceExperiment implements Experiment {
   public void plan(PlanDraft draft) {
     RunConfig config = draft.config();
     for (Grid.Point point : draft.points()) {
-      // A crash leaves the page cache intact, so one flush class is enough.
-      if (config.load().crashes() && point.flush() == config.grid().mainFlush()) {
+      if (config.load().crashes()) {
         List<Cell> cells =
-            variants(config, point).stream()
-                .map(settings -> Repetitions.withCrashes(draft.cell(point, settings), true))
+            draft.variants(point).stream()
+                .map(cell -> Repetitions.withCrashes(cell, true))
                 .toList();
         draft.grid(point, cells);
         if (!Variants.killsInTurn(cells.get(0))) {
@@ -175,7 +172,8 @@ public final class ToleranceExperiment implements Experiment {
             && !cells.get(0).declaresProtocol()) {
           draft.note(point.backend() + " skips disk losses: they need a declared protocol");
         }
-        if (colocatedReplicas(config).contains(point.replicas())) {
+        if (colocatedReplicas(config).contains(point.replicas())
+            && point.flush() == config.grid().mainFlush()) {
           cells.forEach(cell -> planColocated(draft, cell));
         }
       }
@@ -226,17 +224,6 @@ public final class ToleranceExperiment implements Experiment {
                       trial -> TrialLines.of(new ColocatedTrial(trial, shape, extra).run()))
                   .early());
     }
-  }
-
-  /** One variant for each value of the setting that trades W for L. */
-  private static List<Map<String, String>> variants(RunConfig config, Grid.Point point) {
-    List<Integer> values = config.experiments().minInSyncAt(point.replicas());
-    boolean hasKey =
-        Lab.backend(point.backend()).settings().stream()
-            .anyMatch(setting -> setting.key().equals(Cell.MIN_IN_SYNC));
-    return hasKey && !values.isEmpty()
-        ? values.stream().map(value -> Map.of(Cell.MIN_IN_SYNC, value.toString())).toList()
-        : List.of(Map.of());
   }
 
   @Override

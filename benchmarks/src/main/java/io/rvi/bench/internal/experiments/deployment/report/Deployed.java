@@ -7,6 +7,7 @@ import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.analysis.LoadFigures;
 import io.rvi.bench.internal.analysis.PairedRatio;
+import io.rvi.bench.internal.analysis.PooledPercentile;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.experiments.deployment.DeploymentFinding;
 import io.rvi.bench.internal.experiments.deployment.DeploymentFinding.CrossZoneBytes;
@@ -24,10 +25,12 @@ import io.rvi.bench.stats.Mark;
 import io.rvi.bench.stats.SampleSize;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
@@ -37,21 +40,29 @@ import java.util.stream.Stream;
 /** The figures of one configuration, over its clusters. */
 public final class Deployed {
   private static final double NS_PER_MS = 1e6;
+  private static final double P99 = 0.99;
+
+  /** From these rules on, pauses that are too short for a p99 of their own are pooled. */
+  private static final int POOLED_PAUSES_RULES = 8;
 
   private final Cell cell;
   private final DeploymentPlan plan;
   private final LoadFigures figures;
+  private final boolean poolsPauses;
   private final List<Recorded> clusters = new ArrayList<>();
 
   /** A cluster's finding, and the appends of its disturbed load by partition. */
   record Recorded(DeploymentFinding found, List<List<Line>> appends) {}
 
+  private record Paused(OperationTimes times, List<Mark> marks) {}
+
   private record All(List<Deployed> rows) {}
 
-  private Deployed(Cell cell, DeploymentPlan plan, LoadFigures figures) {
+  private Deployed(Cell cell, DeploymentPlan plan, Plan run) {
     this.cell = cell;
     this.plan = plan;
-    this.figures = figures;
+    this.figures = new LoadFigures(run);
+    this.poolsPauses = run.rules() >= POOLED_PAUSES_RULES;
   }
 
   /** The configurations of a run; none if it lacks the experiment. */
@@ -71,11 +82,7 @@ public final class Deployed {
                         Comparator.comparing(Cell::replicas)
                             .thenComparing(Cell::backend)
                             .thenComparing(Cell::flush))
-                    .forEach(
-                        cell ->
-                            rows.put(
-                                cell.name(),
-                                new Deployed(cell, plan, new LoadFigures(run.plan())))));
+                    .forEach(cell -> rows.put(cell.name(), new Deployed(cell, plan, run.plan()))));
     for (DeploymentFinding found : run.stored(DeploymentPlan.NAME, DeploymentFinding.class)) {
       Deployed row = rows.get(found.cell());
       if (row == null) {
@@ -137,6 +144,11 @@ public final class Deployed {
     return figures.percentile(loads(), which);
   }
 
+  /** The p99 without a fault. */
+  Figure p99() {
+    return figures.p99(loads());
+  }
+
   /** Cross-zone bytes per payload byte. */
   Figure traffic(ToLongFunction<CrossZoneBytes> part) {
     List<CrossZoneBytes> counts =
@@ -149,37 +161,61 @@ public final class Deployed {
 
   /** The p99 of some of the paused node's partitions. A failed append counts as infinitely slow. */
   Figure pausedP99(Function<Victim, List<Integer>> partitions) {
-    List<Double> values = new ArrayList<>();
-    List<List<Mark>> marks = new ArrayList<>();
-    boolean atLeast = false;
+    List<Paused> all = paused(partitions);
+    if (all.isEmpty()) {
+      return Figure.missing("ms", "not measured");
+    }
+    List<Mark> marks = Mark.ofMedian(all.stream().map(Paused::marks).toList());
+    Duration deadline = CellSettings.deadline(cell);
+    List<OperationTimes> times = all.stream().map(Paused::times).toList();
+    if (pooledPauses(partitions) > 0) {
+      return PooledPercentile.ofTimes(
+              P99, times.stream().map(OperationTimes::slowest).toList(), deadline, figures.seed())
+          .withMarks(marks);
+    }
+    for (OperationTimes one : times) {
+      if (!SampleSize.carries(P99, one.intended())) {
+        return Figure.missing("ms", one.intended() + " appends are too few for a p99");
+      }
+    }
+    Figure median =
+        figures.median(
+            times,
+            one -> (one.isAmongFailed(P99) ? deadline.toNanos() : one.valueNs(P99)) / NS_PER_MS,
+            "ms");
+    return (times.stream().anyMatch(one -> one.isAmongFailed(P99))
+            ? Figure.atLeast(Objects.requireNonNull(median.value()), "ms", times.size())
+            : median)
+        .withMarks(marks);
+  }
+
+  /** The appends that {@link #pausedP99} is pooled over; 0 if it is not. */
+  long pooledPauses(Function<Victim, List<Integer>> partitions) {
+    LongSummaryStatistics appends =
+        paused(partitions).stream().mapToLong(one -> one.times().intended()).summaryStatistics();
+    return poolsPauses
+            && !SampleSize.carries(P99, appends.getMin())
+            && SampleSize.carries(P99, appends.getSum())
+        ? appends.getSum()
+        : 0;
+  }
+
+  private List<Paused> paused(Function<Victim, List<Integer>> partitions) {
+    List<Paused> all = new ArrayList<>();
     for (Recorded cluster : clusters) {
       Pauses pauses = cluster.found().pauses();
       LoadFinding load = cluster.found().load();
-      if (pauses == null || load == null) {
-        continue;
+      if (pauses != null && load != null) {
+        // The conditions of the steady load just before are those of this one too.
+        all.add(
+            new Paused(
+                times(cluster, pauses, partitions.apply(pauses.victim())),
+                Mark.union(
+                    load.marks(load.p50()),
+                    pauses.leaderMoved() ? List.of(Mark.LEADER_MOVED) : List.of())));
       }
-      OperationTimes times = times(cluster, pauses, partitions.apply(pauses.victim()));
-      if (!SampleSize.carries(0.99, times.intended())) {
-        return Figure.missing("ms", times.intended() + " appends are too few for a p99");
-      }
-      boolean failed = times.isAmongFailed(0.99);
-      atLeast |= failed;
-      values.add(
-          (failed ? CellSettings.deadline(cell).toNanos() : times.valueNs(0.99)) / NS_PER_MS);
-      // The conditions of the steady load just before are those of this one too.
-      marks.add(
-          Mark.union(
-              load.marks(load.p50()),
-              pauses.leaderMoved() ? List.of(Mark.LEADER_MOVED) : List.of()));
     }
-    if (values.isEmpty()) {
-      return Figure.missing("ms", "not measured");
-    }
-    Figure median = figures.median(values, Double::doubleValue, "ms");
-    return (atLeast
-            ? Figure.atLeast(Objects.requireNonNull(median.value()), "ms", values.size())
-            : median)
-        .withMarks(Mark.ofMedian(marks));
+    return all;
   }
 
   private static OperationTimes times(Recorded cluster, Pauses pauses, List<Integer> partitions) {

@@ -6,6 +6,7 @@ import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Workload;
 import io.rvi.bench.internal.analysis.Layouts;
+import io.rvi.bench.internal.analysis.PooledPercentile;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.document.Section;
 import io.rvi.bench.internal.experiments.deployment.DeploymentFinding;
@@ -46,14 +47,17 @@ public final class DeploymentReporter implements ExperimentReport {
     c.show("p50", row -> row.latency(LoadFinding::p50))
         .cite("append.p50")
         .means("Median append latency without a disturbance.");
-    c.show("p99", row -> row.latency(LoadFinding::p99))
+    c.show("p99", Deployed::p99)
+        .measured((row, how) -> how.pooledOver(PooledPercentile.operations(0.99, row.loads())))
         .cite("append.p99")
         .means("The p99 of append latency without a disturbance.");
     c.show("paused p99", row -> row.pausedP99(Victim::followed))
+        .measured((row, how) -> how.pooledOver(row.pooledPauses(Victim::followed)))
         .cite("pauses.followed.p99")
         .means(
             "The p99 of append latency while a node pauses again and again, only on the partitions that it follows.");
     c.show("paused p99, all", row -> row.pausedP99(Victim::partitions))
+        .measured((row, how) -> how.pooledOver(row.pooledPauses(Victim::partitions)))
         .cite("pauses.all.p99")
         .means(
             "The p99 of append latency while a node pauses again and again, on all of its partitions.")

@@ -70,8 +70,7 @@ final class ResourceSections {
         cpu()
             .described(
                 run.derived(ProcessorTable.class, ResourceTables::cpu).rows(),
-                row ->
-                    Measurement.ofLoads(LatencyReporter.NAME, row.cell(), row.client().forks())));
+                row -> WorkSection.ofProcesses(run, row.cell(), row.client().forks())));
     return figures;
   }
 

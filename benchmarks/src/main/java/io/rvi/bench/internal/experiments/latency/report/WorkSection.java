@@ -6,7 +6,9 @@ import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Slices;
 import io.rvi.bench.internal.analysis.LoadFigures;
 import io.rvi.bench.internal.analysis.Loads;
+import io.rvi.bench.internal.analysis.Pairing;
 import io.rvi.bench.internal.analysis.RunData;
+import io.rvi.bench.internal.analysis.SharedClusters;
 import io.rvi.bench.internal.document.Section;
 import io.rvi.bench.internal.report.Columns;
 import io.rvi.bench.internal.report.Described;
@@ -18,7 +20,7 @@ import java.util.List;
 final class WorkSection {
   private static final List<String> LEGEND =
       List.of(
-          "The replicas' processes without their JIT compiler threads. idle: with no load on any topic of the cluster. per append: what the load added to that.");
+          "The replicas' processes without their JIT compiler threads. idle: with no load on any of their topics. per append: what the load added to that.");
 
   private WorkSection() {}
 
@@ -72,9 +74,7 @@ final class WorkSection {
 
   static List<Described> figures(RunData run) {
     return columns()
-        .described(
-            lines(run),
-            line -> Measurement.ofLoads(LatencyReporter.NAME, line.cell(), line.idle().forks()));
+        .described(lines(run), line -> ofProcesses(run, line.cell(), line.idle().forks()));
   }
 
   static List<Section> of(RunData run) {
@@ -88,5 +88,13 @@ final class WorkSection {
                     "Idle and marginal CPU time of the nodes",
                     lines,
                     LEGEND));
+  }
+
+  /** CPU time is counted by process, and one may run a node of each flush class. */
+  static Measurement ofProcesses(RunData run, String cell, int forks) {
+    Measurement how = Measurement.ofLoads(LatencyReporter.NAME, cell, forks);
+    return Pairing.applies(run.plan()) && new SharedClusters(run.plan()).mixFlushClasses()
+        ? how.under("idle nodes of the other flush classes in the same processes")
+        : how;
   }
 }

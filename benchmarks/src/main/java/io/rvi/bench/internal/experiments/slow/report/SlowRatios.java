@@ -13,8 +13,10 @@ import io.rvi.bench.internal.report.Measurement;
 import io.rvi.bench.internal.report.RatioTable;
 import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** The settled median of each level, one backend over the other, from clusters that took turns. */
 public final class SlowRatios {
@@ -27,8 +29,12 @@ public final class SlowRatios {
       return table;
     }
     for (Cell cell : plan.cells()) {
+      // Ids name the other backend only, so only its first design is compared.
+      Set<String> seen = new HashSet<>();
       for (Cell other : plan.cells()) {
-        if (Pairing.areCounterparts(cell, other) && other.backend().compareTo(cell.backend()) < 0) {
+        if (Pairing.areCounterparts(cell, other)
+            && other.backend().compareTo(cell.backend()) < 0
+            && seen.add(other.backend())) {
           plan.levels().forEach(level -> add(table, run, cell, other, level));
         }
       }

@@ -1,28 +1,44 @@
-package io.rvi.bench.internal.experiments.latency;
+package io.rvi.bench.internal.trial;
 
 import io.rvi.api.Flush;
 import io.rvi.bench.experiment.TrialException;
-import io.rvi.bench.internal.trial.FindingsLog;
-import io.rvi.bench.internal.trial.Room;
-import io.rvi.bench.internal.trial.StepWork;
-import io.rvi.bench.internal.trial.Together;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A cluster or a baseline in a repetition. Its methods are called in the order in which they appear
  * here.
  */
-interface Contender extends Together.Member {
+public interface Contender extends Together.Member {
+  /** Starts and warms a set, and gives each of its loads a slice in every round. */
+  static void measureLatency(
+      Together<Contender> set, int number, int rounds, Consumer<String> phases)
+      throws InterruptedException {
+    set.each(
+        one -> {
+          phases.accept("warming up " + one.name());
+          one.start(number);
+        });
+    phases.accept("waiting for steady latency");
+    set.each(Contender::settle);
+    set.each(Contender::level);
+    phases.accept("measuring latency");
+    set.inRounds(rounds, Contender::latencySlices);
+  }
+
   /** What progress lines call it. */
   String name();
 
+  /** Its flush class; the first, if it has several. */
   Flush flush();
 
+  /** Its nodes. */
   int replicas();
 
+  /** Its memory. */
   Room.Need need();
 
   /** Starts its processes and gets their code compiled. */
@@ -43,6 +59,7 @@ interface Contender extends Together.Member {
   /** No contender has a load between this and {@link #endIdle}. */
   default void beginIdle() throws IOException {}
 
+  /** Ends the period without load. */
   default void endIdle() throws IOException {}
 
   /** Checks the latency loads, and warms up for bursts if there are any. */
@@ -54,6 +71,7 @@ interface Contender extends Together.Member {
     return List.of();
   }
 
+  /** Checks its loads and writes their raw files. */
   default void finish() throws StartException, TrialException, IOException, InterruptedException {}
 
   /** Adds its findings, after it was closed. */

@@ -1,4 +1,4 @@
-package io.rvi.bench.internal.experiments.latency;
+package io.rvi.bench.internal.trial;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

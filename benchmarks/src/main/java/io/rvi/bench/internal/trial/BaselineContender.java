@@ -1,13 +1,9 @@
-package io.rvi.bench.internal.experiments.latency;
+package io.rvi.bench.internal.trial;
 
 import io.rvi.api.Flush;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.internal.analysis.Floors;
-import io.rvi.bench.internal.trial.FindingsLog;
-import io.rvi.bench.internal.trial.Room;
-import io.rvi.bench.internal.trial.SlicedBaseline;
-import io.rvi.bench.internal.trial.StepWork;
 import io.rvi.bench.load.floor.FloorSpec;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -17,13 +13,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A baseline among the clusters of a repetition. */
-final class BaselineContender implements Contender {
+public final class BaselineContender implements Contender {
   private final SlicedBaseline baseline;
   private final Path work;
   private final int fork;
   private int set;
 
-  BaselineContender(SlicedBaseline baseline, Path work, int fork) {
+  /** {@code work} is an existing directory beside the clusters' data. */
+  public BaselineContender(SlicedBaseline baseline, Path work, int fork) {
     this.baseline = baseline;
     this.work = work;
     this.fork = fork;
@@ -33,7 +30,7 @@ final class BaselineContender implements Contender {
    * The baselines of these cells on their own links. Where the rules differ, the first flush class
    * also runs over links with jitter, unless the links are delayed already.
    */
-  static List<SlicedBaseline> under(List<Cell> cells, Shape shape, long seed) {
+  public static List<SlicedBaseline> under(List<Cell> cells, Shape shape, long seed) {
     List<SlicedBaseline> baselines = new ArrayList<>();
     Flush first = Collections.min(cells.stream().map(Cell::flush).toList());
     for (List<FloorSpec> rules : cells.stream().map(Floors::rules).distinct().toList()) {

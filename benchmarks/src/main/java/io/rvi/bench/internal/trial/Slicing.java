@@ -1,4 +1,4 @@
-package io.rvi.bench.internal.experiments.latency;
+package io.rvi.bench.internal.trial;
 
 import io.rvi.bench.lab.link.Delay;
 import java.time.Duration;

@@ -1,0 +1,96 @@
+package io.rvi.bench.internal.experiments.distance;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.internal.analysis.Floors;
+import io.rvi.bench.internal.analysis.Loads;
+import io.rvi.bench.internal.trial.BaselineContender;
+import io.rvi.bench.internal.trial.Contender;
+import io.rvi.bench.internal.trial.Estimates;
+import io.rvi.bench.internal.trial.Room;
+import io.rvi.bench.internal.trial.SlicedBaseline;
+import io.rvi.bench.internal.trial.Together;
+import io.rvi.bench.internal.trial.TrialContext;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Collectors;
+
+/**
+ * One repetition of cells with the same replica count and flush class. Their fresh clusters and the
+ * baselines are alive together, and take slices at every distance in random order.
+ *
+ * @param shapes the load at each distance; all have the same rounds
+ */
+record DistanceRun(List<Plan.Extra> places, Map<Distance, Shape> shapes) {
+  private Cell first() {
+    return places.get(0).cell();
+  }
+
+  private List<SlicedBaseline> baselines(long seed) {
+    return shapes.entrySet().stream()
+        .map(
+            one ->
+                new SlicedBaseline(Floors.rules(first()), one.getValue(), false, seed)
+                    .named(one.getKey()::baseline))
+        .toList();
+  }
+
+  /** Measures, and returns a progress line. */
+  String run(TrialContext context, Room room) throws InterruptedException {
+    List<DistanceCluster> clusters =
+        places.stream().map(place -> new DistanceCluster(context, place, shapes)).toList();
+    List<Contender> all = new ArrayList<>(clusters);
+    baselines(context.seed())
+        .forEach(one -> all.add(new BaselineContender(one, context.work(), places.get(0).fork())));
+    Random order = new Random(context.seed());
+    Map<Contender, String> failures = new HashMap<>();
+    int number = 0;
+    for (List<Contender> set : room.split(all, Contender::need, List.of(Contender::getClass))) {
+      int own = number++;
+      failures.putAll(
+          Together.run(
+              set,
+              order,
+              together -> {
+                Contender.measureLatency(together, own, Loads.rounds(shape()), context.phases());
+                together.each(Contender::finish);
+              }));
+    }
+    all.forEach(one -> one.record(context.found(), failures.get(one)));
+    return clusters.stream()
+        .map(one -> one.progress(failures.get(one)))
+        .collect(Collectors.joining("; "));
+  }
+
+  private Shape shape() {
+    return shapes.values().iterator().next();
+  }
+
+  /** The expected duration. */
+  double seconds() {
+    Shape shape = shape();
+    double load =
+        Estimates.READ_BACK_S
+            + Estimates.SLICE_S * Loads.rounds(shape)
+            + Estimates.seconds(shape.warmUp().plus(shape.measured()));
+    return baselines(0).stream().mapToDouble(SlicedBaseline::seconds).sum()
+        + places.stream()
+            .map(Plan.Extra::cell)
+            .mapToDouble(
+                cell ->
+                    Estimates.start(cell, 1) + Estimates.warmUp(shape, cell) + shapes.size() * load)
+            .sum();
+  }
+
+  /** The part of {@link #seconds} that lower JIT thresholds shorten. */
+  double scalableSeconds() {
+    return places.stream()
+        .filter(place -> place.fork() > 0)
+        .mapToDouble(place -> Estimates.scalableWarmUp(shape(), place.cell()))
+        .sum();
+  }
+}

@@ -1,0 +1,7 @@
+/**
+ * Measures latency against the round trip between nodes, for the backends and both baseline rules.
+ */
+@NullMarked
+package io.rvi.bench.internal.experiments.distance;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,40 @@
+package io.rvi.bench.lab;
+
+import io.rvi.spi.LogBackend;
+import io.rvi.spi.NodeSpec;
+import io.rvi.spi.StartException;
+import io.rvi.spi.server.ServerId;
+import io.rvi.spi.server.ServerLaunch;
+import java.nio.file.Path;
+
+/**
+ * Starts each node in the JVM of another cluster's node with the same id, and services on their
+ * own. The two nodes are one {@link Server}: what stops, kills or pauses one does so to both.
+ */
+record GuestLauncher(Cluster host, Launcher own) implements Launcher {
+  @Override
+  public Server node(LogBackend backend, NodeSpec spec) throws StartException {
+    Server server = host.slot(spec.id()).running();
+    String json = ServerJson.MAPPER.writeValueAsString(NodeFile.of(backend, spec));
+    String failure = server.askJvm(ServerLine.ADD_NODE + " " + json).orElseThrow();
+    if (!failure.isEmpty()) {
+      throw new StartException(StartException.Kind.MACHINE, spec.id() + ": " + failure, null);
+    }
+    return server;
+  }
+
+  @Override
+  public Server zooKeeper(ZooKeeperSpec spec) throws StartException {
+    return own.zooKeeper(spec);
+  }
+
+  @Override
+  public Server external(ServerId id, ServerLaunch launch, Path dataDir) throws StartException {
+    return own.external(id, launch, dataDir);
+  }
+
+  @Override
+  public void close() {
+    own.close();
+  }
+}

@@ -1,0 +1,93 @@
+package io.rvi.bench.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rvi.bench.result.Bundle;
+import io.rvi.bench.result.BundleShelf;
+import io.rvi.bench.result.FigureId;
+import io.rvi.bench.result.ResultId;
+import io.rvi.bench.result.Validity;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The distance experiment and its preset, through the command line. */
+final class DistanceRunTest {
+  private final Shell shell = new Shell();
+
+  @TempDir Path temp;
+
+  private String rvi(int code, String arguments) {
+    return shell.run(code, (Object[]) arguments.split(" "));
+  }
+
+  @Test
+  void shouldPlanSixPairedRepetitionsWithinHalfAnHour() {
+    String plan = rvi(0, "plan --preset distance");
+
+    assertThat(plan.lines().filter(line -> line.contains("under distance")))
+        .hasSize(6)
+        .allMatch(line -> line.contains("isr-n3-none-1024") && line.contains("raft-n3-none-1024"));
+    Matcher minutes = Pattern.compile("about (\\d+) min").matcher(plan);
+    assertThat(minutes.find()).isTrue();
+    assertThat(Integer.parseInt(minutes.group(1))).isLessThanOrEqualTo(30);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "roundTrips=0ms | from 0.1ms",
+        "roundTrips=2ms,2000us | duplicate",
+        "roundTrips=200ms | exceeds a fifth of failureDetection",
+        "replicas=1 | distance skips one replica",
+        "backend=etcd | etcd skips distance"
+      })
+  void shouldRefuseWhatItCannotMeasure(String property, String reason) {
+    rvi(ExitCode.CONFIGURATION, "plan --preset distance -P " + property);
+
+    assertThat(shell.errors()).contains(reason);
+  }
+
+  @Test
+  @Tag("slow")
+  void shouldDelayEachTopicAndBaselineByItsOwnDistance() throws Exception {
+    Path results = temp.resolve("results");
+    rvi(
+        0,
+        "run --preset distance -P backend=isr -P topology=embedded -P repetitions=1 -P warmup=1s -P duration=1s -P roundTrips=60ms,0.5ms -P failureDetection=3s -P ratePerSecond=50"
+            + (" -P output=" + results + " -P work=" + temp.resolve("work")));
+    rvi(0, "verify -o " + results);
+    Bundle bundle = Bundle.open(new BundleShelf(results).directories().get(0));
+
+    // Lower bounds that follow from the delays, whatever the machine's speed.
+    for (String subject :
+        List.of("isr-n3-none-1024", "floor-n3-a2-none-1024", "floor-n3-a1-none-1024")) {
+      assertThat(value(bundle, subject, "60ms.p50")).isGreaterThan(40);
+      assertThat(value(bundle, subject, "0.5ms.p50")).isGreaterThan(0.3);
+    }
+    assertThat(bundle.validity()).isEqualTo(Validity.DEGRADED);
+    assertThat(bundle.read("report/report.md"))
+        .contains("What does distance cost?", "waits for all");
+    String id = "rvi:" + bundle.digest().orElseThrow().substring(0, ResultId.HEX_DIGITS);
+    assertThat(rvi(0, "cite -o " + results + " " + id + "#distance/isr-n3-none-1024/60ms.p50"))
+        .contains("60 ms added to a round trip", "lognormal(30ms, 0.3) each way");
+    rvi(0, "export " + bundle.directory() + " --format omb-strict --to " + temp.resolve("omb"));
+  }
+
+  private static double value(Bundle bundle, String subject, String metric) throws Exception {
+    FigureId id = new FigureId("distance", subject, metric);
+    return bundle.figures().stream()
+        .filter(figure -> figure.id().equals(id))
+        .map(figure -> Objects.requireNonNull(figure.value(), figure.note()))
+        .findFirst()
+        .orElseThrow(() -> new AssertionError("no " + id));
+  }
+}

@@ -1,0 +1,139 @@
+package io.rvi.bench.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rvi.bench.config.ConfigSources;
+import io.rvi.bench.config.RunConfigReader;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.OutageEvent;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Step;
+import io.rvi.bench.internal.analysis.DecisionTables;
+import io.rvi.bench.internal.analysis.LoadFigures;
+import io.rvi.bench.internal.analysis.SharedClusters;
+import io.rvi.bench.internal.engine.PlanDraft;
+import io.rvi.bench.internal.engine.PlannedRun;
+import io.rvi.bench.lab.Lab;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** What the published presets measure. */
+final class StandardPlanTest {
+  private static final List<String> DESIGNS =
+      List.of("isr-n3-none-1024", "isr-n3-m2-none-1024", "raft-n3-none-1024");
+
+  private static PlannedRun run(String... properties) {
+    return PlanDraft.plan(
+        new RunConfigReader(Lab.backends())
+            .read(new ConfigSources(null, Map.of(), List.of(properties))));
+  }
+
+  private static Plan planned(String... properties) {
+    return run(properties).plan();
+  }
+
+  private static List<String> names(List<Cell> cells) {
+    return cells.stream().map(Cell::name).toList();
+  }
+
+  private static List<String> outageCells(Plan plan, OutageEvent event) {
+    return plan.steps().stream()
+        .flatMap(
+            step ->
+                step instanceof Step.OutageStep own
+                    ? own.events().stream().filter(event::equals).map(one -> own.cell().name())
+                    : Stream.empty())
+        .toList();
+  }
+
+  @Test
+  void shouldGiveTheThreeDesignsEveryFurtherExperiment() {
+    Plan plan = planned("preset=standard", "durabilityEvents=all");
+
+    assertThat(names(Objects.requireNonNull(plan.slow()).cells())).isEqualTo(DESIGNS);
+    assertThat(names(Objects.requireNonNull(plan.rate()).cells())).isEqualTo(DESIGNS);
+    assertThat(names(Objects.requireNonNull(plan.durability()).cells()))
+        .containsAll(DESIGNS)
+        .contains("isr-n3-m2-group-1024");
+    List<String> restarts = outageCells(plan, OutageEvent.ROLLING_RESTART);
+    assertThat(restarts).hasSameElementsAs(DESIGNS);
+    assertThat(LoadFigures.hasInterval(restarts.size() / DESIGNS.size(), 2)).isTrue();
+    assertThat(DecisionTables.isPreview(plan)).isFalse();
+  }
+
+  @Test
+  void shouldSkipPowerLossWithoutLoopDevicesUnlessItWasAskedFor() {
+    // Not even root can make a disk image there.
+    String work = "work=/proc/rvi";
+    PlannedRun preset = run("preset=standard", work);
+
+    assertThat(preset.plan().durability()).isNull();
+    assertThat(preset.notes()).anyMatch(note -> note.startsWith("durability skips power loss"));
+    assertThat(preset.needVolumes()).isEmpty();
+    assertThat(run("preset=standard", "experiment=durability", work).needVolumes())
+        .containsExactly("durability");
+  }
+
+  @Test
+  void shouldMatchWindowsOnlyIfTheSlowExperimentWasAskedFor() {
+    assertThat(planned("preset=standard").extras())
+        .noneMatch(trial -> trial.experiment().equals("slow"));
+    assertThat(planned("preset=standard", "experiment=slow").extras())
+        .anyMatch(trial -> trial.experiment().equals("slow"));
+  }
+
+  @Test
+  void shouldJudgeARateSweepByItsOwnClusters() {
+    assertThat(Objects.requireNonNull(planned("preset=standard").rate()).clusters()).isEqualTo(6);
+    assertThat(DecisionTables.isPreview(planned("experiment=rate", "repetitions=5"))).isTrue();
+    assertThat(DecisionTables.isPreview(planned("experiment=rate", "repetitions=6"))).isFalse();
+  }
+
+  @Test
+  void shouldKeepTheConfiguredDesignBesideThoseOfMinInSync() {
+    Plan plan = planned("experiment=tolerance,slow", "replicas=3", "minInSync=2");
+
+    assertThat(names(Objects.requireNonNull(plan.slow()).cells())).isEqualTo(DESIGNS);
+  }
+
+  @Test
+  void shouldCrashEveryFlushClassAndTheFirstInEveryRepetition() {
+    Plan plan =
+        planned(
+            "experiment=tolerance",
+            "backend=raft",
+            "replicas=3",
+            "flush=group,none",
+            "repetitions=2");
+
+    assertThat(plan.steps())
+        .map(step -> step.name() + "/" + step.fork())
+        .containsExactlyInAnyOrder(
+            "raft-n3-group-1024/0", "raft-n3-group-1024/1", "raft-n3-none-1024/0");
+  }
+
+  @Test
+  void shouldShareJvmsBetweenFlushClassesOnlyOfItsOwnNodes() {
+    Plan plan =
+        planned("experiment=latency", "backend=raft,etcd", "replicas=3", "flush=none,group");
+
+    assertThat(plan.cells().stream().map(new SharedClusters(plan)::clusterOf).distinct())
+        .map(Cell::backend)
+        .containsExactlyInAnyOrder("raft", "etcd", "etcd");
+    assertThat(
+            plan.cells().stream().map(new SharedClusters(plan.withRules(7))::clusterOf).distinct())
+        .hasSize(4);
+  }
+
+  @Test
+  void shouldKillKafkaAtMinIsrTwoInPresetReference() {
+    Plan plan = planned("preset=reference");
+
+    assertThat(names(plan.cells())).contains("kafka-n3-m2-none-1024");
+    assertThat(outageCells(plan, OutageEvent.FOLLOWER_KILL)).contains("kafka-n3-m2-none-1024");
+    assertThat(DecisionTables.isPreview(plan)).isFalse();
+  }
+}
