@@ -162,7 +162,7 @@ final class ReferencePlanTest {
         .filteredOn(one -> one.metric().equals("leader-kill.p50"))
         .map(one -> one.cell().replaceFirst("-.*", ""))
         .as("ZooKeeper does not wait for a timer after a kill")
-        .containsExactly("isr", "raft", "kafka", "etcd", "mysql");
+        .containsExactly("isr", "isr", "raft", "kafka", "kafka", "etcd", "mysql");
   }
 
   @Test
