@@ -134,21 +134,24 @@ final class LatencyRunTest {
   }
 
   @Test
-  void shouldMeasureEachFlushClassOnItsOwnClusterAfterItsOwnWarmUp() throws Exception {
+  void shouldMeasureEachFlushClassOnItsOwnClusterInTheSameJvms() throws Exception {
     Step step = StepOrder.loadStep(bothFlushClasses("isr"), 0);
     Plan plan = Plan.of("test", 1, 1, SHAPE, bothFlushClasses("isr"), null);
     try (Lab lab = Lab.open(directory.resolve("lab"))) {
       List<Cluster> started = new ArrayList<>();
-      lab.onStart(started::add);
+      List<Long> pids = new ArrayList<>();
+      lab.onStart(
+          cluster -> {
+            started.add(cluster);
+            pids.add(cluster.pid(cluster.nodes().get(0)).orElseThrow());
+          });
       TrialRunner runner = new TrialRunner(lab, directory, ClusterSpec::startingOften, this::raw);
 
       runner.run(plan.seed(), Trial.of(plan, step, 1).get(0));
 
       List<CellFinding> found = runner.findings().cells();
       assertThat(found).hasSize(2).extracting(CellFinding::failure).containsOnlyNulls();
-      assertThat(found)
-          .extracting(one -> Objects.requireNonNull(one.load()).warmUp())
-          .doesNotHaveDuplicates();
+      assertThat(pids).containsOnly(pids.get(0));
       assertThat(started)
           .extracting(cluster -> cluster.spec().settings().get("flush"))
           .containsExactlyInAnyOrder("none", "group");
