@@ -10,8 +10,8 @@ public enum DurabilityEvent {
   /** The leader of a level cluster loses power. */
   LEADER(2),
   /**
-   * All others are down while a majority, the leader among it, acknowledges; then that majority
-   * loses power at once. An in-sync set has shrunk to it.
+   * All others are down while a majority (or min ISR, if larger), the leader among it,
+   * acknowledges; then that majority loses power at once. An in-sync set has shrunk to it.
    */
   ACK_SET(2),
   /** All replicas of a level cluster lose power at once. */

@@ -54,10 +54,10 @@ public record Plan(
    * machines, records at risk and detection overhead, and lets flush classes share JVMs; version 6
    * measures failures first, bases counts on evidence and checks every load; version 7 measures
    * loads in slices, on clusters that are alive together; version 8 runs the flush classes of a
-   * load in the same JVMs, and crashes each of them. A bundle is always derived under the rules it
-   * was recorded with.
+   * load in the same JVMs, and crashes each of them; version 9 sweeps rates in those JVMs too, and
+   * times high rates in groups. A bundle is always derived under the rules it was recorded with.
    */
-  public static final int RULES = 8;
+  public static final int RULES = 9;
 
   /** One trial of an experiment that has no {@link Step} type of its own. */
   public record Extra(String experiment, Cell cell, int fork) {}

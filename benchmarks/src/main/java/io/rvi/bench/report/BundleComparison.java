@@ -94,7 +94,9 @@ public record BundleComparison(List<String> differences, List<Row> rows) {
   private static Map<FigureId, double[]> forks(Bundle bundle) throws BundleException {
     try {
       return bundle.has(RunJson.FINDINGS_PATH)
-          ? ForkLatencies.of(RunJson.findings(bundle.read(RunJson.FINDINGS_PATH)))
+          ? ForkLatencies.of(
+              RunJson.plan(bundle.read(RunJson.PLAN_PATH)),
+              RunJson.findings(bundle.read(RunJson.FINDINGS_PATH)))
           : Map.of();
     } catch (IllegalArgumentException e) {
       throw new BundleException(

@@ -140,7 +140,8 @@ public final class Export {
         cell.recordBytes(),
         load.layout(),
         warmUpNs,
-        load.measured().isZero() ? lengthNs(raw, warmUpNs) : load.measured().toNanos());
+        load.measured().isZero() ? lengthNs(raw, warmUpNs) : load.measured().toNanos(),
+        load.group());
   }
 
   /** From the end of the warm-up until one mean gap after the last operation was due. */

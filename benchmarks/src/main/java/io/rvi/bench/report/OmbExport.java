@@ -44,6 +44,7 @@ final class OmbExport {
    * @param recordBytes payload bytes of a record
    * @param warmUpNs what was meant to start before this is left out
    * @param measuredNs how long the part after it is
+   * @param group the appends in each operation
    */
   record Subject(
       String workload,
@@ -51,7 +52,8 @@ final class OmbExport {
       int recordBytes,
       Layout layout,
       long warmUpNs,
-      long measuredNs) {
+      long measuredNs,
+      int group) {
     /** Seconds of a sample: the last one may be short. */
     double seconds(long sample) {
       return Math.min(INTERVAL_NS, Math.max(1, measuredNs - sample * INTERVAL_NS)) / 1e9;
@@ -145,8 +147,8 @@ final class OmbExport {
     ArrayNode backlog = root.putArray("backlog");
     samples.forEach(
         (number, sample) -> {
-          rates.add(sample.publishUs.getTotalCount() / subject.seconds(number));
-          errors.add(sample.errors / subject.seconds(number));
+          rates.add(subject.group() * sample.publishUs.getTotalCount() / subject.seconds(number));
+          errors.add(subject.group() * sample.errors / subject.seconds(number));
           consumed.add(sample.endToEndUs.getTotalCount() / subject.seconds(number));
           backlog.add(sample.backlog);
         });

@@ -4,12 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleShelf;
-import io.rvi.bench.result.FigureId;
 import io.rvi.bench.result.Json;
 import io.rvi.bench.result.ResultId;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -47,12 +45,7 @@ final class DeploymentRunTest {
   }
 
   private static double value(Bundle bundle, String cell, String metric) throws Exception {
-    FigureId id = new FigureId("deployment", cell, metric);
-    return bundle.figures().stream()
-        .filter(figure -> figure.id().equals(id))
-        .map(figure -> Objects.requireNonNull(figure.value(), figure.note()))
-        .findFirst()
-        .orElseThrow(() -> new AssertionError("no " + id));
+    return BundleFigures.value(bundle, "deployment", cell, metric);
   }
 
   private static List<String> cells(String plan) {

@@ -4,12 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleShelf;
-import io.rvi.bench.result.FigureId;
 import io.rvi.bench.result.ResultId;
 import io.rvi.bench.result.Validity;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -83,11 +81,6 @@ final class DistanceRunTest {
   }
 
   private static double value(Bundle bundle, String subject, String metric) throws Exception {
-    FigureId id = new FigureId("distance", subject, metric);
-    return bundle.figures().stream()
-        .filter(figure -> figure.id().equals(id))
-        .map(figure -> Objects.requireNonNull(figure.value(), figure.note()))
-        .findFirst()
-        .orElseThrow(() -> new AssertionError("no " + id));
+    return BundleFigures.value(bundle, "distance", subject, metric);
   }
 }

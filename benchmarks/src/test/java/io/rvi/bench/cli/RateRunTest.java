@@ -10,6 +10,7 @@ import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.engine.Verdict;
 import io.rvi.bench.internal.experiments.rate.RateExperiment;
+import io.rvi.bench.report.Export;
 import io.rvi.bench.report.Rederivation;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleShelf;
@@ -86,6 +87,21 @@ final class RateRunTest {
 
     assertThat(new Rederivation(bundle).verify())
         .anySatisfy(finding -> assertThat(finding).startsWith(path));
+  }
+
+  @Test
+  void shouldCountEveryAppendOfAGroupInTablesAndExports() throws Exception {
+    assertThat(rvi("run", "rates=24000", "rateTime=1500ms", "rateSteps=0"))
+        .as(err.toString(UTF_8))
+        .isEqualTo(ExitCode.FINE);
+
+    Bundle bundle = Bundle.open(new BundleShelf(temp.resolve("results")).directories().get(0));
+    assertThat(new Rederivation(bundle).verify()).isEmpty();
+    JsonNode outcomes = Json.parse(bundle.read("derived/rates.json")).at("/rows/0/outcomes");
+    assertThat(outcomes.valueStream().mapToLong(JsonNode::asLong).sum()).isEqualTo(24_000);
+    JsonNode omb = Json.parse(Export.of(bundle, Export.Format.OMB).values().iterator().next());
+    assertThat(omb.at("/publishRate/0").asDouble() + omb.at("/publishErrorRate/0").asDouble())
+        .isEqualTo(24_000);
   }
 
   @Test

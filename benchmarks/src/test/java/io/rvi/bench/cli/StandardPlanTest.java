@@ -13,12 +13,15 @@ import io.rvi.bench.internal.analysis.LoadFigures;
 import io.rvi.bench.internal.analysis.SharedClusters;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.PlannedRun;
+import io.rvi.bench.internal.engine.Trial;
 import io.rvi.bench.lab.Lab;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the published presets measure. */
 final class StandardPlanTest {
@@ -87,9 +90,44 @@ final class StandardPlanTest {
 
   @Test
   void shouldJudgeARateSweepByItsOwnClusters() {
-    assertThat(Objects.requireNonNull(planned("preset=standard").rate()).clusters()).isEqualTo(6);
-    assertThat(DecisionTables.isPreview(planned("experiment=rate", "repetitions=5"))).isTrue();
-    assertThat(DecisionTables.isPreview(planned("experiment=rate", "repetitions=6"))).isFalse();
+    assertThat(Objects.requireNonNull(planned("preset=standard").rate()).clusters()).isEqualTo(5);
+    assertThat(DecisionTables.isPreview(planned("experiment=rate", "repetitions=4"))).isTrue();
+    assertThat(DecisionTables.isPreview(planned("experiment=rate", "repetitions=5"))).isFalse();
+  }
+
+  private static List<String> sweeps(PlannedRun run) {
+    return run.trials().stream()
+        .filter(one -> one.experiment().equals("rate"))
+        .map(Trial::description)
+        .toList();
+  }
+
+  @Test
+  void shouldSweepRatesInTheJvmsOfEachLatencyRepetition() {
+    PlannedRun run = run("preset=standard");
+
+    assertThat(sweeps(run)).isEmpty();
+    assertThat(run.trials())
+        .filteredOn(trial -> trial.step() instanceof Step.LoadStep)
+        .hasSize(5)
+        .allSatisfy(
+            trial ->
+                DESIGNS.forEach(
+                    cell -> assertThat(trial.description()).containsOnlyOnce("then rate-" + cell)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "saturation=0s",
+        "linkDelay=1ms",
+        "partitions=2",
+        "rateReplicas=7",
+        "topology=embedded"
+      })
+  void shouldSweepOnFreshClustersIfThoseJvmsDoNotSuit(String property) {
+    assertThat(sweeps(run("preset=standard", "experiment=latency,rate", property)))
+        .hasSize(5 * DESIGNS.size());
   }
 
   @Test

@@ -77,10 +77,10 @@ final class RunConfigReaderTest {
   }
 
   @Test
-  void shouldLoadEveryReplicaCountSixTimesInPresetStandard() {
+  void shouldLoadEveryReplicaCountFiveTimesInPresetStandard() {
     ExperimentChoice.Latency asPlanned = read("preset=standard").experiments().latency();
     assertThat(asPlanned.replicas()).containsExactly(1, 2, 3, 4, 5);
-    assertThat(asPlanned.repetitions()).isEqualTo(6);
+    assertThat(asPlanned.repetitions()).isEqualTo(5);
 
     assertThat(read("preset=standard", "replicas=2").experiments().latency().has(2)).isTrue();
   }

@@ -185,7 +185,7 @@ final class LoadMarksTest {
   }
 
   private static String median(LoadFinding... loads) {
-    return new LoadFigures(1, true, false).percentile(List.of(loads), LoadFinding::p50).text();
+    return new LoadFigures(1, true, 10).percentile(List.of(loads), LoadFinding::p50).text();
   }
 
   private static List<Mark> only(Mark mark, boolean fires) {

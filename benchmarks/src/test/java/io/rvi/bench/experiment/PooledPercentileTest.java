@@ -2,6 +2,7 @@ package io.rvi.bench.experiment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rvi.bench.internal.analysis.LoadFigures;
 import io.rvi.bench.internal.analysis.PooledPercentile;
 import io.rvi.bench.load.Percentile;
 import io.rvi.bench.load.SlowestTimes;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
 /** The pooled p99 against a sort of all operations. */
 final class PooledPercentileTest {
   private static final long SEED = 7;
+  private static final LoadFigures RULES = new LoadFigures(SEED, true, 6);
   private static final long FAILED = Long.MAX_VALUE;
 
   @Test
@@ -51,7 +53,7 @@ final class PooledPercentileTest {
     List<SlowestTimes> times =
         loads(forks, 0).stream().map(load -> Objects.requireNonNull(load.slowest())).toList();
 
-    assertThat(PooledPercentile.ofTimes(0.99, times, Duration.ofSeconds(10), SEED))
+    assertThat(PooledPercentile.ofTimes(0.99, times, Duration.ofSeconds(10), RULES))
         .isEqualTo(p99(forks, 0));
   }
 
@@ -67,13 +69,13 @@ final class PooledPercentileTest {
 
   @Test
   void shouldPoolOnlyShortUnsaturatedLoadsThatSufficeTogether() {
-    assertThat(PooledPercentile.p99(loads(forks(7, 427, 1), 0), SEED)).isEmpty();
-    assertThat(PooledPercentile.p99(loads(forks(2, 2_990, 1), 0), SEED)).isEmpty();
+    assertThat(PooledPercentile.p99(loads(forks(7, 427, 1), 0), RULES)).isEmpty();
+    assertThat(PooledPercentile.p99(loads(forks(2, 2_990, 1), 0), RULES)).isEmpty();
     List<LoadFinding> loads = new ArrayList<>(loads(forks(6, 600, 1), 0));
     loads.set(0, SampleLoads.with(loads.get(0), Map.of("saturated", true)));
-    assertThat(PooledPercentile.p99(loads, SEED)).isEmpty();
+    assertThat(PooledPercentile.p99(loads, RULES)).isEmpty();
     loads.set(0, SampleLoads.late(0, 0));
-    assertThat(PooledPercentile.p99(loads, SEED)).isEmpty();
+    assertThat(PooledPercentile.p99(loads, RULES)).isEmpty();
   }
 
   @Test
@@ -103,10 +105,10 @@ final class PooledPercentileTest {
 
     List<LoadFinding> loads = new ArrayList<>(loads(forks, 0));
     for (int i = 0; i < 3; i++) {
-      assertThat(PooledPercentile.p99(loads, SEED).orElseThrow().marks()).isEmpty();
+      assertThat(PooledPercentile.p99(loads, RULES).orElseThrow().marks()).isEmpty();
       loads.set(i, SampleLoads.with(loads.get(i), Map.of("unsteady", true)));
     }
-    assertThat(PooledPercentile.p99(loads, SEED).orElseThrow().marks())
+    assertThat(PooledPercentile.p99(loads, RULES).orElseThrow().marks())
         .containsExactly(Mark.NOT_STEADY);
   }
 
@@ -117,7 +119,7 @@ final class PooledPercentileTest {
     List<LoadFinding> loads = new ArrayList<>(loads(forks(6, 600, 1), 0));
     loads.set(0, SampleLoads.with(loads.get(0), Map.of("conditions", starved)));
 
-    assertThat(PooledPercentile.p99(loads, SEED).orElseThrow().marks())
+    assertThat(PooledPercentile.p99(loads, RULES).orElseThrow().marks())
         .containsExactly(Mark.CPU_STARVED);
   }
 
@@ -147,7 +149,7 @@ final class PooledPercentileTest {
   }
 
   private static Figure p99(List<long[]> forks, int latePercent) {
-    return PooledPercentile.p99(loads(forks, latePercent), SEED).orElseThrow();
+    return PooledPercentile.p99(loads(forks, latePercent), RULES).orElseThrow();
   }
 
   private static List<LoadFinding> loads(List<long[]> forks, int latePercent) {

@@ -73,6 +73,19 @@ final class WarmUpTest {
     assertThat(curve.steady()).isEqualTo(steady);
   }
 
+  @ParameterizedTest
+  @CsvSource({"0, 1, true", "10, 13, true", "500, 75, false"})
+  void shouldApplyAnotherRateOnlyWhileAJvmCompiles(int compiling, int windows, boolean steady)
+      throws InterruptedException {
+    WarmUp warmUp = warmUp(AUTOMATIC, i -> i >= 8 && i < 8 + compiling ? 400 : 0);
+    assertThat(warmUp.apply(load(1, i -> 1)).windows()).hasSize(8);
+
+    WarmUpCurve curve = warmUp.forFurtherShape().applyWhileCompiling(load(1, i -> 1));
+
+    assertThat(curve.windows()).hasSize(windows);
+    assertThat(curve.steady()).isEqualTo(steady);
+  }
+
   @Test
   void shouldJudgeEachLoadShapeByItsOwnWindows() throws InterruptedException {
     WarmUp warmUp = warmUp(AUTOMATIC, i -> 0);

@@ -100,7 +100,7 @@ public final class DecisionTables {
     boolean sweepsTooRarely =
         sweep != null
             && (plan.rules() >= OWN_SWEEPS_RULES
-                ? sweep.clusters() < LoadFigures.FORKS_FOR_RANKS
+                ? sweep.clusters() < LoadFigures.forksNeeded(plan)
                 : repetitions < Tables.FORKS_FOR_INTERVAL);
     return sweepsTooRarely
         || (Loads.hasLoad(plan.shape()) && repetitions < Pairing.repetitionsNeeded(plan));

@@ -4,7 +4,9 @@ import io.rvi.bench.experiment.Tables;
 import io.rvi.bench.stats.Bootstrap;
 import io.rvi.bench.stats.Comparison;
 import io.rvi.bench.stats.Interval;
+import io.rvi.bench.stats.RankInterval;
 import java.util.Arrays;
+import java.util.function.DoubleUnaryOperator;
 import org.apache.commons.math3.distribution.NormalDistribution;
 import org.apache.commons.math3.distribution.TDistribution;
 import org.apache.commons.math3.stat.StatUtils;
@@ -26,6 +28,29 @@ public final class FewRepetitions {
     double deviations = Math.sqrt(repetitions / (repetitions - 1.0)) * student(repetitions - 1);
     return new Bootstrap(
         seed, new NormalDistribution(null, 0, 1).cumulativeProbability(-deviations));
+  }
+
+  /**
+   * The interval of a median, from ranks if there are enough values. Otherwise it is Student's for
+   * their logarithms, which assumes that noise multiplies them, or for the values themselves if one
+   * is not positive.
+   */
+  static Interval median(double[] values, double median) {
+    int count = values.length;
+    double[] sorted = Arrays.stream(values).sorted().toArray();
+    if (count >= LoadFigures.FORKS_FOR_RANKS) {
+      int low = (int) RankInterval.of(count, 0.5).low();
+      return new Interval(sorted[low - 1], median, sorted[count - low]);
+    }
+    boolean arePositive = sorted[0] > 0;
+    double[] scaled = arePositive ? Arrays.stream(sorted).map(Math::log).toArray() : sorted;
+    DoubleUnaryOperator back = arePositive ? PairedRatio::exp : PairedRatio::rounded;
+    double mean = StatUtils.mean(scaled);
+    double margin = student(count - 1) * Math.sqrt(StatUtils.variance(scaled) / count);
+    return new Interval(
+        Math.min(median, back.applyAsDouble(mean - margin)),
+        median,
+        Math.max(median, back.applyAsDouble(mean + margin)));
   }
 
   /**

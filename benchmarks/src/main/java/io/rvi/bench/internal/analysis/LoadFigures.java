@@ -9,7 +9,6 @@ import io.rvi.bench.load.Percentile;
 import io.rvi.bench.stats.Bootstrap;
 import io.rvi.bench.stats.Interval;
 import io.rvi.bench.stats.Mark;
-import io.rvi.bench.stats.RankInterval;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -22,12 +21,14 @@ import java.util.function.ToDoubleFunction;
  *
  * @param seed of the intervals' resampling
  * @param marksFigures {@link Plan#marksFigures}
- * @param ranksFew whether too few repetitions for a bootstrap may still get an interval from their
- *     ranks
+ * @param forksNeeded the fewest repetitions that give a median an interval
  */
-public record LoadFigures(long seed, boolean marksFigures, boolean ranksFew) {
+public record LoadFigures(long seed, boolean marksFigures, int forksNeeded) {
   /** The fewest repetitions whose range holds their median with 95% confidence. */
   public static final int FORKS_FOR_RANKS = 6;
+
+  /** From these rules on, a median gets an interval from as few repetitions as a paired ratio. */
+  private static final int STUDENT_RULES = 9;
 
   /** Fewer trials than this carry no interval. */
   private static final int TRIALS_FOR_INTERVAL = 5;
@@ -42,7 +43,23 @@ public record LoadFigures(long seed, boolean marksFigures, boolean ranksFew) {
 
   /** With a plan's seed and rules. */
   public LoadFigures(Plan plan) {
-    this(plan.seed(), plan.marksFigures(), plan.rules() >= Pairing.RULES);
+    this(plan.seed(), plan.marksFigures(), forksNeeded(plan));
+  }
+
+  /** The fewest repetitions that give a median an interval under a plan's rules. */
+  public static int forksNeeded(Plan plan) {
+    if (plan.rules() >= STUDENT_RULES) {
+      return PairedRatio.REPETITIONS_MIN;
+    }
+    return plan.rules() >= Pairing.RULES ? FORKS_FOR_RANKS : Tables.FORKS_FOR_INTERVAL;
+  }
+
+  /** Whether these repetitions are enough for a pooled percentile's interval, or for a verdict. */
+  public boolean areEnough(List<LoadFinding> loads) {
+    return loads.size()
+        >= (loads.stream().allMatch(load -> load.slices() != null)
+            ? forksNeeded
+            : Tables.FORKS_FOR_INTERVAL);
   }
 
   /** Adds the marks of the loads that a figure summarizes. */
@@ -63,7 +80,7 @@ public record LoadFigures(long seed, boolean marksFigures, boolean ranksFew) {
 
   /** The p99 in milliseconds, pooled if only all loads together have enough operations. */
   public Figure p99(List<LoadFinding> loads) {
-    return PooledPercentile.p99(loads, seed).orElseGet(() -> percentile(loads, LoadFinding::p99));
+    return PooledPercentile.p99(loads, this).orElseGet(() -> percentile(loads, LoadFinding::p99));
   }
 
   /** A percentile in milliseconds. */
@@ -89,29 +106,21 @@ public record LoadFigures(long seed, boolean marksFigures, boolean ranksFew) {
         .withMarks(SliceMarks.ofTrend(loads));
   }
 
-  /** The median over forks, with a bootstrap interval where there are forks enough. */
+  /** The median over forks, with an interval where there are enough of them. */
   public <T> Figure median(List<T> forks, ToDoubleFunction<T> value, String unit) {
     if (forks.isEmpty()) {
       return Figure.missing(unit, "no repetition succeeded");
     }
     double[] values = forks.stream().mapToDouble(value).toArray();
     Interval interval = new Bootstrap(seed).median(values);
-    if (ranksFew && values.length >= FORKS_FOR_RANKS && values.length < Tables.FORKS_FOR_INTERVAL) {
-      Arrays.sort(values);
-      int low = (int) RankInterval.of(values.length, 0.5).low();
-      return new Figure(
-          interval.estimate(),
-          unit,
-          values[low - 1],
-          values[values.length - low],
-          false,
-          values.length,
-          "");
+    if (values.length < forksNeeded) {
+      return Figure.of(interval.estimate(), unit, values.length);
     }
-    return forks.size() < Tables.FORKS_FOR_INTERVAL
-        ? Figure.of(interval.estimate(), unit, forks.size())
-        : new Figure(
-            interval.estimate(), unit, interval.low(), interval.high(), false, forks.size(), "");
+    if (values.length < Tables.FORKS_FOR_INTERVAL) {
+      interval = FewRepetitions.median(values, interval.estimate());
+    }
+    return new Figure(
+        interval.estimate(), unit, interval.low(), interval.high(), false, values.length, "");
   }
 
   /** The median of trials, with an interval where there are enough of them. */

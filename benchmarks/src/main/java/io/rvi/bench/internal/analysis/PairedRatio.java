@@ -139,11 +139,16 @@ public record PairedRatio(Figure figure, boolean isWithinRun) {
     return new Figure(exp(log), "x", exp(log - margin), exp(log + margin), false, forks, "");
   }
 
+  /** Rounded like every result of logarithms. */
+  static double exp(double log) {
+    return rounded(Math.exp(log));
+  }
+
   /**
    * Rounded, because {@code verify} compares exactly and platforms differ in the last digits of
    * logarithms.
    */
-  static double exp(double log) {
-    return BigDecimal.valueOf(Math.exp(log)).round(new MathContext(6)).doubleValue();
+  static double rounded(double value) {
+    return BigDecimal.valueOf(value).round(new MathContext(6)).doubleValue();
   }
 }

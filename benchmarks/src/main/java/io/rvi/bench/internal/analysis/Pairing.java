@@ -2,7 +2,6 @@ package io.rvi.bench.internal.analysis;
 
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Findings;
-import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Tables;
 import io.rvi.bench.internal.analysis.PairedRatio.Series;
@@ -26,14 +25,7 @@ public final class Pairing {
 
   /** The repetitions of the grid's loads that comparing them takes. */
   public static int repetitionsNeeded(Plan plan) {
-    return applies(plan) ? LoadFigures.FORKS_FOR_RANKS : Tables.FORKS_FOR_INTERVAL;
-  }
-
-  /** The fewest of these loads that give a percentile an interval. */
-  public static int repetitionsNeeded(List<LoadFinding> loads) {
-    return loads.stream().allMatch(load -> load.slices() != null)
-        ? LoadFigures.FORKS_FOR_RANKS
-        : Tables.FORKS_FOR_INTERVAL;
+    return applies(plan) ? LoadFigures.forksNeeded(plan) : Tables.FORKS_FOR_INTERVAL;
   }
 
   /** Whether the grid's nodes run in the client's JVM while under load, whatever their topology. */

@@ -48,12 +48,12 @@ public final class PooledPercentile {
   }
 
   /** The p99 from the times that the findings store; empty where {@link #of} is. */
-  public static Optional<Figure> p99(List<LoadFinding> loads, long seed) {
+  public static Optional<Figure> p99(List<LoadFinding> loads, LoadFigures rules) {
     return of(
         0.99,
         loads,
         loads.stream().flatMap(one -> Stream.ofNullable(one.slowest())).toList(),
-        seed);
+        rules);
   }
 
   /**
@@ -63,7 +63,7 @@ public final class PooledPercentile {
    * @param times one for each load
    */
   public static Optional<Figure> of(
-      double quantile, List<LoadFinding> loads, List<SlowestTimes> times, long seed) {
+      double quantile, List<LoadFinding> loads, List<SlowestTimes> times, LoadFigures rules) {
     long operations = operations(quantile, loads);
     if (operations == 0) {
       return Optional.empty();
@@ -88,8 +88,7 @@ public final class PooledPercentile {
     if (valueNs == FAILED) {
       return Optional.of(amongFailed(quantile, loads, remark, marks));
     }
-    Figure figure =
-        figure(responses, valueNs, forks >= Pairing.repetitionsNeeded(loads), seed, remark);
+    Figure figure = figure(responses, valueNs, rules.areEnough(loads), rules.seed(), remark);
     boolean isLate =
         new Percentile(quantile, valueNs, false, true, operations, services.at(once)).senderLate();
     return Optional.of(
@@ -104,7 +103,7 @@ public final class PooledPercentile {
    * @param deadline what a failed operation took at least
    */
   public static Figure ofTimes(
-      double quantile, List<SlowestTimes> times, Duration deadline, long seed) {
+      double quantile, List<SlowestTimes> times, Duration deadline, LoadFigures rules) {
     int forks = times.size();
     int[] once = new int[forks];
     Arrays.fill(once, 1);
@@ -114,7 +113,7 @@ public final class PooledPercentile {
     if (valueNs == FAILED) {
       return Figure.atLeast(deadline.toNanos() / NS_PER_MS, "ms", forks).withRemark(remark);
     }
-    Figure figure = figure(responses, valueNs, forks >= LoadFigures.FORKS_FOR_RANKS, seed, remark);
+    Figure figure = figure(responses, valueNs, forks >= rules.forksNeeded(), rules.seed(), remark);
     return responses.isExact ? figure : tooSlow();
   }
 

@@ -17,6 +17,9 @@ public record SharedClusters(Plan plan) {
   /** From these rules on, the clusters of all flush classes run together in the same JVMs. */
   private static final int COMMON_JVMS_RULES = 8;
 
+  /** From these rules on, other experiments may use a latency repetition's JVMs after it. */
+  private static final int SEQUELS_RULES = 9;
+
   /**
    * Equal for cells that can share a cluster or its JVMs. Several partitions cannot: they would
    * spread over the nodes of the widest cell, and the idle ones of other cells would take CPU time.
@@ -34,6 +37,21 @@ public record SharedClusters(Plan plan) {
         cell.topology(),
         cell.settings(),
         false);
+  }
+
+  /**
+   * Whether another cell can run in the JVMs of a loaded one. Bursts must have compiled the code
+   * for high rates, and links must be direct.
+   */
+  public boolean hosts(Cell loaded, Cell guest) {
+    return plan.rules() >= SEQUELS_RULES
+        && sharesJvms(loaded)
+        && !loaded.has(Cell.Trait.NO_PLACEMENT)
+        && Layouts.isSingle(plan.shape())
+        && !plan.shape().saturation().isZero()
+        && plan.shape().linkDelay() == null
+        && loaded.backend().equals(guest.backend())
+        && loaded.replicas() >= guest.replicas();
   }
 
   /** Whether some JVMs are loaded in several flush classes. */
@@ -58,8 +76,11 @@ public record SharedClusters(Plan plan) {
         && !cell.has(Cell.Trait.EXTERNAL);
   }
 
-  /** A node JVM costs minutes of warm-up, and a second node in it next to nothing. */
-  private boolean sharesJvms(Cell cell) {
+  /**
+   * Whether its nodes run beside others: a JVM costs minutes of warm-up, a second node next to
+   * nothing.
+   */
+  public boolean sharesJvms(Cell cell) {
     return plan.rules() >= COMMON_JVMS_RULES
         && cell.topology() == Topology.PROCESSES
         && !Pairing.isInOneJvm(plan)

@@ -103,10 +103,22 @@ public final class CellVerdict {
    * @param what the loads are, in the plural
    */
   public void addAudits(List<LoadFinding> loads, String what) {
+    addAudits(loads, what, true);
+  }
+
+  private void addAudits(List<LoadFinding> loads, String what, boolean countsDropouts) {
     for (Warning warning : ConditionMarks.of(loads, what, true)) {
       Mark mark = warning.mark();
       addIf(mark == Mark.PROMISE_BROKEN, Severity.UNSAFE, warning);
-      addIf(mark == Mark.REPLICA_DROPPED || mark == Mark.NOT_READ_BACK, Severity.DEGRADED, warning);
+      addIf(
+          (countsDropouts && mark == Mark.REPLICA_DROPPED) || mark == Mark.NOT_READ_BACK,
+          Severity.DEGRADED,
+          warning);
     }
+  }
+
+  /** The same for deliberate overloads, in which a replica is expected to fall behind. */
+  public void addAuditsOfOverloads(List<LoadFinding> loads) {
+    addAudits(loads, "overloads", false);
   }
 }

@@ -9,6 +9,7 @@ import io.rvi.bench.experiment.Step;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.trial.Room;
+import io.rvi.bench.internal.trial.Sequel;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.spi.Setting;
 import java.util.List;
@@ -108,6 +109,11 @@ public interface Experiment {
   /** Its share of a step; empty if it has none. */
   default Optional<Task> task(Plan plan, Step step) {
     return Optional.empty();
+  }
+
+  /** Its work that runs at the end of a latency repetition, instead of as a task. */
+  default List<Sequel> sequels(Plan plan, Step.LoadStep step) {
+    return List.of();
   }
 
   /**

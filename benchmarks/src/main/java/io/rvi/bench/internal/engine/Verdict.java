@@ -88,7 +88,7 @@ public final class Verdict {
 
   /** Degrades an experiment's loads if the plan repeats them too rarely for intervals. */
   public void addIfPreview(String experiment, Plan plan) {
-    if (plan.repetitions() < LoadFigures.FORKS_FOR_RANKS) {
+    if (plan.repetitions() < LoadFigures.forksNeeded(plan)) {
       String text = DecisionTable.PREVIEW + ", too few repetitions for latency intervals";
       add(
           new Problem(

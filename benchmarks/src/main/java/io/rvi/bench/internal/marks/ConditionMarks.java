@@ -57,6 +57,12 @@ public final class ConditionMarks {
    * @param marksFigures {@code Plan.marksFigures}; if false, the caller reports drift
    */
   public static List<Warning> of(List<LoadFinding> loads, String what, boolean marksFigures) {
+    return of(loads, what, marksFigures, true);
+  }
+
+  /** The same; a common trend means something only if the loads are repetitions that kept up. */
+  public static List<Warning> of(
+      List<LoadFinding> loads, String what, boolean marksFigures, boolean judgesTrend) {
     Map<Mark, List<String>> details = new LinkedHashMap<>();
     for (LoadFinding load : loads) {
       List<Warning> warnings = new ArrayList<>(marksFigures ? ofFigures(load) : ofWholeLoad(load));
@@ -70,7 +76,7 @@ public final class ConditionMarks {
           (mark, detail) -> details.computeIfAbsent(mark, key -> new ArrayList<>()).add(detail));
     }
     List<Warning> warnings = new ArrayList<>();
-    SliceMarks.ofTrend(loads)
+    SliceMarks.ofTrend(judgesTrend ? loads : List.of())
         .forEach(
             mark -> warnings.add(new Warning(mark, "latency had the same trend across " + what)));
     details.forEach(

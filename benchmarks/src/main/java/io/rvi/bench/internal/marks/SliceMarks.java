@@ -20,7 +20,7 @@ import org.apache.commons.math3.stat.StatUtils;
 /** Summarizes the slices of a load, and finds the marks that follow from them. */
 public final class SliceMarks {
   /** Two repetitions agree in sign half of the time. */
-  private static final int TREND_REPETITIONS_MIN = 3;
+  public static final int TREND_REPETITIONS_MIN = 3;
 
   /** One-sided, so noise alone passes for a trend in at most 2% of the loads. */
   private static final double TREND_CONFIDENCE = 0.99;
@@ -54,12 +54,23 @@ public final class SliceMarks {
 
   /** Summarizes the counted part of one round. */
   public static Slice slice(LoadResult round) {
+    return parts(round, 1).get(0);
+  }
+
+  /** Summarizes the counted part of one round as consecutive slices of equal size. */
+  public static List<Slice> parts(LoadResult round, int count) {
     OperationLog log = round.operations();
-    return slice(
+    long[] all =
         IntStream.range(log.size() - (int) round.intended(), log.size())
             .mapToLong(
                 i -> log.outcome(i) == Outcome.COMMITTED ? log.responseNs(i) : Long.MAX_VALUE)
-            .toArray());
+            .toArray();
+    return IntStream.range(0, count)
+        .mapToObj(
+            i ->
+                slice(
+                    Arrays.copyOfRange(all, all.length * i / count, all.length * (i + 1) / count)))
+        .toList();
   }
 
   private static long nextRank(long rank) {

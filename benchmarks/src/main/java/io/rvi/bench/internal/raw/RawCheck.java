@@ -127,6 +127,12 @@ public final class RawCheck {
         "the sender's lateness of " + RunFiles.FINDINGS + " is not this");
   }
 
+  /** Checks a load's operations and JVM pauses; {@code name} is their path without extension. */
+  public void load(String name, LoadFinding load, long warmUpNs) {
+    file(name + ".csv.gz", file -> load(OperationTimes.read(file, warmUpNs), load));
+    pauses(name + ".", load);
+  }
+
   /** Checks the end-to-end figures of a load with an uncounted lead-in of this length. */
   public void endToEnd(String name, LoadFinding load, long warmUpNs) {
     endToEnd(

@@ -100,7 +100,7 @@ public final class EndToEnd {
   }
 
   private Figure p99(List<LoadFinding> loads) {
-    return PooledPercentile.p99(received(loads), plan.seed())
+    return PooledPercentile.p99(received(loads), new LoadFigures(plan))
         .map(
             pooled ->
                 new LoadFigures(plan)

@@ -86,7 +86,7 @@ final class Acks {
 
   /**
    * Whether appends are waiting and none has ended since the previous call. A sample does not see
-   * every end, but its load is a closed loop, which sends only when an append has ended.
+   * every end, so it notices a stall only in a closed loop, which sends when an append has ended.
    */
   synchronized boolean isStalled() {
     long progress = isSample ? sent.get() : ended;

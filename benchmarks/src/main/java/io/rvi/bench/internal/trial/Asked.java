@@ -10,6 +10,7 @@ import io.rvi.bench.load.Operation;
 import io.rvi.bench.load.Tail;
 import io.rvi.spi.StartException;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
@@ -35,6 +36,17 @@ record Asked(Operation operation, Runnable end) implements Operation, AutoClosea
       case VISIBLE -> visible(cluster, log, clients);
       case READ -> reads(log, clients);
     };
+  }
+
+  /** Each operation starts so many appends at once, and ends when all have ended. */
+  static Asked groups(int size, TopicClients clients) {
+    return new Asked(
+        index -> {
+          CompletableFuture<?>[] appends = new CompletableFuture<?>[size];
+          Arrays.setAll(appends, i -> clients.append(index * size + i));
+          return CompletableFuture.allOf(appends);
+        },
+        () -> {});
   }
 
   /** The consumer has a client of its own, as one on another machine would. */

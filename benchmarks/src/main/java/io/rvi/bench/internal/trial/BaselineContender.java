@@ -27,15 +27,24 @@ public final class BaselineContender implements Contender {
   }
 
   /**
-   * The baselines of these cells on their own links. Where the rules differ, the first flush class
-   * also runs over links with jitter, unless the links are delayed already.
+   * The baselines of these cells on their own links. With the fewest replicas at which the rules
+   * differ, the first flush class also runs over links with jitter, unless the links are delayed
+   * already.
    */
   public static List<SlicedBaseline> under(List<Cell> cells, Shape shape, long seed) {
     List<SlicedBaseline> baselines = new ArrayList<>();
     Flush first = Collections.min(cells.stream().map(Cell::flush).toList());
+    int fewest =
+        cells.stream()
+            .filter(cell -> cell.flush() == first && Floors.rules(cell).size() > 1)
+            .mapToInt(Cell::replicas)
+            .min()
+            .orElse(0);
     for (List<FloorSpec> rules : cells.stream().map(Floors::rules).distinct().toList()) {
       baselines.add(new SlicedBaseline(rules, shape, false, seed));
-      if (rules.size() > 1 && rules.get(0).flush() == first && shape.linkDelay() == null) {
+      if (rules.get(0).replicas() == fewest
+          && rules.get(0).flush() == first
+          && shape.linkDelay() == null) {
         baselines.add(new SlicedBaseline(rules, shape, true, seed));
       }
     }

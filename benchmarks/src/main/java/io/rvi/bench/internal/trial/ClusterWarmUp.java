@@ -114,6 +114,11 @@ public final class ClusterWarmUp {
     return next.apply(load);
   }
 
+  /** Applies another rate of the latest load, which is steady, until the compilers are quiet. */
+  public WarmUpCurve applyAnotherRate(WarmUpLoad load) throws InterruptedException {
+    return warmUp.forFurtherShape().applyWhileCompiling(load);
+  }
+
   /**
    * Refuses a cluster that lost a node under load: its figures would be those of fewer replicas.
    *

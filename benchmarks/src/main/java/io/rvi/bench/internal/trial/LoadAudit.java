@@ -48,7 +48,7 @@ public final class LoadAudit {
   public enum Extent {
     /** Every one. */
     ALL,
-    /** A seeded sample, for a closed loop at full speed. */
+    /** A seeded sample, for loads at or near full speed. */
     SAMPLE
   }
 

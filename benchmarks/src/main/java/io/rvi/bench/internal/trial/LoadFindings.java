@@ -19,11 +19,19 @@ import org.jspecify.annotations.Nullable;
 final class LoadFindings {
   private LoadFindings() {}
 
-  /** Null for a load that belongs to no set. */
-  static @Nullable Slices slices(@Nullable Integer set, Rounds rounds, Slices.@Nullable Cpu cpu) {
-    return set == null
+  /** How a load is stored as slices: its set of loads that take turns, and slices per round. */
+  record Slicing(int set, int perRound) {}
+
+  /** Null for a load that is not sliced. */
+  static @Nullable Slices slices(@Nullable Slicing how, Rounds rounds, Slices.@Nullable Cpu cpu) {
+    return how == null
         ? null
-        : new Slices(set, rounds.results().stream().map(SliceMarks::slice).toList(), cpu);
+        : new Slices(
+            how.set(),
+            rounds.results().stream()
+                .flatMap(round -> SliceMarks.parts(round, how.perRound()).stream())
+                .toList(),
+            cpu);
   }
 
   /** What a pooled p99 needs; null if the load has its own. */
@@ -33,7 +41,7 @@ final class LoadFindings {
 
   /** The finding of appends that were timed to their receipt; writes them to a file. */
   static LoadFinding endToEnd(
-      Rounds all, OpenLoopPlan whole, @Nullable Integer set, boolean keepsSlowest, Path file)
+      Rounds all, OpenLoopPlan whole, @Nullable Slicing slicing, boolean keepsSlowest, Path file)
       throws IOException {
     LoadResult load = all.joined(whole);
     OperationsFile.write(load.operations(), file);
@@ -60,6 +68,6 @@ final class LoadFindings {
         keepsSlowest ? slowest(load) : null,
         null,
         null,
-        slices(set, all, null));
+        slices(slicing, all, null));
   }
 }

@@ -88,10 +88,17 @@ public final class LoadTrial implements AutoCloseable {
   private @Nullable List<Long> ownNs;
   private LoadFinding.@Nullable Audit latencyFound;
   private boolean keepsSlowest;
-  private @Nullable Integer set;
+  private LoadFindings.@Nullable Slicing slicing;
 
   /** Prepares loads on an existing topic. */
   public LoadTrial(Cluster cluster, TopicClients clients, Cell cell, Shape shape, long seed)
+      throws StartException, TrialException, InterruptedException {
+    this(cluster, clients, cell, shape, seed, 1);
+  }
+
+  /** The same with so many appends in each operation; of groups, a sample is read back. */
+  public LoadTrial(
+      Cluster cluster, TopicClients clients, Cell cell, Shape shape, long seed, int group)
       throws StartException, TrialException, InterruptedException {
     this.cluster = cluster;
     this.shape = shape;
@@ -104,9 +111,13 @@ public final class LoadTrial implements AutoCloseable {
     this.inFlight = Layouts.inFlight(LoadFigures.PIPELINE_DEPTH, clients.layout(), cell);
     this.append = clients::append;
     this.watch = new LoadWatch(cluster, clients.topic());
-    this.latencyAudit = new LoadAudit(cluster, clients, cell, LoadAudit.Extent.ALL, seed);
+    LoadAudit.Extent extent = group > 1 ? LoadAudit.Extent.SAMPLE : LoadAudit.Extent.ALL;
+    this.latencyAudit = new LoadAudit(cluster, clients, cell, extent, seed);
     this.throughputAudit = new LoadAudit(cluster, clients, cell, LoadAudit.Extent.SAMPLE, seed);
-    this.asked = Asked.of(Loads.workload(shape).kind(), cluster, clients);
+    this.asked =
+        group > 1
+            ? Asked.groups(group, clients)
+            : Asked.of(Loads.workload(shape).kind(), cluster, clients);
   }
 
   /** Stores its slowest times if they carry no p99, so that repetitions can be pooled. */
@@ -116,7 +127,12 @@ public final class LoadTrial implements AutoCloseable {
 
   /** Stores its rounds as slices of a set of loads that take turns. */
   public void joinSet(int number) {
-    set = number;
+    slicing = new LoadFindings.Slicing(number, 1);
+  }
+
+  /** Stores its only round as consecutive slices, so that repetitions can show a common trend. */
+  public void keepParts(int count) {
+    slicing = new LoadFindings.Slicing(0, count);
   }
 
   /** Starts a period without load, after the last round. */
@@ -332,13 +348,13 @@ public final class LoadTrial implements AutoCloseable {
             : LoadFindings.endToEnd(
                 new Rounds(receipts),
                 load.plan(),
-                set,
+                slicing,
                 keepsSlowest,
                 raw.file(step, name + Layouts.END_TO_END_FILE)),
         keepsSlowest ? LoadFindings.slowest(load) : null,
         readLatencyBack(),
         saturations.isEmpty() ? null : throughputAudit.readBack(),
-        LoadFindings.slices(set, all, watch.cpu()));
+        LoadFindings.slices(slicing, all, watch.cpu()));
   }
 
   private static TrialException nothingCommitted(String load, OutcomeCounts counts) {

@@ -167,7 +167,7 @@ public final class SlicedBaseline {
             null,
             all.pacedP99Ns(),
             all.pacedOperations(),
-            LoadFindings.slices(set, rounds, null));
+            LoadFindings.slices(new LoadFindings.Slicing(set, 1), rounds, null));
   }
 
   /** Ends the processes. */

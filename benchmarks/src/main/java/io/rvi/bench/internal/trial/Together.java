@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 
 /**
  * Clusters and baselines that are alive at the same time and work in turn, so that the host's
@@ -60,6 +61,17 @@ public final class Together<T extends Together.Member> {
       }
     }
     return set.failures;
+  }
+
+  /** Runs sets one after another, each with the script for its number. Returns all failures. */
+  public static <T extends Member> Map<T, String> runInTurn(
+      List<List<T>> sets, Random order, IntFunction<Script<T>> scripts)
+      throws InterruptedException {
+    Map<T, String> failures = new HashMap<>();
+    for (int number = 0; number < sets.size(); number++) {
+      failures.putAll(run(sets.get(number), order, scripts.apply(number)));
+    }
+    return failures;
   }
 
   /** Each member that has not failed, in the given order. */

@@ -5,6 +5,7 @@ import io.rvi.bench.load.warmup.WarmUpCurve.Window;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /** One warm-up: applies load shapes in turn, each until it is steady, within common limits. */
@@ -60,6 +61,16 @@ public final class WarmUp {
     return new WarmUpCurve(windows, steady && !cold);
   }
 
+  /**
+   * Applies another rate of a load that is already steady, for as long as it makes a JVM compile.
+   * That is one window if the rate reaches no new code.
+   */
+  public WarmUpCurve applyWhileCompiling(WarmUpLoad load) throws InterruptedException {
+    boolean quiet =
+        run(load, limits.max().toMillis(), () -> SteadyState.isCompilationQuiet(windows));
+    return new WarmUpCurve(windows, quiet && !cold);
+  }
+
   /** Primes cold JVMs with a closed loop, for a load that is applied next. */
   public void prime(WarmUpLoad load, WarmUpLoad closedLoop) throws InterruptedException {
     double share = limits.min().equals(limits.max()) ? PRIMING_SHARE : 1;
@@ -107,6 +118,11 @@ public final class WarmUp {
 
   private boolean run(WarmUpLoad load, long untilMs) throws InterruptedException {
     int first = windows.size();
+    return run(load, untilMs, () -> SteadyState.isReached(windows, first));
+  }
+
+  private boolean run(WarmUpLoad load, long untilMs, BooleanSupplier isReached)
+      throws InterruptedException {
     boolean steady = false;
     while (elapsedMs < untilMs
         && emptyWindows < EMPTY_WINDOWS_MAX
@@ -116,7 +132,7 @@ public final class WarmUp {
       elapsedMs += window.lengthMs();
       emptyWindows = window.operations() == 0 ? emptyWindows + 1 : 0;
       operationsNeeded -= window.operations();
-      steady = hasRunEnough() && SteadyState.isReached(windows, first);
+      steady = hasRunEnough() && isReached.getAsBoolean();
     }
     return steady;
   }

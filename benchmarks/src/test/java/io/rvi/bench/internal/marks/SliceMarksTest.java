@@ -179,7 +179,7 @@ final class SliceMarksTest {
     assertThat(drifted.marks(drifted.p50())).containsExactly(Mark.NOT_STEADY);
     assertThat(sliced.marks(sliced.p50())).isEmpty();
     assertThat(
-            new LoadFigures(1, true, true)
+            new LoadFigures(1, true, 6)
                 .percentile(Collections.nCopies(3, sliced), LoadFinding::p50)
                 .marks())
         .containsExactly(Mark.NOT_STEADY);

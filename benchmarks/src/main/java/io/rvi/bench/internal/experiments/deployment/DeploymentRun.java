@@ -43,7 +43,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -88,29 +87,26 @@ final class DeploymentRun implements Together.Member {
    */
   static List<DeploymentFinding> run(List<DeploymentRun> runs, Room room, Random order)
       throws InterruptedException {
-    Map<DeploymentRun, String> failures = new HashMap<>();
-    int number = 0;
-    for (List<DeploymentRun> set :
-        room.split(
-            runs, run -> Room.Need.of(run.spec(), run.cell), List.of(run -> run.cell.replicas()))) {
-      int own = number++;
-      failures.putAll(
-          Together.run(
-              set,
-              order,
-              together -> {
-                together.each(run -> run.start(own));
-                together.each(DeploymentRun::settle);
-                together.inRounds(Loads.rounds(set.get(0).shape), run -> List.of(run::slice));
-                together.each(DeploymentRun::finishSteady);
-                together.each(
-                    run ->
-                        run.disturb(
-                            run.started().cluster(),
-                            run.started().clients(),
-                            run.started().zones()));
-              }));
-    }
+    Map<DeploymentRun, String> failures =
+        Together.runInTurn(
+            room.split(
+                runs,
+                run -> Room.Need.of(run.spec(), run.cell),
+                List.of(run -> run.cell.replicas())),
+            order,
+            number ->
+                together -> {
+                  together.each(run -> run.start(number));
+                  together.each(DeploymentRun::settle);
+                  together.inRounds(Loads.rounds(runs.get(0).shape), run -> List.of(run::slice));
+                  together.each(DeploymentRun::finishSteady);
+                  together.each(
+                      run ->
+                          run.disturb(
+                              run.started().cluster(),
+                              run.started().clients(),
+                              run.started().zones()));
+                });
     return runs.stream().map(run -> run.finding(failures.get(run))).toList();
   }
 

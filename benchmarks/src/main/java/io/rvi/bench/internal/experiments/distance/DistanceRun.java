@@ -13,7 +13,6 @@ import io.rvi.bench.internal.trial.SlicedBaseline;
 import io.rvi.bench.internal.trial.Together;
 import io.rvi.bench.internal.trial.TrialContext;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -46,20 +45,16 @@ record DistanceRun(List<Plan.Extra> places, Map<Distance, Shape> shapes) {
     List<Contender> all = new ArrayList<>(clusters);
     baselines(context.seed())
         .forEach(one -> all.add(new BaselineContender(one, context.work(), places.get(0).fork())));
-    Random order = new Random(context.seed());
-    Map<Contender, String> failures = new HashMap<>();
-    int number = 0;
-    for (List<Contender> set : room.split(all, Contender::need, List.of(Contender::getClass))) {
-      int own = number++;
-      failures.putAll(
-          Together.run(
-              set,
-              order,
-              together -> {
-                Contender.measureLatency(together, own, Loads.rounds(shape()), context.phases());
-                together.each(Contender::finish);
-              }));
-    }
+    Map<Contender, String> failures =
+        Together.runInTurn(
+            room.split(all, Contender::need, List.of(Contender::getClass)),
+            new Random(context.seed()),
+            number ->
+                together -> {
+                  Contender.measureLatency(
+                      together, number, Loads.rounds(shape()), context.phases());
+                  together.each(Contender::finish);
+                });
     all.forEach(one -> one.record(context.found(), failures.get(one)));
     return clusters.stream()
         .map(one -> one.progress(failures.get(one)))

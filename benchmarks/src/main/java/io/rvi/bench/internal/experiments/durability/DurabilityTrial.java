@@ -71,7 +71,8 @@ final class DurabilityTrial {
   private final DurabilityEvent event;
   private final int records;
   private final @Nullable WriteBack writeBack;
-  private final long seed;
+  private final int trial;
+  private final int trials;
   private final Duration resumeMax;
   private final Comeback comeback;
   private final Path directory;
@@ -101,7 +102,8 @@ final class DurabilityTrial {
     this.event = step.event();
     this.records = plan.records();
     this.writeBack = WriteBacks.matter(cell, event) ? plan.writeBack() : null;
-    this.seed = seed;
+    this.trial = step.fork();
+    this.trials = plan.trials();
     this.resumeMax = resumeMax.plus(CellSettings.recoveryWait(cell));
     this.comeback = new Comeback(new RecoveryWatch(cluster, TOPIC, this.resumeMax), event);
     this.directory = directory;
@@ -181,7 +183,7 @@ final class DurabilityTrial {
         requireLevel();
       }
       if (writeBack != null) {
-        Duration phase = WriteBacks.phase(writeBack.period(), seed);
+        Duration phase = WriteBacks.phase(writeBack.period(), trial, trials);
         WriteBacks.outlast(
             writeBack, phase, cluster, cell.recordBytes(), () -> append(producer, 1));
         remark("wrote for " + phase.toMillis() + " ms beyond the write-back period");
@@ -372,7 +374,9 @@ final class DurabilityTrial {
   static int acknowledging(DurabilityEvent event, Cell cell) {
     return switch (event) {
       case FOLLOWER, LEADER, ALL, TRUNCATION -> cell.replicas();
-      case ACK_SET, ACKER_WITH_LAGGARDS -> cell.replicas() / 2 + 1;
+      // Fewer than min.insync.replicas would acknowledge nothing.
+      case ACK_SET, ACKER_WITH_LAGGARDS ->
+          Math.max(cell.replicas() / 2 + 1, Math.min(cell.replicas(), cell.minInSync()));
       case LAST_STANDING, UNCLEAN_ELECTION -> 1;
     };
   }

@@ -17,7 +17,6 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 
 /** Places a power loss relative to the kernel's write-back, which decides what it destroys. */
@@ -65,10 +64,12 @@ public final class WriteBacks {
     }
   }
 
-  /** How long to go on writing after the first period: uniform over a second one. */
-  static Duration phase(Duration period, long seed) {
-    // The seeds of a run are consecutive, for which Random's first draws are almost equal.
-    return Duration.ofNanos(new SplittableRandom(seed).nextLong(period.toNanos()));
+  /**
+   * How long to go on writing after the first period. The trials are spread evenly over a second
+   * one, so that their mean is that of a random moment, and every design meets the same moments.
+   */
+  static Duration phase(Duration period, int trial, int trials) {
+    return period.multipliedBy(2L * trial + 1).dividedBy(2L * trials);
   }
 
   /**

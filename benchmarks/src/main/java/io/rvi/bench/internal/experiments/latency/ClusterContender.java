@@ -10,10 +10,10 @@ import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.TrialException;
-import io.rvi.bench.experiment.Workload;
 import io.rvi.bench.internal.analysis.Layouts;
 import io.rvi.bench.internal.analysis.Loads;
 import io.rvi.bench.internal.analysis.Pairing;
+import io.rvi.bench.internal.analysis.SharedClusters;
 import io.rvi.bench.internal.marks.AuditMarks;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.trial.ClusterWarmUp;
@@ -24,6 +24,7 @@ import io.rvi.bench.internal.trial.Held;
 import io.rvi.bench.internal.trial.LoadTrial;
 import io.rvi.bench.internal.trial.LoadedCluster;
 import io.rvi.bench.internal.trial.Room;
+import io.rvi.bench.internal.trial.Sequel;
 import io.rvi.bench.internal.trial.StepWork;
 import io.rvi.bench.internal.trial.TopicClients;
 import io.rvi.bench.internal.trial.Topics;
@@ -31,6 +32,7 @@ import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.DirtyPages;
+import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.lab.Wiring;
 import io.rvi.bench.lab.fault.Harm;
@@ -41,7 +43,9 @@ import io.rvi.bench.load.warmup.WarmUpLoad;
 import io.rvi.spi.Capability;
 import io.rvi.spi.StartException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -57,12 +61,10 @@ import org.jspecify.annotations.Nullable;
  * nothing but those and their replica count. One JVM leads all topics, so that JVMs keep their
  * roles and one warm-up serves every topic.
  */
-final class ClusterContender implements Contender {
-  /** Counting bytes lists every file, so only so many slices of a topic do it. */
-  private static final int COUNTED_SLICES = 3;
+final class ClusterContender implements Contender, Sequel.WarmJvms {
 
-  /** Fewer dirty bytes do not get a later slice throttled. */
-  private static final long UNWRITTEN_BYTES_MAX = 1 << 20;
+  /** Long enough for a full pipeline to turn over several times. */
+  private static final Duration PRIMING_BURST = Duration.ofMillis(100);
 
   private final TrialContext context;
   private final Plan plan;
@@ -71,7 +73,7 @@ final class ClusterContender implements Contender {
   private final int fork;
   private final ClusterSpec spec;
   private final Held held = new Held();
-  private final List<Topic> topics = new ArrayList<>();
+  private final List<CellTopic> topics = new ArrayList<>();
   private final Map<Cell, LoadFinding> loads = new HashMap<>();
   private List<NodeId> placement = List.of();
   private @Nullable ClusterWarmUp warmUp;
@@ -137,86 +139,129 @@ final class ClusterContender implements Contender {
 
   @Override
   public void start(int set) throws StartException, TrialException, InterruptedException {
-    List<WarmUpLoad> closedLoops = new ArrayList<>();
+    List<LoadTrial> primed = new ArrayList<>();
     for (List<Cell> flushClass : Room.group(cells, Cell::flush)) {
-      List<Topic> own = startCluster(flushClass);
+      List<CellTopic> own = startFlushClass(flushClass);
       // With a common leader, the widest topic alone exercises every node in its role.
       boolean hasCommonLeader =
           clusters.get(0).backend().capabilities().contains(Capability.REASSIGNMENT);
-      own.subList(0, hasCommonLeader ? 1 : own.size())
-          .forEach(topic -> closedLoops.add(topic.trial.closedLoop()));
+      own.subList(0, hasCommonLeader ? 1 : own.size()).forEach(topic -> primed.add(topic.trial()));
     }
     if (Pairing.applies(plan)) {
-      topics.forEach(topic -> topic.trial.joinSet(set));
+      topics.forEach(topic -> topic.trial().joinSet(set));
     }
     warmUp =
         new ClusterWarmUp(
             clusters.get(0),
             shape.warmUpLimits(),
-            topics.stream().map(topic -> topic.clients.partitions().get(0)).toList());
+            topics.stream().map(topic -> topic.clients().partitions().get(0)).toList());
     if (Pairing.isInOneJvm(plan)) {
       warmUp.inOneJvm();
     }
-    warmUp.prepare(onAllTopics(LoadTrial::openLoop), WarmUpLoad.inTurn(closedLoops));
+    warmUp.prepare(
+        shapes(primed), WarmUpLoad.inTurn(primed.stream().map(LoadTrial::closedLoop).toList()));
+  }
+
+  /**
+   * What priming keeps in the JVMs' profiles. Code that was compiled without bursts is discarded at
+   * the first one, and compiled again while the bursts fill the CPUs. Other products are spared,
+   * because some keep their log in the heap.
+   */
+  private WarmUpLoad shapes(List<LoadTrial> primed) {
+    WarmUpLoad paced = onAllTopics(LoadTrial::openLoop);
+    if (shape.saturation().isZero() || !new SharedClusters(plan).sharesJvms(widest())) {
+      return paced;
+    }
+    List<WarmUpLoad> shapes = new ArrayList<>(List.of(paced));
+    primed.forEach(trial -> shapes.add(trial.saturation().lasting(PRIMING_BURST)));
+    return WarmUpLoad.inTurn(shapes);
   }
 
   /** Starts the cluster of one flush class, as wide as the first, and returns its topics. */
-  private List<Topic> startCluster(List<Cell> own)
+  private List<CellTopic> startFlushClass(List<Cell> own)
       throws StartException, TrialException, InterruptedException {
-    Cluster cluster =
-        held.add(
-            clusters.isEmpty()
-                ? context.lab().start(spec)
-                : context
-                    .lab()
-                    .startBeside(
-                        clusters.get(0), spec.withSettings(context.spec(own.get(0)).settings())));
-    clusters.add(cluster);
+    Cluster cluster = startCluster(own.get(0));
     LogClient client = held.add(cluster.connect("load", Map.of()));
-    Workload.Layout layout = Layouts.of(shape);
-    List<Topic> created = new ArrayList<>();
+
+    List<CellTopic> created = new ArrayList<>();
     for (Cell cell : own) {
       String name = created.isEmpty() ? LoadTrial.TOPIC : LoadTrial.TOPIC + "-" + created.size();
       if (placement.isEmpty()) {
-        Topics.create(client, name, layout.partitions(), cell.replicas());
+        Topics.create(client, name, Layouts.of(shape).partitions(), cell.replicas());
         placement = Topics.placement(client, name);
         Topics.spreadLeaders(cluster, client, name);
       } else {
         Topics.createOn(cluster, client, name, placement.subList(0, cell.replicas()));
       }
-      TopicClients clients =
-          held.add(
-              new TopicClients(cluster, client, name, layout, cell.recordBytes(), context.seed()));
+      TopicClients clients = clients(cluster, client, name, cell);
       LoadTrial trial = held.add(new LoadTrial(cluster, clients, cell, shape, context.seed()));
       trial.keepSlowest();
-      created.add(new Topic(cell, cluster, client, clients, trial));
+      created.add(new CellTopic(cell, cluster, client, clients, trial));
     }
     topics.addAll(created);
     return created;
   }
 
+  private Cluster startCluster(Cell cell) throws StartException {
+    ClusterSpec own = spec.withSettings(context.spec(cell).settings());
+    Lab lab = context.lab();
+    Cluster cluster =
+        held.add(clusters.isEmpty() ? lab.start(spec) : lab.startBeside(clusters.get(0), own));
+    clusters.add(cluster);
+    return cluster;
+  }
+
+  /** Its cell with the most replicas. */
+  Cell widest() {
+    return cells.get(0);
+  }
+
+  /** A new client or topic would deoptimize the code, so a loaded cell keeps its own. */
+  @Override
+  public Sequel.WarmTopic topic(Cell cell)
+      throws StartException, TrialException, InterruptedException {
+    for (CellTopic topic : topics) {
+      if (topic.cell().name().equals(cell.name())) {
+        return new Sequel.WarmTopic(
+            topic.cluster(), topic.clients(), Objects.requireNonNull(warmUp));
+      }
+    }
+    Cluster cluster = startCluster(cell);
+    LogClient client = held.add(cluster.connect("load", Map.of()));
+    Topics.createOn(cluster, client, cell.name(), placement.subList(0, cell.replicas()));
+    return new Sequel.WarmTopic(
+        cluster, clients(cluster, client, cell.name(), cell), Objects.requireNonNull(warmUp));
+  }
+
+  private TopicClients clients(Cluster cluster, LogClient client, String topic, Cell cell)
+      throws StartException {
+    return held.add(
+        new TopicClients(
+            cluster, client, topic, Layouts.of(shape), cell.recordBytes(), context.seed()));
+  }
+
   private WarmUpLoad onAllTopics(Function<LoadTrial, WarmUpLoad> load) {
-    return WarmUpLoad.inTurn(topics.stream().map(topic -> load.apply(topic.trial)).toList());
+    return WarmUpLoad.inTurn(topics.stream().map(topic -> load.apply(topic.trial())).toList());
   }
 
   @Override
   public void settle() throws TrialException, IOException, InterruptedException {
     level();
     if (delay().isPresent()) {
-      for (Topic topic : topics) {
-        if (Loads.delay(shape, topic.cell).isPresent()) {
-          topic.trial.measureOwnTime();
+      for (CellTopic topic : topics) {
+        if (Loads.delay(shape, topic.cell()).isPresent()) {
+          topic.trial().measureOwnTime();
         }
       }
       clusters.forEach(cluster -> delayed.add(Harm.delayLinks(cluster, delay().get())));
     }
-    latencyCurve = warm(LoadTrial::openLoop, "warm-up.json");
+    latencyCurve = warm(onAllTopics(LoadTrial::openLoop), "warm-up.json");
   }
 
   /** A curve that several cells share is stored once, with the widest; findings get its stages. */
-  private WarmUpCurve warm(Function<LoadTrial, WarmUpLoad> load, String file)
+  private WarmUpCurve warm(WarmUpLoad load, String file)
       throws TrialException, IOException, InterruptedException {
-    WarmUpCurve curve = Objects.requireNonNull(warmUp).apply(onAllTopics(load));
+    WarmUpCurve curve = Objects.requireNonNull(warmUp).apply(load);
     if (topics.size() == 1) {
       return curve;
     }
@@ -227,84 +272,79 @@ final class ClusterContender implements Contender {
 
   @Override
   public void level() throws TrialException, IOException, InterruptedException {
-    for (Topic topic : topics) {
-      LoadedCluster.awaitLevel(topic.cluster, topic.clients.topic(), "after the warm-up");
-      Topics.spreadLeaders(topic.cluster, topic.client, topic.clients.topic());
+    for (CellTopic topic : topics) {
+      LoadedCluster.awaitLevel(topic.cluster(), topic.clients().topic(), "after the warm-up");
+      Topics.spreadLeaders(topic.cluster(), topic.client(), topic.clients().topic());
     }
+    writeBack();
+  }
+
+  @Override
+  public List<StepWork> latencySlices() {
+    return topics.stream().<StepWork>map(topic -> topic::slice).toList();
+  }
+
+  @Override
+  public void beginIdle() throws IOException {
+    for (CellTopic topic : topics) {
+      topic.trial().beginIdle();
+    }
+  }
+
+  @Override
+  public void endIdle() throws IOException {
+    for (CellTopic topic : topics) {
+      topic.trial().endIdle();
+    }
+  }
+
+  @Override
+  public void endLatency() throws TrialException, IOException, InterruptedException {
+    for (CellTopic topic : topics) {
+      // Recorded at once, in case the throughput load fails.
+      if (topic.trial().readLatencyBack().records().lost() > 0) {
+        finish(topic);
+      }
+    }
+    if (!shape.saturation().isZero()) {
+      level();
+      throughputCurve =
+          warm(writtenBack(onAllTopics(LoadTrial::saturation)), "throughput-warm-up.json");
+    }
+  }
+
+  /**
+   * Writes each window's data back, as measured bursts do. Otherwise the kernel writes half a
+   * minute of it at once, and that stall takes branches that deoptimize the nodes.
+   */
+  private WarmUpLoad writtenBack(WarmUpLoad load) {
+    return new WarmUpLoad(
+        load.name(),
+        length -> {
+          WarmUpLoad.Sample sample = load.driver().run(length);
+          try {
+            writeBack();
+          } catch (IOException e) {
+            throw new UncheckedIOException(e);
+          }
+          return sample;
+        });
+  }
+
+  private void writeBack() throws IOException {
     for (Cluster cluster : clusters) {
       DirtyPages.writeBack(cluster);
     }
   }
 
   @Override
-  public List<StepWork> latencySlices() {
-    return topics.stream().<StepWork>map(topic -> () -> slice(topic)).toList();
-  }
-
-  private void slice(Topic topic)
-      throws StartException, TrialException, IOException, InterruptedException {
-    turn(topic, topic.slices++ < COUNTED_SLICES, topic.trial::latencyRound);
-    if ((topic.trial.sent() - topic.written) * topic.cell.recordBytes() > UNWRITTEN_BYTES_MAX) {
-      DirtyPages.writeBack(topic.cluster);
-      topic.written = topic.trial.sent();
-    }
-  }
-
-  private void turn(Topic topic, boolean countsBytes, StepWork load)
-      throws StartException, TrialException, IOException, InterruptedException {
-    Cluster cluster = topic.cluster;
-    ByteCount before = countsBytes ? ByteCount.of(cluster, topic.clients) : null;
-    load.run();
-    // A follower that is still catching up would work during the next turn.
-    LoadedCluster.awaitLevel(cluster, topic.clients.topic(), "after load on " + topic.cell.name());
-    if (countsBytes) {
-      topic.bytes = topic.bytes.plusGrowth(before, ByteCount.of(cluster, topic.clients));
-    }
-  }
-
-  @Override
-  public void beginIdle() throws IOException {
-    for (Topic topic : topics) {
-      topic.trial.beginIdle();
-    }
-  }
-
-  @Override
-  public void endIdle() throws IOException {
-    for (Topic topic : topics) {
-      topic.trial.endIdle();
-    }
-  }
-
-  @Override
-  public void endLatency() throws TrialException, IOException, InterruptedException {
-    for (Topic topic : topics) {
-      // Recorded at once, in case the throughput load fails.
-      if (topic.trial.readLatencyBack().records().lost() > 0) {
-        finish(topic);
-      }
-    }
-    if (!shape.saturation().isZero()) {
-      level();
-      throughputCurve = warm(LoadTrial::saturation, "throughput-warm-up.json");
-    }
-  }
-
-  @Override
   public List<StepWork> bursts() {
-    return topics.stream()
-        .<StepWork>map(
-            topic ->
-                () -> {
-                  turn(topic, true, topic.trial::throughputRound);
-                  DirtyPages.writeBack(topic.cluster);
-                })
-        .toList();
+    return topics.stream().<StepWork>map(topic -> topic::burst).toList();
   }
 
   @Override
   public void finish() throws StartException, TrialException, IOException, InterruptedException {
-    for (Topic topic : topics) {
+    for (CellTopic topic : topics) {
       finish(topic);
     }
     for (Injected delay : delayed) {
@@ -313,18 +353,20 @@ final class ClusterContender implements Contender {
     }
   }
 
-  private void finish(Topic topic) throws TrialException, IOException, InterruptedException {
-    Step place = new Step.CellStep(topic.cell, fork);
+  private void finish(CellTopic topic) throws TrialException, IOException, InterruptedException {
+    Step place = new Step.CellStep(topic.cell(), fork);
     loads.put(
-        topic.cell,
-        topic.trial.finish(
-            context.raw(),
-            place,
-            "latency",
-            name -> context.raw().file(place, name),
-            Objects.requireNonNull(latencyCurve),
-            throughputCurve,
-            topic.bytes.asLoadBytes(topic.cell.recordBytes())));
+        topic.cell(),
+        topic
+            .trial()
+            .finish(
+                context.raw(),
+                place,
+                "latency",
+                name -> context.raw().file(place, name),
+                Objects.requireNonNull(latencyCurve),
+                throughputCurve,
+                topic.bytes().asLoadBytes(topic.cell().recordBytes())));
   }
 
   @Override
@@ -340,28 +382,6 @@ final class ClusterContender implements Contender {
       // A later failure must not hide a broken promise.
       boolean isKept = failure == null || (load != null && AuditMarks.hasLoss(load));
       found.add(new CellFinding(cell.name(), fork, isKept ? load : null, null, null, failure));
-    }
-  }
-
-  /** One cell's topic, and what was measured on it besides the trial's own figures. */
-  private static final class Topic {
-    private final Cell cell;
-    private final Cluster cluster;
-    private final LogClient client;
-    private final TopicClients clients;
-    private final LoadTrial trial;
-    private ByteCount bytes = ByteCount.ZERO;
-    private int slices;
-
-    /** The appends that were sent before the last write-back. */
-    private long written;
-
-    Topic(Cell cell, Cluster cluster, LogClient client, TopicClients clients, LoadTrial trial) {
-      this.cell = cell;
-      this.client = client;
-      this.cluster = cluster;
-      this.clients = clients;
-      this.trial = trial;
     }
   }
 }

@@ -37,8 +37,6 @@ import io.rvi.bench.internal.experiments.latency.report.LatencyVerdicts;
 import io.rvi.bench.internal.input.KeyChecks;
 import io.rvi.bench.internal.input.OneJvm;
 import io.rvi.bench.internal.input.WorkloadKeys;
-import io.rvi.bench.internal.marks.AuditMarks;
-import io.rvi.bench.internal.marks.Warning;
 import io.rvi.bench.internal.meaning.Severity;
 import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.trial.Baselines;
@@ -49,14 +47,12 @@ import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.lab.link.Delay;
-import io.rvi.bench.stats.Mark;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Feature;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingType;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -297,7 +293,11 @@ public final class LatencyExperiment implements Experiment {
     }
     LatencyRun run = new LatencyRun(plan, own);
     return Optional.of(
-        new Task("", run.seconds(), run.scalableSeconds(), trial -> run(trial, run)));
+        new Task(
+            run.size(),
+            run.seconds(),
+            run.scalableSeconds(),
+            trial -> LatencyProgress.run(trial, run)));
   }
 
   @Override
@@ -306,45 +306,6 @@ public final class LatencyExperiment implements Experiment {
     return trial.step() instanceof Step.LoadStep own
         ? new LatencyRun(plan, own).needs(specs)
         : List.of();
-  }
-
-  private static String run(TrialContext trial, LatencyRun run) throws InterruptedException {
-    int floorsBefore = trial.found().floors.size();
-    run.run(trial, Room.here());
-    Set<String> parts = new LinkedHashSet<>();
-    for (Cell cell : run.step().cells()) {
-      trial.found().cells.stream()
-          .filter(found -> found.cell().equals(cell.name()) && found.fork() == run.step().fork())
-          .forEach(found -> parts.add(progress(run, cell, found)));
-    }
-    trial.found().floors.stream()
-        .skip(floorsBefore)
-        .filter(found -> found.failure() != null)
-        .forEach(found -> parts.add(found.floor() + " FAILED: " + found.failure()));
-    return String.join("; ", parts);
-  }
-
-  private static String progress(LatencyRun run, Cell cell, CellFinding found) {
-    List<Cell> cells = run.step().cells();
-    String backend =
-        cells.stream().allMatch(one -> one.backend().equals(cell.backend()))
-            ? ""
-            : cell.backend() + " ";
-    LoadFinding load = found.load();
-    if (load == null || (AuditMarks.hasLoss(load) && found.failure() != null)) {
-      return backend + "FAILED: " + found.failure();
-    }
-    List<Mark> marks =
-        Mark.union(
-            load.marks(load.p50()), AuditMarks.warnings(load).stream().map(Warning::mark).toList());
-    return backend
-        + (run.plan().shape().rounds() == null ? "" : "n=" + cell.replicas() + " ")
-        + (cells.stream().allMatch(one -> one.flush() == cell.flush())
-            ? ""
-            : cell.flush().name().toLowerCase(Locale.ROOT) + " ")
-        + "p50 "
-        + load.p50().text()
-        + Mark.suffix(marks);
   }
 
   private static String baseline(TrialContext trial, Shape shape, Step.FloorStep step)

@@ -8,10 +8,12 @@ import io.rvi.bench.internal.analysis.Layouts;
 import io.rvi.bench.internal.analysis.Loads;
 import io.rvi.bench.internal.analysis.Pairing;
 import io.rvi.bench.internal.analysis.SharedClusters;
+import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.internal.trial.BaselineContender;
 import io.rvi.bench.internal.trial.Contender;
 import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.bench.internal.trial.Room;
+import io.rvi.bench.internal.trial.Sequel;
 import io.rvi.bench.internal.trial.SlicedBaseline;
 import io.rvi.bench.internal.trial.Together;
 import io.rvi.bench.internal.trial.TrialContext;
@@ -26,6 +28,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * One repetition: fresh clusters and baselines that are alive together, and take short slices in
@@ -35,20 +38,33 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
   /** Several heartbeats of every topic. */
   private static final Duration IDLE_MAX = Duration.ofSeconds(2);
 
-  /** Measures, and adds the findings to the context's. */
-  void run(TrialContext context, Room room) throws InterruptedException {
+  /** Measures, adds the findings to the context's, and returns the sequels' progress lines. */
+  List<String> run(TrialContext context, Room room) throws InterruptedException {
     List<Contender> all = new ArrayList<>();
     clusters().forEach(cells -> all.add(new ClusterContender(context, plan, cells, step.fork())));
     baselines(context.seed())
         .forEach(baseline -> all.add(new BaselineContender(baseline, context.work(), step.fork())));
     Random order = new Random(context.seed());
+    Sequels sequels = new Sequels(context, plan, sequels());
     int number = 0;
     for (List<Contender> set : sets(all, room)) {
       int own = number++;
       Map<Contender, String> failures =
-          Together.run(set, order, together -> measure(together, own, context.phases()));
+          Together.run(
+              set,
+              order,
+              together -> {
+                measure(together, own, context.phases());
+                together.shuffled(sequels::runAfter);
+              });
       set.forEach(one -> one.record(context.found(), failures.get(one)));
     }
+    return sequels.finish();
+  }
+
+  /** The work of other experiments that follows in this repetition's JVMs. */
+  List<Sequel> sequels() {
+    return Experiments.collect(experiment -> experiment.sequels(plan, step));
   }
 
   /** The cells of each set of JVMs, the widest first. The sets take turns at being warmed first. */
@@ -136,11 +152,17 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
     return Pairing.isInOneJvm(plan) || step.cell().topology() == Topology.EMBEDDED;
   }
 
+  /** What {@code rvi plan} says of it. */
+  String size() {
+    return sequels().stream().map(one -> "then " + one.name()).collect(Collectors.joining(", "));
+  }
+
   /** The expected duration. */
   double seconds() {
     Shape shape = plan.shape();
     double seconds =
         Estimates.seconds(idle())
+            + sequels().stream().mapToDouble(Sequel::seconds).sum()
             + baselines(0).stream().mapToDouble(SlicedBaseline::seconds).sum();
     for (List<Cell> cells : clusters()) {
       seconds +=

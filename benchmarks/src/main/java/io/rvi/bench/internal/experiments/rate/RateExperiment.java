@@ -5,13 +5,14 @@ import io.rvi.bench.config.ExperimentChoice;
 import io.rvi.bench.config.ExperimentKind;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.RateFinding;
 import io.rvi.bench.experiment.RatePlan;
 import io.rvi.bench.experiment.RateTable;
 import io.rvi.bench.experiment.RungVerdict;
 import io.rvi.bench.experiment.Step;
-import io.rvi.bench.internal.analysis.Layouts;
+import io.rvi.bench.internal.analysis.RateGroups;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.engine.CellVerdict;
 import io.rvi.bench.internal.engine.Experiment;
@@ -23,6 +24,7 @@ import io.rvi.bench.internal.experiments.rate.report.RateReporter;
 import io.rvi.bench.internal.input.KeyChecks;
 import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.trial.Estimates;
+import io.rvi.bench.internal.trial.Sequel;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingType;
 import java.time.Duration;
@@ -31,9 +33,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Raises the offered rate until the cluster no longer sustains it. */
 public final class RateExperiment implements Experiment {
@@ -170,29 +172,26 @@ public final class RateExperiment implements Experiment {
     if (!(step instanceof Step.RateStep own)) {
       return Optional.empty();
     }
-    RatePlan rates = Objects.requireNonNull(plan.rate());
-    // Assumes the whole sweep: if it ends early, the last load takes longer to drain.
-    int loads = rates.ladder().size() + rates.steps();
-    double seconds =
-        Estimates.start(own.cell(), 1)
-            + Estimates.warmUp(plan.shape(), own.cell())
-            + (loads - 1) * Estimates.furtherWarmUp(plan.shape())
-            + loads * (Estimates.seconds(rates.length()) + Estimates.HEAL_S);
-    Task.Work work =
-        trial -> {
-          RateFinding found =
-              new RateRun(
-                      trial,
-                      own,
-                      rates,
-                      plan.shape().warmUpLimits(rates.warmUp()),
-                      Layouts.of(plan.shape()))
-                  .run();
-          trial.found().rate.add(found);
-          return progress(found, rates);
-        };
-    double scalable = Estimates.scalableWarmUp(plan.shape(), own.cell());
-    return Optional.of(new Task("at most " + loads + " rates", seconds, scalable, work));
+    RateSequel sweep = new RateSequel(plan, own);
+    if (plan.steps().stream().anyMatch(sweep::follows)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Task(
+            "at most " + sweep.loads() + " rates",
+            sweep.secondsAlone(),
+            Estimates.scalableWarmUp(plan.shape(), own.cell()),
+            trial -> sweep.run(trial, null).progress()));
+  }
+
+  @Override
+  public List<Sequel> sequels(Plan plan, Step.LoadStep step) {
+    return plan.steps().stream()
+        .filter(Step.RateStep.class::isInstance)
+        .map(one -> new RateSequel(plan, (Step.RateStep) one))
+        .filter(sweep -> sweep.follows(step))
+        .map(Sequel.class::cast)
+        .toList();
   }
 
   static String progress(RateFinding finding, RatePlan plan) {
@@ -215,11 +214,22 @@ public final class RateExperiment implements Experiment {
           verdict.cell(
               name(), found.cell(), "rate, " + found.cell() + ", cluster " + (found.fork() + 1));
       cell.addTrial(found.failure(), null);
-      cell.addAudits(found.rungs().stream().map(RateFinding.Rung::load).toList(), "loads");
+      RatePlan plan = run.plan().rate();
+      Predicate<LoadFinding> isOverload =
+          load ->
+              plan != null
+                  && run.plan().rules() >= RateGroups.RULES
+                  && RungVerdict.of(load, plan) != RungVerdict.HELD;
+      List<LoadFinding> loads = found.rungs().stream().map(RateFinding.Rung::load).toList();
+      cell.addAudits(loads.stream().filter(isOverload.negate()).toList(), "loads");
+      cell.addAuditsOfOverloads(loads.stream().filter(isOverload).toList());
     }
     for (RateTable.Sustained one : RateTables.of(run.plan(), run.findings()).sustained()) {
       verdict.cell(name(), one.cell(), "rate, " + one.cell()).addMarks(one.rate().marks());
     }
+    SustainedRate.medians(run.plan(), run.findings())
+        .forEach(
+            (cell, median) -> verdict.cell(name(), cell, "rate, " + cell).addMarks(median.marks()));
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.rvi.bench.internal.experiments.rate;
 
 import io.rvi.api.LogClient;
 import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.RateFinding;
 import io.rvi.bench.experiment.RatePlan;
 import io.rvi.bench.experiment.RungVerdict;
@@ -9,16 +10,19 @@ import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.TrialException;
 import io.rvi.bench.experiment.Workload.Layout;
+import io.rvi.bench.internal.analysis.Layouts;
+import io.rvi.bench.internal.analysis.RateGroups;
+import io.rvi.bench.internal.marks.SliceMarks;
 import io.rvi.bench.internal.trial.ClusterWarmUp;
 import io.rvi.bench.internal.trial.LoadTrial;
 import io.rvi.bench.internal.trial.LoadedCluster;
+import io.rvi.bench.internal.trial.Sequel;
 import io.rvi.bench.internal.trial.StepWork;
 import io.rvi.bench.internal.trial.TopicClients;
 import io.rvi.bench.internal.trial.Topics;
 import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.internal.trial.Waiting;
 import io.rvi.bench.lab.Cluster;
-import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.DirtyPages;
 import io.rvi.bench.load.OperationLog;
 import io.rvi.bench.load.Outcome;
@@ -30,42 +34,51 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
 
 /**
- * One climb: a fresh cluster, a warm-up and an open loop at each rate in turn, and the raw files.
- * After each rate the queue is waited for: the next load begins, or the climb ends, when every
- * append has ended and all replicas are in sync.
+ * One climb: an open loop at each rate in turn on one topic, and the raw files. After each rate the
+ * queue is waited for: the next load begins, or the climb ends, when every append has ended and all
+ * replicas are in sync.
  */
 final class RateRun {
-  /** For what a client still has under way past its deadline, which it promises not to have. */
+  /** For what a client still has in flight past its deadline, which it promises not to have. */
   private static final Duration END_MAX = Duration.ofSeconds(60);
+
+  /** Enough for a slope that one stall does not decide. */
+  private static final int PARTS = 5;
 
   private final TrialContext context;
   private final Step.RateStep step;
+  private final Plan run;
   private final RatePlan plan;
-  private final WarmUpLimits limits;
-  private final Layout layout;
   private final List<RateFinding.Rung> rungs = new ArrayList<>();
 
-  RateRun(
-      TrialContext context, Step.RateStep step, RatePlan plan, WarmUpLimits limits, Layout layout) {
+  RateRun(TrialContext context, Step.RateStep step, Plan run) {
     this.context = context;
     this.step = step;
-    this.plan = plan;
-    this.limits = limits;
-    this.layout = layout;
+    this.run = run;
+    this.plan = Objects.requireNonNull(run.rate());
   }
 
-  /** Runs the step; whatever fails is in the finding, beside the rates offered before. */
-  RateFinding run() throws InterruptedException {
-    String failure = StepWork.failure(this::measure);
+  /**
+   * Runs the step; whatever fails is in the finding, beside the rates offered before.
+   *
+   * @param jvms null to start a fresh cluster
+   */
+  RateFinding run(Sequel.@Nullable WarmJvms jvms) throws InterruptedException {
+    String failure =
+        StepWork.failure(
+            jvms == null ? this::onFreshCluster : () -> climb(jvms.topic(step.cell()), false));
     return new RateFinding(step.cell().name(), step.fork(), rungs, failure);
   }
 
-  private void measure() throws StartException, TrialException, IOException, InterruptedException {
-    ClusterSpec spec = context.spec(step.cell());
-    try (Cluster cluster = context.lab().start(spec);
+  private void onFreshCluster()
+      throws StartException, TrialException, IOException, InterruptedException {
+    Layout layout = Layouts.of(run.shape());
+    try (Cluster cluster = context.lab().start(context.spec(step.cell()));
         LogClient client = cluster.connect("load", Map.of());
         TopicClients clients =
             new TopicClients(
@@ -76,27 +89,49 @@ final class RateRun {
                 step.cell().recordBytes(),
                 context.seed())) {
       Topics.create(client, LoadTrial.TOPIC, layout.partitions(), step.cell().replicas());
+      WarmUpLimits limits = run.shape().warmUpLimits(plan.warmUp());
       ClusterWarmUp warmUp = new ClusterWarmUp(cluster, limits, clients.partitions().subList(0, 1));
-      RateClimb climb = new RateClimb(plan.ladder(), plan.steps());
-      for (OptionalInt next = climb.next(); next.isPresent(); next = climb.next()) {
-        int rate = next.getAsInt();
-        climb.took(rate, offer(cluster, clients, warmUp, rate, climb.isStep(rate)));
-        // After the last one too: a rate at which a replica was lost for good was not sustained.
-        LoadedCluster.awaitLevel(cluster, LoadTrial.TOPIC, "after " + rate + "/s");
-      }
+      climb(new Sequel.WarmTopic(cluster, clients, warmUp), true);
     }
   }
 
-  private RungVerdict offer(
-      Cluster cluster, TopicClients clients, ClusterWarmUp warmUp, int rate, boolean isStep)
+  /** JVMs that have carried bursts need a whole warm-up only for the first rate. */
+  private void climb(Sequel.WarmTopic topic, boolean isFresh)
+      throws StartException, TrialException, IOException, InterruptedException {
+    RateClimb climb = new RateClimb(plan.ladder(), plan.steps());
+    for (OptionalInt next = climb.next(); next.isPresent(); next = climb.next()) {
+      int rate = next.getAsInt();
+      climb.took(rate, offer(topic, rate, climb.isStep(rate), isFresh || rungs.isEmpty()));
+      // After the last one too: a rate at which a replica was lost for good was not sustained.
+      LoadedCluster.awaitLevel(topic.cluster(), topic.clients().topic(), "after " + rate + "/s");
+    }
+  }
+
+  private RungVerdict offer(Sequel.WarmTopic topic, int rate, boolean isStep, boolean warmsFully)
       throws StartException, TrialException, IOException, InterruptedException {
     String prefix = RateFinding.Rung.raw(rate);
+    Cluster cluster = topic.cluster();
+    TopicClients clients = topic.clients();
+    int group = RateGroups.size(run, rate);
     Shape shape =
-        new Shape(rate, plan.uncounted(), plan.counted(), Duration.ZERO, Duration.ZERO, 0);
-    try (LoadTrial trial = new LoadTrial(cluster, clients, step.cell(), shape, context.seed())) {
-      warmUp.prepare(trial.openLoop(), trial.closedLoop());
-      WarmUpCurve curve = warmUp.apply(trial.openLoop());
-      LoadedCluster.awaitLevel(cluster, LoadTrial.TOPIC, "before " + rate + "/s");
+        new Shape(
+            (double) rate / group,
+            plan.uncounted(),
+            plan.counted(),
+            Duration.ZERO,
+            Duration.ZERO,
+            0);
+    try (LoadTrial trial =
+        new LoadTrial(cluster, clients, step.cell(), shape, context.seed(), group)) {
+      topic.warmUp().prepare(trial.openLoop(), trial.closedLoop());
+      WarmUpCurve curve =
+          warmsFully
+              ? topic.warmUp().apply(trial.openLoop())
+              : topic.warmUp().applyAnotherRate(trial.openLoop());
+      if (run.rules() >= RateGroups.RULES && plan.clusters() >= SliceMarks.TREND_REPETITIONS_MIN) {
+        trial.keepParts(PARTS);
+      }
+      LoadedCluster.awaitLevel(cluster, clients.topic(), "before " + rate + "/s");
       clients.spreadLeaders();
       DirtyPages.writeBack(cluster);
       OperationLog operations = trial.latencyRound();

@@ -13,13 +13,14 @@ import io.rvi.bench.experiment.RateTable.Sustained;
 import io.rvi.bench.experiment.RungVerdict;
 import io.rvi.bench.internal.analysis.CellWarnings;
 import io.rvi.bench.internal.analysis.LoadFigures;
+import io.rvi.bench.internal.analysis.RateGroups;
 import io.rvi.bench.internal.marks.ConditionMarks;
 import io.rvi.bench.internal.marks.Warning;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.Outcome;
-import io.rvi.bench.load.Percentile;
 import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +52,7 @@ public final class RateTables {
       List<RateFinding> found =
           findings.rate().stream().filter(one -> one.cell().equals(cell.name())).toList();
       if (!found.isEmpty()) {
-        OfCell of = new OfCell(rate, cell, found, new LoadFigures(plan));
+        OfCell of = new OfCell(plan, rate, cell, found, new LoadFigures(plan));
         rows.addAll(of.rows());
         sustained.add(of.sustained());
       }
@@ -60,7 +61,8 @@ public final class RateTables {
   }
 
   /** What a cell's clusters showed. */
-  private record OfCell(RatePlan plan, Cell cell, List<RateFinding> found, LoadFigures figures) {
+  private record OfCell(
+      Plan run, RatePlan plan, Cell cell, List<RateFinding> found, LoadFigures figures) {
     List<Row> rows() {
       Set<Integer> rates = new TreeSet<>(plan.ladder());
       found.forEach(one -> one.rungs().forEach(rung -> rates.add(rung.rate())));
@@ -78,6 +80,7 @@ public final class RateTables {
     private Row row(int rate) {
       List<LoadFinding> loads = loadsAt(rate);
       String remark = remark(rate, loads.size());
+      int group = RateGroups.size(run, rate);
       // Where nobody was offered the rate, its figures say why.
       UnaryOperator<Figure> said = one -> loads.isEmpty() ? one.withRemark(remark) : one;
       return new Row(
@@ -87,20 +90,24 @@ public final class RateTables {
           loads.size(),
           count(loads, RungVerdict.HELD),
           count(loads, RungVerdict.MISSED),
-          said.apply(figures.median(loads, LoadFinding::achievedPerSecond, RATE_UNIT)),
+          said.apply(figures.median(loads, load -> group * load.achievedPerSecond(), RATE_UNIT)),
           said.apply(figures.percentile(loads, LoadFinding::p50)),
           said.apply(figures.percentile(loads, LoadFinding::p99)),
           said.apply(figures.percentile(loads, LoadFinding::p999)),
           said.apply(figures.median(loads, load -> load.latenessP99Ns() / NS_PER_MS, "ms")),
-          outcomes(loads),
+          outcomes(loads, group),
           marks(loads, "repetitions"),
           remark);
     }
 
     /** A load that missed its rate is never steady, and says so by that. */
     private List<String> marks(List<LoadFinding> loads, String what) {
+      boolean areComparable =
+          loads.stream().map(LoadFinding::targetPerSecond).distinct().count() == 1
+              && loads.stream().noneMatch(LoadFinding::saturated);
       List<String> marks =
-          new ArrayList<>(Warning.texts(ConditionMarks.of(loads, what, figures.marksFigures())));
+          new ArrayList<>(
+              Warning.texts(ConditionMarks.of(loads, what, figures.marksFigures(), areComparable)));
       long unsteady = loads.stream().filter(load -> load.unsteady() && !load.saturated()).count();
       if (unsteady > 0 && !figures.marksFigures()) {
         String where = ": in " + unsteady + " of " + loads.size() + " " + what;
@@ -117,10 +124,11 @@ public final class RateTables {
       return RungVerdict.of(load, plan);
     }
 
-    private static Map<Outcome, Long> outcomes(List<LoadFinding> loads) {
+    private static Map<Outcome, Long> outcomes(List<LoadFinding> loads, int group) {
       Map<Outcome, Long> sums = new TreeMap<>();
       for (Outcome outcome : Outcome.values()) {
-        sums.put(outcome, loads.stream().mapToLong(load -> load.counts().of(outcome)).sum());
+        sums.put(
+            outcome, group * loads.stream().mapToLong(load -> load.counts().of(outcome)).sum());
       }
       return sums;
     }
@@ -159,26 +167,41 @@ public final class RateTables {
       List<LoadFinding> loads =
           found.stream().flatMap(one -> one.rungs().stream()).map(RateFinding.Rung::load).toList();
       List<String> marks = marks(loads, "loads");
-      // A disturbed tail can make a rate fail, but cannot make it hold.
-      Figure highest = marked(highest(climbs), LoadFinding::p50);
+
+      Figure highest = highest(climbs);
+      if (highest.value() != null) {
+        highest = SustainedRate.marked(run, highest, showing(highest.value().intValue()));
+      }
       if (cell.topology() == Topology.EMBEDDED) {
         marks.add(CellWarnings.ONE_JVM.text());
       }
-      return new Sustained(cell.name(), highest, marked(next(climbs), LoadFinding::p99), marks);
+      return new Sustained(
+          cell.name(),
+          highest,
+          marked(next(climbs), load -> SustainedRate.atLimit(load, load.p99())),
+          marks);
     }
 
-    /** Full CPUs and a missed rate are what a search for the limit expects, so neither marks it. */
-    private Figure marked(Figure rate, Function<LoadFinding, Percentile> which) {
+    /** Each cluster's load that shows that a rate held. Earlier rules took only that very rate. */
+    private List<LoadFinding> showing(int rate) {
+      if (run.rules() < RateGroups.RULES) {
+        return loadsAt(rate);
+      }
+      return found.stream()
+          .flatMap(
+              one ->
+                  one.rungs().stream()
+                      .filter(
+                          rung -> rung.rate() >= rate && verdict(rung.load()) == RungVerdict.HELD)
+                      .min(Comparator.comparingInt(RateFinding.Rung::rate))
+                      .stream())
+          .map(RateFinding.Rung::load)
+          .toList();
+    }
+
+    private Figure marked(Figure rate, Function<LoadFinding, List<Mark>> marks) {
       Double value = rate.value();
-      return value == null
-          ? rate
-          : figures.marked(
-              rate,
-              loadsAt(value.intValue()),
-              load ->
-                  load.marks(which.apply(load)).stream()
-                      .filter(mark -> mark != Mark.CPU_STARVED && mark != Mark.SATURATED)
-                      .toList());
+      return value == null ? rate : figures.marked(rate, loadsAt(value.intValue()), marks);
     }
 
     private Figure highest(List<NavigableMap<Integer, RungVerdict>> climbs) {

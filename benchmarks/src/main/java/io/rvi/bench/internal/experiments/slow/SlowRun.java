@@ -47,7 +47,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -133,26 +132,21 @@ public final class SlowRun implements Together.Member {
       throws InterruptedException {
     List<SlowLevel> levels =
         runs.stream().flatMap(run -> run.step.levels().stream()).distinct().toList();
-    Map<SlowRun, String> failures = new HashMap<>();
-    int number = 0;
-    for (List<SlowRun> set :
-        room.split(
-            runs,
-            run -> Room.Need.of(run.spec(), run.step.cell()),
-            List.of(run -> run.step.cell().replicas()))) {
-      SlowSet own = new SlowSet(number++);
-      failures.putAll(
-          Together.run(
-              set,
-              order,
-              together -> {
-                together.each(run -> run.prime(own));
-                together.each(SlowRun::startLoad);
-                for (SlowLevel level : levels) {
-                  together.shuffled(run -> run.takeTurn(level));
-                }
-              }));
-    }
+    Map<SlowRun, String> failures =
+        Together.runInTurn(
+            room.split(
+                runs,
+                run -> Room.Need.of(run.spec(), run.step.cell()),
+                List.of(run -> run.step.cell().replicas())),
+            order,
+            number ->
+                together -> {
+                  together.each(run -> run.prime(new SlowSet(number)));
+                  together.each(SlowRun::startLoad);
+                  for (SlowLevel level : levels) {
+                    together.shuffled(run -> run.takeTurn(level));
+                  }
+                });
     return runs.stream().map(run -> run.finding(failures.get(run))).toList();
   }
 

@@ -48,6 +48,23 @@ final class ComebackTest {
     assertThat(Comeback.forReads(event, cell, true)).isNotEqualTo(StopTheory.PERMITTED);
   }
 
+  @ParameterizedTest
+  @CsvSource({"3, 1, 2", "3, 2, 2", "3, 3, 3", "5, 4, 4"})
+  void shouldKeepEnoughReplicasToAcknowledge(int replicas, String minInSync, int acknowledging) {
+    Cell cell =
+        new Cell(
+            "isr",
+            replicas,
+            Flush.NONE,
+            64,
+            Topology.PROCESSES,
+            Map.of("min.insync.replicas", minInSync),
+            false);
+
+    assertThat(DurabilityTrial.acknowledging(DurabilityEvent.ACK_SET, cell))
+        .isEqualTo(acknowledging);
+  }
+
   @Test
   void shouldAwaitARecoveryThatTakesSeveralWindowsIfAStopIsOnlyPermitted(@TempDir Path temp)
       throws Exception {

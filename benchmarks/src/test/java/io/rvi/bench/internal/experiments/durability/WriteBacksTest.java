@@ -10,7 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.LongStream;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,13 +32,11 @@ class WriteBacksTest {
   }
 
   @Test
-  void shouldSpreadConsecutiveSeedsOverThePeriod() {
+  void shouldSpreadTrialsEvenlyOverThePeriod() {
+    assertThat(WriteBacks.phase(PERIOD, 0, 1)).hasMillis(17_500);
     assertThat(
-            LongStream.range(1_000, 1_040)
-                .map(seed -> WriteBacks.phase(PERIOD, seed).toSeconds() / 7)
-                .distinct())
-        .containsExactlyInAnyOrder(0L, 1L, 2L, 3L, 4L);
-    assertThat(WriteBacks.phase(PERIOD, 7)).isEqualTo(WriteBacks.phase(PERIOD, 7));
+            IntStream.range(0, 5).mapToObj(trial -> WriteBacks.phase(PERIOD, trial, 5).toMillis()))
+        .containsExactly(3_500L, 10_500L, 17_500L, 24_500L, 31_500L);
   }
 
   @Test

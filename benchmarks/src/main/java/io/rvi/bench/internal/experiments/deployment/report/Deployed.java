@@ -170,7 +170,7 @@ public final class Deployed {
     List<OperationTimes> times = all.stream().map(Paused::times).toList();
     if (pooledPauses(partitions) > 0) {
       return PooledPercentile.ofTimes(
-              P99, times.stream().map(OperationTimes::slowest).toList(), deadline, figures.seed())
+              P99, times.stream().map(OperationTimes::slowest).toList(), deadline, figures)
           .withMarks(marks);
     }
     for (OperationTimes one : times) {

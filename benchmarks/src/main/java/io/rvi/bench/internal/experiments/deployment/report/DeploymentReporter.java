@@ -14,7 +14,6 @@ import io.rvi.bench.internal.experiments.deployment.DeploymentFinding.CrossZoneB
 import io.rvi.bench.internal.experiments.deployment.DeploymentFinding.Victim;
 import io.rvi.bench.internal.experiments.deployment.DeploymentPlan;
 import io.rvi.bench.internal.meaning.Basis;
-import io.rvi.bench.internal.raw.OperationTimes;
 import io.rvi.bench.internal.raw.RawCheck;
 import io.rvi.bench.internal.report.Columns;
 import io.rvi.bench.internal.report.Described;
@@ -295,10 +294,8 @@ public final class DeploymentReporter implements ExperimentReport {
       String steady = raw + DeploymentFinding.STEADY;
       LoadFinding load = found.load();
       if (load != null) {
-        check.file(
-            steady + ".csv.gz", file -> check.load(OperationTimes.read(file, warmUpNs), load));
+        check.load(steady, load, warmUpNs);
         check.endToEnd(steady, load, warmUpNs);
-        check.pauses(steady + ".", load);
       }
       for (int i = 0; i < found.audits().size(); i++) {
         check.audit(raw + DeploymentFinding.history(i), found.audits().get(i));

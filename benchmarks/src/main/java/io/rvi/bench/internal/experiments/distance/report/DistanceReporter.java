@@ -13,7 +13,6 @@ import io.rvi.bench.internal.document.Section;
 import io.rvi.bench.internal.experiments.distance.Distance;
 import io.rvi.bench.internal.experiments.distance.DistanceFinding;
 import io.rvi.bench.internal.meaning.Basis;
-import io.rvi.bench.internal.raw.OperationTimes;
 import io.rvi.bench.internal.raw.RawCheck;
 import io.rvi.bench.internal.report.Columns;
 import io.rvi.bench.internal.report.Described;
@@ -220,10 +219,7 @@ public final class DistanceReporter implements ExperimentReport {
     for (DistanceFinding found : run.stored(NAME, DistanceFinding.class)) {
       for (DistanceFinding.Load load : found.loads()) {
         String name = RawCheck.directory(found.cell(), found.fork()) + load.distance().file();
-        check.file(
-            name + ".csv.gz",
-            file -> check.load(OperationTimes.read(file, warmUpNs), load.found()));
-        check.pauses(name + ".", load.found());
+        check.load(name, load.found(), warmUpNs);
       }
     }
   }

@@ -133,7 +133,10 @@ record LossAnswer(ReportData data, Outline outline) {
         ? new Sentence()
         : Sentence.list(parts)
             .between(
-                "; without fsync, the most writes lost were ", ", with " + figures.get(0).note());
+                "; without fsync, the most writes lost were ",
+                ", with "
+                    + figures.get(0).note()
+                    + " (the worst moment can lose that whole period)");
   }
 
   /** The in-sync backends that a power loss left offline; may be empty. */

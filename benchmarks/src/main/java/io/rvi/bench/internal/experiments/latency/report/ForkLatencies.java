@@ -3,7 +3,8 @@ package io.rvi.bench.internal.experiments.latency.report;
 import io.rvi.bench.experiment.CellFinding;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.LoadFinding;
-import io.rvi.bench.internal.analysis.Pairing;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.analysis.LoadFigures;
 import io.rvi.bench.load.Percentile;
 import io.rvi.bench.result.FigureId;
 import java.util.LinkedHashMap;
@@ -20,7 +21,8 @@ public final class ForkLatencies {
    * Nanoseconds per repetition, by figure. A figure is left out if it has too few repetitions for
    * an interval, or if any of them has no exact value.
    */
-  public static Map<FigureId, double[]> of(Findings findings) {
+  public static Map<FigureId, double[]> of(Plan plan, Findings findings) {
+    LoadFigures rules = new LoadFigures(plan);
     Map<FigureId, double[]> forks = new LinkedHashMap<>();
     for (String cell : findings.cells().stream().map(CellFinding::cell).distinct().toList()) {
       List<LoadFinding> loads =
@@ -29,15 +31,18 @@ public final class ForkLatencies {
               .flatMap(found -> Stream.ofNullable(found.load()))
               .toList();
       forks.put(
-          new FigureId("latency", cell, LatencyReporter.P50), values(loads, LoadFinding::p50));
+          new FigureId("latency", cell, LatencyReporter.P50),
+          values(rules, loads, LoadFinding::p50));
       forks.put(
-          new FigureId("latency", cell, LatencyReporter.P99), values(loads, LoadFinding::p99));
+          new FigureId("latency", cell, LatencyReporter.P99),
+          values(rules, loads, LoadFinding::p99));
     }
     forks.values().removeIf(values -> values.length == 0);
     return forks;
   }
 
-  private static double[] values(List<LoadFinding> loads, Function<LoadFinding, Percentile> which) {
+  private static double[] values(
+      LoadFigures rules, List<LoadFinding> loads, Function<LoadFinding, Percentile> which) {
     double[] values =
         loads.stream()
             .filter(load -> !load.saturated())
@@ -45,8 +50,6 @@ public final class ForkLatencies {
             .filter(one -> one.carried() && !one.atLeast() && one.valueNs() > 0)
             .mapToDouble(Percentile::valueNs)
             .toArray();
-    return values.length == loads.size() && values.length >= Pairing.repetitionsNeeded(loads)
-        ? values
-        : new double[0];
+    return values.length == loads.size() && rules.areEnough(loads) ? values : new double[0];
   }
 }

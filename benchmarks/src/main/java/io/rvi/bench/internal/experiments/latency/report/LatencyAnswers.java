@@ -1,7 +1,7 @@
 package io.rvi.bench.internal.experiments.latency.report;
 
 import io.rvi.bench.experiment.DecisionTable.Row;
-import io.rvi.bench.internal.analysis.LoadFigures;
+import io.rvi.bench.internal.analysis.PairedRatio;
 import io.rvi.bench.internal.document.Chart;
 import io.rvi.bench.internal.document.LinePlot;
 import io.rvi.bench.internal.document.Plot;
@@ -89,7 +89,7 @@ record LatencyAnswers(ReportData data, Outline outline) {
     if (plot.figures().stream().noneMatch(Figures::hasInterval)) {
       outline.unmeasured(
           "Confidence intervals for latency",
-          RUN + " -P repetitions=" + LoadFigures.FORKS_FOR_RANKS);
+          RUN + " -P repetitions=" + PairedRatio.REPETITIONS_MIN);
     }
     if (data.rows(plot.figures()).stream().allMatch(row -> row.flush().equals("none"))) {
       outline.unmeasured("Latency with fsync", RUN + " -P flush=group");

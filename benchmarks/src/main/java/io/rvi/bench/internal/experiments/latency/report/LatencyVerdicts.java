@@ -79,7 +79,7 @@ public final class LatencyVerdicts {
   public LatencyVerdicts(Plan plan, Findings findings) {
     this.plan = plan;
     this.findings = findings;
-    Map<FigureId, double[]> latencies = ForkLatencies.of(findings);
+    Map<FigureId, double[]> latencies = ForkLatencies.of(plan, findings);
     for (Map.Entry<FigureId, double[]> own : latencies.entrySet()) {
       FigureId id = own.getKey();
       for (Map.Entry<FigureId, double[]> entry : latencies.entrySet()) {

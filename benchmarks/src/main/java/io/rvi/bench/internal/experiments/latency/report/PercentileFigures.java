@@ -58,7 +58,7 @@ final class PercentileFigures {
       for (double quantile : loads.isEmpty() ? List.<Double>of() : QUANTILES) {
         String id = "latency/" + cell.name() + "/" + metric(quantile);
         Figure figure =
-            PooledPercentile.of(quantile, loads, times, run.plan().seed())
+            PooledPercentile.of(quantile, loads, times, new LoadFigures(run.plan()))
                 .orElseGet(() -> percentile(run.plan(), quantile, forks, loads));
         figures.add(
             LatencyReporter.loads(cell.name(), loads.size())

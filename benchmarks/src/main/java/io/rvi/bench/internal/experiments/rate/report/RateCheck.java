@@ -1,8 +1,10 @@
 package io.rvi.bench.internal.experiments.rate.report;
 
 import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.RateFinding;
 import io.rvi.bench.experiment.RatePlan;
+import io.rvi.bench.internal.analysis.RateGroups;
 import io.rvi.bench.internal.experiments.rate.RateClimb;
 import io.rvi.bench.internal.raw.OperationTimes;
 import io.rvi.bench.internal.raw.RawCheck;
@@ -16,7 +18,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** Checks each offered rate against its operations, and the order of the rates against the plan. */
-record RateCheck(RatePlan plan, RawCheck check) {
+record RateCheck(Plan run, RatePlan plan, RawCheck check) {
   private static final String FINDINGS = RunFiles.FINDINGS;
 
   void verify(RateFinding finding) {
@@ -36,7 +38,8 @@ record RateCheck(RatePlan plan, RawCheck check) {
     }
   }
 
-  private List<String> complaints(Path file, int rate, LoadFinding load) throws IOException {
+  private List<String> complaints(Path file, int appendRate, LoadFinding load) throws IOException {
+    double rate = (double) appendRate / RateGroups.size(run, appendRate);
     OperationTimes times =
         OperationTimes.read(file, plan.uncounted().toNanos(), plan.length().toNanos());
     List<String> ofLoad = check.load(times, load);

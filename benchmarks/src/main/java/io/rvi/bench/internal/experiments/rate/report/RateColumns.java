@@ -4,11 +4,13 @@ import static io.rvi.bench.internal.report.Figures.ms;
 
 import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.RateFinding;
 import io.rvi.bench.experiment.RatePlan;
 import io.rvi.bench.experiment.RateTable;
 import io.rvi.bench.experiment.RateTable.Row;
 import io.rvi.bench.experiment.RungVerdict;
+import io.rvi.bench.internal.analysis.RateGroups;
 import io.rvi.bench.internal.csv.Csv;
 import io.rvi.bench.internal.legacy.LegacyQualifiers;
 import io.rvi.bench.internal.report.Columns;
@@ -20,6 +22,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
+import java.util.function.ToIntFunction;
 
 /** The columns of the rate tables. */
 final class RateColumns {
@@ -125,16 +128,20 @@ final class RateColumns {
   }
 
   /** One row per rate of a cluster, in the order offered. */
-  static String trialsCsv(RatePlan plan, List<RateFinding> clusters) {
+  static String trialsCsv(Plan run, RatePlan plan, List<RateFinding> clusters) {
     Csv<TrialRow<RateFinding, RateFinding.Rung>> csv = new Csv<>();
+    ToIntFunction<RateFinding.Rung> group = rung -> RateGroups.size(run, rung.rate());
     csv.column("cell", row -> row.cluster().cell())
         .column("fork", row -> row.cluster().fork())
         .column("trial", TrialRow::number)
         .column("rate", row -> row.trial().rate())
         .column("step", row -> row.trial().step())
         .column("verdict", row -> RungVerdict.of(row.trial().load(), plan))
-        .column("achieved", row -> row.trial().load().achievedPerSecond())
-        .column("intended", row -> row.trial().load().counts().total())
+        .column(
+            "achieved",
+            row -> group.applyAsInt(row.trial()) * row.trial().load().achievedPerSecond())
+        .column(
+            "intended", row -> group.applyAsInt(row.trial()) * row.trial().load().counts().total())
         .column("p50_ms", row -> ms(row.trial().load().p50().valueNs()))
         .column("p99_ms", row -> ms(row.trial().load().p99().valueNs()))
         .column("p99_carried", row -> row.trial().load().p99().carried())
@@ -144,7 +151,9 @@ final class RateColumns {
         .column("service_p50_ms", row -> ms(row.trial().load().serviceP50Ns()))
         .column("lateness_p99_ms", row -> ms(row.trial().load().latenessP99Ns()));
     for (Outcome outcome : Outcome.values()) {
-      csv.column(name(outcome), row -> row.trial().load().counts().of(outcome));
+      csv.column(
+          name(outcome),
+          row -> group.applyAsInt(row.trial()) * row.trial().load().counts().of(outcome));
     }
     csv.column(
         "raw", row -> row.cluster().raw() + RateFinding.Rung.raw(row.trial().rate()) + ".csv.gz");

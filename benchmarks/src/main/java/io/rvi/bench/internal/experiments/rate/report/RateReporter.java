@@ -1,15 +1,20 @@
 package io.rvi.bench.internal.experiments.rate.report;
 
+import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.RateFinding;
 import io.rvi.bench.experiment.RatePlan;
 import io.rvi.bench.experiment.RateTable;
+import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.Workload.Layout;
 import io.rvi.bench.internal.analysis.Layouts;
+import io.rvi.bench.internal.analysis.RateGroups;
 import io.rvi.bench.internal.analysis.RunData;
+import io.rvi.bench.internal.analysis.SharedClusters;
 import io.rvi.bench.internal.document.Section;
 import io.rvi.bench.internal.experiments.rate.RateTables;
+import io.rvi.bench.internal.experiments.rate.SustainedRate;
 import io.rvi.bench.internal.meaning.Basis;
 import io.rvi.bench.internal.raw.RawCheck;
 import io.rvi.bench.internal.report.Described;
@@ -30,6 +35,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reports latency against offered rate, and the highest rate sustained. */
 public final class RateReporter implements ExperimentReport {
@@ -38,6 +44,9 @@ public final class RateReporter implements ExperimentReport {
 
   /** The metric of the next higher rate that was tried. */
   static final String NEXT = SUSTAINED + ".next";
+
+  /** The metric of the median over the clusters' own highest rates. */
+  static final String MEDIAN = SUSTAINED + ".median";
 
   /** The metric of the p99 that it may have, at the most. */
   static final String BOUND = "sustained.bound";
@@ -55,10 +64,24 @@ public final class RateReporter implements ExperimentReport {
           + " rate is sustained if every trial held it or, not having been offered it, a"
           + " higher one.";
 
+  private static final String SEQUEL =
+      "Where it could, a trial took over the cluster or the JVMs of a latency repetition after its bursts, beside that repetition's idle clusters.";
+
+  private static final String GROUPS =
+      "Above 10,000/s, appends are sent in groups, about one per millisecond. A group's appends count with the time and outcome of the whole group.";
+
   @Override
   public List<Described> figures(RunData run) {
     List<Described> figures =
         new ArrayList<>(figures(run.derived(RateTable.class, RateTables::of)));
+    SustainedRate.medians(run.plan(), run.findings())
+        .forEach(
+            (cell, median) ->
+                figures.add(
+                    bounded(run.derived(RateTable.class, RateTables::of), cell)
+                        .statistic(
+                            Figures.cite("rate/" + cell + "/" + MEDIAN, median),
+                            "The median of each cluster's highest rate within the p99 bound. Its interval includes the step to the next rate tried.")));
     figures.addAll(endToEnd(run).figures());
     return figures;
   }
@@ -88,15 +111,7 @@ public final class RateReporter implements ExperimentReport {
         Figure.of(table.latencyMaxMs(), "ms", 0).withRemark("as asked for, not measured");
     for (RateTable.Sustained one : table.sustained()) {
       String prefix = "rate/" + one.cell() + "/";
-      int trials =
-          table.rows().stream()
-              .filter(row -> row.cell().equals(one.cell()))
-              .mapToInt(RateTable.Row::trials)
-              .max()
-              .orElse(0);
-      Measurement how =
-          how(one.cell(), trials)
-              .load(run -> "p99 limit " + Figures.plain(table.latencyMaxMs()) + "ms");
+      Measurement how = bounded(table, one.cell());
       figures.add(
           how.statistic(
               Figures.cite(prefix + SUSTAINED, one.rate()),
@@ -110,6 +125,25 @@ public final class RateReporter implements ExperimentReport {
               Figures.cite(prefix + BOUND, bound), "The p99 that a sustained rate may have."));
     }
     return figures;
+  }
+
+  private static boolean followsLatency(Plan run) {
+    SharedClusters sharing = new SharedClusters(run);
+    List<Cell> swept = run.rate() == null ? List.of() : run.rate().cells();
+    return run.steps().stream()
+        .flatMap(
+            step -> step instanceof Step.LoadStep load ? load.cells().stream() : Stream.empty())
+        .anyMatch(loaded -> swept.stream().anyMatch(cell -> sharing.hosts(loaded, cell)));
+  }
+
+  private static Measurement bounded(RateTable table, String cell) {
+    int trials =
+        table.rows().stream()
+            .filter(row -> row.cell().equals(cell))
+            .mapToInt(RateTable.Row::trials)
+            .max()
+            .orElse(0);
+    return how(cell, trials).load(run -> "p99 limit " + Figures.plain(table.latencyMaxMs()) + "ms");
   }
 
   private static Measurement how(RateTable.Row row) {
@@ -132,7 +166,7 @@ public final class RateReporter implements ExperimentReport {
     return Map.of(
         DerivedTables.RATES, RateColumns.rates(table).csvText(table.rows()),
         DerivedTables.RATES_JSON, RunFiles.write(table),
-        DerivedTables.RATE_TRIALS, RateColumns.trialsCsv(plan, run.findings().rate()));
+        DerivedTables.RATE_TRIALS, RateColumns.trialsCsv(run.plan(), plan, run.findings().rate()));
   }
 
   @Override
@@ -151,6 +185,12 @@ public final class RateReporter implements ExperimentReport {
     }
     String warmed = run.plan().rules() == 1 ? "warmed at full speed" : "warmed up";
     notes.addAll(List.of("Each trial uses a fresh cluster, " + warmed + METHOD, HELD));
+    if (followsLatency(run.plan())) {
+      notes.add(SEQUEL);
+    }
+    if (table.rows().stream().anyMatch(row -> RateGroups.size(run.plan(), row.rate()) > 1)) {
+      notes.add(GROUPS);
+    }
     Layout layout = Layouts.of(run.plan().shape());
     if (!layout.equals(Layout.SINGLE)) {
       String consumers =
@@ -210,7 +250,7 @@ public final class RateReporter implements ExperimentReport {
   public void check(RunData run, RawCheck check) {
     RatePlan plan = run.plan().rate();
     if (plan != null) {
-      run.findings().rate().forEach(new RateCheck(plan, check)::verify);
+      run.findings().rate().forEach(new RateCheck(run.plan(), plan, check)::verify);
     } else if (!run.findings().rate().isEmpty()) {
       check.complain(RunFiles.PLAN, "has no rates, but " + RunFiles.FINDINGS + " does");
     }
@@ -219,9 +259,14 @@ public final class RateReporter implements ExperimentReport {
   @Override
   public Optional<ExportedLoad> exportedLoad(Plan plan, String name) {
     return Optional.ofNullable(plan.rate())
-        .filter(own -> name.matches("rung-\\d+"))
+        .filter(own -> name.matches("rung-\\d{1,6}"))
         .map(
             own ->
-                new ExportedLoad(own.uncounted(), own.counted(), Layouts.of(plan.shape()), false));
+                new ExportedLoad(
+                    own.uncounted(),
+                    own.counted(),
+                    Layouts.of(plan.shape()),
+                    false,
+                    RateGroups.size(plan, Integer.parseInt(name.substring("rung-".length())))));
   }
 }

@@ -1,0 +1,22 @@
+package io.rvi.bench.cli;
+
+import io.rvi.bench.result.Bundle;
+import io.rvi.bench.result.FigureId;
+import java.io.IOException;
+import java.util.Objects;
+
+/** Looks up the figures of a bundle that a test has written. */
+final class BundleFigures {
+  private BundleFigures() {}
+
+  /** Fails if the figure is absent or has no value. */
+  static double value(Bundle bundle, String experiment, String cell, String metric)
+      throws IOException {
+    FigureId id = new FigureId(experiment, cell, metric);
+    return bundle.figures().stream()
+        .filter(figure -> figure.id().equals(id))
+        .map(figure -> Objects.requireNonNull(figure.value(), figure.note()))
+        .findFirst()
+        .orElseThrow(() -> new AssertionError("no " + id));
+  }
+}
