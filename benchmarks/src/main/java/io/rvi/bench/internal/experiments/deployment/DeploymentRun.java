@@ -196,9 +196,9 @@ final class DeploymentRun implements Together.Member {
   private void disturb(Cluster cluster, TopicClients clients, Zones zones)
       throws StartException, TrialException, IOException, InterruptedException {
     Random random = new Random(context.seed());
-    // Each node in turn, so that the controller and ZooKeeper's leader are hit too.
+    // Each node in turn across repetitions, so that the controller and ZooKeeper's leader are hit.
     List<NodeId> nodes = new ArrayList<>(cluster.nodes());
-    Collections.shuffle(nodes, random);
+    Collections.rotate(nodes, -place.fork() * plan.trials());
     List<CheckedLoad.Partition> logs = suffixes(clients);
     try (CheckedLoad load =
         new CheckedLoad(
@@ -226,11 +226,13 @@ final class DeploymentRun implements Together.Member {
             trials.add(faults.failure(event, nodes.get(i % nodes.size()), watch, stops));
           }
         }
-        LoadedCluster.awaitLevel(cluster, clients.topic(), "after the last failure");
+
       } finally {
         OperationsFile.write(
             load.stop().operations(), file(DeploymentFinding.DISTURBED + ".csv.gz"));
       }
+      // Nothing more is measured, and under load a restarted JVM can starve the others for minutes.
+      LoadedCluster.awaitLevel(cluster, clients.topic(), "after the last failure");
       audits = load.audit(logs.stream().map(log -> log.producers().get(0)).toList());
     }
   }
