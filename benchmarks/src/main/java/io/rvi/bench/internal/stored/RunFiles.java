@@ -1,9 +1,11 @@
 package io.rvi.bench.internal.stored;
 
+import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.result.Json;
 import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.util.DefaultPrettyPrinter;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -21,12 +23,24 @@ public final class RunFiles {
 
   private static final JsonMapper MAPPER = JsonMapper.builder().build();
 
+  private static final DefaultPrettyPrinter LINE_PER_FINDING =
+      new DefaultPrettyPrinter()
+          .withObjectIndenter(new ShallowIndenter(1))
+          .withArrayIndenter(new ShallowIndenter(2));
+
   private RunFiles() {}
 
   /** Plain data as JSON. */
   public static String write(Record data) {
     JsonNode tree = MAPPER.valueToTree(data);
     return Json.text(tree);
+  }
+
+  /** One finding per line, because full indentation would be over half of the largest file. */
+  public static String writeFindings(Findings findings) {
+    // The detour through text refuses numbers that JSON does not have.
+    JsonNode checked = Json.parse(write(findings));
+    return MAPPER.writer().with(LINE_PER_FINDING).writeValueAsString(checked) + "\n";
   }
 
   /**
