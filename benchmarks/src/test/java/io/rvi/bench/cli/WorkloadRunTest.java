@@ -167,12 +167,12 @@ final class WorkloadRunTest {
     RunData edited =
         new RunData(
             RunJson.plan(pooled.read(RunJson.PLAN_PATH)),
-            RunJson.findings(findings.replaceFirst("(\"responseNs\" : \\[\\s+)", "$11")),
+            RunJson.findings(findings.replaceFirst("(\"responseNs\" : \\[\\s*)", "$11")),
             pooled.directory());
 
     shell.run(0, "verify", pooled.directory());
     assertThat(new RunReport(edited).check()).singleElement().asString().contains("slowest times");
-    Findings sliced = RunJson.findings(findings.replaceFirst("(\"slowestNs\" : \\[\\s+)", "$11"));
+    Findings sliced = RunJson.findings(findings.replaceFirst("(\"slowestNs\" : \\[\\s*)", "$11"));
     assertThat(new RunReport(new RunData(edited.plan(), sliced, pooled.directory())).check())
         .singleElement()
         .asString()
