@@ -3,6 +3,7 @@ package io.rvi.bench.load;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * One open-loop measurement that was taken in several rounds of equal length.
@@ -85,8 +86,27 @@ public record Rounds(List<LoadResult> results) {
             .skip(areShort ? Math.max(1, ignored) : 0)
             .average()
             .orElseThrow();
-    return achieved < LoadResult.SATURATED_BELOW * due
+    return (achieved < LoadResult.SATURATED_BELOW * due && !keptUp())
         || results.stream().anyMatch(round -> round.counts().of(Outcome.OVERFLOWED) > 0);
+  }
+
+  /**
+   * Over slow links, the operations in flight at a round's two ends differ by chance, which can
+   * look like a missed rate. A growing queue, however, makes every round end slower than it began.
+   */
+  private boolean keptUp() {
+    return results.size() > 1
+        && results.stream()
+            .allMatch(round -> round.counts().of(Outcome.COMMITTED) == round.intended())
+        && 2 * results.stream().filter(Rounds::endedWithoutBacklog).count() > results.size();
+  }
+
+  /** Whether the last operation was no slower than one of the lead-in. */
+  private static boolean endedWithoutBacklog(LoadResult round) {
+    OperationLog log = round.operations();
+    return IntStream.range(0, log.size() - (int) round.intended())
+        .filter(i -> log.outcome(i) == Outcome.COMMITTED)
+        .anyMatch(i -> log.responseNs(i) >= log.responseNs(log.size() - 1));
   }
 
   /**

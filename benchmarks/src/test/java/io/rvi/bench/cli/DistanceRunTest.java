@@ -2,12 +2,18 @@ package io.rvi.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.internal.analysis.RunData;
+import io.rvi.bench.internal.experiments.distance.report.AtDistance;
+import io.rvi.bench.report.RunJson;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleShelf;
+import io.rvi.bench.result.FigureId;
 import io.rvi.bench.result.ResultId;
 import io.rvi.bench.result.Validity;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -66,8 +72,11 @@ final class DistanceRunTest {
     Bundle bundle = Bundle.open(new BundleShelf(results).directories().get(0));
 
     // Lower bounds that follow from the delays, whatever the machine's speed.
-    for (String subject :
-        List.of("isr-n3-none-1024", "floor-n3-a2-none-1024", "floor-n3-a1-none-1024")) {
+    assertThat(AtDistance.of(run(bundle)))
+        .satisfiesExactly(
+            near -> assertMedianAbove(0.3, near, bundle),
+            far -> assertMedianAbove(40, far, bundle));
+    for (String subject : List.of("floor-n3-a2-none-1024", "floor-n3-a1-none-1024")) {
       assertThat(value(bundle, subject, "60ms.p50")).isGreaterThan(40);
       assertThat(value(bundle, subject, "0.5ms.p50")).isGreaterThan(0.3);
     }
@@ -78,6 +87,26 @@ final class DistanceRunTest {
     assertThat(rvi(0, "cite -o " + results + " " + id + "#distance/isr-n3-none-1024/60ms.p50"))
         .contains("60 ms added to a round trip", "lognormal(30ms, 0.3) each way");
     rvi(0, "export " + bundle.directory() + " --format omb-strict --to " + temp.resolve("omb"));
+  }
+
+  private static RunData run(Bundle bundle) throws Exception {
+    return new RunData(
+        RunJson.plan(bundle.read(RunJson.PLAN_PATH)),
+        RunJson.findings(bundle.read(RunJson.FINDINGS_PATH)),
+        bundle.directory());
+  }
+
+  /** A stall of the machine can saturate a load, which withholds its figure but not its times. */
+  private static void assertMedianAbove(double ms, AtDistance row, Bundle bundle) throws Exception {
+    LoadFinding load = row.byFork().values().iterator().next();
+    double medianMs = load.p50().valueNs() / 1e6;
+    FigureId id = new FigureId("distance", "isr-n3-none-1024", row.distance().label() + ".p50");
+
+    assertThat(medianMs).isGreaterThan(ms);
+    assertThat(bundle.figures())
+        .filteredOn(figure -> figure.id().equals(id))
+        .singleElement()
+        .matches(figure -> Objects.equals(figure.value(), load.saturated() ? null : medianMs));
   }
 
   private static double value(Bundle bundle, String subject, String metric) throws Exception {

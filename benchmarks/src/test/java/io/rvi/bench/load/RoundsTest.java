@@ -66,6 +66,24 @@ final class RoundsTest {
     assertThat(new Rounds(List.of(behind, behind, behind, behind)).saturated()).isTrue();
   }
 
+  @Test
+  void shouldNotMistakeBatchesOverASlowLinkForABacklog() throws InterruptedException {
+    // A batch completes every 165 ms: just before the counted part starts, and just after it ends.
+    LongUnaryOperator batched = i -> (10 * i / 165 + 2) * 165 - 10 * i;
+    Duration second = Duration.ofSeconds(1);
+    OpenLoopPlan plan =
+        new OpenLoopPlan(new Arrivals.Constant(100), second, Duration.ofMillis(470), 500, second);
+    LoadResult level = round(plan, batched);
+    LoadResult behind = round(plan, i -> batched.applyAsLong(i) + 5 * i);
+    LoadResult failing = round(plan, i -> i == 110 ? 60_000 : batched.applyAsLong(i));
+    Rounds rounds = new Rounds(List.of(level, level, level));
+
+    assertThat(rounds.achievedPerSecond()).isLessThan(75);
+    assertThat(rounds.saturated()).isFalse();
+    assertThat(new Rounds(List.of(level, behind, behind)).saturated()).isTrue();
+    assertThat(new Rounds(List.of(level, level, failing)).saturated()).isTrue();
+  }
+
   private static OpenLoopPlan plan(int seconds) {
     Duration length = Duration.ofSeconds(seconds);
     return new OpenLoopPlan(new Arrivals.Constant(100), length, length, 500, length);
