@@ -67,7 +67,7 @@ public record Rounds(List<LoadResult> results) {
     return results.stream().mapToDouble(LoadResult::achievedPerSecond).average().orElseThrow();
   }
 
-  /** Whether the rounds together missed the rate, by the rule of {@link LoadResult#saturated}. */
+  /** Whether the rounds together missed the rate, beyond what their short length explains. */
   public boolean saturated() {
     OpenLoopPlan plan = results.get(0).plan();
     double intended = results.stream().mapToLong(LoadResult::intended).average().orElseThrow();
@@ -86,14 +86,27 @@ public record Rounds(List<LoadResult> results) {
             .skip(areShort ? Math.max(1, ignored) : 0)
             .average()
             .orElseThrow();
-    return (achieved < LoadResult.SATURATED_BELOW * due && !keptUp())
+    return achieved < LoadResult.SATURATED_BELOW * due * (1 - jitterShare())
         || results.stream().anyMatch(round -> round.counts().of(Outcome.OVERFLOWED) > 0);
   }
 
   /**
    * Over slow links, the operations in flight at a round's two ends differ by chance, which can
-   * look like a missed rate. A growing queue, however, makes every round end slower than it began.
+   * look like a missed rate. This allows for one fastest response, which holds no time in a queue.
    */
+  private double jitterShare() {
+    if (!keptUp()) {
+      return 0;
+    }
+    long fastestNs =
+        results.stream()
+            .mapToLong(round -> round.response(Outcome.COMMITTED).getMinValue())
+            .min()
+            .orElseThrow();
+    return Math.min(1, (double) fastestNs / results.get(0).plan().measured().toNanos());
+  }
+
+  /** A growing queue makes every round end slower than it began. */
   private boolean keptUp() {
     return results.size() > 1
         && results.stream()

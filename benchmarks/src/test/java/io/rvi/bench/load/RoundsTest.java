@@ -84,6 +84,15 @@ final class RoundsTest {
     assertThat(new Rounds(List.of(level, level, failing)).saturated()).isTrue();
   }
 
+  @Test
+  void shouldNotLetASlowStartOrHealthyRoundsExcuseABacklog() throws InterruptedException {
+    LoadResult fine = round(i -> 1);
+    LoadResult behind = round(i -> i == 0 ? 900 : 1 + 4 * Math.max(0, i - 100));
+
+    assertThat(new Rounds(List.of(behind, behind, behind)).saturated()).isTrue();
+    assertThat(new Rounds(List.of(fine, fine, behind)).saturated()).isTrue();
+  }
+
   private static OpenLoopPlan plan(int seconds) {
     Duration length = Duration.ofSeconds(seconds);
     return new OpenLoopPlan(new Arrivals.Constant(100), length, length, 500, length);
