@@ -63,7 +63,7 @@ final class ConclusionsTest {
   void shouldShowTheSameTableInTheReadme() throws IOException {
     List<String> readme = Files.readAllLines(Path.of("../README.md"));
     List<String> rows = new ArrayList<>();
-    for (Element row : page(SharedRuns.WARM).select(".decision tr")) {
+    for (Element row : page(SharedRuns.HEADLINE).select(".decision tr")) {
       row.select(".ci").remove();
       String cells = String.join("|", row.children().eachText());
       rows.add("|" + (row.hasClass("group") ? "**" + cells + "**" : cells) + "|");
@@ -71,9 +71,9 @@ final class ConclusionsTest {
 
     assertThat(readme.stream().filter(line -> !line.startsWith("|--"))).containsSequence(rows);
     assertThat(Path.of("../docs/latency-by-replicas.svg"))
-        .as("copy it from rvi report " + SharedRuns.WARM)
+        .as("copy it from rvi report " + SharedRuns.HEADLINE)
         .content(StandardCharsets.UTF_8)
-        .isEqualTo(SharedRuns.rendered(SharedRuns.WARM, "figures/latency-by-replicas.svg"));
+        .isEqualTo(SharedRuns.rendered(SharedRuns.HEADLINE, "figures/latency-by-replicas.svg"));
   }
 
   @ParameterizedTest

@@ -17,7 +17,10 @@ final class SharedRuns {
 
   static final String DEFAULT = "20261225T044204Z-aeca36ea";
 
-  /** The current bundles: preset standard on warm JVMs, three zones, and five backends. */
+  /** The run that the README shows. */
+  static final String HEADLINE = "20261229T021101Z-02299a9a";
+
+  /** Released bundles: preset standard on warm JVMs, three zones, and five backends. */
   static final String WARM = "20261226T083233Z-a03e4f2d";
 
   static final String ZONES = "20261226T024127Z-608e3a81";

@@ -63,6 +63,19 @@ final class PublishedFiguresTest {
     assertThat(readme).contains("The `standard` run is [" + headline.validity() + "]");
   }
 
+  @Test
+  void shouldCiteOnlyUnmarkedFiguresOfValidBundlesInTheReadme() throws Exception {
+    assertThat(headline.validity()).isEqualTo(Validity.VALID);
+    for (MatchResult digest :
+        Pattern.compile("rvi:\\p{XDigit}+").matcher(readme).results().toList()) {
+      assertThat(shelf.find(digest.group()).validity()).isEqualTo(Validity.VALID);
+    }
+    for (MatchResult link : TITLED_LINK.matcher(readme).results().toList()) {
+      assertThat(figure(link.group(2)).marks()).as(link.group(2)).isEmpty();
+    }
+    assertThat(readme).as("marks in the table").doesNotContainPattern("ms \\[");
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {

@@ -83,7 +83,7 @@ public final class DurabilityReporter implements ExperimentReport {
     }
     if (plan != null && plan.writeBack() != null) {
       notes.add(
-          "Where a power loss may lose records, it came at a random time after the first write-back ("
+          "Where a power loss may lose records, it came within the period after the first write-back ("
               + WriteBacks.words(plan.writeBack())
               + ").");
     }

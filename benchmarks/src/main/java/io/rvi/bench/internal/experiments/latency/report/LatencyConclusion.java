@@ -64,7 +64,8 @@ record LatencyConclusion(ReportData data, Outline outline) {
                   words.append(
                       inWords(ratio)
                           .between(
-                              ", so " + medians.rows().get(1).backend() + " takes ", " as long")));
+                              "; paired, " + medians.rows().get(1).backend() + " takes ",
+                              " as long")));
     }
     Cause cause = explain(medians, contrast, words);
     outline.conclude(Topic.LATENCY, cause, words);
