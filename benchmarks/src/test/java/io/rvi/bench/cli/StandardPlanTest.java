@@ -166,6 +166,14 @@ final class StandardPlanTest {
         .hasSize(4);
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"NONE", "LEADER_KILL", "FOLLOWER_KILL", "LEADER_PAUSED", "LEADER_ISOLATED"})
+  void shouldKeepTheReleasedEventsOfPresetReference(OutageEvent event) {
+    assertThat(outageCells(planned("preset=reference"), event))
+        .contains("isr-n3-none-1024", "raft-n3-none-1024", "kafka-n3-none-1024");
+  }
+
   @Test
   void shouldKillKafkaAtMinIsrTwoInPresetReference() {
     Plan plan = planned("preset=reference");
