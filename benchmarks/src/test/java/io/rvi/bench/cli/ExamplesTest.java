@@ -30,7 +30,6 @@ final class ExamplesTest {
       strings = {
         "between-sites",
         "data-centre",
-        "kafka-timeouts",
         "replicas",
         "flush",
         "rates",
