@@ -72,7 +72,7 @@ final class Checkup {
       memory.pairing(Room.here()).ifPresent(results::add);
     }
     if (ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system) {
-      results.add(load(system));
+      results.add(QuietCheck.result(system));
       if (system instanceof UnixOperatingSystemMXBean unix) {
         results.add(openFiles(unix));
       }
@@ -136,16 +136,6 @@ final class Checkup {
         Locale.ROOT,
         "a cgroup's quota of %.2f CPUs stalls processes that exceed it, so limit CPUs with a cpuset instead",
         quota);
-  }
-
-  private static Result load(OperatingSystemMXBean system) {
-    double load = system.getSystemLoadAverage();
-    boolean isBusy = load > system.getAvailableProcessors() / 2.0;
-    String text = String.format(Locale.ROOT, "load average %.2f", load);
-    return new Result(
-        "quiet",
-        isBusy ? Grade.POOR : Grade.FINE,
-        isBusy ? text + "; other work on this machine will distort the results" : text);
   }
 
   private static Result openFiles(UnixOperatingSystemMXBean unix) {

@@ -14,6 +14,7 @@ import io.rvi.bench.result.Json;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalDouble;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,6 +53,16 @@ final class CheckupTest {
     assertThat(Checkup.processors(2, null, "all").grade()).isEqualTo(Grade.FINE);
     assertThat(Checkup.processors(2, 1.1, "all").grade()).isEqualTo(Grade.POOR);
     assertThat(Checkup.processors(2, 1.1, "all").text()).contains("quota of 1.10 CPUs");
+  }
+
+  @Test
+  void shouldWarnOfAHighLoadAverageUnlessTheWorkHasEnded() {
+    assertThat(QuietCheck.result(2.2, 2, () -> OptionalDouble.of(0.02)).grade())
+        .isEqualTo(Grade.FINE);
+    assertThat(QuietCheck.result(2.2, 2, () -> OptionalDouble.of(0.5)).grade())
+        .isEqualTo(Grade.POOR);
+    assertThat(QuietCheck.result(2.2, 2, OptionalDouble::empty).grade()).isEqualTo(Grade.POOR);
+    assertThat(QuietCheck.result(0.3, 2, OptionalDouble::empty).grade()).isEqualTo(Grade.FINE);
   }
 
   @Test

@@ -1,0 +1,59 @@
+package io.rvi.bench.cli;
+
+import com.sun.management.OperatingSystemMXBean;
+import io.rvi.bench.cli.Checkup.Grade;
+import io.rvi.bench.cli.Checkup.Result;
+import io.rvi.bench.internal.host.CpuTicks;
+import java.io.IOException;
+import java.util.Locale;
+import java.util.OptionalDouble;
+import java.util.function.Supplier;
+
+/**
+ * Checks for other work on this machine. The load average alone cannot tell: it stays high for a
+ * minute after the launcher's own build.
+ */
+final class QuietCheck {
+  private static final long SAMPLE_MS = 500;
+  private static final double IDLE_SHARE_MAX = 0.15;
+
+  private QuietCheck() {}
+
+  static Result result(OperatingSystemMXBean system) {
+    return result(
+        system.getSystemLoadAverage(), system.getAvailableProcessors(), () -> othersShare(system));
+  }
+
+  /** {@code othersShare} is sampled only if the load is high, and is empty if unknown. */
+  static Result result(double load, int processors, Supplier<OptionalDouble> othersShare) {
+    String text = String.format(Locale.ROOT, "load average %.2f", load);
+    if (load <= processors / 2.0) {
+      return new Result("quiet", Grade.FINE, text);
+    }
+    return othersShare.get().orElse(1) <= IDLE_SHARE_MAX
+        ? new Result("quiet", Grade.FINE, text + ", but the CPUs are idle now")
+        : new Result(
+            "quiet", Grade.POOR, text + "; other work on this machine will distort the results");
+  }
+
+  /** The share of CPU time that other processes use. This JVM is still compiling. */
+  private static OptionalDouble othersShare(OperatingSystemMXBean system) {
+    try {
+      CpuTicks before = CpuTicks.now();
+      long startNs = System.nanoTime();
+      long ownBeforeNs = system.getProcessCpuTime();
+      Thread.sleep(SAMPLE_MS);
+      double ownNs = (double) (system.getProcessCpuTime() - ownBeforeNs);
+      double ownShare = ownNs / (System.nanoTime() - startNs) / system.getAvailableProcessors();
+      CpuTicks span = CpuTicks.now().since(before);
+      return span.total() <= 0
+          ? OptionalDouble.empty()
+          : OptionalDouble.of((double) span.busy() / span.total() - ownShare);
+    } catch (IOException e) {
+      return OptionalDouble.empty();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return OptionalDouble.empty();
+    }
+  }
+}
