@@ -31,7 +31,7 @@ final class EarlyTable {
     notes.add(
         "Crashes and disk losses: the number tolerated in the worst case (in parentheses: theory only).");
     notes.add(
-        "Stalls: the longest gap in writes after a crash, on cold JVMs; they depend on failureDetection.");
+        "Stalls: the longest gap in writes in the crash trials, on cold JVMs; they depend on failureDetection.");
     notes.add("Records lost: in the crash trials. -: does not apply, or writes stop.");
     if (rows.stream()
         .anyMatch(
