@@ -35,7 +35,7 @@ public final class BundleCloser {
 
   /** Stores the findings and returns the digest. Call it first: judging may throw. */
   public static String seal(BundleWriter writer, RunData run) throws IOException {
-    writer.add(Section.RAW, "findings.json", RunFiles.writeFindings(run.findings()));
+    writer.add(Section.RAW, "findings.json", RunFiles.writeCompact(run.findings()));
     return writer.seal();
   }
 

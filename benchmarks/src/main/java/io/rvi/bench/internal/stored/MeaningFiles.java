@@ -58,7 +58,8 @@ public final class MeaningFiles {
         (id, basis) -> ids.computeIfAbsent(basis, absent -> new ArrayList<>()).add(id.toString()));
     List<Group> groups =
         ids.entrySet().stream().map(one -> new Group(one.getKey(), one.getValue())).toList();
-    writer.add(Section.DERIVED, "basis.json", RunFiles.write(new StoredBases(VERSION, groups)));
+    writer.add(
+        Section.DERIVED, "basis.json", RunFiles.writeCompact(new StoredBases(VERSION, groups)));
   }
 
   /** Writes {@link #PROBLEMS}. */

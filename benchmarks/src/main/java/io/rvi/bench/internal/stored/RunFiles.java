@@ -1,6 +1,5 @@
 package io.rvi.bench.internal.stored;
 
-import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.result.Json;
 import java.util.stream.Stream;
@@ -23,7 +22,7 @@ public final class RunFiles {
 
   private static final JsonMapper MAPPER = JsonMapper.builder().build();
 
-  private static final DefaultPrettyPrinter LINE_PER_FINDING =
+  private static final DefaultPrettyPrinter LINE_PER_ENTRY =
       new DefaultPrettyPrinter()
           .withObjectIndenter(new ShallowIndenter(1))
           .withArrayIndenter(new ShallowIndenter(2));
@@ -36,11 +35,11 @@ public final class RunFiles {
     return Json.text(tree);
   }
 
-  /** One finding per line, because full indentation would be over half of the largest file. */
-  public static String writeFindings(Findings findings) {
+  /** One list entry per line, because full indentation would be much of the largest files. */
+  public static String writeCompact(Record data) {
     // The detour through text refuses numbers that JSON does not have.
-    JsonNode checked = Json.parse(write(findings));
-    return MAPPER.writer().with(LINE_PER_FINDING).writeValueAsString(checked) + "\n";
+    JsonNode checked = Json.parse(write(data));
+    return MAPPER.writer().with(LINE_PER_ENTRY).writeValueAsString(checked) + "\n";
   }
 
   /**

@@ -16,7 +16,7 @@ final class RunFilesTest {
         Files.readString(Path.of("../results/20261226T083233Z-a03e4f2d", RunFiles.FINDINGS));
     Findings findings = RunFiles.read(indented, Findings.class);
 
-    String text = RunFiles.writeFindings(findings);
+    String text = RunFiles.writeCompact(findings);
 
     assertThat(RunFiles.read(text, Findings.class)).isEqualTo(findings);
     assertThat(text.lines().filter(line -> line.matches(" +\\{.*},?")))
