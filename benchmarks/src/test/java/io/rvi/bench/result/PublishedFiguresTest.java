@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 final class PublishedFiguresTest {
   private static final Pattern TITLED_LINK = Pattern.compile("\\[([^]]+)]\\(\\S+ \"([^\"]+)\"\\)");
+  private static final Pattern DIGEST = Pattern.compile("rvi:\\p{XDigit}+");
   private static final Pattern NUMBER = Pattern.compile("(-?\\d+(?:\\.\\d+)?)(k?)");
 
   private final BundleShelf shelf = new BundleShelf(ROOT.resolve("results"));
@@ -63,13 +64,24 @@ final class PublishedFiguresTest {
     assertThat(readme).contains("The `standard` run is [" + headline.validity() + "]");
   }
 
-  @Test
-  void shouldCiteOnlyUnmarkedFiguresOfValidBundlesInTheReadme() throws Exception {
-    assertThat(headline.validity()).isEqualTo(Validity.VALID);
-    for (MatchResult digest :
-        Pattern.compile("rvi:\\p{XDigit}+").matcher(readme).results().toList()) {
-      assertThat(shelf.find(digest.group()).validity()).isEqualTo(Validity.VALID);
+  @ParameterizedTest
+  @ValueSource(strings = {"README.md", "docs/results.md"})
+  void shouldCiteOnlyCurrentValidBundles(String page) throws Exception {
+    String text = Files.readString(ROOT.resolve(page));
+    List<String> digests =
+        DIGEST.matcher(text).results().map(MatchResult::group).distinct().toList();
+
+    assertThat(digests).isNotEmpty();
+    for (String digest : digests) {
+      Bundle bundle = shelf.find(digest);
+      assertThat(bundle.validity()).as(digest).isEqualTo(Validity.VALID);
+      assertThat(bundle.supersededBy()).as(digest).isEmpty();
     }
+  }
+
+  @Test
+  void shouldCiteOnlyUnmarkedFiguresInTheReadme() throws Exception {
+    assertThat(headline.validity()).isEqualTo(Validity.VALID);
     for (MatchResult link : TITLED_LINK.matcher(readme).results().toList()) {
       assertThat(figure(link.group(2)).marks()).as(link.group(2)).isEmpty();
     }
