@@ -56,7 +56,7 @@ final class EmbeddedCluster implements ContractCluster {
       throws StartException {
     EmbeddedCluster cluster = new EmbeddedCluster(backend, name, root, services, settings);
     for (int id = 1; id <= nodes; id++) {
-      cluster.endpoints.put(new NodeId(id), new Endpoint("127.0.0.1", FreePorts.next()));
+      cluster.endpoints.put(new NodeId(id), FreePorts.next());
     }
     try {
       for (NodeId node : cluster.nodes()) {

@@ -1,53 +1,75 @@
 package io.rvi.contract;
 
+import io.rvi.spi.Endpoint;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.util.Random;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
- * Allocates free loopback ports. They are below the ephemeral range, so an outgoing connection
- * cannot take a node's port while the node restarts.
+ * Allocates loopback ports for servers that bind them later, possibly more than once. They are
+ * below the ephemeral range, so an outgoing connection cannot take a node's port while the node
+ * restarts.
  *
- * <p>Each JVM reserves a block of ports by listening on the first one, so that tests in another JVM
- * never take the port of a node that is briefly down. Ports are allocated round-robin within the
- * block.
+ * <p>Each JVM reserves blocks of ports by listening on the first port of each, so that no other JVM
+ * takes the port of a node that is briefly down. That holds only if every test allocates here. The
+ * blocks are aligned with those of the harness's port pool, which locks them in the same way.
  */
-final class FreePorts {
-  private static final int FIRST = 10_500;
-  private static final int BLOCK_PORTS = 500;
-  private static final int BLOCKS = 42;
+public final class FreePorts {
+  /** The test of the harness's port pool needs the 16 blocks from 10,000. */
+  private static final int FIRST = 10_512;
 
-  private static final ServerSocket LOCK = lockBlock();
+  private static final int BLOCK_PORTS = 32;
+  private static final int EPHEMERAL_FIRST = 32_768;
 
-  private static int last = LOCK.getLocalPort();
+  /** Enough that one test never sees a port twice. */
+  private static final int BLOCKS_HELD = 32;
 
-  private FreePorts() {}
+  private static final FreePorts SHARED = new FreePorts();
 
-  /** Returns a port that was just free. It is not reused until the allocation wraps around. */
-  static synchronized int next() {
-    for (int attempt = 1; attempt < BLOCK_PORTS; attempt++) {
-      last = last + 1 < LOCK.getLocalPort() + BLOCK_PORTS ? last + 1 : LOCK.getLocalPort() + 1;
-      try (ServerSocket socket = listen(last)) {
+  private final List<ServerSocket> locks = new ArrayList<>();
+  private int position;
+
+  /** Reserves blocks, which stay reserved until {@link #release} or the end of the JVM. */
+  FreePorts() {
+    for (int first = FIRST; locks.size() < BLOCKS_HELD; first += BLOCK_PORTS) {
+      if (first + BLOCK_PORTS > EPHEMERAL_FIRST) {
+        throw new IllegalStateException("too few free blocks of loopback ports from " + FIRST);
+      }
+      try {
+        locks.add(listen(first));
+      } catch (IOException e) {
+        // Taken by another JVM or program: try the next block.
+      }
+    }
+  }
+
+  /** Returns an address that was just free. It is not reused until the allocation wraps around. */
+  public static Endpoint next() {
+    return new Endpoint("127.0.0.1", SHARED.take());
+  }
+
+  synchronized int take() {
+    int ports = BLOCKS_HELD * (BLOCK_PORTS - 1);
+    for (int attempt = 0; attempt < ports; attempt++) {
+      int first = locks.get(position / (BLOCK_PORTS - 1)).getLocalPort();
+      int port = first + 1 + position % (BLOCK_PORTS - 1);
+      position = (position + 1) % ports;
+      try (ServerSocket socket = listen(port)) {
         return socket.getLocalPort();
       } catch (IOException e) {
         // In use: try the next port.
       }
     }
-    throw new IllegalStateException("no free loopback port near " + LOCK.getLocalPort());
+    throw new IllegalStateException("all " + ports + " reserved loopback ports are in use");
   }
 
-  private static ServerSocket lockBlock() {
-    int start = new Random().nextInt(BLOCKS);
-    for (int i = 0; i < BLOCKS; i++) {
-      try {
-        return listen(FIRST + (start + i) % BLOCKS * BLOCK_PORTS);
-      } catch (IOException e) {
-        // Taken by another JVM or program: try the next block.
-      }
+  void release() throws IOException {
+    for (ServerSocket lock : locks) {
+      lock.close();
     }
-    throw new IllegalStateException("no free block of loopback ports from " + FIRST);
   }
 
   private static ServerSocket listen(int port) throws IOException {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.api.LogClient;
 import io.rvi.api.NodeId;
+import io.rvi.contract.FreePorts;
 import io.rvi.spi.ClientSpec;
 import io.rvi.spi.Settings;
 import java.io.File;
@@ -45,7 +46,7 @@ final class ColdClientTest {
   public static final class Connect implements Callable<LogClient> {
     @Override
     public LogClient call() throws Exception {
-      var nodes = Map.of(new NodeId(1), NodeStartTest.freeEndpoint());
+      var nodes = Map.of(new NodeId(1), FreePorts.next());
       return new RaftBackend().connect(new ClientSpec("c", "cold", nodes, Settings.defaults()));
     }
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.rvi.api.NodeId;
+import io.rvi.contract.FreePorts;
 import io.rvi.spi.Endpoint;
 import io.rvi.spi.LogNode;
 import io.rvi.spi.NodeSpec;
@@ -55,11 +56,11 @@ final class NodeStartTest {
   @Test
   void shouldRefuseADirectoryThatAnotherNodeUses() throws Exception {
     // given
-    LogNode node = start("c", ONE, freeEndpoint(), "n1");
+    LogNode node = start("c", ONE, FreePorts.next(), "n1");
 
     // when, then
     try {
-      Endpoint other = freeEndpoint();
+      Endpoint other = FreePorts.next();
       assertThatExceptionOfType(StartException.class)
           .isThrownBy(() -> start("c", ONE, other, "n1"))
           .withMessageContaining(root.resolve("n1").toString())
@@ -72,11 +73,11 @@ final class NodeStartTest {
   @Test
   void shouldRefuseTheDirectoryOfAnotherNodeOrClusterAndChangeNothing() throws Exception {
     // given
-    start("c", ONE, freeEndpoint(), "n1").close();
+    start("c", ONE, FreePorts.next(), "n1").close();
     List<Path> before = tree();
 
     // when, then
-    Endpoint endpoint = freeEndpoint();
+    Endpoint endpoint = FreePorts.next();
     assertThatExceptionOfType(StartException.class)
         .isThrownBy(() -> start("c", new NodeId(2), endpoint, "n1"))
         .withMessageContaining("n1");
@@ -90,12 +91,12 @@ final class NodeStartTest {
   @Test
   void shouldRefuseOtherNodesThanTheClusterBeganWith() throws Exception {
     // given
-    start("c", ONE, freeEndpoint(), "n1").close();
+    start("c", ONE, FreePorts.next(), "n1").close();
     List<Path> before = tree();
 
     // when, then
-    Endpoint endpoint = freeEndpoint();
-    Map<NodeId, Endpoint> more = Map.of(ONE, endpoint, new NodeId(2), freeEndpoint());
+    Endpoint endpoint = FreePorts.next();
+    Map<NodeId, Endpoint> more = Map.of(ONE, endpoint, new NodeId(2), FreePorts.next());
     assertThatExceptionOfType(StartException.class)
         .isThrownBy(() -> start("c", ONE, more, "n1"))
         .matches(e -> e.kind() == StartException.Kind.CONFIGURATION)
@@ -112,7 +113,7 @@ final class NodeStartTest {
     Files.writeString(root.resolve("n1").resolve("identity"), identity);
 
     // when, then
-    Endpoint endpoint = freeEndpoint();
+    Endpoint endpoint = FreePorts.next();
     assertThatExceptionOfType(StartException.class)
         .isThrownBy(() -> start("c", ONE, endpoint, "n1"))
         .withMessageContaining("another backend")
@@ -127,7 +128,7 @@ final class NodeStartTest {
     Files.writeString(root.resolve("n1").resolve("precious"), "x");
 
     // when, then
-    Endpoint endpoint = freeEndpoint();
+    Endpoint endpoint = FreePorts.next();
     assertThatExceptionOfType(StartException.class)
         .isThrownBy(() -> start("c", ONE, endpoint, "n1"))
         .withMessageContaining("precious");
@@ -157,12 +158,5 @@ final class NodeStartTest {
                 root.resolve(dir),
                 Map.of(),
                 Settings.defaults()));
-  }
-
-  static Endpoint freeEndpoint() throws IOException {
-    try (ServerSocket socket = new ServerSocket()) {
-      socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-      return new Endpoint("127.0.0.1", socket.getLocalPort());
-    }
   }
 }

@@ -3,6 +3,7 @@ package io.rvi.raft;
 import static io.rvi.raft.Waits.await;
 
 import io.rvi.api.NodeId;
+import io.rvi.contract.FreePorts;
 import io.rvi.raft.config.RaftSettings;
 import io.rvi.raft.config.RatisProperties;
 import io.rvi.raft.transport.NodeServices;
@@ -72,7 +73,7 @@ final class ScriptedGroup implements AutoCloseable {
   ScriptedGroup(Path root) throws IOException {
     this.root = root;
     while (endpoints.size() < NODES) {
-      Endpoint endpoint = NodeStartTest.freeEndpoint();
+      Endpoint endpoint = FreePorts.next();
       if (!endpoints.contains(endpoint)) {
         endpoints.add(endpoint);
         channels.add(

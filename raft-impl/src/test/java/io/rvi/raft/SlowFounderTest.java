@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.api.LogClient;
 import io.rvi.api.NodeId;
+import io.rvi.contract.FreePorts;
 import io.rvi.raft.config.RaftSettings;
 import io.rvi.raft.wire.Names;
 import io.rvi.spi.ClientSpec;
@@ -120,7 +121,7 @@ final class SlowFounderTest {
   }
 
   private Endpoint unusedEndpoint() throws IOException {
-    Endpoint endpoint = NodeStartTest.freeEndpoint();
+    Endpoint endpoint = FreePorts.next();
     return endpoints.containsValue(endpoint) ? unusedEndpoint() : endpoint;
   }
 }

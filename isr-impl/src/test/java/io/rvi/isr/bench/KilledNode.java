@@ -4,8 +4,8 @@ import io.rvi.api.Consistency;
 import io.rvi.api.LogClient;
 import io.rvi.api.NodeId;
 import io.rvi.api.ReplicatedLog;
+import io.rvi.contract.FreePorts;
 import io.rvi.isr.IsrBackend;
-import io.rvi.isr.testkit.Ports;
 import io.rvi.spi.ClientSpec;
 import io.rvi.spi.Endpoint;
 import io.rvi.spi.NodeSpec;
@@ -47,7 +47,7 @@ final class KilledNode {
   private final String name;
   private final Path directory;
   private final String zooKeeper;
-  private final Endpoint endpoint = new Endpoint("127.0.0.1", Ports.free());
+  private final Endpoint endpoint = FreePorts.next();
   private final Semaphore room = new Semaphore(UNDER_WAY_MAX);
   private final AtomicLong failed = new AtomicLong();
   private final List<Double> seconds = new ArrayList<>();

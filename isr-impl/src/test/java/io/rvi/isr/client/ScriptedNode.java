@@ -2,11 +2,11 @@ package io.rvi.isr.client;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
+import io.rvi.contract.FreePorts;
 import io.rvi.isr.batch.BatchBytes;
 import io.rvi.isr.batch.BatchException;
 import io.rvi.isr.batch.BatchHeader;
 import io.rvi.isr.testkit.Eventually;
-import io.rvi.isr.testkit.Ports;
 import io.rvi.isr.wire.ClientMessage.MetadataReply;
 import io.rvi.isr.wire.ClientMessage.MetadataRequest;
 import io.rvi.isr.wire.ClientMessage.ProduceReply;
@@ -50,7 +50,7 @@ final class ScriptedNode implements RequestHandler, AutoCloseable {
   ScriptedNode(int id, int leader) throws IOException {
     this.id = id;
     this.leader = leader;
-    this.endpoint = new Endpoint("127.0.0.1", Ports.free());
+    this.endpoint = FreePorts.next();
     this.transport = Transport.start("node-" + id, 1, FRAME_BYTES_MAX);
     transport.listen(endpoint, "c", id, this);
   }

@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.netty.buffer.Unpooled;
 import io.rvi.api.Consistency;
 import io.rvi.api.NodeId;
+import io.rvi.contract.FreePorts;
 import io.rvi.isr.batch.BatchBytes;
 import io.rvi.isr.batch.BatchWriter;
 import io.rvi.isr.protocol.FetchError;
@@ -25,7 +26,6 @@ import io.rvi.isr.protocol.ReplicaEvent;
 import io.rvi.isr.protocol.ReplicaStatus;
 import io.rvi.isr.protocol.VersionedState;
 import io.rvi.isr.testkit.Eventually;
-import io.rvi.isr.testkit.Ports;
 import io.rvi.isr.wire.ClientMessage.ReadRequest;
 import io.rvi.isr.wire.Connection;
 import io.rvi.isr.wire.Message;
@@ -105,7 +105,7 @@ class HostedReplicaTest {
 
   /** Notes who asks, and leaves the answer to the test. */
   private Endpoint listen(Transport server) throws IOException {
-    Endpoint address = new Endpoint("127.0.0.1", Ports.free());
+    Endpoint address = FreePorts.next();
     server.listen(
         address,
         "c",
@@ -122,7 +122,7 @@ class HostedReplicaTest {
     ByteBuffer damaged = batch();
     damaged.put(damaged.limit() - 1, (byte) (damaged.get(damaged.limit() - 1) ^ 1));
     Deque<ByteBuffer> answers = new ArrayDeque<>(List.of(damaged, intact));
-    Endpoint endpoint = new Endpoint("127.0.0.1", Ports.free());
+    Endpoint endpoint = FreePorts.next();
     try (Transport leader = Transport.start("leader", 1, FRAME_BYTES_MAX)) {
       leader.listen(
           endpoint,

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.rvi.api.Flush;
+import io.rvi.contract.FreePorts;
 import io.rvi.isr.batch.BatchBytes;
 import io.rvi.isr.batch.BatchException;
 import io.rvi.isr.log.RealDisk;
@@ -18,7 +19,6 @@ import io.rvi.isr.protocol.Nonce;
 import io.rvi.isr.protocol.PartitionState;
 import io.rvi.isr.protocol.VersionedState;
 import io.rvi.isr.testkit.Eventually;
-import io.rvi.isr.testkit.Ports;
 import io.rvi.isr.wire.ClientMessage;
 import io.rvi.spi.Endpoint;
 import java.io.IOException;
@@ -106,7 +106,7 @@ class ReplicaFlushTest {
 
   /** On the event loop that the replica has its turns on, as in a node. */
   private Endpoint serve(HostedReplica replica) throws IOException {
-    Endpoint address = new Endpoint("127.0.0.1", Ports.free());
+    Endpoint address = FreePorts.next();
     lone.transport()
         .listen(
             address,

@@ -14,12 +14,12 @@ import io.rvi.api.NodeId;
 import io.rvi.api.NotCommittedException;
 import io.rvi.api.ReplicatedLog;
 import io.rvi.api.UnknownOutcomeException;
+import io.rvi.contract.FreePorts;
 import io.rvi.isr.log.LogSettings;
 import io.rvi.isr.protocol.ControllerConfig;
 import io.rvi.isr.protocol.Member;
 import io.rvi.isr.protocol.ReplicaConfig;
 import io.rvi.isr.testkit.Eventually;
-import io.rvi.isr.testkit.Ports;
 import io.rvi.isr.wire.ClientMessage;
 import io.rvi.spi.Endpoint;
 import io.rvi.spi.NodeSpec;
@@ -154,7 +154,7 @@ class ReportedFaultsTest {
       // given
       NodeId taken = new NodeId(1);
       NodeSpec spec = cluster.spec(taken);
-      Endpoint elsewhere = new Endpoint("127.0.0.1", Ports.free());
+      Endpoint elsewhere = FreePorts.next();
       NodeSpec impostor =
           new NodeSpec(
               spec.cluster(),

@@ -2,6 +2,7 @@ package io.rvi.isr.node;
 
 import io.rvi.api.LogClient;
 import io.rvi.api.NodeId;
+import io.rvi.contract.FreePorts;
 import io.rvi.isr.IsrBackend;
 import io.rvi.isr.coordination.StoredCluster;
 import io.rvi.isr.log.Disk;
@@ -9,7 +10,6 @@ import io.rvi.isr.log.RealDisk;
 import io.rvi.isr.protocol.Member;
 import io.rvi.isr.testkit.Eventually;
 import io.rvi.isr.testkit.LocalZooKeeper;
-import io.rvi.isr.testkit.Ports;
 import io.rvi.isr.testkit.Relay;
 import io.rvi.isr.wire.ReplicaReport;
 import io.rvi.spi.ClientSpec;
@@ -66,7 +66,7 @@ final class TestCluster implements AutoCloseable {
     try {
       this.root = Files.createTempDirectory("rvi-nodes-");
       for (int id = 1; id <= nodes; id++) {
-        endpoints.put(new NodeId(id), new Endpoint("127.0.0.1", Ports.free()));
+        endpoints.put(new NodeId(id), FreePorts.next());
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -1,5 +1,6 @@
 package io.rvi.isr.testkit;
 
+import io.rvi.contract.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -25,7 +26,7 @@ public final class LocalZooKeeper implements AutoCloseable {
 
   private final Path root;
   private final int tickMs;
-  private int port;
+  private final int port = FreePorts.next().port();
   private @Nullable ZooKeeperServer server;
   private @Nullable ServerCnxnFactory factory;
 
@@ -79,7 +80,6 @@ public final class LocalZooKeeper implements AutoCloseable {
       listening.configure(
           new InetSocketAddress(InetAddress.getLoopbackAddress(), port), CONNECTIONS_MAX);
       listening.startup(created);
-      port = listening.getLocalPort();
       server = created;
       factory = listening;
     } catch (IOException e) {

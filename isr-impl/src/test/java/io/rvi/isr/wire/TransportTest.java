@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.rvi.contract.FreePorts;
 import io.rvi.contract.UndisturbedTest;
 import io.rvi.isr.testkit.Eventually;
-import io.rvi.isr.testkit.Ports;
 import io.rvi.spi.Endpoint;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -41,7 +41,7 @@ class TransportTest {
 
   @BeforeEach
   void serve() throws IOException {
-    address = new Endpoint("127.0.0.1", Ports.free());
+    address = FreePorts.next();
     server = transport("server");
     server.listen(address, "c", 1, new Echo());
   }
@@ -168,7 +168,7 @@ class TransportTest {
   @Test
   void shouldLoseARequestAtOnceWhenNobodyListens() throws Exception {
     // given
-    address = new Endpoint("127.0.0.1", Ports.free());
+    address = FreePorts.next();
     Transport client = transport("client");
 
     // when
@@ -328,7 +328,7 @@ class TransportTest {
         Transport.start(
             "giver", 1, FRAME_BYTES_MAX, InetAddress::getByName, new OutboundRecords(8 << 20));
     transports.add(giver);
-    address = new Endpoint("127.0.0.1", Ports.free());
+    address = FreePorts.next();
     giver.listen(
         address,
         "c",

@@ -1,6 +1,7 @@
 package io.rvi.raft.bench;
 
 import io.rvi.api.LogClient;
+import io.rvi.contract.FreePorts;
 import io.rvi.raft.RaftBackend;
 import io.rvi.spi.ClientSpec;
 import io.rvi.spi.Endpoint;
@@ -8,7 +9,6 @@ import io.rvi.spi.StartException;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -160,21 +160,8 @@ final class BenchNodes implements AutoCloseable {
     throw new IOException("a process ended before it said \"" + word + "\"");
   }
 
-  private static List<String> freePorts(int count) throws IOException {
-    List<ServerSocket> sockets = new ArrayList<>();
-    try {
-      List<String> addresses = new ArrayList<>();
-      for (int i = 0; i < count; i++) {
-        ServerSocket socket = new ServerSocket(0);
-        sockets.add(socket);
-        addresses.add("127.0.0.1:" + socket.getLocalPort());
-      }
-      return addresses;
-    } finally {
-      for (ServerSocket socket : sockets) {
-        socket.close();
-      }
-    }
+  private static List<String> freePorts(int count) {
+    return Stream.generate(FreePorts::next).limit(count).map(Object::toString).toList();
   }
 
   @Override

@@ -2,14 +2,13 @@ package io.rvi.raft.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rvi.contract.FreePorts;
 import io.rvi.raft.config.RaftSettings;
 import io.rvi.raft.config.RatisProperties;
 import io.rvi.spi.Endpoint;
 import io.rvi.spi.Settings;
 import java.io.Closeable;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -136,11 +135,8 @@ final class RoleThreadsTest {
     assertThat(roleThreads()).isEmpty();
   }
 
-  private RaftProperties properties() throws IOException {
-    Endpoint endpoint;
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      endpoint = new Endpoint("127.0.0.1", socket.getLocalPort());
-    }
+  private RaftProperties properties() {
+    Endpoint endpoint = FreePorts.next();
     RaftProperties properties =
         RatisProperties.server(Settings.resolve(RaftSettings.all(), Map.of()), 1, endpoint);
     RatisProperties.storage(properties, data);

@@ -2,12 +2,12 @@ package io.rvi.raft.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rvi.contract.FreePorts;
 import io.rvi.raft.config.RaftSettings;
 import io.rvi.raft.config.RatisProperties;
 import io.rvi.spi.Endpoint;
 import io.rvi.spi.Settings;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -93,7 +93,7 @@ final class PacedAppenderTest {
 
   private List<RaftServer> startTwo(Map<String, String> settings) throws IOException {
     MADE.clear();
-    List<Endpoint> endpoints = List.of(freeEndpoint(), freeEndpoint());
+    List<Endpoint> endpoints = List.of(FreePorts.next(), FreePorts.next());
     List<RaftPeer> peers =
         endpoints.stream()
             .map(at -> RaftPeer.newBuilder().setId("p" + at.port()).setAddress(at.toString()))
@@ -120,12 +120,6 @@ final class PacedAppenderTest {
       servers.add(server);
     }
     return servers;
-  }
-
-  private static Endpoint freeEndpoint() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0)) {
-      return new Endpoint("127.0.0.1", socket.getLocalPort());
-    }
   }
 
   /** The transport of a node, which notes the appenders that it makes. Ratis makes an instance. */

@@ -34,12 +34,6 @@ final class EchoServer implements AutoCloseable {
     return socket;
   }
 
-  static Endpoint freeEndpoint() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return new Endpoint(socket.getInetAddress().getHostAddress(), socket.getLocalPort());
-    }
-  }
-
   private static Thread daemon(Runnable body) {
     Thread thread = new Thread(body, "echo");
     thread.setDaemon(true);

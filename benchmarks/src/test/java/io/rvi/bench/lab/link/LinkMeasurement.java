@@ -1,5 +1,6 @@
 package io.rvi.bench.lab.link;
 
+import io.rvi.contract.FreePorts;
 import io.rvi.spi.Endpoint;
 import java.io.IOException;
 import java.net.Socket;
@@ -76,7 +77,7 @@ public final class LinkMeasurement {
   }
 
   private static Endpoint link(Network network, EchoServer echo, LinkShape shape) throws Exception {
-    Link link = network.link("measured", EchoServer.freeEndpoint(), echo.endpoint());
+    Link link = network.link("measured", FreePorts.next(), echo.endpoint());
     link.shape(Direction.FORWARD, shape);
     return link.listen();
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rvi.bench.lab.Waits;
+import io.rvi.contract.FreePorts;
 import io.rvi.spi.Endpoint;
 import io.rvi.spi.StartException;
 import java.io.IOException;
@@ -32,7 +33,7 @@ class LinkTest {
   void open() throws Exception {
     echo = new EchoServer();
     network = new Network(7);
-    link = network.link("a -> b", EchoServer.freeEndpoint(), echo.endpoint());
+    link = network.link("a -> b", FreePorts.next(), echo.endpoint());
   }
 
   @AfterEach
