@@ -135,7 +135,7 @@ public final class KafkaBackend implements ServerBackend {
   public LogClient connect(ClientSpec spec) throws StartException {
     try {
       checkNativeKeys(spec.settings());
-      Map<String, String> producer = KafkaSettings.producer(spec.settings());
+      Map<String, String> producer = KafkaSettings.clientProducer(spec.settings());
       return withAdapter(adapter -> adapter.connect(spec, producer));
     } catch (SettingException e) {
       throw unusable(e);

@@ -183,6 +183,22 @@ public final class KafkaSettings {
     return merged;
   }
 
+  /**
+   * As {@link #producer}, for one client. Observers and readers have shorter deadlines than the run
+   * for which the request timeout was chosen, and no request can outlast its client's deadline.
+   */
+  static Map<String, String> clientProducer(Settings settings) {
+    Map<String, String> merged = withNativeKeys(derivedProducer(settings), settings, true);
+    long leftMs =
+        settings.get(CommonSettings.REQUEST_DEADLINE).toMillis() - number(merged, "linger.ms");
+    boolean deadlineLimits = !nativeKeys(settings).containsKey(PRODUCER + "delivery.timeout.ms");
+    if (deadlineLimits && leftMs > 0 && number(merged, "request.timeout.ms") > leftMs) {
+      merged.put("request.timeout.ms", Long.toString(leftMs));
+    }
+    requireConsistent(merged, settings);
+    return merged;
+  }
+
   /** What rvi would set without native keys, by the names that native keys have. */
   static Map<String, String> derived(Settings settings) {
     Map<String, String> texts = new TreeMap<>();

@@ -148,6 +148,28 @@ final class KafkaConfigurationTest {
     assertThat(KafkaParity.effective(given)).containsEntry(ParityItem.COMPRESSION, stated);
   }
 
+  @ParameterizedTest
+  @CsvSource({"120s, 0, 30000", "5s, 0, 5000", "5s, 5, 4995"})
+  void shouldLimitAClientsRequestTimeoutToItsDeadline(
+      String deadline, String lingerMs, String timeoutMs) {
+    Settings given =
+        settings(
+            Map.of(
+                "producer.request.timeout.ms", "30000",
+                "producer.linger.ms", lingerMs,
+                "request.deadline", deadline));
+
+    assertThat(KafkaSettings.clientProducer(given)).containsEntry("request.timeout.ms", timeoutMs);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"producer.delivery.timeout.ms, 999", "producer.linger.ms, 10000"})
+  void shouldRefuseAClientWhoseOwnKeysConflict(String key, String value) {
+    assertThatThrownBy(() -> KafkaSettings.clientProducer(settings(Map.of(key, value))))
+        .isInstanceOf(SettingException.class)
+        .hasMessageStartingWith("setting " + key + ":");
+  }
+
   @Test
   void shouldGiveUpOnAConnectionAsSoonAsOnARequest() {
     assertThat(KafkaSettings.producer(settings(Map.of("failureDetection", "300ms"))))
