@@ -47,6 +47,9 @@ public final class Estimates {
   /** Warming one more load shape until steady. */
   private static final double FURTHER_SHAPE_S = 30;
 
+  /** The failure detection with which the durations of trials were measured. */
+  private static final double USUAL_DETECTION_S = 0.6;
+
   private Estimates() {}
 
   /** Starting a cluster, with so many ZooKeeper servers or controllers if it has any. */
@@ -71,9 +74,10 @@ public final class Estimates {
     return cell.has(Cell.Trait.CONTROLLERS) ? BROKER_RESTART_S : RESTART_S;
   }
 
-  /** A detection time that cannot be shortened; the other estimates include the usual one. */
-  public static double fixedDetection(Cell cell) {
-    return cell.has(Cell.Trait.FIXED_DETECTION) ? seconds(CellSettings.failureDetection(cell)) : 0;
+  /** The part of the detection time that the other estimates do not include. */
+  public static double extraDetection(Cell cell) {
+    double included = cell.has(Cell.Trait.FIXED_DETECTION) ? 0 : USUAL_DETECTION_S;
+    return Math.max(0, seconds(CellSettings.failureDetection(cell)) - included);
   }
 
   /** Warming a fresh cluster. */

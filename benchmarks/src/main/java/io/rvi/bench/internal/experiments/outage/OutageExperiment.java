@@ -277,7 +277,7 @@ public final class OutageExperiment implements Experiment {
     return EVENT_S
         + (event.takesTheLeader() ? 0 : Estimates.UNNOTICED_S)
         + (event == OutageEvent.LEADER_STOP ? orderlyStop(cell) : 0)
-        + (event.takesTheLeader() ? 1 : 2) * Estimates.fixedDetection(cell)
+        + (event.takesTheLeader() ? 1 : 2) * Estimates.extraDetection(cell)
         + heal(event, cell)
         + (resumes ? 0 : Estimates.seconds(shape.resumeMax()));
   }

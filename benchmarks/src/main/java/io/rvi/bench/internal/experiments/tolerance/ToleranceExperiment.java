@@ -284,7 +284,7 @@ public final class ToleranceExperiment implements Experiment {
     boolean stops = writesResume < cell.replicas() - 1;
     return KILL_S * cell.replicas()
         + (stops ? Estimates.seconds(shape.resumeMax()) : 0)
-        + DETECTIONS_PER_TRIAL * Estimates.fixedDetection(cell)
+        + DETECTIONS_PER_TRIAL * Estimates.extraDetection(cell)
         + Estimates.server(cell) * cell.replicas();
   }
 
