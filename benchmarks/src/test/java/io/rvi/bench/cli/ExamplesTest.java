@@ -30,6 +30,7 @@ final class ExamplesTest {
       strings = {
         "between-sites",
         "data-centre",
+        "kafka-timeouts",
         "replicas",
         "flush",
         "rates",
