@@ -1,6 +1,6 @@
 # How long does a crash or a pause stall Apache Kafka at min ISR 2, with its default timeouts and backoffs?
 #   ./rvi run -c benchmarks/src/main/resources/examples/kafka-timeouts.yaml
-# About 12 min.
+# About 11 min.
 backend: kafka
 experiment: outage
 replicas: 3
