@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rvi.bench.docs.Page;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -28,6 +30,10 @@ final class CitedResultsTest {
   private static final long FILE_MAX = 2 << 20;
   private static final long PAGE_MAX = 3 << 20;
   private static final long BUNDLE_MAX = 30 << 20;
+  private static final long PRESETS_MAX = 25 << 20;
+
+  /** A row of the results page's table of bundles whose command is a preset. */
+  private static final Pattern PRESET_ROW = Pattern.compile("(rvi:[0-9a-f]{12}).*--preset");
 
   private final BundleShelf shelf = new BundleShelf(ROOT.resolve("results"));
 
@@ -75,6 +81,22 @@ final class CitedResultsTest {
     }
     assertThat(named).hasSizeGreaterThan(10);
     assertThat(held).containsAll(named);
+  }
+
+  @Test
+  void shouldKeepTheBundlesOfThePresetsSmallTogether() throws Exception {
+    String page = Files.readString(ROOT.resolve("docs/results.md"));
+    List<String> digests = PRESET_ROW.matcher(page).results().map(row -> row.group(1)).toList();
+    long bytes = 0;
+    for (String digest : digests) {
+      Path directory = shelf.find(digest).directory();
+      for (String path : BundleFile.list(directory)) {
+        bytes += Files.size(directory.resolve(path));
+      }
+    }
+
+    assertThat(digests).hasSize(4);
+    assertThat(bytes).isLessThan(PRESETS_MAX);
   }
 
   @Test
