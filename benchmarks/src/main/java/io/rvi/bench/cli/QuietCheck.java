@@ -21,7 +21,7 @@ final class QuietCheck {
 
   static Result result(OperatingSystemMXBean system) {
     return result(
-        system.getSystemLoadAverage(), system.getAvailableProcessors(), () -> othersShare(system));
+        system.getSystemLoadAverage(), system.getAvailableProcessors(), () -> sample(system));
   }
 
   /** {@code othersShare} is sampled only if the load is high, and is empty if unknown. */
@@ -36,8 +36,15 @@ final class QuietCheck {
             "quiet", Grade.POOR, text + "; other work on this machine will distort the results");
   }
 
-  /** The share of CPU time that other processes use. This JVM is still compiling. */
-  private static OptionalDouble othersShare(OperatingSystemMXBean system) {
+  /** The share of CPU time that other processes use or spend waiting for a disk. */
+  static OptionalDouble othersShare(CpuTicks span, double ownShare) {
+    return span.total() <= 0
+        ? OptionalDouble.empty()
+        : OptionalDouble.of((double) (span.busy() + span.ioWait()) / span.total() - ownShare);
+  }
+
+  /** This JVM is still compiling, so its own CPU time is measured too. */
+  private static OptionalDouble sample(OperatingSystemMXBean system) {
     try {
       CpuTicks before = CpuTicks.now();
       long startNs = System.nanoTime();
@@ -45,10 +52,7 @@ final class QuietCheck {
       Thread.sleep(SAMPLE_MS);
       double ownNs = (double) (system.getProcessCpuTime() - ownBeforeNs);
       double ownShare = ownNs / (System.nanoTime() - startNs) / system.getAvailableProcessors();
-      CpuTicks span = CpuTicks.now().since(before);
-      return span.total() <= 0
-          ? OptionalDouble.empty()
-          : OptionalDouble.of((double) span.busy() / span.total() - ownShare);
+      return othersShare(CpuTicks.now().since(before), ownShare);
     } catch (IOException e) {
       return OptionalDouble.empty();
     } catch (InterruptedException e) {

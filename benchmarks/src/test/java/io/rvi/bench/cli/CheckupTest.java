@@ -7,6 +7,7 @@ import io.rvi.bench.cli.Checkup.Result;
 import io.rvi.bench.config.ConfigSources;
 import io.rvi.bench.config.RunConfigReader;
 import io.rvi.bench.internal.engine.PlanDraft;
+import io.rvi.bench.internal.host.CpuTicks;
 import io.rvi.bench.internal.host.Host;
 import io.rvi.bench.internal.trial.Room;
 import io.rvi.bench.lab.Lab;
@@ -63,6 +64,13 @@ final class CheckupTest {
         .isEqualTo(Grade.POOR);
     assertThat(QuietCheck.result(2.2, 2, OptionalDouble::empty).grade()).isEqualTo(Grade.POOR);
     assertThat(QuietCheck.result(0.3, 2, OptionalDouble::empty).grade()).isEqualTo(Grade.FINE);
+  }
+
+  @Test
+  void shouldCountDiskWaitsAsOtherWorkButNotItsOwnCpuTime() {
+    assertThat(QuietCheck.othersShare(new CpuTicks(0, 25, 50, 100), 0.25)).hasValue(0.5);
+    assertThat(QuietCheck.othersShare(new CpuTicks(0, 25, 0, 100), 0.25)).hasValue(0);
+    assertThat(QuietCheck.othersShare(CpuTicks.ZERO, 0.25)).isEmpty();
   }
 
   @Test

@@ -17,10 +17,11 @@ import java.util.stream.Stream;
  *
  * @param stolen the part in which a virtual CPU had work but the hypervisor ran another guest
  * @param busy the part in which it ran something
+ * @param ioWait the part in which it was idle while a task waited for a disk
  */
-public record CpuTicks(long stolen, long busy, long total) {
+public record CpuTicks(long stolen, long busy, long ioWait, long total) {
   /** No time at all; also what a kernel that does not count yields. */
-  public static final CpuTicks ZERO = new CpuTicks(0, 0, 0);
+  public static final CpuTicks ZERO = new CpuTicks(0, 0, 0, 0);
 
   /** Steal time is the eighth column. The later ones are already included in the first two. */
   private static final int COLUMNS = 8;
@@ -72,17 +73,23 @@ public record CpuTicks(long stolen, long busy, long total) {
     }
     long total = Arrays.stream(ticks).sum();
     long stolen = ticks[COLUMNS - 1];
-    return new CpuTicks(stolen, total - stolen - ticks[IDLE] - ticks[IO_WAIT], total);
+    return new CpuTicks(
+        stolen, total - stolen - ticks[IDLE] - ticks[IO_WAIT], ticks[IO_WAIT], total);
   }
 
   /** The ticks between an earlier reading and this one. */
   public CpuTicks since(CpuTicks earlier) {
-    return new CpuTicks(stolen - earlier.stolen, busy - earlier.busy, total - earlier.total);
+    return new CpuTicks(
+        stolen - earlier.stolen,
+        busy - earlier.busy,
+        ioWait - earlier.ioWait,
+        total - earlier.total);
   }
 
   /** The sum of two spans. */
   public CpuTicks plus(CpuTicks other) {
-    return new CpuTicks(stolen + other.stolen, busy + other.busy, total + other.total);
+    return new CpuTicks(
+        stolen + other.stolen, busy + other.busy, ioWait + other.ioWait, total + other.total);
   }
 
   /** The stolen share of the time, from 0 to 1. */

@@ -10,9 +10,9 @@ final class CpuTicksTest {
   @Test
   void shouldGiveTheStolenShareWithoutCountingGuestTimeTwice() {
     CpuTicks before = CpuTicks.parse("cpu  100 0 50 1000 5 0 7 20 30 0");
-    CpuTicks after = CpuTicks.parse("cpu  140 0 60 1125 5 0 7 45 70 0");
+    CpuTicks after = CpuTicks.parse("cpu  140 0 60 1115 15 0 7 45 70 0");
 
-    assertThat(after.since(before)).isEqualTo(new CpuTicks(25, 50, 200));
+    assertThat(after.since(before)).isEqualTo(new CpuTicks(25, 50, 10, 200));
     assertThat(after.since(before).stolenShare()).isEqualTo(0.125);
   }
 
@@ -32,8 +32,8 @@ final class CpuTicksTest {
             "cpu2 4 0 0 40 0 0 0 400",
             "intr 5");
 
-    assertThat(CpuTicks.parse(stat, "0,2")).isEqualTo(new CpuTicks(500, 5, 555));
-    assertThat(CpuTicks.parse(stat, "1-2")).isEqualTo(new CpuTicks(600, 6, 666));
-    assertThat(CpuTicks.parse(stat, "8-9")).isEqualTo(new CpuTicks(700, 7, 777));
+    assertThat(CpuTicks.parse(stat, "0,2")).isEqualTo(new CpuTicks(500, 5, 0, 555));
+    assertThat(CpuTicks.parse(stat, "1-2")).isEqualTo(new CpuTicks(600, 6, 0, 666));
+    assertThat(CpuTicks.parse(stat, "8-9")).isEqualTo(new CpuTicks(700, 7, 0, 777));
   }
 }
