@@ -17,6 +17,9 @@ final class QuietCheck {
   private static final long SAMPLE_MS = 500;
   private static final double IDLE_SHARE_MAX = 0.15;
 
+  /** Linux reports CPU time in hundredths of a second. */
+  private static final double TICK_NS = 1e7;
+
   private QuietCheck() {}
 
   static Result result(OperatingSystemMXBean system) {
@@ -37,22 +40,19 @@ final class QuietCheck {
   }
 
   /** The share of CPU time that other processes use or spend waiting for a disk. */
-  static OptionalDouble othersShare(CpuTicks span, double ownShare) {
-    return span.total() <= 0
-        ? OptionalDouble.empty()
-        : OptionalDouble.of((double) (span.busy() + span.ioWait()) / span.total() - ownShare);
+  static OptionalDouble othersShare(CpuTicks span, long ownNs) {
+    double others = span.busy() + span.ioWait() - ownNs / TICK_NS;
+    return span.total() <= 0 ? OptionalDouble.empty() : OptionalDouble.of(others / span.total());
   }
 
   /** This JVM is still compiling, so its own CPU time is measured too. */
   private static OptionalDouble sample(OperatingSystemMXBean system) {
     try {
       CpuTicks before = CpuTicks.now();
-      long startNs = System.nanoTime();
       long ownBeforeNs = system.getProcessCpuTime();
       Thread.sleep(SAMPLE_MS);
-      double ownNs = (double) (system.getProcessCpuTime() - ownBeforeNs);
-      double ownShare = ownNs / (System.nanoTime() - startNs) / system.getAvailableProcessors();
-      return othersShare(CpuTicks.now().since(before), ownShare);
+      long ownNs = system.getProcessCpuTime() - ownBeforeNs;
+      return othersShare(CpuTicks.now().since(before), ownNs);
     } catch (IOException e) {
       return OptionalDouble.empty();
     } catch (InterruptedException e) {

@@ -68,9 +68,11 @@ final class CheckupTest {
 
   @Test
   void shouldCountDiskWaitsAsOtherWorkButNotItsOwnCpuTime() {
-    assertThat(QuietCheck.othersShare(new CpuTicks(0, 25, 50, 100), 0.25)).hasValue(0.5);
-    assertThat(QuietCheck.othersShare(new CpuTicks(0, 25, 0, 100), 0.25)).hasValue(0);
-    assertThat(QuietCheck.othersShare(CpuTicks.ZERO, 0.25)).isEmpty();
+    long ownNs = 250_000_000;
+
+    assertThat(QuietCheck.othersShare(new CpuTicks(0, 25, 50, 100), ownNs)).hasValue(0.5);
+    assertThat(QuietCheck.othersShare(new CpuTicks(0, 25, 0, 100), ownNs)).hasValue(0);
+    assertThat(QuietCheck.othersShare(CpuTicks.ZERO, ownNs)).isEmpty();
   }
 
   @Test
