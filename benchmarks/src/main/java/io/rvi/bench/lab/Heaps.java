@@ -2,7 +2,7 @@ package io.rvi.bench.lab;
 
 import io.rvi.api.NodeId;
 
-/** The heaps of nodes that have a process each. */
+/** The heaps of a cluster's nodes. */
 public final class Heaps {
   private Heaps() {}
 
@@ -10,10 +10,15 @@ public final class Heaps {
    * Has every node collect its garbage, and waits for it: what a load then sees of collectors is
    * its own doing, and not that of the load before it.
    *
-   * @param cluster whose nodes; those without a process are left alone
+   * <p>Embedded nodes share this JVM's heap. A full collection of it can outlast their failure
+   * detection and move their leaders, so it must come before the measurement.
+   *
    * @throws LabException when a node does not do it
    */
   public static void collect(Cluster cluster) {
+    if (cluster.spec().topology() == Topology.EMBEDDED) {
+      System.gc();
+    }
     for (NodeId node : cluster.nodes()) {
       if (cluster.slot(node).pid().isPresent()) {
         var unused = cluster.slot(node).running().askJvm(ServerLine.COLLECT);
