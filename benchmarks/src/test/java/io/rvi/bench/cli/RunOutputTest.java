@@ -164,6 +164,9 @@ final class RunOutputTest {
     assertThat(verdict.lines()).containsExactly("PREVIEW, preset quick");
     assertThat(verdict.validity()).isEqualTo(Validity.DEGRADED);
     verdict.cell("any", "cell", "cell").addMarks(List.of(Mark.NOT_STEADY));
-    assertThat(verdict.lines()).singleElement().asString().startsWith("DEGRADED");
+    verdict.cell("any", "other", "other").addMarks(List.of(Mark.NOT_STEADY));
+    assertThat(verdict.lines())
+        .containsExactly(
+            "DEGRADED: PREVIEW, preset quick; and 2 more [NOT STEADY], explained in the report");
   }
 }

@@ -17,6 +17,7 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -142,9 +143,16 @@ public final class Verdict {
       return List.of(sentence());
     }
     return failure().isEmpty()
-        ? List.of(validity() + ": " + all.get(0) + "; and " + (all.size() - 1) + " more")
+        ? List.of(validity() + ": " + all.get(0) + "; and " + (all.size() - 1) + " more" + rest())
         : Stream.concat(Stream.of(validity() + ":"), all.stream().map(reason -> "! " + reason))
             .toList();
+  }
+
+  /** The marks of all problems but the first, and where to read about them. */
+  private String rest() {
+    List<Mark> marks =
+        problems().stream().skip(1).map(Problem::mark).filter(Objects::nonNull).distinct().toList();
+    return Mark.suffix(marks) + ", explained in the report";
   }
 
   /** A mark that is only on a tail percentile stays with it and does not degrade the bundle. */

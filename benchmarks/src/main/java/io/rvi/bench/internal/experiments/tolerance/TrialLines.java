@@ -36,7 +36,7 @@ final class TrialLines {
               + (trials.size() > 1 ? " in " + trials.size() + " trials" : ""));
     }
     if (loss != null) {
-      clauses.add("disk losses tolerated: " + survived(loss, loss.permanentLoss()));
+      clauses.add("worst-case disk losses tolerated: " + survived(loss, loss.permanentLoss()));
     }
     if (failure != null) {
       clauses.add("FAILED: " + failure);

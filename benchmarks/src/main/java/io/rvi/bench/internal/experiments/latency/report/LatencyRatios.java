@@ -232,7 +232,7 @@ final class LatencyRatios {
             rules
                 .sections(
                     "All against majority",
-                    "The same baseline processes under both acknowledgement rules")
+                    "The baseline (bare sockets and files) under both acknowledgement rules")
                 .stream())
         .toList();
   }

@@ -121,7 +121,7 @@ record OutageAnswers(ReportData data, Outline outline) {
     String detection = new Setup(data).detection();
     Cause cause = split.map(one -> one.cause(ReplicationProtocol.IN_SYNC_SET)).orElse(Cause.NONE);
     if (cause == Cause.PROTOCOL && !detection.isEmpty()) {
-      words.say("; its length follows from " + detection);
+      words.say("; the longer gap follows from " + detection);
     }
     outline.conclude(Topic.STALLS, cause, words);
   }
