@@ -108,9 +108,11 @@ final class AcceptedInputTest {
   @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
   void shouldReadEveryExampleAsWindowsSavesIt(String charset) throws IOException {
     Path copy = temp.resolve("copy.yaml");
+    // Examples may use any backend.
+    Shell shell = new Shell();
     try (Stream<Path> examples = Files.list(Path.of("src/main/resources/examples"))) {
       for (Path example : examples.toList()) {
-        String[] command =
+        Object[] command =
             example.endsWith("predict.yaml")
                 ? new String[] {"predict", "--json", copy.toString()}
                 : example.endsWith("workload.yaml")
@@ -118,11 +120,11 @@ final class AcceptedInputTest {
                     : new String[] {"config", "--json", "-c", copy.toString()};
         String text = Files.readString(example).replace("[1, 2, 3, 5, 7, 9]", "[1]");
         Files.writeString(copy, text);
-        JsonNode expected = rvi(command).json();
+        JsonNode expected = Json.parse(shell.run(0, command));
 
         Files.writeString(copy, "\uFEFF" + text.replace("\n", " \r\n"), Charset.forName(charset));
 
-        assertThat(rvi(command).json()).as("%s", example).isEqualTo(expected);
+        assertThat(Json.parse(shell.run(0, command))).as("%s", example).isEqualTo(expected);
       }
     }
   }
