@@ -59,6 +59,7 @@ final class LeaderTracker {
   private volatile @Nullable String obstacle;
 
   // The remaining fields are accessed only in the mailbox.
+  private final Explanations explanations = new Explanations();
   private @Nullable Leader doubted;
   private @Nullable CompletableFuture<Leader> search;
   private long searchUntil;
@@ -215,7 +216,7 @@ final class LeaderTracker {
         + "; check that a majority is running";
   }
 
-  /** Asks the nodes why there is no leader, and keeps the last explanation. */
+  /** Asks the nodes why there is no leader. */
   private void inquire() {
     obstacle = obstacle().orElseGet(this::silence);
     for (NodeId node : replicas) {
@@ -228,13 +229,10 @@ final class LeaderTracker {
   private void explained(NodeId node, @Nullable RaftClientReply reply) {
     String text =
         reply != null && reply.isSuccess() ? reply.getMessage().getContent().toStringUtf8() : "";
-    if (known == null && !text.isEmpty()) {
-      obstacle =
-          (group.equals(catalog) ? "the catalog has" : "there is")
-              + " no leader according to "
-              + node
-              + ": "
-              + text;
+    if (known == null) {
+      explanations.put(node, text);
+      String lead = group.equals(catalog) ? "the catalog has no leader " : "there is no leader ";
+      explanations.summary().ifPresent(summary -> obstacle = lead + summary);
     }
   }
 
@@ -321,6 +319,7 @@ final class LeaderTracker {
     termSeen = claimed.term();
     doubted = null;
     obstacle = null;
+    explanations.clear();
     CompletableFuture<Leader> running = search;
     if (running != null) {
       search = null;
