@@ -8,6 +8,7 @@ import io.rvi.api.NodeId;
 import io.rvi.api.TopicDescription;
 import io.rvi.contract.ContractCluster;
 import io.rvi.contract.EmbeddedClusters;
+import io.rvi.raft.node.ObservedNodes;
 import io.rvi.raft.node.StoredGroups;
 import io.rvi.raft.wire.Names;
 import java.io.IOException;
@@ -36,12 +37,15 @@ final class RollbackTest {
       List.of("RaftServerImpl.appendEntries", "RaftServerImpl.requestVote");
 
   @TempDir Path backups;
+  private final ObservedNodes nodes = new ObservedNodes();
   private ContractCluster cluster;
   private LogClient client;
 
   @BeforeEach
   void startCluster() throws Exception {
-    cluster = EmbeddedClusters.of(new RaftBackend()).create(3, Map.of("request.deadline", "30s"));
+    cluster =
+        EmbeddedClusters.of(nodes.of(new RaftBackend()))
+            .create(3, Map.of("request.deadline", "30s"));
     client = cluster.connect("client", Map.of());
   }
 
@@ -62,6 +66,8 @@ final class RollbackTest {
     backUp(RESTORED);
     cluster.start(RESTORED);
     awaitOnAll("old", 1);
+    // While in doubt, it would vote only for a cut-off leader that has logged the next request.
+    await("the restarted node to catch up in all groups", () -> !nodes.isInDoubt(RESTORED));
     drop((from, to) -> from.equals(LAGGING) || to.equals(LAGGING));
     assertThat(append("old")).isEqualTo(1);
     client.createTopic("new", 1, 3).get();
@@ -81,6 +87,18 @@ final class RollbackTest {
             Stream.of("catalog", "old/0")
                     .allMatch(group -> cluster.status(RESTORED).detail().contains(group + cause))
                 || describe("old").leader().filter(leader -> !leader.equals(INTACT)).isPresent());
+    LogClient hasty = cluster.connect("hasty", Map.of("request.deadline", "3s"));
+    await(
+        "a client's error to give every node's explanation",
+        () ->
+            hasty
+                .createTopic("unsent", 1, 3)
+                .handle((created, failure) -> String.valueOf(failure))
+                .thenApply(
+                    error ->
+                        error.contains("n1, n3: a majority responds but elects nobody")
+                            && error.contains("n2: n1 has a newer log and must lead"))
+                .join());
     drop((from, to) -> false);
     assertThat(append("old")).isEqualTo(2);
     assertThat(append("new")).isEqualTo(1);

@@ -95,7 +95,7 @@ final class CatalogKeeper {
     this.gate = gate;
     this.repairs = repairs;
     this.failed = failed;
-    this.thread = RaftNode.timer(spec.id(), "catalog");
+    this.thread = Timers.create(spec.id(), "catalog");
   }
 
   /** Starts polling. In a single-node cluster, creates the catalog synchronously instead. */
@@ -108,7 +108,7 @@ final class CatalogKeeper {
   }
 
   void close() {
-    RaftNode.end(thread, spec.id() + "-catalog");
+    Timers.end(thread, spec.id() + "-catalog");
     peers.close();
   }
 

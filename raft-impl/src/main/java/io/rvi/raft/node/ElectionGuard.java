@@ -65,7 +65,7 @@ final class ElectionGuard {
             .filter(node -> !node.equals(spec.id()))
             .collect(Collectors.toSet());
     this.calls = new StandingCalls(spec);
-    this.thread = RaftNode.timer(spec.id(), "elections");
+    this.thread = Timers.create(spec.id(), "elections");
     this.electionMaxNanos = 2 * spec.settings().get(CommonSettings.FAILURE_DETECTION).toNanos();
   }
 
@@ -74,7 +74,7 @@ final class ElectionGuard {
   }
 
   void close() {
-    RaftNode.end(thread, spec.id() + "-elections");
+    Timers.end(thread, spec.id() + "-elections");
     calls.close();
   }
 
@@ -115,6 +115,13 @@ final class ElectionGuard {
             .map(this::survey)
             .filter(survey -> survey.isInDoubt() && !survey.awaited(System.nanoTime()).isEmpty())
             .isPresent();
+  }
+
+  /** Whether some replica is not open yet, or is in doubt; see {@link Survey}. */
+  boolean isInDoubt() {
+    List<RaftServer.Division> open = carrier.open();
+    return open.size() < carrier.created().size()
+        || open.stream().anyMatch(replica -> survey(replica).isInDoubt());
   }
 
   Standing standing(RaftGroupId group) {

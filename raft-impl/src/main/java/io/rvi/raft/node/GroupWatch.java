@@ -119,8 +119,8 @@ final class GroupWatch {
     this.backOff = backOff;
     this.stallMaxNanos = spec.settings().get(CommonSettings.STALL_MAX).toNanos();
     this.gapMaxNanos = Math.min(TimeUnit.MILLISECONDS.toNanos(NUDGE_MAX_MS), stallMaxNanos / 2);
-    this.timer = RaftNode.timer(spec.id(), "watch");
-    this.notes = RaftNode.timer(spec.id(), "notes");
+    this.timer = Timers.create(spec.id(), "watch");
+    this.notes = Timers.create(spec.id(), "notes");
   }
 
   void start() {
@@ -134,8 +134,8 @@ final class GroupWatch {
   /** Returns within seconds even if the disk hangs, leaving a blocked daemon thread behind. */
   void close() {
     notes.shutdownNow(); // Interrupt the marker thread first, so both threads stop concurrently.
-    RaftNode.end(timer, spec.id() + "-watch");
-    RaftNode.end(notes, spec.id() + "-notes", NOTE_MAX);
+    Timers.end(timer, spec.id() + "-watch");
+    Timers.end(notes, spec.id() + "-notes", NOTE_MAX);
   }
 
   private void note() {

@@ -31,7 +31,7 @@ final class LeaderReturn {
     this.carrier = carrier;
     this.replicas = replicas;
     this.handOver = handOver;
-    this.thread = RaftNode.timer(spec.id(), "leaders");
+    this.thread = Timers.create(spec.id(), "leaders");
   }
 
   void start() {
@@ -43,7 +43,7 @@ final class LeaderReturn {
   }
 
   void close() {
-    RaftNode.end(thread, spec.id() + "-leaders");
+    Timers.end(thread, spec.id() + "-leaders");
   }
 
   private void look() {

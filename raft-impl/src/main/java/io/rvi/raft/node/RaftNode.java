@@ -22,8 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.ratis.conf.Parameters;
@@ -54,9 +52,6 @@ public final class RaftNode implements LogNode {
 
   /** How long a graceful stop waits for queued log writes; below its caller's stop timeout. */
   private static final Duration WRITE_MAX = Duration.ofSeconds(5);
-
-  /** How long a periodic task may take to exit after an interrupt. */
-  private static final Duration TASK_MAX = Duration.ofSeconds(5);
 
   private static final Duration CLOSE_MAX = Duration.ofSeconds(30);
 
@@ -98,7 +93,8 @@ public final class RaftNode implements LogNode {
         RatisProperties.server(spec.settings(), spec.peers().size(), spec.listen());
     Map<RaftPeerId, Endpoint> peers = new HashMap<>();
     spec.peers().forEach((node, endpoint) -> peers.put(Names.peer(node), endpoint));
-    this.heartbeats = new SharedHeartbeats(peers, properties, timer(spec.id(), "heartbeats"));
+    this.heartbeats =
+        new SharedHeartbeats(peers, properties, Timers.create(spec.id(), "heartbeats"));
     // While building the server, Ratis opens every group directory that it finds, with the peer
     // addresses stored there. Give Ratis an empty directory instead, and open the groups later with
     // the configured addresses.
@@ -270,6 +266,10 @@ public final class RaftNode implements LogNode {
     return now.equals(RUNNING) ? new NodeStatus(now.state(), detail) : now;
   }
 
+  boolean isInDoubt() {
+    return elections.isInDoubt();
+  }
+
   @Override
   public void close() {
     ending.inOrder(this::end);
@@ -330,33 +330,6 @@ public final class RaftNode implements LogNode {
       if (status.state() == NodeStatus.State.RUNNING) {
         status = new NodeStatus(NodeStatus.State.FAILED, detail);
       }
-    }
-  }
-
-  /** Creates a daemon-thread executor for one of a node's periodic tasks. */
-  static ScheduledThreadPoolExecutor timer(NodeId node, String role) {
-    return new ScheduledThreadPoolExecutor(
-        1,
-        task -> {
-          Thread thread = new Thread(task, "raft-" + node + "-" + role);
-          thread.setDaemon(true);
-          return thread;
-        });
-  }
-
-  /** Interrupts a {@link #timer} and waits a bounded time for its current task to exit. */
-  static void end(ScheduledThreadPoolExecutor timer, String name) {
-    end(timer, name, TASK_MAX);
-  }
-
-  static void end(ScheduledThreadPoolExecutor timer, String name, Duration waitMax) {
-    timer.shutdownNow();
-    try {
-      if (!timer.awaitTermination(waitMax.toMillis(), TimeUnit.MILLISECONDS)) {
-        LOG.warn("the thread {} has not ended", name);
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
     }
   }
 

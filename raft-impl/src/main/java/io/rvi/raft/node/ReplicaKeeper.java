@@ -104,7 +104,7 @@ final class ReplicaKeeper {
     this.unreadable = unreadable;
     this.soleVoters = soleVoters;
     this.failed = failed;
-    this.thread = RaftNode.timer(spec.id(), "groups");
+    this.thread = Timers.create(spec.id(), "groups");
   }
 
   void start() {
@@ -114,7 +114,7 @@ final class ReplicaKeeper {
   }
 
   void close() {
-    RaftNode.end(thread, spec.id() + "-groups");
+    Timers.end(thread, spec.id() + "-groups");
   }
 
   /** Called when the local catalog replica has applied a change to a topic. */

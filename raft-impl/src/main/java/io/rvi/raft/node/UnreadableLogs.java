@@ -111,7 +111,7 @@ final class UnreadableLogs {
             .filter(node -> !node.equals(spec.id()))
             .collect(Collectors.toSet());
     this.calls = new StandingCalls(spec);
-    this.thread = RaftNode.timer(spec.id(), "unreadable");
+    this.thread = Timers.create(spec.id(), "unreadable");
   }
 
   void start() {
@@ -120,7 +120,7 @@ final class UnreadableLogs {
   }
 
   void close() {
-    RaftNode.end(thread, spec.id() + "-unreadable");
+    Timers.end(thread, spec.id() + "-unreadable");
     calls.close();
   }
 

@@ -83,7 +83,7 @@ final class VoterKeeper {
     this.handOver = handOver;
     this.repairs = repairs;
     this.unreadable = unreadable;
-    this.thread = RaftNode.timer(spec.id(), "voters");
+    this.thread = Timers.create(spec.id(), "voters");
   }
 
   void start() {
@@ -92,7 +92,7 @@ final class VoterKeeper {
   }
 
   void close() {
-    RaftNode.end(thread, spec.id() + "-voters");
+    Timers.end(thread, spec.id() + "-voters");
   }
 
   private void look() {
