@@ -154,8 +154,9 @@ public record CitedFigure(
     if (number == Math.rint(number) || Math.abs(number) >= 100) {
       return plain(Math.rint(number));
     }
-    BigDecimal rounded = new BigDecimal(number).round(new MathContext(3, RoundingMode.HALF_UP));
-    return rounded.toPlainString();
+    // The double nearest to a tie such as 0.6595 may lie below it; 16 digits restore the tie.
+    BigDecimal decimal = new BigDecimal(number, MathContext.DECIMAL64);
+    return decimal.round(new MathContext(3, RoundingMode.HALF_UP)).toPlainString();
   }
 
   /** Its interval such as {@code 1.2 to 1.4}, or {@code none}. */
