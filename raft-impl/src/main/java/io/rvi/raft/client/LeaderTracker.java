@@ -232,7 +232,7 @@ final class LeaderTracker {
     if (known == null) {
       explanations.put(node, text);
       String lead = group.equals(catalog) ? "the catalog has no leader " : "there is no leader ";
-      explanations.summary().ifPresent(summary -> obstacle = lead + summary);
+      obstacle = explanations.summary().map(summary -> lead + summary).orElseGet(this::silence);
     }
   }
 
