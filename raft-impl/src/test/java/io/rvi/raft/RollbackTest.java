@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -55,7 +56,7 @@ final class RollbackTest {
     cluster.close();
   }
 
-  /** The lagging node never restarts, so only the restored one can prevent either's election. */
+  /** The lagging node never restarts, so only the restored one can prevent its election. */
   @Test
   void shouldStayOfflineAndSayWhyUntilTheIntactReplicaLeads() throws Exception {
     // given records and a topic that only two nodes have
@@ -74,19 +75,10 @@ final class RollbackTest {
     assertThat(append("new")).isZero();
 
     // when one of them forgets both, and the other responds but wins no election
-    cluster.kill(RESTORED);
-    restore(RESTORED);
-    drop((from, to) -> from.equals(INTACT));
-    cluster.start(RESTORED);
+    rollBackAndMuteTheIntactNode();
 
     // then
-    String cause = " is overdue: " + INTACT + " has a newer log and must lead; check";
-    await(
-        "an explanation, or a leader that lacks the record",
-        () ->
-            Stream.of("catalog", "old/0")
-                    .allMatch(group -> cluster.status(RESTORED).detail().contains(group + cause))
-                || describe("old").leader().filter(leader -> !leader.equals(INTACT)).isPresent());
+    assertOffline();
     LogClient hasty = cluster.connect("hasty", Map.of("request.deadline", "3s"));
     await(
         "a client's error to give every node's explanation",
@@ -106,13 +98,62 @@ final class RollbackTest {
     awaitOnAll("new", 2);
   }
 
+  /** The lagging node would vote for the copy, which is ahead of it. */
+  @Test
+  void shouldNotCampaignWhileAPeerHasANewerLog() throws Exception {
+    // given a copy that is newer than one node's logs and older than the other's
+    client.createTopic("old", 1, 3).get();
+    assertThat(append("old")).isZero();
+    awaitOnAll("old", 1);
+    drop((from, to) -> from.equals(LAGGING) || to.equals(LAGGING));
+    assertThat(append("old")).isEqualTo(1);
+    client.createTopic("copied", 1, 3).get();
+    assertThat(append("copied")).isZero();
+    cluster.stop(RESTORED);
+    backUp(RESTORED);
+    cluster.start(RESTORED);
+    assertThat(append("old")).isEqualTo(2);
+    client.createTopic("new", 1, 3).get();
+
+    // when
+    rollBackAndMuteTheIntactNode();
+
+    // then
+    assertOffline();
+    drop((from, to) -> false);
+    assertThat(append("old")).isEqualTo(3);
+    awaitOnAll("old", 4);
+  }
+
+  private void rollBackAndMuteTheIntactNode() throws Exception {
+    cluster.kill(RESTORED);
+    restore(RESTORED);
+    drop((from, to) -> from.equals(INTACT));
+    cluster.start(RESTORED);
+  }
+
+  private void assertOffline() {
+    String cause = " is overdue: " + INTACT + " has a newer log and must lead; check";
+    await(
+        "an explanation, or a leader that lacks the record",
+        () ->
+            Stream.of("catalog", "old/0")
+                    .allMatch(group -> cluster.status(RESTORED).detail().contains(group + cause))
+                || leaderThatLacksTheRecord().isPresent());
+    assertThat(leaderThatLacksTheRecord()).isEmpty();
+  }
+
+  private Optional<NodeId> leaderThatLacksTheRecord() {
+    return describe("old").leader().filter(leader -> !leader.equals(INTACT));
+  }
+
   @Test
   void shouldReplaceAConflictingTailBelowTheLeadersMatchIndex() throws Exception {
     // given a copy that ends in an entry that was never committed
     client.createTopic("t", 1, 3).get();
     assertThat(append("t")).isZero();
     awaitOnAll("t", 1);
-    NodeId deposed = describe("t").leader().orElseThrow();
+    NodeId deposed = Waits.awaitLeader(client, "t");
     LogClient abandoned = cluster.connect("abandoned", Map.of());
     abandoned.open("t", 0).append(new byte[1]).get();
     drop((from, to) -> from.equals(deposed));
