@@ -96,8 +96,7 @@ final class FailedLogTest {
   }
 
   private NodeId leader() {
-    await("a leader", () -> describe().leader().isPresent());
-    return describe().leader().orElseThrow();
+    return Waits.awaitLeader(client, TOPIC);
   }
 
   private long replicasWith(long records) {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rvi.api.LogClient;
 import io.rvi.api.NodeId;
 import io.rvi.api.ReplicatedLog;
-import io.rvi.api.TopicDescription;
 import io.rvi.contract.ContractCluster;
 import io.rvi.contract.EmbeddedClusters;
 import java.util.Map;
@@ -24,12 +23,9 @@ final class LeadershipTransferTest {
       LogClient client = cluster.connect("client", Map.of("request.deadline", "20s"));
       client.createTopic("t", 1, 3).get();
       client.open("t", 0).append(new byte[1]).get();
-      TopicDescription.Partition partition = client.describe("t").get().partitions().get(0);
+      NodeId leader = Waits.awaitLeader(client, "t");
       NodeId down =
-          cluster.nodes().stream()
-              .filter(node -> !node.equals(partition.leader().orElseThrow()))
-              .findFirst()
-              .orElseThrow();
+          cluster.nodes().stream().filter(node -> !node.equals(leader)).findFirst().orElseThrow();
       cluster.kill(down);
       client.open("t", 0).append(new byte[1]).get();
 

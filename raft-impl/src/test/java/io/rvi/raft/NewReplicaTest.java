@@ -48,8 +48,7 @@ final class NewReplicaTest {
     log.append("committed".getBytes(StandardCharsets.UTF_8)).get();
 
     // when the leader goes before the absent one comes
-    await("a leader to be told of", () -> partition().leader().isPresent());
-    NodeId leader = partition().leader().orElseThrow();
+    NodeId leader = Waits.awaitLeader(client, "topic");
     cluster.kill(leader);
     cluster.start(absent);
 

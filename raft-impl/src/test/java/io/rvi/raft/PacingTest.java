@@ -25,7 +25,7 @@ final class PacingTest {
         LogClient client = cluster.connect("pacing", Map.of())) {
       client.createTopic("t", 1, 3).get();
       client.open("t", 0).append(new byte[1]).get();
-      NodeId leader = client.describe("t").get().partitions().get(0).leader().orElseThrow();
+      NodeId leader = Waits.awaitLeader(client, "t");
       cluster.kill(
           cluster.nodes().stream().filter(n -> !n.equals(leader)).findFirst().orElseThrow());
 

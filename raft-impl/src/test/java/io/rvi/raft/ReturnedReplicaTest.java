@@ -28,7 +28,11 @@ final class ReturnedReplicaTest {
 
   @BeforeEach
   void startCluster() throws Exception {
-    cluster = EmbeddedClusters.of(new RaftBackend()).create(3, Map.of("request.deadline", "40s"));
+    // An election in the catalog could reorder two reassignment requests that are in flight.
+    cluster =
+        EmbeddedClusters.of(new RaftBackend())
+            .withSetting("failureDetection", "4s")
+            .create(3, Map.of("request.deadline", "40s"));
     client = cluster.connect("client", Map.of());
   }
 

@@ -535,8 +535,7 @@ final class StorageFaultsTest {
   }
 
   private NodeId leader() {
-    await("a leader", () -> describe().leader().isPresent());
-    return describe().leader().orElseThrow();
+    return Waits.awaitLeader(client, TOPIC);
   }
 
   private NodeId follower() {

@@ -36,6 +36,7 @@ final class UnreadableLogTest {
   void startCluster() throws Exception {
     cluster =
         EmbeddedClusters.of(new RaftBackend())
+            .withSetting("failureDetection", "4s") // Only the leader reads the damaged segment.
             .create(
                 3, Map.of("request.deadline", "30s", "raft.server.log.segment.size.max", "1MiB"));
     client = cluster.connect("client", Map.of());
@@ -121,8 +122,7 @@ final class UnreadableLogTest {
   }
 
   private NodeId leader() {
-    await("a leader", () -> describe().leader().isPresent());
-    return describe().leader().orElseThrow();
+    return Waits.awaitLeader(client, "t");
   }
 
   private long holdingAll() {
