@@ -152,7 +152,7 @@ public record CitedFigure(
   /** Three significant digits, whole numbers whole, never an exponent. */
   private static String threeDigits(double number) {
     if (number == Math.rint(number) || Math.abs(number) >= 100) {
-      return plain(Math.rint(number));
+      return BigDecimal.valueOf(number).setScale(0, RoundingMode.HALF_UP).toPlainString();
     }
     // The double nearest to a tie such as 0.6595 may lie below it; 16 digits restore the tie.
     BigDecimal decimal = new BigDecimal(number, MathContext.DECIMAL64);
