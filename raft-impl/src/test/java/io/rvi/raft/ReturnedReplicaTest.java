@@ -28,11 +28,7 @@ final class ReturnedReplicaTest {
 
   @BeforeEach
   void startCluster() throws Exception {
-    // An election in the catalog could reorder two reassignment requests that are in flight.
-    cluster =
-        EmbeddedClusters.of(new RaftBackend())
-            .withSetting("failureDetection", "4s")
-            .create(3, Map.of("request.deadline", "40s"));
+    cluster = EmbeddedClusters.of(new RaftBackend()).create(3, Map.of("request.deadline", "40s"));
     client = cluster.connect("client", Map.of());
   }
 
@@ -49,7 +45,9 @@ final class ReturnedReplicaTest {
 
     for (int i = 0; i < 5; i++) {
       // when
-      var unused = client.reassign(TOPIC, 0, all.subList(0, 2));
+      var unused = client.reassign(TOPIC, 0, List.of(all.get(0), all.get(2)));
+      // An outgoing replica is listed last. Until then, the next request could overtake this one.
+      await("the request to show", () -> !describe().replicas().equals(all));
       log.append(new byte[1]).get();
       client.reassign(TOPIC, 0, all).get();
 

@@ -128,6 +128,9 @@ final class RollbackTest {
   private void rollBackAndMuteTheIntactNode() throws Exception {
     cluster.kill(RESTORED);
     restore(RESTORED);
+    await(
+        "the cut-off node to step down",
+        () -> describe("old").leader().filter(LAGGING::equals).isEmpty());
     drop((from, to) -> from.equals(INTACT));
     cluster.start(RESTORED);
   }
