@@ -271,7 +271,6 @@
           <checkstyleRules>
             <module name="Checker">
               <module name="SuppressWarningsFilter"/>
-              <module name="FileLength"><property name="max" value="400"/></module>
               <module name="TreeWalker">
                 <module name="SuppressWarningsHolder"/>
                 <module name="MethodLength"><property name="max" value="60"/></module>

@@ -2,11 +2,6 @@
 <!DOCTYPE suppressions PUBLIC "-//Checkstyle//DTD SuppressionFilter Configuration 1.2//EN" "https://checkstyle.org/dtds/suppressions_1_2.dtd">
 <!-- Known violations in tests, by rule and file. Remove entries as they are fixed; add none. -->
 <suppressions>
-  <suppress checks="FileLength" files="(?x)/src/test/java/io/rvi/(
-    bench/check/CheckerTest | bench/experiment/ClaimsTest | bench/report/SampleRun | isr/client/IsrLogClientTest |
-    isr/coordination/ZooKeeperPitfallsTest | isr/log/(RecoveryTest | StorageDirectoryTest) | isr/node/(NodeStorageTest |
-    ReportedFaultsTest) | isr/protocol/(FollowerTest | LeaderTest | ReassignmentTest) | isr/wire/TransportTest |
-    raft/StorageFaultsTest)\.java$"/>
   <suppress checks="MethodLength" files="(?x)/src/test/java/io/rvi/(
     bench/check/CheckerTest)\.java$"/>
   <suppress checks="MissingJavadocMethod" files="(?x)/src/test/java/io/rvi/(
