@@ -125,6 +125,31 @@ final class RollbackTest {
     awaitOnAll("old", 4);
   }
 
+  /** The same restart and the same muted peer, but nothing was rolled back. */
+  @Test
+  void shouldElectALeaderBesideAMutedPeerWithAnUncommittedTail() throws Exception {
+    // given an entry that only the leader has
+    client.createTopic("t", 1, 3).get();
+    client.transferLeadership("t", 0, INTACT).get();
+    assertThat(append("t")).isZero();
+    awaitOnAll("t", 1);
+    cluster.kill(RESTORED);
+    try (LogClient abandoned = cluster.connect("abandoned", Map.of())) {
+      abandoned.open("t", 0).append(new byte[1]).get();
+      drop((from, to) -> from.equals(INTACT));
+      var unused = abandoned.open("t", 0).append(new byte[1]);
+      await(
+          "the entry to be logged",
+          () -> describe("t").replicaStates().stream().anyMatch(state -> state.logEnd() == 3));
+    }
+
+    // when
+    cluster.start(RESTORED);
+
+    // then
+    assertThat(append("t")).isEqualTo(2);
+  }
+
   private void rollBackAndMuteTheIntactNode() throws Exception {
     cluster.kill(RESTORED);
     restore(RESTORED);

@@ -6,10 +6,8 @@ import io.rvi.raft.wire.ChangeRow;
 import io.rvi.raft.wire.CreateTopic;
 import io.rvi.raft.wire.Query;
 import io.rvi.raft.wire.ReplicaStatus;
-import io.rvi.raft.wire.Standing;
 import io.rvi.raft.wire.Topic;
 import java.io.IOException;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -80,9 +78,8 @@ public final class CatalogMachine extends BaseStateMachine {
       return CompletableFuture.completedFuture(answer(catalog.origin(origin.topic())));
     }
     if (query instanceof Query.Standings asked) {
-      List<Standing> standings =
-          asked.groups().stream().map(RaftGroupId::valueOf).map(host::standing).toList();
-      return CompletableFuture.completedFuture(Message.valueOf(Standing.encode(standings)));
+      return CompletableFuture.completedFuture(
+          Message.valueOf(asked.answer(group -> host.standing(RaftGroupId.valueOf(group)))));
     }
     if (query instanceof Query.Obstacle asked) {
       return CompletableFuture.completedFuture(

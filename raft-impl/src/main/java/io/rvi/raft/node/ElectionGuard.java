@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -27,6 +28,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.LifeCycle;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -35,6 +37,7 @@ import org.slf4j.LoggerFactory;
  * A replica that has caught up and has a leader causes no requests. Thread-safe.
  */
 final class ElectionGuard {
+  private static final Logger LOG = LoggerFactory.getLogger(ElectionGuard.class);
   private static final long PERIOD_MS = 100;
 
   private final NodeSpec spec;
@@ -46,6 +49,9 @@ final class ElectionGuard {
 
   /** Longer than a normal election, so that a failover causes no extra requests. */
   private final long electionMaxNanos;
+
+  /** Long enough for a healthy peer to time out and win, even after a few split votes. */
+  private final long deferenceMaxNanos;
 
   /** By instance, because a reopened replica is in doubt again. */
   private final Map<RaftServer.Division, Survey> surveys = new WeakHashMap<>();
@@ -66,7 +72,9 @@ final class ElectionGuard {
             .collect(Collectors.toSet());
     this.calls = new StandingCalls(spec);
     this.thread = Timers.create(spec.id(), "elections");
-    this.electionMaxNanos = 2 * spec.settings().get(CommonSettings.FAILURE_DETECTION).toNanos();
+    long detectionNanos = spec.settings().get(CommonSettings.FAILURE_DETECTION).toNanos();
+    this.electionMaxNanos = 2 * detectionNanos;
+    this.deferenceMaxNanos = Math.max(Survey.PATIENCE.toNanos(), 5 * detectionNanos);
   }
 
   void start() {
@@ -82,6 +90,12 @@ final class ElectionGuard {
   OptionalLong veto(RaftServer.Division replica, RequestVoteRequestProto request) {
     Survey survey = survey(replica);
     TermIndex last = TermIndex.valueOf(request.getCandidateLastEntry());
+    if (survey.countDeference(last, voters(replica), deferenceMaxNanos, System.nanoTime())) {
+      LOG.warn(
+          "{}: a peer has a newer log but has not won an election; going on without the entries"
+              + " that only it has, none of which it knows to be committed",
+          replica.getMemberId());
+    }
     return survey
         .toLog(last, voters(replica), System.nanoTime())
         .or(
@@ -140,17 +154,26 @@ final class ElectionGuard {
     try {
       RaftLog log = replica.getRaftLog();
       long term = replica.getInfo().getCurrentTerm();
-      TermIndex last = log.getLastEntryTermIndex();
+      long committed = log.getLastCommittedIndex();
+      TermIndex last = Objects.requireNonNullElse(log.getLastEntryTermIndex(), Standing.NO_ENTRY);
       long flushed = log.getFlushIndex();
-      if (last != null && last.getIndex() > flushed) {
-        last = flushed < 0 ? null : log.getTermIndex(flushed);
+      if (last.getIndex() > flushed) {
+        last = entry(log, flushed);
       }
-      return last == null
-          ? new Standing(role(replica), term, 0, RaftLog.INVALID_LOG_INDEX)
-          : new Standing(role(replica), term, last.getTerm(), last.getIndex());
+      return new Standing(
+          role(replica),
+          term,
+          last.getTerm(),
+          last.getIndex(),
+          entry(log, Math.min(committed, last.getIndex())));
     } catch (IllegalStateException closed) {
       return Standing.ABSENT;
     }
+  }
+
+  private static TermIndex entry(RaftLog log, long index) {
+    return Objects.requireNonNullElse(
+        index < 0 ? null : log.getTermIndex(index), Standing.NO_ENTRY);
   }
 
   private static Role role(RaftServer.Division replica) {
@@ -206,8 +229,7 @@ final class ElectionGuard {
       report();
       calls.ask(peers, due);
     } catch (RuntimeException e) { // Uncaught, it would cancel all later rounds.
-      LoggerFactory.getLogger(ElectionGuard.class)
-          .warn("{}: surveying its groups: {}", spec.id(), e.toString());
+      LOG.warn("{}: surveying its groups: {}", spec.id(), e.toString());
     }
   }
 

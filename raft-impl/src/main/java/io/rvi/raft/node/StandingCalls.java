@@ -40,7 +40,8 @@ final class StandingCalls implements AutoCloseable {
     }
     List<Map.Entry<RaftGroupId, Survey>> asked = List.copyOf(surveys.entrySet());
     ByteString query =
-        new Query.Standings(asked.stream().map(e -> e.getKey().getUuid()).toList()).encode();
+        Query.Standings.withCommits(asked.stream().map(e -> e.getKey().getUuid()).toList())
+            .encode();
     List<Survey> receivers = asked.stream().map(Map.Entry::getValue).toList();
     for (NodeId peer : peers) {
       CompletableFuture<?> before = inFlight.get(peer);
@@ -58,7 +59,7 @@ final class StandingCalls implements AutoCloseable {
     long now = System.nanoTime();
     List<Standing> standings =
         reply != null && reply.isSuccess()
-            ? Standing.parse(reply.getMessage().getContent())
+            ? Standing.parse(reply.getMessage().getContent(), surveys.size())
             : List.of();
     for (int i = 0; i < surveys.size(); i++) {
       if (standings.size() == surveys.size()) {

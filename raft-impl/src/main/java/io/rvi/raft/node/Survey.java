@@ -10,10 +10,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.jspecify.annotations.Nullable;
 
@@ -22,9 +24,18 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A replica that was opened from disk may be an older copy of itself, which has forgotten
  * entries that it acknowledged and votes that it cast. It is <i>in doubt</i> until it has caught up
- * with a leader. Until then it supports only a candidate whose log is as up to date as that of
- * every peer that responds and could lead. A report need not be fresh: whatever the replica has
- * forgotten, its peers had before it was opened.
+ * with a leader. Until then it compares each candidate's log with those of the peers that respond
+ * and could lead. A report need not be fresh: whatever the replica has forgotten, its peers had
+ * before it was opened.
+ *
+ * <ul>
+ *   <li>A candidate that lacks an entry which a peer knows to be <b>committed</b> is refused. A
+ *       majority of intact replicas always has a member with that entry, so this never blocks one.
+ *   <li>A peer whose log is merely <b>newer</b> may hold acknowledged entries, but usually has an
+ *       uncommitted tail. The replica defers to it for a limited time, in which a healthy peer
+ *       wins.
+ *   <li>A peer whose log is <b>unknown</b> is awaited for a limited time.
+ * </ul>
  *
  * <p>All nodes are asked, because an older copy may not know the current voters. Times are
  * monotonic. Thread-safe.
@@ -42,11 +53,20 @@ final class Survey {
   /** How long a report proves that its peer is running. */
   static final Duration FRESH = Duration.ofMillis(500);
 
+  /** A peer that keeps crashing must not extend the waits with each of its returns. */
+  static final Duration RENEWAL_INTERVAL = Duration.ofMinutes(1);
+
+  /** The deference lasts at least this many rounds of voting, however long this node pauses. */
+  private static final int DEFERRED_ROUNDS_MIN = 4;
+
   private final Set<NodeId> peers;
   private final Map<NodeId, Report> reports = new TreeMap<>();
 
-  /** The peers that have shown a replica and have not fallen silent since. */
-  private final Set<NodeId> present = new HashSet<>();
+  /** What the peers have shown that have not fallen silent since. */
+  private final Set<Arrival> present = new HashSet<>();
+
+  /** When each arrival last restarted the waits. */
+  private final Map<Arrival, Long> renewedNanos = new HashMap<>();
 
   /** The peers to which a request has failed after the patience ended. */
   private final Set<NodeId> crashed = new HashSet<>();
@@ -59,8 +79,17 @@ final class Survey {
   /** When the wait for silent nodes began. It restarts whenever another replica turns up. */
   private long waitingSinceNanos;
 
+  /** For how long candidates have been refused only in favour of a newer log. */
+  private long deferredNanos;
+
+  private OptionalLong lastDeferredNanos = OptionalLong.empty();
+  private boolean defers = true;
+
   /** The first report of the newest leader. Fixed, so that the doubt also ends under load. */
   private @Nullable Standing goal;
+
+  /** A peer's replica has turned up. Once it is open, it begins waits of its own. */
+  private record Arrival(NodeId peer, boolean open) {}
 
   private record Report(Standing standing, long atNanos, boolean failedSince) {}
 
@@ -90,7 +119,7 @@ final class Survey {
     }
     boolean hasReplica = standing.role() != Role.ABSENT && standing.role() != Role.PLANNED;
     if (hasReplica && !isStuckOpening(peer, standing, nowNanos)) {
-      contacted(peer, nowNanos);
+      arrived(new Arrival(peer, standing.role() != Role.OPENING), nowNanos);
     }
     if (standing.role() == Role.LEADER && (goal == null || standing.term() > goal.term())) {
       goal = standing;
@@ -98,9 +127,19 @@ final class Survey {
   }
 
   synchronized void contacted(NodeId peer, long nowNanos) {
-    if (present.add(peer)) {
+    arrived(new Arrival(peer, true), nowNanos);
+  }
+
+  private void arrived(Arrival arrival, long nowNanos) {
+    Long renewed = renewedNanos.get(arrival);
+    if (present.add(arrival)
+        && (renewed == null || nowNanos - renewed > RENEWAL_INTERVAL.toNanos())) {
+      renewedNanos.put(arrival, nowNanos);
       waitingSinceNanos = nowNanos;
       crashed.clear();
+      deferredNanos = 0;
+      lastDeferredNanos = OptionalLong.empty();
+      defers = true;
     }
   }
 
@@ -109,7 +148,7 @@ final class Survey {
     Report last = reports.get(peer);
     if (last != null && nowNanos - last.atNanos() > PATIENCE.toNanos()) {
       reports.remove(peer);
-      present.remove(peer);
+      present.removeIf(arrival -> arrival.peer().equals(peer));
     } else if (last != null) {
       reports.put(peer, new Report(last.standing(), last.atNanos(), true));
     }
@@ -144,19 +183,57 @@ final class Survey {
     if (!inDoubt) {
       return Optional.empty();
     }
-    Optional<NodeId> newer =
-        newerThan(last, (peer, standing) -> couldLead(standing, voters.contains(peer)));
-    if (newer.isPresent()) {
-      String remedy = "check its status and its links to the other replicas";
-      return Optional.of(
-          new Objection(0, newer.get() + " has a newer log and must lead; " + remedy));
+    Optional<NodeId> witness = ahead(last, voters, Standing::committed);
+    if (witness.isPresent()) {
+      return objection(
+          witness.get()
+              + " has a newer log and must lead; check its status and its links to the other"
+              + " replicas, and do not stop it, because it holds acknowledged records that others lack");
     }
     List<NodeId> awaited = awaited(nowNanos);
-    return awaited.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            new Objection(
-                0, awaited + " may have a newer log; wait until they have started and opened it"));
+    if (!awaited.isEmpty()) {
+      return objection(
+          awaited + " may have a newer log; wait until they have started and opened it");
+    }
+    return ahead(last, voters, Standing::last)
+        .filter(peer -> defers)
+        .flatMap(peer -> objection(peer + " has a newer log and gets a few seconds to win; wait"));
+  }
+
+  private static Optional<Objection> objection(String text) {
+    return Optional.of(new Objection(0, text));
+  }
+
+  /**
+   * Counts a vote request towards the limit of the deference, if nothing else speaks against its
+   * candidate. Only then has the peer with the newer log had the same chance to win.
+   *
+   * @return whether this request has ended the deference
+   */
+  synchronized boolean countDeference(
+      TermIndex last, Set<NodeId> voters, long limitNanos, long nowNanos) {
+    if (!inDoubt
+        || !defers
+        || ahead(last, voters, Standing::last).isEmpty()
+        || ahead(last, voters, Standing::committed).isPresent()
+        || !awaited(nowNanos).isEmpty()) {
+      return false;
+    }
+    long gapNanos = nowNanos - lastDeferredNanos.orElse(nowNanos);
+    deferredNanos += Math.min(gapNanos, limitNanos / DEFERRED_ROUNDS_MIN);
+    lastDeferredNanos = OptionalLong.of(nowNanos);
+    defers = deferredNanos < limitNanos;
+    return !defers;
+  }
+
+  /** A peer that could lead, and whose given entry is beyond a log that ends at {@code last}. */
+  private Optional<NodeId> ahead(
+      TermIndex last, Set<NodeId> voters, Function<Standing, TermIndex> entry) {
+    return newerThan(
+        last,
+        (peer, standing) ->
+            couldLead(standing, voters.contains(peer))
+                && entry.apply(standing).compareTo(last) > 0);
   }
 
   /**

@@ -6,6 +6,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
 /** A question to a replica's state machine; changes nothing that is replicated. */
@@ -138,12 +140,31 @@ public sealed interface Query {
    * Asks a node about its replicas of some groups; answered by a {@link Standing} for each, in
    * order. To be asked of the catalog.
    *
+   * <p>Version 2 also asks for the committed entries. It ends with a reserved id instead of having
+   * a new kind, so that a node of an earlier release still answers it, in version 1.
+   *
    * @param groups the groups' ids
    */
   record Standings(List<UUID> groups) implements Query {
-    /** Copies the list. */
+    private static final UUID VERSION_2 = new UUID(0, 2);
+
+    /** A query of version 1, unless the list ends with the reserved id. */
     public Standings {
       groups = List.copyOf(groups);
+    }
+
+    /** A query of version 2. */
+    public static Standings withCommits(List<UUID> groups) {
+      return new Standings(Stream.concat(groups.stream(), Stream.of(VERSION_2)).toList());
+    }
+
+    /** The bytes of the answer, in the version of this query. */
+    public ByteString answer(Function<UUID, Standing> standing) {
+      List<Standing> standings =
+          groups.stream().filter(id -> !id.equals(VERSION_2)).map(standing).toList();
+      return groups.contains(VERSION_2)
+          ? Standing.encodeWithCommits(standings)
+          : Standing.encode(standings);
     }
 
     @Override

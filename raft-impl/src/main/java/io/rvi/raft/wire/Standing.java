@@ -12,8 +12,12 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
  * @param term the newest term that it knows
  * @param lastTerm the term of its last flushed entry; 0 if it has none
  * @param lastIndex the index of that entry; -1 if it has none
+ * @param committed the last entry that it knows to be committed; a restart forgets this
  */
-public record Standing(Role role, long term, long lastTerm, long lastIndex) {
+public record Standing(Role role, long term, long lastTerm, long lastIndex, TermIndex committed) {
+  /** Stands for the last entry of an empty log. */
+  public static final TermIndex NO_ENTRY = TermIndex.valueOf(0, -1);
+
   /** A node without a running replica. */
   public static final Standing ABSENT = new Standing(Role.ABSENT, 0, 0, -1);
 
@@ -24,6 +28,11 @@ public record Standing(Role role, long term, long lastTerm, long lastIndex) {
   public static final Standing PLANNED = new Standing(Role.PLANNED, 0, 0, -1);
 
   private static final int BYTES = 1 + 3 * 8;
+  private static final int COMMIT_BYTES = 2 * 8;
+
+  /** No role has this position. */
+  private static final byte COMMITS_FOLLOW = -2;
+
   private static final List<Role> ROLES = List.of(Role.values());
 
   /** A replica's part in its group, according to its own log. Sent as its position here. */
@@ -40,12 +49,17 @@ public record Standing(Role role, long term, long lastTerm, long lastIndex) {
     LEADER
   }
 
+  /** A replica that knows of no committed entry. */
+  public Standing(Role role, long term, long lastTerm, long lastIndex) {
+    this(role, term, lastTerm, lastIndex, NO_ENTRY);
+  }
+
   /** The last flushed entry. */
   public TermIndex last() {
     return TermIndex.valueOf(lastTerm, lastIndex);
   }
 
-  /** The bytes of an answer. */
+  /** The bytes of an answer of version 1, which leaves out the committed entries. */
   public static ByteString encode(List<Standing> standings) {
     ByteBuffer out = ByteBuffer.allocate(BYTES * standings.size());
     for (Standing standing : standings) {
@@ -61,6 +75,32 @@ public record Standing(Role role, long term, long lastTerm, long lastIndex) {
     List<Standing> standings = new ArrayList<>();
     while (in.hasRemaining()) {
       standings.add(new Standing(ROLES.get(in.get()), in.getLong(), in.getLong(), in.getLong()));
+    }
+    return standings;
+  }
+
+  /** The bytes of an answer of version 2: one of version 1, a mark, and the committed entries. */
+  static ByteString encodeWithCommits(List<Standing> standings) {
+    ByteBuffer out = ByteBuffer.allocate(1 + COMMIT_BYTES * standings.size()).put(COMMITS_FOLLOW);
+    for (Standing standing : standings) {
+      out.putLong(standing.committed().getTerm()).putLong(standing.committed().getIndex());
+    }
+    return encode(standings).concat(ByteString.copyFrom(out.flip()));
+  }
+
+  /** Reads the first {@code count} standings of an answer of either version; empty if too short. */
+  public static List<Standing> parse(ByteString bytes, int count) {
+    if (bytes.size() < BYTES * count) {
+      return List.of();
+    }
+    List<Standing> standings = parse(bytes.substring(0, BYTES * count));
+    ByteBuffer rest = bytes.substring(BYTES * count).asReadOnlyByteBuffer();
+    if (rest.hasRemaining() && rest.get() == COMMITS_FOLLOW) {
+      standings.replaceAll(
+          one -> {
+            TermIndex committed = TermIndex.valueOf(rest.getLong(), rest.getLong());
+            return new Standing(one.role, one.term, one.lastTerm, one.lastIndex, committed);
+          });
     }
     return standings;
   }

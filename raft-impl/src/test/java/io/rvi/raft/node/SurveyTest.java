@@ -7,6 +7,7 @@ import io.rvi.raft.wire.Standing;
 import io.rvi.raft.wire.Standing.Role;
 import java.util.List;
 import java.util.Set;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.junit.jupiter.api.Test;
 
 /** Which elections a replica supports while it may be an older copy of itself. */
@@ -15,6 +16,8 @@ final class SurveyTest {
   private static final NodeId B = new NodeId(3);
   private static final Set<NodeId> VOTERS = Set.of(new NodeId(1), A, B);
   private static final long LATE = Survey.PATIENCE.toNanos() + 1;
+  private static final long LIMIT = Survey.PATIENCE.toNanos();
+  private static final long ROUND = LIMIT / 6;
   private static final Standing OLD = new Standing(Role.VOTER, 1, 1, 5);
   private static final Standing NEW = new Standing(Role.VOTER, 2, 2, 9);
 
@@ -40,6 +43,60 @@ final class SurveyTest {
     assertThat(survey.toLog(NEW.last(), VOTERS, LATE + 1)).isEmpty();
     survey.unanswered(B, 2 * LATE);
     assertThat(supportsOld(2 * LATE)).isTrue();
+  }
+
+  @Test
+  void shouldDeferToAnUncommittedTailOnlyUntilTheLimit() {
+    survey.heard(A, OLD, 0);
+    survey.heard(B, NEW, 0);
+    assertThat(campaignUntilSupported(0)).isEqualTo(LIMIT);
+  }
+
+  @Test
+  void shouldRefuseACandidateThatLacksACommittedEntryWhileItsWitnessResponds() {
+    survey.heard(A, OLD, 0);
+    survey.heard(B, new Standing(Role.VOTER, 2, 2, 9, TermIndex.valueOf(2, 7)), 0);
+    for (long now = 0; now < 10 * LIMIT; now += ROUND) {
+      survey.countDeference(OLD.last(), VOTERS, LIMIT, now);
+      survey.countDeference(TermIndex.valueOf(2, 7), VOTERS, LIMIT, now);
+      assertThat(supportsOld(now)).isFalse();
+    }
+    assertThat(survey.toLog(TermIndex.valueOf(2, 7), VOTERS, 10 * LIMIT)).isEmpty();
+  }
+
+  /** The peer may have restarted too, and then waits for the same silent node. */
+  @Test
+  void shouldBeginTheDeferenceOnlyOnceNoPeerIsAwaited() {
+    survey.heard(B, NEW, 0);
+    for (long now = 0; now < LATE; now += ROUND) {
+      survey.countDeference(OLD.last(), VOTERS, LIMIT, now);
+    }
+    survey.unanswered(A, LATE);
+    assertThat(campaignUntilSupported(LATE)).isEqualTo(LATE + LIMIT);
+  }
+
+  @Test
+  void shouldNotCountItsOwnPauseAsDeference() {
+    survey.heard(A, OLD, 0);
+    survey.heard(B, NEW, 0);
+    survey.countDeference(OLD.last(), VOTERS, LIMIT, 0);
+    survey.countDeference(OLD.last(), VOTERS, LIMIT, 10 * LIMIT);
+    assertThat(supportsOld(10 * LIMIT)).isFalse();
+  }
+
+  @Test
+  void shouldNotRenewTheDeferenceAtEachReturnOfAPeerThatKeepsCrashing() {
+    survey.heard(A, OLD, 0);
+    survey.heard(B, NEW, 0);
+    long now = campaignUntilSupported(0) + 1;
+    survey.unanswered(B, now);
+    survey.heard(B, NEW, now);
+    assertThat(supportsOld(now)).isTrue();
+
+    long muchLater = now + Survey.RENEWAL_INTERVAL.toNanos();
+    survey.unanswered(B, muchLater);
+    survey.heard(B, NEW, muchLater);
+    assertThat(supportsOld(muchLater)).isFalse();
   }
 
   @Test
@@ -140,6 +197,17 @@ final class SurveyTest {
     assertThat(survey.explain(OLD.last(), VOTERS, 0))
         .contains(List.of(A, B) + " are not open yet")
         .doesNotContain("restore");
+  }
+
+  /** Requests a vote for the old log once per round, and returns when it was first supported. */
+  private long campaignUntilSupported(long startNanos) {
+    for (long now = startNanos; now < startNanos + 10 * LIMIT; now += ROUND) {
+      survey.countDeference(OLD.last(), VOTERS, LIMIT, now);
+      if (supportsOld(now)) {
+        return now;
+      }
+    }
+    throw new AssertionError("the old log is never supported");
   }
 
   private boolean supportsOld(long nowNanos) {
