@@ -2,14 +2,18 @@ package io.rvi.raft;
 
 import static io.rvi.raft.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.rvi.api.LogClient;
 import io.rvi.api.NodeId;
 import io.rvi.api.TopicDescription;
 import io.rvi.contract.ContractCluster;
 import io.rvi.contract.EmbeddedClusters;
+import io.rvi.raft.node.StoredGroups;
 import io.rvi.raft.storage.SegmentFile;
 import io.rvi.raft.storage.SegmentScanner;
+import io.rvi.raft.storage.StoredLog;
+import io.rvi.raft.tuning.VoteFile;
 import io.rvi.spi.NodeStatus;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,7 +25,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A replica whose disk takes no new log file, as a full one does not. */
+/** A replica whose disk takes no new log file or vote, as a full one does not. */
 final class FailedLogTest {
   private static final String TOPIC = "t";
 
@@ -71,6 +75,56 @@ final class FailedLogTest {
 
     // and the others go on once they are a majority
     cluster.start(leader);
+    assertThat(client.open(TOPIC, 0).append(new byte[1]).get().offset()).isEqualTo(1);
+  }
+
+  @Test
+  void shouldKeepTheStoredVoteAndSaySoWhenTheNextTermCannotBeStored() throws Exception {
+    // given a replica whose next vote goes to a full device, whether Ratis writes it or we do
+    Path full = Path.of("/dev/full");
+    assumeTrue(Files.isWritable(full), "needs " + full);
+    NodeId leader = leader();
+    NodeId broken =
+        cluster.nodes().stream().filter(n -> !n.equals(leader)).findFirst().orElseThrow();
+    Path vote = VoteFile.in(StoredGroups.home(cluster.dataDir(broken), TOPIC));
+    List<Path> temporary =
+        List.of(vote.resolveSibling("raft-meta.tmp"), vote.resolveSibling("raft-meta.new"));
+    for (Path file : temporary) {
+      Files.createSymbolicLink(file, full);
+    }
+    String stored = Files.readString(vote);
+
+    // when the next term begins
+    cluster.kill(leader);
+    await("the replica to fail", () -> cluster.status(broken).state() == NodeStatus.State.FAILED);
+
+    // then
+    assertThat(cluster.status(broken).detail()).contains("can't store term", vote.toString());
+    assertThat(vote).hasContent(stored);
+
+    // and it completes a majority once there is space again
+    cluster.kill(broken);
+    for (Path file : temporary) {
+      Files.deleteIfExists(file);
+    }
+    cluster.start(broken);
+    assertThat(client.open(TOPIC, 0).append(new byte[1]).get().offset()).isEqualTo(1);
+  }
+
+  @Test
+  void shouldStartWithConfigurationFilesThatAFullDiskHasEmptied() throws Exception {
+    for (NodeId node : cluster.nodes()) {
+      cluster.kill(node);
+      Path home = StoredGroups.home(cluster.dataDir(node), TOPIC);
+      Files.write(home.resolve("current/raft-meta.conf"), new byte[0]);
+      assertThat(new StoredLog(home).appliedConfiguration().orElseThrow().getPeersCount())
+          .isEqualTo(3);
+    }
+
+    for (NodeId node : cluster.nodes()) {
+      cluster.start(node);
+    }
+
     assertThat(client.open(TOPIC, 0).append(new byte[1]).get().offset()).isEqualTo(1);
   }
 

@@ -424,6 +424,26 @@ final class StorageFaultsTest {
   }
 
   @Test
+  void shouldStartASecondTimeAfterAPowerLossHasEmptiedTheNewestFile() throws Exception {
+    // given
+    NodeId follower = follower();
+    await("the note", () -> isNewestSegmentNoted(follower));
+    SegmentFile newest = newestSegment(follower);
+    cluster.nodes().forEach(cluster::kill);
+    Files.write(newest.path(), new byte[0]);
+
+    // when a first life ends before it has met a leader
+    cluster.start(follower);
+    cluster.stop(follower);
+
+    // then
+    for (NodeId node : cluster.nodes()) {
+      cluster.start(node);
+    }
+    await("the follower to be level", () -> isLevel(follower));
+  }
+
+  @Test
   void shouldRefuseToStartWithoutAClosedFileOfALog() throws Exception {
     // given a log of several files
     NodeId follower = follower();

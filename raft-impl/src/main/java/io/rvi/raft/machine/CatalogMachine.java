@@ -1,6 +1,7 @@
 package io.rvi.raft.machine;
 
 import io.rvi.api.NodeId;
+import io.rvi.raft.tuning.VoteFile;
 import io.rvi.raft.wire.CatalogCommand;
 import io.rvi.raft.wire.ChangeRow;
 import io.rvi.raft.wire.CreateTopic;
@@ -16,6 +17,7 @@ import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.StateMachine;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
@@ -37,6 +39,19 @@ public final class CatalogMachine extends BaseStateMachine {
   public CatalogMachine(ReplicaHost host, Set<NodeId> nodes) {
     this.host = host;
     this.catalog = new TopicCatalog(nodes);
+  }
+
+  @Override
+  public void initialize(RaftServer server, RaftGroupId group, RaftStorage storage)
+      throws IOException {
+    super.initialize(server, group, storage);
+    VoteFile.install(storage, failure -> host.logFailed(group, failure));
+  }
+
+  @Override
+  public CompletableFuture<Void> truncate(long index) {
+    host.beforeTruncation(getGroupId(), index);
+    return super.truncate(index);
   }
 
   @Override

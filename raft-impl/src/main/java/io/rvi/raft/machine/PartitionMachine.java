@@ -1,6 +1,7 @@
 package io.rvi.raft.machine;
 
 import io.rvi.raft.tuning.UnsyncedWrites;
+import io.rvi.raft.tuning.VoteFile;
 import io.rvi.raft.wire.AppendRequest;
 import io.rvi.raft.wire.Query;
 import io.rvi.raft.wire.ReadReply;
@@ -49,6 +50,7 @@ public final class PartitionMachine extends BaseStateMachine {
   public void initialize(RaftServer server, RaftGroupId group, RaftStorage storage)
       throws IOException {
     super.initialize(server, group, storage);
+    VoteFile.install(storage, failure -> host.logFailed(group, failure));
     unsynced = UnsyncedWrites.applyTo(server.getProperties()) ? new UnsyncedWrites() : null;
   }
 
@@ -58,6 +60,12 @@ public final class PartitionMachine extends BaseStateMachine {
     return writes == null
         ? super.flush(index)
         : writes.beforeFlush(getServer().join(), getGroupId(), this);
+  }
+
+  @Override
+  public CompletableFuture<Void> truncate(long index) {
+    host.beforeTruncation(getGroupId(), index);
+    return super.truncate(index);
   }
 
   @Override

@@ -37,6 +37,9 @@ public interface ReplicaHost {
    */
   void logFailed(RaftGroupId group, Throwable cause);
 
+  /** A group's log is about to lose its entries from {@code index} on. May block on the disk. */
+  default void beforeTruncation(RaftGroupId group, long index) {}
+
   /**
    * A group's log could not be read. Must return at once.
    *

@@ -170,7 +170,11 @@ final class GroupCarrier {
   }
 
   private Path home(GroupEntry entry) {
-    return directory.groups().resolve(entry.id(spec.cluster()).getUuid().toString());
+    return home(entry.id(spec.cluster()));
+  }
+
+  private Path home(RaftGroupId group) {
+    return directory.groups().resolve(group.getUuid().toString());
   }
 
   /** Opens a group, or reopens one that has stopped. Does nothing if it is running. */
@@ -207,12 +211,18 @@ final class GroupCarrier {
               + home
               + " is missing, although "
               + directory.registry()
-              + " lists it; restore it, or empty the node's data directory to replicate it again",
+              + " lists it; "
+              + Remedies.RESTORE_OR_WIPE,
           null);
     }
     discardUnfinishedRefill(entry, home);
     requireNewestSegment(entry, home);
     GroupRecovery.mendLog(entry, home);
+    try {
+      newest.beforeOpening(id, home);
+    } catch (IOException e) {
+      throw unopened(entry, home, e);
+    }
     int partitions = Math.max(1, registry.entries().size() - 1); // Minus the catalog.
     RatisProperties.segments(
         server.getProperties(), spec.settings(), Runtime.getRuntime().maxMemory(), partitions);
@@ -294,11 +304,7 @@ final class GroupCarrier {
       if (missing.isPresent()) {
         throw new StartException(
             StartException.Kind.STORAGE,
-            "group "
-                + entry.name()
-                + ": "
-                + missing.get()
-                + "; restore it, or empty the node's data directory to replicate it again",
+            "group " + entry.name() + ": " + missing.get() + "; " + Remedies.RESTORE_OR_WIPE,
             null);
       }
     } catch (IOException e) {
@@ -310,9 +316,18 @@ final class GroupCarrier {
   void noteNewestSegment(RaftServer.Division division, long nowNanos) {
     RaftGroupId id = division.getMemberId().getGroupId();
     try {
-      newest.look(division, directory.groups().resolve(id.getUuid().toString()), nowNanos);
+      newest.look(division, home(id), nowNanos);
     } catch (IOException e) {
       LOG.warn("{}: recording the newest segment of {}: {}", spec.id(), id, e.toString());
+    }
+  }
+
+  /** See {@link NewestSegments#beforeTruncation}. May block on the disk. */
+  void beforeTruncation(RaftGroupId group, long index) {
+    try {
+      newest.beforeTruncation(group, home(group), index);
+    } catch (IOException e) {
+      LOG.warn("{}: recording the newest segment of {}: {}", spec.id(), group, e.toString());
     }
   }
 

@@ -1,10 +1,11 @@
 package io.rvi.raft.node;
 
+import io.rvi.raft.storage.DurableFiles;
 import io.rvi.raft.storage.LogDamage;
 import io.rvi.raft.storage.SegmentFile;
+import io.rvi.raft.tuning.VoteFile;
 import io.rvi.spi.StartException;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,8 +27,9 @@ final class GroupRecovery {
    */
   static void mendLog(GroupEntry entry, Path home) throws StartException {
     Optional<LogDamage> damage;
-    Path vote = voteFile(home);
+    Path vote = VoteFile.in(home);
     try {
+      VoteFile.createIfNew(home);
       // A truncated term parses as an earlier term, in which this replica could vote again.
       if (Files.exists(vote) && !MetadataFile.text(vote).endsWith("\n")) {
         throw unopened(entry, home, "vote file " + vote + " is incomplete", null);
@@ -69,7 +71,8 @@ final class GroupRecovery {
             + home
             + " can't be opened: "
             + reason
-            + "; restore it, or empty the node's data directory to replicate it again",
+            + "; "
+            + Remedies.RESTORE_OR_WIPE,
         cause);
   }
 
@@ -85,12 +88,8 @@ final class GroupRecovery {
     }
     Throwable root = RootCause.of(cause);
     return root.getMessage() != null && root.getMessage().startsWith("'term' not found")
-        ? "vote file " + voteFile(home) + " is empty or damaged"
+        ? "vote file " + VoteFile.in(home) + " is empty or damaged"
         : root.toString();
-  }
-
-  private static Path voteFile(Path home) {
-    return home.resolve("current").resolve("raft-meta");
   }
 
   /**
@@ -100,9 +99,7 @@ final class GroupRecovery {
   private static void forceNewestSegment(Path home) throws IOException {
     List<SegmentFile> files = SegmentFile.of(home);
     if (!files.isEmpty()) {
-      try (FileChannel segment = FileChannel.open(files.get(files.size() - 1).path())) {
-        segment.force(true);
-      }
+      DurableFiles.force(files.get(files.size() - 1).path());
     }
   }
 }

@@ -54,11 +54,7 @@ final class GroupRegistry {
     } catch (IOException | RuntimeException e) {
       throw new StartException(
           StartException.Kind.STORAGE,
-          "group list "
-              + file
-              + " is damaged: "
-              + e.getMessage()
-              + "; restore it, or empty the node's data directory to replicate it again",
+          "group list " + file + " is damaged: " + e.getMessage() + "; " + Remedies.RESTORE_OR_WIPE,
           e);
     }
   }

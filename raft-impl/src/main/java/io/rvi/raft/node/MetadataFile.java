@@ -1,14 +1,11 @@
 package io.rvi.raft.node;
 
+import io.rvi.raft.storage.DurableFiles;
 import io.rvi.spi.StartException;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 
@@ -32,12 +29,7 @@ enum MetadataFile {
     private static final long serialVersionUID = 1;
 
     DamagedException(Path file, String problem) {
-      super(
-          "metadata file "
-              + file
-              + " "
-              + problem
-              + "; restore it, or empty the node's data directory to replicate it again");
+      super("metadata file " + file + " " + problem + "; " + Remedies.RESTORE_OR_WIPE);
     }
 
     StartException refusal() {
@@ -75,23 +67,7 @@ enum MetadataFile {
 
   /** Writes a file durably. A crash leaves either the old or the new content. */
   static void replace(Path file, String content) throws IOException {
-    Path fresh = file.resolveSibling(file.getFileName() + ".new");
-    try (FileChannel out =
-        FileChannel.open(
-            fresh,
-            StandardOpenOption.CREATE,
-            StandardOpenOption.TRUNCATE_EXISTING,
-            StandardOpenOption.WRITE)) {
-      ByteBuffer bytes = StandardCharsets.UTF_8.encode(header(content) + content);
-      while (bytes.hasRemaining()) {
-        out.write(bytes);
-      }
-      out.force(true);
-    }
-    Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-    try (FileChannel parent = FileChannel.open(file.toAbsolutePath().getParent())) {
-      parent.force(true);
-    }
+    DurableFiles.replace(file, (header(content) + content).getBytes(StandardCharsets.UTF_8));
   }
 
   /**

@@ -1,12 +1,14 @@
 package io.rvi.raft.node;
 
+import io.rvi.raft.storage.DurableFiles;
 import io.rvi.raft.storage.LogDamage;
 import io.rvi.raft.storage.SegmentFile;
+import io.rvi.raft.storage.SegmentScanner;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -18,9 +20,10 @@ import org.apache.ratis.server.RaftServer;
  * segment is lost, Ratis sees a valid, shorter log, and the replica would vote as if it had never
  * held the lost entries. The marker reveals the loss.
  *
- * <p>The marker is updated at most once a second, so it can lag behind the log. It never names a
- * segment without committed entries, because a new leader may legitimately truncate such a segment
- * away.
+ * <p>The marker is raised at most once a second, so it can lag behind the log. It names only a
+ * segment with committed entries. Without fsync, a power loss can take even those, and Ratis then
+ * deletes the segment. The marker is lowered before that, so that <b>it never names a segment that
+ * Ratis has deleted</b>.
  */
 final class NewestSegments {
   private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -58,6 +61,7 @@ final class NewestSegments {
     long newest = newest(home, index);
     long noted = before == null ? NONE : before.noted();
     if (newest != NONE && newest != noted) {
+      DurableFiles.force(home.resolve("current")); // The segment's name must outlast the marker.
       MetadataFile.replace(file(id), newest + "\n");
       noted = newest;
     }
@@ -70,11 +74,7 @@ final class NewestSegments {
    * @param home the group's directory
    */
   Optional<LogDamage> missing(RaftGroupId id, Path home) throws IOException {
-    Path file = file(id);
-    if (!Files.exists(file)) {
-      return Optional.empty();
-    }
-    long noted = Long.parseLong(MetadataFile.MARK.read(file).strip());
+    long noted = read(id);
     return newest(home, Long.MAX_VALUE) >= noted
         ? Optional.empty()
         : Optional.of(
@@ -84,17 +84,40 @@ final class NewestSegments {
                 "the newest segment of the log is missing"));
   }
 
-  /**
-   * Removes a deleted group's marker. A later check cannot recreate the marker, because the group
-   * has no segments left.
-   */
+  /** Must precede the opening of a log, because Ratis deletes a newest segment that is empty. */
+  void beforeOpening(RaftGroupId id, Path home) throws IOException {
+    List<SegmentFile> files = SegmentFile.of(home);
+    if (!files.isEmpty()) {
+      SegmentFile newest = files.get(files.size() - 1);
+      if (newest.firstIndex() == read(id) && SegmentScanner.open(newest).next().isEmpty()) {
+        beforeTruncation(id, home, newest.firstIndex());
+      }
+    }
+  }
+
+  /** Must precede the removal of the entries from {@code index} on. */
+  synchronized void beforeTruncation(RaftGroupId id, Path home, long index) throws IOException {
+    if (read(id) < index) {
+      return;
+    }
+    forget(id); // This works on a full disk too.
+    long remaining = newest(home, index - 1);
+    if (remaining != NONE) {
+      MetadataFile.replace(file(id), remaining + "\n");
+    }
+  }
+
+  /** Removes a group's marker. No later check recreates it once the group has no segments. */
   synchronized void forget(RaftGroupId id) throws IOException {
     lastChecks.remove(id);
     if (Files.deleteIfExists(file(id))) {
-      try (FileChannel directory = FileChannel.open(marks)) {
-        directory.force(true);
-      }
+      DurableFiles.force(marks);
     }
+  }
+
+  private long read(RaftGroupId id) throws IOException {
+    Path file = file(id);
+    return Files.exists(file) ? Long.parseLong(MetadataFile.MARK.read(file).strip()) : NONE;
   }
 
   private Path file(RaftGroupId id) {

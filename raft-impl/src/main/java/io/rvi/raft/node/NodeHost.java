@@ -25,6 +25,7 @@ final class NodeHost implements ReplicaHost, ReplicaChecks {
 
   /** The parts that need the Ratis server, which in turn is built with this host. */
   record Parts(
+      GroupCarrier groups,
       ReplicaKeeper replicas,
       ElectionGuard elections,
       UnreadableLogs unreadable,
@@ -59,6 +60,11 @@ final class NodeHost implements ReplicaHost, ReplicaChecks {
   @Override
   public void logFailed(RaftGroupId group, Throwable cause) {
     logFailed.accept(group, cause);
+  }
+
+  @Override
+  public void beforeTruncation(RaftGroupId group, long index) {
+    parts.get().groups().beforeTruncation(group, index);
   }
 
   @Override

@@ -220,7 +220,7 @@ public final class RaftNode implements LogNode {
   }
 
   private NodeHost.Parts parts() {
-    return new NodeHost.Parts(replicaKeeper, elections, unreadable, soleVoters);
+    return new NodeHost.Parts(carrier, replicaKeeper, elections, unreadable, soleVoters);
   }
 
   /** Reads the term under the division's lock, which Ratis holds while it decides on a vote. */

@@ -67,7 +67,8 @@ final class SoleVoters {
                 + " predates a reassignment and stays closed, as "
                 + newer.get()
                 + " has a newer log; it is replaced if it has two or more peers and all are in sync;"
-                + " otherwise stop both nodes, and replace that directory with a copy of the one on "
+                + " otherwise stop both nodes, check that the newer log has the records that you need,"
+                + " and replace that directory with a copy of the one on "
                 + newer.get());
       } else {
         carrier.open(entry);

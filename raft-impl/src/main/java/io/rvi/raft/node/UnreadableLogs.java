@@ -284,7 +284,7 @@ final class UnreadableLogs {
 
   private static String remedy(GroupEntry entry) {
     return entry.isCatalog()
-        ? "stop the node, and restore the file or empty the node's data directory"
+        ? "stop the node, and " + Remedies.RESTORE_OR_WIPE
         : "the replica is replaced if it has two or more peers and all are in sync; otherwise restore the file and restart the node";
   }
 }

@@ -1,7 +1,6 @@
 package io.rvi.raft.storage;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -20,7 +19,7 @@ public record RefillMarker(Path home) {
   /** Must precede the first write to the log. */
   public void create() throws IOException {
     Files.write(file(), new byte[0]);
-    force(home);
+    DurableFiles.force(home);
   }
 
   /** Must precede the first acknowledgement. The log is fsynced first, whatever the flush class. */
@@ -28,22 +27,16 @@ public record RefillMarker(Path home) {
     Path current = home.resolve("current");
     if (Files.exists(current)) {
       for (SegmentFile segment : SegmentFile.of(home)) {
-        force(segment.path());
+        DurableFiles.force(segment.path());
       }
-      force(current);
+      DurableFiles.force(current);
     }
-    force(home);
+    DurableFiles.force(home);
     Files.deleteIfExists(file());
-    force(home);
+    DurableFiles.force(home);
   }
 
   private Path file() {
     return home.resolve("refilling-1");
-  }
-
-  private static void force(Path path) throws IOException {
-    try (FileChannel channel = FileChannel.open(path)) {
-      channel.force(true);
-    }
   }
 }

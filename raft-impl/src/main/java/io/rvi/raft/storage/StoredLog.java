@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 
 /**
  * Reads the newest state of a group that is not open. Damage ends a file early and is left to
@@ -26,12 +27,24 @@ public record StoredLog(Path home) {
     return last(LogEntryProto::hasConfigurationEntry).map(LogEntryProto::getConfigurationEntry);
   }
 
-  /** The configuration that Ratis applied last. Cheap to read, but it may lag behind the log. */
+  /**
+   * The configuration that Ratis applied last. Cheap to read, but it may lag behind the log. Its
+   * file only repeats a log entry, and a full disk can leave it incomplete. The log is then read
+   * instead, as Ratis does.
+   */
   public Optional<RaftConfigurationProto> appliedConfiguration() throws IOException {
     Path file = home.resolve("current").resolve("raft-meta.conf");
-    return Files.exists(file)
-        ? Optional.of(LogEntryProto.parseFrom(Files.readAllBytes(file)).getConfigurationEntry())
-        : Optional.empty();
+    if (!Files.exists(file)) {
+      return Optional.empty();
+    }
+    try {
+      LogEntryProto copy = LogEntryProto.parseFrom(Files.readAllBytes(file));
+      return copy.hasConfigurationEntry()
+          ? Optional.of(copy.getConfigurationEntry())
+          : lastConfiguration();
+    } catch (InvalidProtocolBufferException incomplete) {
+      return lastConfiguration();
+    }
   }
 
   private Optional<LogEntryProto> last(Predicate<LogEntryProto> wanted) throws IOException {

@@ -1,5 +1,6 @@
 package io.rvi.raft.transport;
 
+import io.rvi.raft.tuning.VoteFile;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
@@ -12,6 +13,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -95,10 +97,22 @@ final class FencedServer implements InvocationHandler {
     try {
       RaftServer.Division replica = replica(request.getServerRequest());
       Guards own = guards(replica);
-      return own.refill().append(replica, own.fence(), request);
+      return own.refill()
+          .append(replica, own.fence(), request)
+          .thenApply(reply -> ifTermIsStored(replica, reply));
     } catch (IOException | IllegalStateException e) { // The latter: its log is not open.
       return CompletableFuture.failedFuture(e);
     }
+  }
+
+  /** After a restart in its earlier term, a deposed leader could undo what it acknowledged. */
+  private static AppendEntriesReplyProto ifTermIsStored(
+      RaftServer.Division replica, AppendEntriesReplyProto reply) {
+    if (VoteFile.hasFailed(replica)) {
+      throw new CompletionException(
+          new IOException(replica.getMemberId() + " could not store its term"));
+    }
+    return reply;
   }
 
   /**

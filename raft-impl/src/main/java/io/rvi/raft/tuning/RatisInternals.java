@@ -15,6 +15,7 @@ import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLog;
 import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLogOutputStream;
+import org.apache.ratis.server.storage.RaftStorageImpl;
 import org.apache.ratis.thirdparty.io.grpc.stub.AbstractStub;
 import org.apache.ratis.util.TimeDuration;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +43,8 @@ public final class RatisInternals {
   final Member<?> clientStub;
   final Member<TimeDuration> timeoutMin;
   final Member<TimeDuration> timeoutMax;
+  final Member<Object> voteHolder;
+  final Member<?> voteWriter;
 
   private RatisInternals() throws ReflectiveOperationException {
     Class<?> worker = Class.forName(LOG_PACKAGE + ".SegmentedRaftLogWorker");
@@ -62,6 +65,9 @@ public final class RatisInternals {
         Class.forName(RaftServer.class.getPackageName() + ".impl.DivisionPropertiesImpl");
     timeoutMin = new Member<>(timers, "rpcTimeoutMin", TimeDuration.class);
     timeoutMax = new Member<>(timers, "rpcTimeoutMax", TimeDuration.class);
+    voteHolder = new Member<>(RaftStorageImpl.class, "metaFile", Object.class);
+    Class<?> holder = Class.forName(RaftStorageImpl.class.getName() + "$MetaFile");
+    voteWriter = new Member<>(holder, "ref", AtomicReference.class);
   }
 
   /**

@@ -23,10 +23,36 @@ final class NewestSegmentsTest {
 
   @Test
   void shouldAcceptATruncatedSegmentButMissACommittedOne(@TempDir Path home) throws IOException {
+    NewestSegments marks = markThreeSegments(home);
+
+    Files.delete(home.resolve("current/log_inprogress_10"));
+    assertThat(marks.missing(GROUP, home)).isEmpty();
+
+    Files.delete(home.resolve("current/log_5-9"));
+    assertThat(marks.missing(GROUP, home)).map(LogDamage::index).contains(5L);
+  }
+
+  /** A majority that lost power without fsync can elect a leader that lacks committed entries. */
+  @Test
+  void shouldAcceptACommittedSegmentThatALeaderTruncatesButStillMissAnOlderOne(@TempDir Path home)
+      throws IOException {
+    NewestSegments marks = markThreeSegments(home);
+
+    marks.beforeTruncation(GROUP, home, 5);
+    Files.delete(home.resolve("current/log_inprogress_10"));
+    Files.delete(home.resolve("current/log_5-9"));
+    assertThat(marks.missing(GROUP, home)).isEmpty();
+
+    Files.delete(home.resolve("current/log_0-4"));
+    assertThat(marks.missing(GROUP, home)).map(LogDamage::index).contains(0L);
+  }
+
+  /** The second segment holds the last committed entry. */
+  private static NewestSegments markThreeSegments(Path home) throws IOException {
     Path current = Files.createDirectory(home.resolve("current"));
     Files.createFile(current.resolve("log_0-4"));
-    Path committed = Files.createFile(current.resolve("log_5-9"));
-    Path uncommitted = Files.createFile(current.resolve("log_inprogress_10"));
+    Files.createFile(current.resolve("log_5-9"));
+    Files.createFile(current.resolve("log_inprogress_10"));
     RaftLog log =
         Fakes.answering(RaftLog.class, Map.of("getLastCommittedIndex", 7L, "getNextIndex", 11L));
     RaftGroupMemberId member = RaftGroupMemberId.valueOf(RaftPeerId.valueOf("n1"), GROUP);
@@ -36,11 +62,6 @@ final class NewestSegmentsTest {
             RaftServer.Division.class, Map.of("getMemberId", member, "getRaftLog", log)),
         home,
         0);
-
-    Files.delete(uncommitted);
-    assertThat(marks.missing(GROUP, home)).isEmpty();
-
-    Files.delete(committed);
-    assertThat(marks.missing(GROUP, home)).map(LogDamage::index).contains(5L);
+    return marks;
   }
 }
