@@ -202,6 +202,21 @@ final class ScriptedGroup implements AutoCloseable {
                 .build());
   }
 
+  /** Has a running node ask another for its vote, over the node's own transport. */
+  void campaign(int candidate, int voter) throws IOException {
+    replica(candidate)
+        .getRaftServer()
+        .getServerRpc()
+        .requestVote(
+            RequestVoteRequestProto.newBuilder()
+                .setServerRequest(header(candidate, voter))
+                .build());
+  }
+
+  Endpoint endpoint(int node) {
+    return endpoints.get(node - 1);
+  }
+
   /** Transfers leadership from node 3 to a node that has the first entry of term 1. */
   void elect(int node) throws IOException {
     replica(node)

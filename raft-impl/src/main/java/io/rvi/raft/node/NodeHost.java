@@ -29,7 +29,8 @@ final class NodeHost implements ReplicaHost, ReplicaChecks {
       ReplicaKeeper replicas,
       ElectionGuard elections,
       UnreadableLogs unreadable,
-      SoleVoters soleVoters) {}
+      SoleVoters soleVoters,
+      Reconnector reconnector) {}
 
   NodeHost(
       Executor readers,
@@ -105,6 +106,11 @@ final class NodeHost implements ReplicaHost, ReplicaChecks {
     return isCandidate && parts.get().unreadable().contains(group) && !elections.isOffline(group)
         ? OptionalLong.of(replica.getInfo().getCurrentTerm())
         : elections.veto(replica, request);
+  }
+
+  @Override
+  public void unanswered(RaftPeerId peer) {
+    parts.get().reconnector().suspect(peer);
   }
 
   @Override

@@ -78,6 +78,7 @@ public final class RaftNode implements LogNode {
   private final ElectionGuard elections;
   private final UnreadableLogs unreadable;
   private final SoleVoters soleVoters;
+  private final Reconnector reconnector;
   private final NodeHost host;
   private volatile NodeStatus status = RUNNING;
 
@@ -118,6 +119,7 @@ public final class RaftNode implements LogNode {
             carrier::noteNewestSegment,
             carrier::mayHaveLostEntries,
             new ElectionBackoff(server.getProperties())::update);
+    this.reconnector = new Reconnector(spec, carrier::led, this::disconnect);
     this.catalog = new CatalogCalls(spec, server);
     this.repairs = new Repairs(spec);
     this.elections = new ElectionGuard(spec, carrier, repairs);
@@ -193,6 +195,7 @@ public final class RaftNode implements LogNode {
     }
     heartbeats.start();
     carrier.introduceAll();
+    reconnector.start();
     elections.start();
     unreadable.start();
     soleVoters.openAll();
@@ -220,7 +223,19 @@ public final class RaftNode implements LogNode {
   }
 
   private NodeHost.Parts parts() {
-    return new NodeHost.Parts(carrier, replicaKeeper, elections, unreadable, soleVoters);
+    return new NodeHost.Parts(
+        carrier, replicaKeeper, elections, unreadable, soleVoters, reconnector);
+  }
+
+  private void disconnect(RaftPeerId peer) {
+    heartbeats.disconnect(peer);
+    // Ratis waits up to 3 s for each channel's streams to end, unless the thread is interrupted.
+    Thread.currentThread().interrupt();
+    try {
+      server.getServerRpc().handleException(peer, new IOException("it was unreachable"), true);
+    } finally {
+      Thread.interrupted();
+    }
   }
 
   /** Reads the term under the division's lock, which Ratis holds while it decides on a vote. */
@@ -299,6 +314,7 @@ public final class RaftNode implements LogNode {
       handOver.all(led.getOrDefault(true, List.of()));
       WrittenLogs.await(carrier.open(), WRITE_MAX, ending::isHurried);
     }
+    reconnector.close();
     heartbeats.close();
     if (ending.isHurried()) {
       CutOff.run(server, spec.listen(), this::closeServer);

@@ -1,5 +1,6 @@
 package io.rvi.raft.transport;
 
+import io.rvi.raft.tuning.PeerChannels;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
@@ -15,12 +16,14 @@ import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerRpc;
+import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
 import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The transport as Ratis's candidates see it: a vote request that {@link ReplicaChecks} vetoes is
- * rejected without being sent. All other calls are forwarded unchanged.
+ * rejected without being sent, and one that fails makes its channel dial again. All other calls are
+ * forwarded unchanged.
  */
 final class CheckedCampaigns implements InvocationHandler {
   private final GrpcServices transport;
@@ -67,9 +70,17 @@ final class CheckedCampaigns implements InvocationHandler {
     if (veto.isPresent()) {
       return rejection(request, veto.getAsLong());
     }
-    RequestVoteReplyProto reply = transport.requestVote(request);
-    checks.contacted(replica, RaftPeerId.valueOf(header.getReplyId()));
-    return reply;
+    RaftPeerId voter = RaftPeerId.valueOf(header.getReplyId());
+    try {
+      RequestVoteReplyProto reply = transport.requestVote(request);
+      checks.contacted(replica, voter);
+      return reply;
+    } catch (StatusRuntimeException e) {
+      // Only a leader's appenders do this in Ratis, and gRPC's backoff grows to two minutes.
+      PeerChannels.skipBackoff((GrpcServicesImpl) transport, voter);
+      checks.unanswered(voter);
+      throw e;
+    }
   }
 
   static RequestVoteReplyProto rejection(RequestVoteRequestProto request, long term) {

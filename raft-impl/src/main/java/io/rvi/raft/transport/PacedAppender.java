@@ -1,6 +1,7 @@
 package io.rvi.raft.transport;
 
 import io.rvi.raft.tuning.DirectReplies;
+import io.rvi.raft.tuning.PeerChannels;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -41,6 +42,8 @@ import org.slf4j.LoggerFactory;
  * before it sends anything. Ratis counts the first answer of a follower that is back, that it lacks
  * entries, as one more error: it sleeps again before it sends them, once for each answer of that
  * kind. Here a follower that answers has no errors.
+ *
+ * <p>Entries that are still on their way are not sent again; see {@link UnansweredEntries}.
  */
 final class PacedAppender extends GrpcLogAppender {
   /** Each further group with this follower adds a millisecond between polls of a full stream. */
@@ -71,6 +74,7 @@ final class PacedAppender extends GrpcLogAppender {
 
   private final PeerSilence silence;
   private final AwaitForSignal signal = new KeptSignal(this);
+  private final UnansweredEntries unanswered = new UnansweredEntries();
 
   /** The match index at the last shared round. Used only on that timer's thread, like the count. */
   private long lastMatch = -1;
@@ -112,9 +116,6 @@ final class PacedAppender extends GrpcLogAppender {
   @Override
   public void run() throws IOException {
     try {
-      if (isEager) {
-        DirectReplies.fromFollower(getServerRpc(), getFollowerId());
-      }
       super.run();
     } catch (IOException | RuntimeException | Error e) {
       if (e instanceof RaftLogIOException unreadable && isRunning()) {
@@ -126,6 +127,32 @@ final class PacedAppender extends GrpcLogAppender {
       LoggerFactory.getLogger(PacedAppender.class)
           .warn("{} failed; stepping down: {}", this, e.toString());
       StepDown.request(getServer());
+    }
+  }
+
+  /** Ratis calls this under the appender's lock, and then opens a stream if it has none. */
+  @Override
+  public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
+      throws RaftLogIOException {
+    if (PeerChannels.lacksStream(this)) {
+      prepareStream();
+    }
+    AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat);
+    if (request != null && request.getEntriesCount() > 0) {
+      long first = request.getEntries(0).getIndex();
+      unanswered.sent(callId, first, first + request.getEntriesCount() - 1, System.nanoTime());
+    }
+    return request;
+  }
+
+  private void prepareStream() {
+    unanswered.clear();
+    try {
+      if (isEager) { // For each stream, because the node may have replaced the channel.
+        DirectReplies.fromFollower(getServerRpc(), getFollowerId());
+      }
+    } catch (IOException closed) {
+      LOG.debug("{}: {}", this, closed.toString()); // Ratis meets it again when it sends.
     }
   }
 
@@ -188,6 +215,9 @@ final class PacedAppender extends GrpcLogAppender {
     boolean stillNeeded = isRunning() && followerIsVoter();
     CompletableFuture<LifeCycle.State> end = super.stopAsync();
     unregister();
+    if (getFollower().getLastRpcSendTime().compareTo(getFollower().getLastRpcResponseTime()) > 0) {
+      replicas.unanswered(getFollowerId());
+    }
     if (stillNeeded) {
       StepDown.request(getServer());
     }
@@ -221,7 +251,7 @@ final class PacedAppender extends GrpcLogAppender {
         inStep = false;
       }
       // The call id of Ratis's next message; the reply is not matched against it.
-      return isShared() ? newAppendEntriesRequest(getCallId(), true) : null;
+      return isShared() ? super.newAppendEntriesRequest(getCallId(), true) : null;
     } catch (IOException | IllegalStateException e) { // The log has closed, or the term has ended.
       return null;
     }
@@ -255,6 +285,11 @@ final class PacedAppender extends GrpcLogAppender {
     silence.heard();
     boolean success = reply.getResult() == AppendResult.SUCCESS;
     inStep = success;
+    if (!reply.getIsHearbeat()) {
+      unanswered.answered(reply.getServerReply().getCallId(), System.nanoTime());
+    } else if (success) {
+      unanswered.acknowledged(reply.getMatchIndex(), System.nanoTime());
+    }
     if (success) {
       reportedLess.set(false);
     }
@@ -381,8 +416,12 @@ final class PacedAppender extends GrpcLogAppender {
     boolean lacksPrevious =
         requestFirstIndex == RaftLog.INVALID_LOG_INDEX || replyNextIndex < requestFirstIndex;
     boolean isBelowMatch = lacksPrevious && replyNextIndex <= getFollower().getMatchIndex();
-    return isBelowMatch && reportedLess.getAndSet(true)
-        ? replyNextIndex
-        : super.getNextIndexForInconsistency(requestFirstIndex, replyNextIndex);
+    long wanted =
+        isBelowMatch && reportedLess.getAndSet(true)
+            ? replyNextIndex
+            : super.getNextIndexForInconsistency(requestFirstIndex, replyNextIndex);
+    return unanswered.willDeliver(wanted, System.nanoTime())
+        ? getFollower().getNextIndex()
+        : wanted;
   }
 }

@@ -105,11 +105,17 @@ final class PeerHeartbeats {
         channel.newCall(HeartbeatRpc.SEND, options), requests, new Replies(senders));
   }
 
-  synchronized void close() {
-    closed = true;
+  /** The next round opens a new connection. */
+  synchronized void disconnect() {
     if (channel != null) {
       channel.shutdownNow();
+      channel = null;
     }
+  }
+
+  synchronized void close() {
+    closed = true;
+    disconnect();
   }
 
   private record Replies(List<PacedAppender> senders)

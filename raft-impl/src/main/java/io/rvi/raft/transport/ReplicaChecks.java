@@ -22,6 +22,9 @@ public interface ReplicaChecks {
   /** A peer has requested a replica's vote, or has responded to its request. */
   default void contacted(RaftServer.Division replica, RaftPeerId peer) {}
 
+  /** A request to a peer has failed, or its sender has stopped waiting for the response. */
+  default void unanswered(RaftPeerId peer) {}
+
   /** Whether a replica may accept a leadership transfer. */
   default boolean mayTakeOver(RaftGroupId group) {
     return true;

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -80,6 +81,11 @@ public final class SharedHeartbeats {
   public void close() {
     timer.shutdownNow();
     peers.values().forEach(PeerHeartbeats::close);
+  }
+
+  /** Drops the connection to a peer; the next round opens a new one. */
+  public void disconnect(RaftPeerId peer) {
+    Optional.ofNullable(to(peer)).ifPresent(PeerHeartbeats::disconnect);
   }
 
   @Nullable PeerHeartbeats to(RaftPeerId peer) {

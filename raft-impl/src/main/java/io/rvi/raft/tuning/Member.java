@@ -2,6 +2,7 @@ package io.rvi.raft.tuning;
 
 import java.lang.reflect.Field;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** A private field of a Ratis class. */
 final class Member<T> {
@@ -19,8 +20,16 @@ final class Member<T> {
   }
 
   T get(Object owner) {
+    return type.cast(Objects.requireNonNull(read(owner), field.getName()));
+  }
+
+  boolean isNull(Object owner) {
+    return read(owner) == null;
+  }
+
+  private @Nullable Object read(Object owner) {
     try {
-      return type.cast(Objects.requireNonNull(field.get(owner), field.getName()));
+      return field.get(owner);
     } catch (IllegalAccessException e) {
       throw new IllegalStateException("can't read " + field, e);
     }

@@ -11,6 +11,7 @@ import java.util.Properties;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.ratis.grpc.client.GrpcClientProtocolClient;
+import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLog;
@@ -40,6 +41,8 @@ public final class RatisInternals {
   final Method flushBuffer;
   final Member<ExecutorService> replyPool;
   final Member<?> peerStub;
+  final Method resetBackoff;
+  final Member<?> appendStreams;
   final Member<?> clientStub;
   final Member<TimeDuration> timeoutMin;
   final Member<TimeDuration> timeoutMax;
@@ -60,6 +63,9 @@ public final class RatisInternals {
     flushBuffer.setAccessible(true);
     replyPool = new Member<>(GrpcServicesImpl.class, "executor", ExecutorService.class);
     peerStub = new Member<>(peer, "asyncStub", AbstractStub.class);
+    resetBackoff = peer.getDeclaredMethod("resetConnectBackoff");
+    resetBackoff.setAccessible(true);
+    appendStreams = new Member<>(GrpcLogAppender.class, "appendLogRequestObserver", Object.class);
     clientStub = new Member<>(GrpcClientProtocolClient.class, "asyncStub", AbstractStub.class);
     Class<?> timers =
         Class.forName(RaftServer.class.getPackageName() + ".impl.DivisionPropertiesImpl");

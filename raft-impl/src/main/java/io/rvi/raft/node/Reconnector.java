@@ -1,0 +1,120 @@
+package io.rvi.raft.node;
+
+import io.rvi.api.NodeId;
+import io.rvi.raft.machine.FollowerProgress;
+import io.rvi.raft.wire.Names;
+import io.rvi.spi.Endpoint;
+import io.rvi.spi.NodeSpec;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.Socket;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Replaces the connections to a peer that was unreachable, as soon as it is reachable again.
+ *
+ * <p>While packets are lost, TCP doubles the pause between retransmissions, up to two minutes. An
+ * old connection therefore stays silent after the repair for about as long as the fault lasted.
+ *
+ * <p>A peer that does not answer is dialled until it accepts a connection. A peer that is merely
+ * slow or paused accepts the first one, and keeps its connections with all that is queued on them.
+ * Peers that answer cause no traffic. Thread-safe.
+ */
+final class Reconnector {
+  private static final Logger LOG = LoggerFactory.getLogger(Reconnector.class);
+  private static final long PERIOD_MS = 250;
+  private static final int DIAL_MAX_MS = 1_000;
+
+  /** A leader's follower that has been silent for this long is dialled. */
+  private static final long SILENCE_MAX_MS = 1_000;
+
+  /** A single failure may be one lost packet. */
+  private static final int FAILED_DIALS_MIN = 2;
+
+  private final NodeSpec spec;
+  private final Supplier<List<RaftServer.Division>> led;
+  private final Consumer<RaftPeerId> reconnect;
+  private final Set<NodeId> suspects = ConcurrentHashMap.newKeySet();
+  private final ScheduledThreadPoolExecutor threads;
+
+  /**
+   * Idle until {@link #start}.
+   *
+   * @param led supplies the groups that this node leads
+   * @param reconnect drops every connection that this node has opened to a peer
+   */
+  Reconnector(
+      NodeSpec spec, Supplier<List<RaftServer.Division>> led, Consumer<RaftPeerId> reconnect) {
+    this.spec = spec;
+    this.led = led;
+    this.reconnect = reconnect;
+    this.threads = Timers.create(spec.id(), "reconnector");
+    // A dial blocks, and a peer that stays away must not delay one that returns.
+    threads.setCorePoolSize(spec.peers().size());
+  }
+
+  void start() {
+    var unused =
+        threads.scheduleWithFixedDelay(
+            this::findSilentFollowers, SILENCE_MAX_MS, SILENCE_MAX_MS, TimeUnit.MILLISECONDS);
+  }
+
+  void close() {
+    threads.shutdownNow(); // A dial ignores the interrupt, and ends by its own timeout.
+  }
+
+  /** A request to a peer has failed or may never be answered. Does not block. */
+  void suspect(RaftPeerId peer) {
+    NodeId node = Names.node(peer);
+    Endpoint endpoint = spec.peers().get(node);
+    if (endpoint != null && suspects.add(node)) {
+      scheduleDial(node, endpoint, 0);
+    }
+  }
+
+  private void findSilentFollowers() {
+    try {
+      led.get().stream()
+          .flatMap(group -> FollowerProgress.of(group.getInfo()).stream())
+          .filter(follower -> follower.silentMs() > SILENCE_MAX_MS)
+          .forEach(follower -> suspect(follower.id()));
+    } catch (RuntimeException e) { // Uncaught, it would cancel all later rounds.
+      LOG.warn("{}: looking for silent followers: {}", spec.id(), e.toString());
+    }
+  }
+
+  private void scheduleDial(NodeId peer, Endpoint endpoint, long failures) {
+    try {
+      var unused =
+          threads.schedule(() -> dial(peer, endpoint, failures), PERIOD_MS, TimeUnit.MILLISECONDS);
+    } catch (RejectedExecutionException closed) {
+      suspects.remove(peer);
+    }
+  }
+
+  private void dial(NodeId peer, Endpoint endpoint, long failures) {
+    try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+      socket.connect(new InetSocketAddress(endpoint.host(), endpoint.port()), DIAL_MAX_MS);
+    } catch (IOException unreachable) {
+      scheduleDial(peer, endpoint, failures + 1);
+      return;
+    }
+    suspects.remove(peer);
+    if (failures >= FAILED_DIALS_MIN && !threads.isShutdown()) {
+      LOG.info("{}: {} is reachable again; replacing the connections to it", spec.id(), peer);
+      reconnect.accept(Names.peer(peer));
+    }
+  }
+}

@@ -1,0 +1,50 @@
+package io.rvi.raft;
+
+import static io.rvi.raft.Waits.await;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A candidate keeps dialling a voter that is away, so that it notices the return at once. */
+final class AbsentVoterTest {
+  /** With gRPC's own backoff, this many attempts take more than twenty minutes. */
+  private static final int DIALS = 20;
+
+  @Test
+  void shouldDialAgainAfterEachFailedVoteRequest(@TempDir Path root) throws Exception {
+    AtomicInteger dials = new AtomicInteger();
+    try (ScriptedGroup group = new ScriptedGroup(root);
+        ServerSocket absent =
+            new ServerSocket(
+                group.endpoint(2).port(), 0, InetAddress.getByName(group.endpoint(2).host()))) {
+      new Thread(() -> hangUp(absent, dials)).start();
+      group.start(1, 1, 2, 3);
+
+      await(
+          DIALS + " attempts to connect",
+          () -> {
+            assertThatExceptionOfType(StatusRuntimeException.class)
+                .isThrownBy(() -> group.campaign(1, 2));
+            return dials.get() >= DIALS;
+          });
+    }
+  }
+
+  private static void hangUp(ServerSocket absent, AtomicInteger dials) {
+    try {
+      while (true) {
+        absent.accept().close();
+        dials.incrementAndGet();
+      }
+    } catch (IOException closed) {
+      // The test has ended.
+    }
+  }
+}
