@@ -93,7 +93,7 @@ final class ElectionGuard {
     if (survey.countDeference(last, voters(replica), deferenceMaxNanos, System.nanoTime())) {
       LOG.warn(
           "{}: a peer has a newer log but has not won an election; going on without the entries"
-              + " that only it has, none of which it knows to be committed",
+              + " that only it has, which it has not reported as committed",
           replica.getMemberId());
     }
     return survey

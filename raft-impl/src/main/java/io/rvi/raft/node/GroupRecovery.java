@@ -18,6 +18,9 @@ import org.slf4j.LoggerFactory;
 final class GroupRecovery {
   private static final Logger LOG = LoggerFactory.getLogger(GroupRecovery.class);
 
+  /** With less free space, a failure to open a group says nothing about its files. */
+  private static final long FREE_BYTES_MIN = 1 << 20;
+
   private GroupRecovery() {}
 
   /**
@@ -58,7 +61,27 @@ final class GroupRecovery {
     if (cause instanceof MetadataFile.DamagedException damaged) {
       return damaged.refusal();
     }
+    if (isDiskFull(home)) {
+      return new StartException(
+          StartException.Kind.MACHINE,
+          "group "
+              + entry.name()
+              + " in "
+              + home
+              + " can't be opened: "
+              + RootCause.of(cause)
+              + "; its disk is full, so free some space and start the node again",
+          cause);
+    }
     return unopened(entry, home, reason(home, cause), cause);
+  }
+
+  private static boolean isDiskFull(Path home) {
+    try {
+      return Files.getFileStore(home.resolveSibling(".")).getUsableSpace() < FREE_BYTES_MIN;
+    } catch (IOException unknown) {
+      return false;
+    }
   }
 
   private static StartException unopened(

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
@@ -34,8 +35,11 @@ final class NewestSegments {
   /** The result of the last check of each group; guarded by this. */
   private final Map<RaftGroupId, Check> lastChecks = new HashMap<>();
 
-  /** The commit index and the time at a check, and the index in the marker file after it. */
-  private record Check(long logIndex, long nanos, long noted) {}
+  /** The index in each open group's marker file. Written under this object's lock. */
+  private final Map<RaftGroupId, Long> marked = new ConcurrentHashMap<>();
+
+  /** The commit index and the time at a check. */
+  private record Check(long logIndex, long nanos) {}
 
   /** Keeps the marker files in the directory {@code marks}. */
   NewestSegments(Path marks) {
@@ -59,13 +63,16 @@ final class NewestSegments {
       return;
     }
     long newest = newest(home, index);
-    long noted = before == null ? NONE : before.noted();
-    if (newest != NONE && newest != noted) {
+    if (newest > marked.getOrDefault(id, NONE)) {
       DurableFiles.force(home.resolve("current")); // The segment's name must outlast the marker.
-      MetadataFile.replace(file(id), newest + "\n");
-      noted = newest;
+      write(id, newest);
     }
-    lastChecks.put(id, new Check(index, nowNanos, noted));
+    lastChecks.put(id, new Check(index, nowNanos));
+  }
+
+  private synchronized void write(RaftGroupId id, long firstIndex) throws IOException {
+    MetadataFile.replace(file(id), firstIndex + "\n");
+    marked.put(id, firstIndex);
   }
 
   /**
@@ -85,31 +92,36 @@ final class NewestSegments {
   }
 
   /** Must precede the opening of a log, because Ratis deletes a newest segment that is empty. */
-  void beforeOpening(RaftGroupId id, Path home) throws IOException {
+  synchronized void beforeOpening(RaftGroupId id, Path home) throws IOException {
+    long noted = read(id);
+    marked.put(id, noted);
     List<SegmentFile> files = SegmentFile.of(home);
     if (!files.isEmpty()) {
       SegmentFile newest = files.get(files.size() - 1);
-      if (newest.firstIndex() == read(id) && SegmentScanner.open(newest).next().isEmpty()) {
-        beforeTruncation(id, home, newest.firstIndex());
+      if (newest.firstIndex() == noted && SegmentScanner.open(newest).next().isEmpty()) {
+        beforeTruncation(id, home, noted);
       }
     }
   }
 
-  /** Must precede the removal of the entries from {@code index} on. */
-  synchronized void beforeTruncation(RaftGroupId id, Path home, long index) throws IOException {
-    if (read(id) < index) {
-      return;
-    }
-    forget(id); // This works on a full disk too.
-    long remaining = newest(home, index - 1);
-    if (remaining != NONE) {
-      MetadataFile.replace(file(id), remaining + "\n");
+  /**
+   * Must precede the removal of the entries from {@code index} on. Blocks on the disk only if
+   * committed entries are removed.
+   */
+  void beforeTruncation(RaftGroupId id, Path home, long index) throws IOException {
+    if (marked.getOrDefault(id, NONE) >= index) {
+      forget(id); // This works on a full disk too.
+      long remaining = newest(home, index - 1);
+      if (remaining != NONE) {
+        write(id, remaining);
+      }
     }
   }
 
   /** Removes a group's marker. No later check recreates it once the group has no segments. */
   synchronized void forget(RaftGroupId id) throws IOException {
     lastChecks.remove(id);
+    marked.remove(id);
     if (Files.deleteIfExists(file(id))) {
       DurableFiles.force(marks);
     }

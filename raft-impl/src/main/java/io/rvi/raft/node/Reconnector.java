@@ -17,6 +17,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.slf4j.Logger;
@@ -86,12 +87,25 @@ final class Reconnector {
 
   private void findSilentFollowers() {
     try {
-      led.get().stream()
-          .flatMap(group -> FollowerProgress.of(group.getInfo()).stream())
+      followers()
           .filter(follower -> follower.silentMs() > SILENCE_MAX_MS)
           .forEach(follower -> suspect(follower.id()));
     } catch (RuntimeException e) { // Uncaught, it would cancel all later rounds.
       LOG.warn("{}: looking for silent followers: {}", spec.id(), e.toString());
+    }
+  }
+
+  private Stream<FollowerProgress> followers() {
+    return led.get().stream().flatMap(group -> FollowerProgress.of(group.getInfo()).stream());
+  }
+
+  /** A dial can also time out in the queue of a slow link, whose connections work. */
+  private boolean answers(NodeId peer) {
+    try {
+      return followers()
+          .anyMatch(one -> one.id().equals(Names.peer(peer)) && one.silentMs() <= SILENCE_MAX_MS);
+    } catch (RuntimeException closing) { // Uncaught, it would end the dialling for good.
+      return false;
     }
   }
 
@@ -108,7 +122,7 @@ final class Reconnector {
     try (Socket socket = new Socket(Proxy.NO_PROXY)) {
       socket.connect(new InetSocketAddress(endpoint.host(), endpoint.port()), DIAL_MAX_MS);
     } catch (IOException unreachable) {
-      scheduleDial(peer, endpoint, failures + 1);
+      scheduleDial(peer, endpoint, answers(peer) ? 0 : failures + 1);
       return;
     }
     suspects.remove(peer);

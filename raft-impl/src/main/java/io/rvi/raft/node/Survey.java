@@ -216,7 +216,8 @@ final class Survey {
         || !defers
         || ahead(last, voters, Standing::last).isEmpty()
         || ahead(last, voters, Standing::committed).isPresent()
-        || !awaited(nowNanos).isEmpty()) {
+        || !awaited(nowNanos).isEmpty()
+        || peersMayAwaitAnOpening(nowNanos)) {
       return false;
     }
     long gapNanos = nowNanos - lastDeferredNanos.orElse(nowNanos);
@@ -224,6 +225,12 @@ final class Survey {
     lastDeferredNanos = OptionalLong.of(nowNanos);
     defers = deferredNanos < limitNanos;
     return !defers;
+  }
+
+  /** A peer that started after this replica waits correspondingly longer for one that is stuck. */
+  private boolean peersMayAwaitAnOpening(long nowNanos) {
+    return nowNanos - waitingSinceNanos < OPENING_MAX.toNanos()
+        && !having(List.copyOf(peers), Set.of(Role.OPENING)).isEmpty();
   }
 
   /** A peer that could lead, and whose given entry is beyond a log that ends at {@code last}. */

@@ -76,6 +76,15 @@ final class SurveyTest {
   }
 
   @Test
+  void shouldDeferUntilAPeerThatStartedLaterHasGivenUpOnAStuckOneToo() {
+    long opening = Survey.OPENING_MAX.toNanos();
+    long later = opening / 3;
+    survey.heard(A, Standing.OPENING, 0);
+    survey.heard(B, NEW, later);
+    assertThat(campaignUntilSupported(opening)).isEqualTo(later + opening + LIMIT);
+  }
+
+  @Test
   void shouldNotCountItsOwnPauseAsDeference() {
     survey.heard(A, OLD, 0);
     survey.heard(B, NEW, 0);
