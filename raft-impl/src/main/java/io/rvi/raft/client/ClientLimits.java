@@ -15,7 +15,8 @@ import java.time.Duration;
  * @param linger how long a record waits for others while an earlier batch is in flight
  * @param deadline the time limit of an operation; slightly below {@code request.deadline}, so that
  *     the caller sees the failure before {@code request.deadline} expires
- * @param suspicion how long the client waits for a response before it looks for a newer leader
+ * @param leaderCheckDelay how long the client waits for a response before it looks for a newer
+ *     leader
  */
 record ClientLimits(
     int recordBytesMax,
@@ -24,7 +25,7 @@ record ClientLimits(
     int inFlight,
     Duration linger,
     Duration deadline,
-    Duration suspicion) {
+    Duration leaderCheckDelay) {
   private static final Duration MARGIN_MAX = Duration.ofMillis(50);
 
   static ClientLimits of(Settings settings) {
@@ -42,6 +43,6 @@ record ClientLimits(
 
   /** The queuing delay that marks a node as overloaded; far below an election timeout. */
   Duration overloadDelay() {
-    return suspicion.dividedBy(8);
+    return leaderCheckDelay.dividedBy(8);
   }
 }

@@ -146,22 +146,23 @@ final class GroupCalls {
   private <T> void send(Call<T> call, Leader leader) {
     CompletableFuture<RaftClientReply> end = new CompletableFuture<>();
     Futures.forward(call.attempt().send(links.shared(leader.node()), call.leaders()), end);
-    Futures.onEnd(end, (reply, failure) -> judge(call, leader, reply, failure));
-    doubtLater(call.leaders(), leader, end);
+    Futures.onEnd(end, (reply, failure) -> onReply(call, leader, reply, failure));
+    scheduleLeaderCheck(call.leaders(), leader, end);
   }
 
   /**
    * Periodically looks for a newer leader while an attempt is unanswered. Fails the attempt if a
    * newer leader is found.
    */
-  private void doubtLater(LeaderTracker leaders, Leader asked, CompletableFuture<?> end) {
+  private void scheduleLeaderCheck(LeaderTracker leaders, Leader asked, CompletableFuture<?> end) {
     clock.unlessEnded(
         end,
-        limits.suspicion(),
+        limits.leaderCheckDelay(),
         () -> {
-          leaders.lookForNewer(limits.suspicion(), () -> leaveIfSuperseded(leaders, asked, end));
+          leaders.lookForNewer(
+              limits.leaderCheckDelay(), () -> leaveIfSuperseded(leaders, asked, end));
           leaveIfSuperseded(leaders, asked, end);
-          doubtLater(leaders, asked, end);
+          scheduleLeaderCheck(leaders, asked, end);
         });
   }
 
@@ -173,7 +174,7 @@ final class GroupCalls {
     }
   }
 
-  private <T> void judge(
+  private <T> void onReply(
       Call<T> call, Leader leader, @Nullable RaftClientReply reply, @Nullable Throwable failure) {
     try {
       T value =

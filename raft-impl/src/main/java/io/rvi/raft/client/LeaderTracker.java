@@ -217,7 +217,7 @@ final class LeaderTracker {
   }
 
   /** Asks the nodes why there is no leader. */
-  private void inquire() {
+  private void queryNodes() {
     obstacle = obstacle().orElseGet(this::silence);
     for (NodeId node : replicas) {
       Futures.onEnd(
@@ -267,7 +267,7 @@ final class LeaderTracker {
     }
     round++;
     if (round > ROUNDS_BEFORE_INQUIRY && round % ROUNDS_PER_INQUIRY == 0) {
-      inquire();
+      queryNodes();
     }
     for (NodeId node : replicas) {
       if (asked.add(node)) {

@@ -52,7 +52,7 @@ final class PartitionAppender {
   /** The route whose leader is transferring leadership, until the wait for a new leader ends. */
   private @Nullable Route leaving;
 
-  private boolean looking;
+  private boolean lookingUp;
   private boolean ticking;
   private boolean lingering;
   private boolean closed;
@@ -130,7 +130,7 @@ final class PartitionAppender {
     Route to = route;
     if (to == null) {
       share.set(null, 0);
-      look();
+      lookUpLeader();
       return;
     }
     share.set(to.leader().node(), window.size());
@@ -235,7 +235,7 @@ final class PartitionAppender {
     if (from.equals(route) && !from.equals(leaving)) {
       leaving = from;
       lastFailure = failure.what();
-      awaitSuccessor(from, clock.now() + limits.suspicion().toNanos());
+      awaitSuccessor(from, clock.now() + limits.leaderCheckDelay().toNanos());
     }
   }
 
@@ -244,7 +244,7 @@ final class PartitionAppender {
       return;
     }
     if (clock.now() - until < 0) {
-      from.leaders().lookForNewer(() -> mailbox.execute(() -> doubt(clock.now())));
+      from.leaders().lookForNewer(() -> mailbox.execute(() -> checkLeader(clock.now())));
       clock.after(PAUSE_STEP, () -> mailbox.execute(() -> awaitSuccessor(from, until)));
     } else { // No successor appeared, so the old leader may still lead.
       leaving = null;
@@ -261,16 +261,16 @@ final class PartitionAppender {
     from.leaders().lost(from.leader(), failure.silent());
     dropRoute();
     if (losses == 0) {
-      look();
+      lookUpLeader();
     } else {
-      looking = true;
+      lookingUp = true;
       clock.after(
           PAUSE_STEP.multipliedBy(Math.min(losses, PAUSE_STEPS_MAX)),
           () ->
               mailbox.execute(
                   () -> {
-                    looking = false;
-                    look();
+                    lookingUp = false;
+                    lookUpLeader();
                   }));
     }
     losses++;
@@ -284,20 +284,20 @@ final class PartitionAppender {
     }
   }
 
-  private void look() {
-    if (looking || closed || route != null || (queue.isEmpty() && window.isEmpty())) {
+  private void lookUpLeader() {
+    if (lookingUp || closed || route != null || (queue.isEmpty() && window.isEmpty())) {
       return;
     }
-    looking = true;
+    lookingUp = true;
     Futures.onEnd(
         routes.open(() -> mailbox.execute(this::pump)),
-        (found, failure) -> mailbox.execute(() -> looked(found, failure)));
+        (found, failure) -> mailbox.execute(() -> onLookup(found, failure)));
   }
 
-  private void looked(@Nullable Route found, @Nullable Throwable failure) {
-    looking = false;
+  private void onLookup(@Nullable Route found, @Nullable Throwable failure) {
+    lookingUp = false;
     if (found == null) {
-      lookedInVain(failure);
+      onFailedLookup(failure);
     } else if (closed) {
       routes.drop(found);
     } else {
@@ -308,11 +308,11 @@ final class PartitionAppender {
     }
   }
 
-  private void lookedInVain(@Nullable Throwable failure) {
+  private void onFailedLookup(@Nullable Throwable failure) {
     if (AttemptFailure.root(failure) instanceof LogException known) {
       if (known.code() == ErrorCode.NO_LEADER) {
         lastFailure = known.getMessage();
-        look();
+        lookUpLeader();
       } else {
         failAll(known.code(), known.getMessage());
       }
@@ -338,7 +338,8 @@ final class PartitionAppender {
     PendingRecord oldest = window.isEmpty() ? queue.first() : window.getFirst().records().get(0);
     Duration left = limits.deadline().minusNanos(clock.now() - oldest.arrived());
     // Cap the wait even if the window is empty, because a batch may be sent at any moment.
-    Duration wait = left.compareTo(limits.suspicion()) < 0 ? left : limits.suspicion();
+    Duration wait =
+        left.compareTo(limits.leaderCheckDelay()) < 0 ? left : limits.leaderCheckDelay();
     clock.after(wait.isNegative() ? PAUSE_STEP : wait, () -> mailbox.execute(this::tick));
   }
 
@@ -357,11 +358,11 @@ final class PartitionAppender {
       }
     }
     window.removeIf(SentBatch::ended);
-    doubt(now);
+    checkLeader(now);
   }
 
   /** Switches to a newer leader if one is known, or looks for one if a batch is overdue. */
-  private void doubt(long now) {
+  private void checkLeader(long now) {
     Route to = route;
     if (to == null || window.isEmpty()) {
       return;
@@ -369,9 +370,9 @@ final class PartitionAppender {
     Leader newest = to.leaders().known();
     if (newest != null && newest.term() > to.leader().term()) {
       lost(to, AttemptFailure.superseded(newest));
-    } else if (now - window.getFirst().sentAt() >= limits.suspicion().toNanos()) {
+    } else if (now - window.getFirst().sentAt() >= limits.leaderCheckDelay().toNanos()) {
       to.turn().stalled();
-      to.leaders().lookForNewer(() -> mailbox.execute(() -> doubt(clock.now())));
+      to.leaders().lookForNewer(() -> mailbox.execute(() -> checkLeader(clock.now())));
     }
   }
 

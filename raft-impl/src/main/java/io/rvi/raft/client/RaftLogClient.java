@@ -29,7 +29,7 @@ public final class RaftLogClient implements LogClient {
   private final GroupCalls calls;
   private final Topics topics;
   private final PartitionMoves moves;
-  private final Map<Place, Partition> partitions = new ConcurrentHashMap<>();
+  private final Map<TopicPartition, Partition> partitions = new ConcurrentHashMap<>();
 
   /**
    * Set before {@link #close} closes the partitions. A concurrent {@link #open} that adds a
@@ -37,7 +37,7 @@ public final class RaftLogClient implements LogClient {
    */
   private volatile boolean closed;
 
-  private record Place(String topic, int partition) {}
+  private record TopicPartition(String topic, int partition) {}
 
   private RaftLogClient(ClientSpec spec) {
     this.spec = spec;
@@ -143,7 +143,7 @@ public final class RaftLogClient implements LogClient {
 
   private Partition partition(String topic, int number) {
     return partitions.computeIfAbsent(
-        new Place(topic, number),
+        new TopicPartition(topic, number),
         place -> {
           PartitionAppender appender =
               new PartitionAppender(

@@ -92,12 +92,12 @@ final class Topics {
     return answer.whenComplete(
         (found, failure) -> {
           if (failure == null) {
-            note(found);
+            cache(found);
           }
         });
   }
 
-  private Topic note(Topic heard) {
+  private Topic cache(Topic heard) {
     return known.merge(
         heard.name(), heard, (old, fresh) -> fresh.version() >= old.version() ? fresh : old);
   }
@@ -110,7 +110,7 @@ final class Topics {
             deadline,
             (link, leaders) -> link.read(leaders.group(), lookup(name)),
             content -> parse(name, content))
-        .thenApply(this::note);
+        .thenApply(this::cache);
   }
 
   /** Like {@link #latest}, but falls back to the cache if the leader does not respond promptly. */
@@ -138,7 +138,7 @@ final class Topics {
             deadline,
             (link, leaders) -> link.write(leaders.group(), command.encode()),
             content -> parse(command.topic(), content))
-        .thenApply(this::note);
+        .thenApply(this::cache);
   }
 
   /** A linearizable lookup, which the leader answers only after confirming its leadership. */
@@ -185,7 +185,7 @@ final class Topics {
 
   /** Creates a topic and waits until each of its partitions has a leader. */
   CompletableFuture<Void> create(CreateTopic command, long deadline) {
-    complaint(command)
+    validate(command)
         .ifPresent(
             complaint -> {
               throw new RequestFailedException(ErrorCode.INVALID_ARGUMENT, complaint);
@@ -226,7 +226,7 @@ final class Topics {
     return topic;
   }
 
-  private Optional<String> complaint(CreateTopic command) {
+  private Optional<String> validate(CreateTopic command) {
     if (!NAME.matcher(command.name()).matches()) {
       return Optional.of(
           "a topic name must be 1 to 100 letters, digits, dots, underscores or hyphens,"
@@ -249,7 +249,7 @@ final class Topics {
   }
 
   private CompletableFuture<Void> awaitLeaders(Topic topic, long halfway, long deadline) {
-    note(topic);
+    cache(topic);
     List<CompletableFuture<?>> led = new ArrayList<>();
     for (int partition = 0; partition < topic.partitions(); partition++) {
       NodeId preferred = topic.assignment().get(partition).get(0);

@@ -28,7 +28,7 @@ public final class CatalogMachine extends BaseStateMachine {
   private final ReplicaHost host;
   private final TopicCatalog catalog;
   private final UnappliedRecords unapplied = new UnappliedRecords();
-  private final Doubts doubts = new Doubts();
+  private final FailedTransfers failedTransfers = new FailedTransfers();
 
   /**
    * An empty catalog.
@@ -56,7 +56,7 @@ public final class CatalogMachine extends BaseStateMachine {
 
   @Override
   public TransactionContext startTransaction(RaftClientRequest request) throws IOException {
-    return Admission.check(super.startTransaction(request), CatalogCommand::parse);
+    return EntryValidation.check(super.startTransaction(request), CatalogCommand::parse);
   }
 
   @Override
@@ -106,7 +106,7 @@ public final class CatalogMachine extends BaseStateMachine {
         return view.ifLeading(host, () -> answer(linearizable.query()));
       }
       if (query instanceof Query.HandOver handOver) {
-        return view.handOver(handOver.target(), doubts);
+        return view.handOver(handOver.target(), failedTransfers);
       }
       if (query instanceof Query.Status asked) {
         return CompletableFuture.completedFuture(

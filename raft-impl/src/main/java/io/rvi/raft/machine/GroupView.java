@@ -106,12 +106,12 @@ final class GroupView {
    * Hands leadership over, unless it is known that the other can't take it.
    *
    * @param target to whom
-   * @param doubts of this group; the same ones each time
+   * @param failedTransfers of this group; the same ones each time
    * @return an empty message, or what went wrong; whoever asked may ask again
    */
-  CompletableFuture<Message> handOver(NodeId target, Doubts doubts) {
+  CompletableFuture<Message> handOver(NodeId target, FailedTransfers failedTransfers) {
     try {
-      if (doubts.concern(target) || !couldLead(target)) {
+      if (failedTransfers.includes(target) || !couldLead(target)) {
         return CompletableFuture.completedFuture(
             Message.valueOf(
                 target + " is unresponsive, far behind, or recently failed to take over"));
@@ -131,7 +131,7 @@ final class GroupView {
                 boolean triedInVain = failure != null || !reply.isSuccess();
                 // One that is refused at once says nothing about the other node.
                 if (triedInVain && System.nanoTime() - startNanos >= HAND_OVER_NANOS) {
-                  doubts.failed(target);
+                  failedTransfers.failed(target);
                 }
                 if (failure != null) {
                   return Message.valueOf(failure.toString());

@@ -34,7 +34,7 @@ public final class PartitionMachine extends BaseStateMachine {
   private final RecordOrder records = new RecordOrder();
   private final RecordReader reader = new RecordReader(records.index());
   private final UnappliedRecords unapplied = new UnappliedRecords();
-  private final Doubts doubts = new Doubts();
+  private final FailedTransfers failedTransfers = new FailedTransfers();
   private volatile @Nullable UnsyncedWrites unsynced;
 
   /**
@@ -70,7 +70,7 @@ public final class PartitionMachine extends BaseStateMachine {
 
   @Override
   public TransactionContext startTransaction(RaftClientRequest request) throws IOException {
-    return Admission.check(super.startTransaction(request), AppendRequest::parse);
+    return EntryValidation.check(super.startTransaction(request), AppendRequest::parse);
   }
 
   @Override
@@ -120,7 +120,7 @@ public final class PartitionMachine extends BaseStateMachine {
                         .orElseGet(() -> CompletableFuture.completedFuture(Message.EMPTY)));
       }
       if (query instanceof Query.HandOver handOver) {
-        return view.handOver(handOver.target(), doubts);
+        return view.handOver(handOver.target(), failedTransfers);
       }
       return CompletableFuture.completedFuture(Message.valueOf(status(view).encode()));
     } catch (IOException | RejectedExecutionException e) {

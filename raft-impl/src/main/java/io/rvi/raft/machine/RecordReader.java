@@ -36,7 +36,7 @@ final class RecordReader {
     if (query.fromOffset() < 0 || query.fromOffset() > highWatermark) {
       return new ReadReply(ReadReply.Verdict.OUT_OF_RANGE, highWatermark, List.of(), "");
     }
-    Gathered gathered = new Gathered(Math.min(query.maxBytes(), ANSWER_BYTES_MAX));
+    RecordBuffer gathered = new RecordBuffer(Math.min(query.maxBytes(), ANSWER_BYTES_MAX));
     long offset = query.fromOffset();
     try {
       while (offset < highWatermark && gathered.hasRoom()) {
@@ -60,12 +60,12 @@ final class RecordReader {
   }
 
   /** The records gathered so far. */
-  private static final class Gathered {
+  private static final class RecordBuffer {
     final List<byte[]> payloads = new ArrayList<>();
     private long room;
     private boolean full;
 
-    Gathered(int room) {
+    RecordBuffer(int room) {
       this.room = room;
     }
 

@@ -22,7 +22,7 @@ import java.util.TreeSet;
  * <p>Safe for one writer and several readers.
  */
 final class TopicCatalog {
-  private static final int WISHES_KEPT = 1_000;
+  private static final int REQUEST_IDS_KEPT = 1_000;
 
   private final Set<NodeId> nodes;
   private final Map<String, Topic> topics = new TreeMap<>();
@@ -35,9 +35,9 @@ final class TopicCatalog {
 
   /**
    * The last reassignments that were asked for, by id. A client that got no answer asks again; by
-   * then a later wish may have replaced its own, which must not come back.
+   * then a later request may have replaced its own, which must not come back.
    */
-  private final Set<Long> wishes = new LinkedHashSet<>();
+  private final Set<Long> requestIds = new LinkedHashSet<>();
 
   /**
    * An empty catalog.
@@ -111,7 +111,7 @@ final class TopicCatalog {
           !named.isEmpty()
               && nodes.containsAll(named)
               && named.stream().distinct().count() == named.size();
-      boolean isNew = command.generation() == 0 || hear(command.generation());
+      boolean isNew = command.generation() == 0 || remember(command.generation());
       return possible && isNew && !named.equals(row.target()) ? row.towards(named) : row;
     }
     if (command.generation() != row.generation()) {
@@ -126,10 +126,10 @@ final class TopicCatalog {
     };
   }
 
-  private boolean hear(long wish) {
-    boolean isNew = wishes.add(wish);
-    if (wishes.size() > WISHES_KEPT) {
-      wishes.remove(wishes.iterator().next());
+  private boolean remember(long requestId) {
+    boolean isNew = requestIds.add(requestId);
+    if (requestIds.size() > REQUEST_IDS_KEPT) {
+      requestIds.remove(requestIds.iterator().next());
     }
     return isNew;
   }

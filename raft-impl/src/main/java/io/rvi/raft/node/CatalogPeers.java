@@ -37,13 +37,13 @@ final class CatalogPeers implements AutoCloseable {
   private static final long ANSWER_MAX_MS = 2_000;
 
   private final NodeSpec spec;
-  private final GroupCarrier carrier;
+  private final LocalReplicas localReplicas;
   private final RaftGroupId catalog;
   private final Map<NodeId, NodeLink> links = new HashMap<>();
 
-  CatalogPeers(NodeSpec spec, GroupCarrier carrier) {
+  CatalogPeers(NodeSpec spec, LocalReplicas localReplicas) {
     this.spec = spec;
-    this.carrier = carrier;
+    this.localReplicas = localReplicas;
     this.catalog = Names.catalog(spec.cluster());
   }
 
@@ -108,7 +108,7 @@ final class CatalogPeers implements AutoCloseable {
   }
 
   private List<RaftPeer> peers(Set<NodeId> nodes) {
-    return nodes.stream().sorted().map(carrier::peer).toList();
+    return nodes.stream().sorted().map(localReplicas::peer).toList();
   }
 
   /** Asks the leader to commit an empty entry, and returns whether it did. */

@@ -51,11 +51,11 @@ final class ElectionBackoff {
     this.timeoutMaxMs =
         RaftServerConfigKeys.Rpc.timeoutMax(properties).toLong(TimeUnit.MILLISECONDS);
     this.limitMs = 2 * timeoutMaxMs;
-    this.stretch = new TimeoutStretch(timeoutMinMs, GroupWatch.PERIOD_MS);
+    this.stretch = new TimeoutStretch(timeoutMinMs, GroupMonitor.PERIOD_MS);
     this.currentMs = configuredMs;
   }
 
-  /** {@code sleptMs} beyond {@link GroupWatch#PERIOD_MS} shows a pause. */
+  /** {@code sleptMs} beyond {@link GroupMonitor#PERIOD_MS} shows a pause. */
   void update(List<RaftServer.Division> groups, long sleptMs) {
     List<Long> campaignsMs =
         groups.stream()

@@ -32,16 +32,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a {@link Survey} for each replica that is in doubt or has had no leader for a while. The
- * surveys decide which elections a replica may take part in, and explain why its group is offline.
- * A replica that has caught up and has a leader causes no requests. Thread-safe.
+ * Keeps a {@link PeerLogs} for each replica that is in doubt or has had no leader for a while. The
+ * reports in them decide which elections a replica may take part in, and explain why its group is
+ * offline. A replica that has caught up and has a leader causes no requests. Thread-safe.
  */
 final class ElectionGuard {
   private static final Logger LOG = LoggerFactory.getLogger(ElectionGuard.class);
   private static final long PERIOD_MS = 100;
 
   private final NodeSpec spec;
-  private final GroupCarrier carrier;
+  private final LocalReplicas localReplicas;
   private final Repairs repairs;
   private final Set<NodeId> peers;
   private final StandingCalls calls;
@@ -54,7 +54,7 @@ final class ElectionGuard {
   private final long deferenceMaxNanos;
 
   /** By instance, because a reopened replica is in doubt again. */
-  private final Map<RaftServer.Division, Survey> surveys = new WeakHashMap<>();
+  private final Map<RaftServer.Division, PeerLogs> peerLogsByGroup = new WeakHashMap<>();
 
   private final Map<RaftGroupId, Long> leaderlessSince = new ConcurrentHashMap<>();
   private final Map<RaftGroupId, String> obstacles = new ConcurrentHashMap<>();
@@ -62,9 +62,9 @@ final class ElectionGuard {
   /** The groups whose obstacle is in the node's status. Used only on the guard's thread. */
   private Set<String> reported = Set.of();
 
-  ElectionGuard(NodeSpec spec, GroupCarrier carrier, Repairs repairs) {
+  ElectionGuard(NodeSpec spec, LocalReplicas localReplicas, Repairs repairs) {
     this.spec = spec;
-    this.carrier = carrier;
+    this.localReplicas = localReplicas;
     this.repairs = repairs;
     this.peers =
         spec.peers().keySet().stream()
@@ -74,11 +74,11 @@ final class ElectionGuard {
     this.thread = Timers.create(spec.id(), "elections");
     long detectionNanos = spec.settings().get(CommonSettings.FAILURE_DETECTION).toNanos();
     this.electionMaxNanos = 2 * detectionNanos;
-    this.deferenceMaxNanos = Math.max(Survey.PATIENCE.toNanos(), 5 * detectionNanos);
+    this.deferenceMaxNanos = Math.max(PeerLogs.PATIENCE.toNanos(), 5 * detectionNanos);
   }
 
   void start() {
-    var unused = thread.scheduleWithFixedDelay(this::look, 0, PERIOD_MS, TimeUnit.MILLISECONDS);
+    var unused = thread.scheduleWithFixedDelay(this::poll, 0, PERIOD_MS, TimeUnit.MILLISECONDS);
   }
 
   void close() {
@@ -88,26 +88,28 @@ final class ElectionGuard {
 
   /** See {@link ReplicaChecks#veto}. A pre-vote carries the term before its election's. */
   OptionalLong veto(RaftServer.Division replica, RequestVoteRequestProto request) {
-    Survey survey = survey(replica);
+    PeerLogs peerLogs = peerLogs(replica);
     TermIndex last = TermIndex.valueOf(request.getCandidateLastEntry());
-    if (survey.countDeference(last, voters(replica), deferenceMaxNanos, System.nanoTime())) {
+    if (peerLogs.countDeference(last, voters(replica), deferenceMaxNanos, System.nanoTime())) {
       LOG.warn(
           "{}: a peer has a newer log but has not won an election; going on without the entries"
               + " that only it has, which it has not reported as committed",
           replica.getMemberId());
     }
-    return survey
+    return peerLogs
         .toLog(last, voters(replica), System.nanoTime())
         .or(
             () ->
-                request.getPreVote() ? Optional.empty() : survey.toTerm(request.getCandidateTerm()))
+                request.getPreVote()
+                    ? Optional.empty()
+                    : peerLogs.toTerm(request.getCandidateTerm()))
         .stream()
         .mapToLong(objection -> Math.max(objection.term(), replica.getInfo().getCurrentTerm()))
         .findFirst();
   }
 
   void contacted(RaftServer.Division replica, RaftPeerId peer) {
-    survey(replica).contacted(Names.node(peer), System.nanoTime());
+    peerLogs(replica).contacted(Names.node(peer), System.nanoTime());
   }
 
   /** Whether a group has been without a leader for longer than a normal election takes. */
@@ -123,27 +125,29 @@ final class ElectionGuard {
 
   /** Whether a replica would veto its own election until some peer responds or is given up. */
   boolean awaitsPeers(RaftGroupId group) {
-    return carrier.isOpening(group)
-        || carrier
+    return localReplicas.isOpening(group)
+        || localReplicas
             .division(group)
-            .map(this::survey)
-            .filter(survey -> survey.isInDoubt() && !survey.awaited(System.nanoTime()).isEmpty())
+            .map(this::peerLogs)
+            .filter(
+                peerLogs -> peerLogs.isInDoubt() && !peerLogs.awaited(System.nanoTime()).isEmpty())
             .isPresent();
   }
 
-  /** Whether some replica is not open yet, or is in doubt; see {@link Survey}. */
+  /** Whether some replica is not open yet, or is in doubt; see {@link PeerLogs}. */
   boolean isInDoubt() {
-    List<RaftServer.Division> open = carrier.open();
-    return open.size() < carrier.created().size()
-        || open.stream().anyMatch(replica -> survey(replica).isInDoubt());
+    List<RaftServer.Division> open = localReplicas.open();
+    return open.size() < localReplicas.created().size()
+        || open.stream().anyMatch(replica -> peerLogs(replica).isInDoubt());
   }
 
   Standing standing(RaftGroupId group) {
     // Only an initial voter's replica is known to be complete before it is opened.
-    Standing unopened = carrier.mayHaveLostEntries(group) ? Standing.ABSENT : Standing.PLANNED;
-    return carrier.isOpening(group)
+    Standing unopened =
+        localReplicas.mayHaveLostEntries(group) ? Standing.ABSENT : Standing.PLANNED;
+    return localReplicas.isOpening(group)
         ? Standing.OPENING
-        : carrier.division(group).map(ElectionGuard::standing).orElse(unopened);
+        : localReplicas.division(group).map(ElectionGuard::standing).orElse(unopened);
   }
 
   /** Uses the flushed log, because a replica whose disk hangs cannot be elected for the rest. */
@@ -197,32 +201,32 @@ final class ElectionGuard {
     return Names.nodes(replica.getRaftConf().getCurrentPeers());
   }
 
-  private synchronized Survey survey(RaftServer.Division replica) {
-    return surveys.computeIfAbsent(
+  private synchronized PeerLogs peerLogs(RaftServer.Division replica) {
+    return peerLogsByGroup.computeIfAbsent(
         replica,
         opened ->
-            new Survey(
+            new PeerLogs(
                 peers,
-                carrier.mayHaveLostEntries(opened.getMemberId().getGroupId()),
+                localReplicas.mayHaveLostEntries(opened.getMemberId().getGroupId()),
                 System.nanoTime()));
   }
 
-  private void look() {
+  private void poll() {
     try {
-      Map<RaftGroupId, Survey> due = new HashMap<>();
+      Map<RaftGroupId, PeerLogs> due = new HashMap<>();
       Set<RaftGroupId> leaderless = new HashSet<>();
-      for (RaftServer.Division replica : carrier.open()) {
+      for (RaftServer.Division replica : localReplicas.open()) {
         RaftGroupId group = replica.getMemberId().getGroupId();
-        Survey survey = survey(replica);
-        if (survey.isInDoubt()) {
-          survey.review(standing(replica), System.nanoTime());
+        PeerLogs peerLogs = peerLogs(replica);
+        if (peerLogs.isInDoubt()) {
+          peerLogs.review(standing(replica), System.nanoTime());
         }
         if (replica.getInfo().getLeaderId() == null && voters(replica).contains(spec.id())) {
           leaderless.add(group);
           leaderlessSince.putIfAbsent(group, System.nanoTime());
         }
-        if (survey.isInDoubt() || isOffline(group)) {
-          due.put(group, survey);
+        if (peerLogs.isInDoubt() || isOffline(group)) {
+          due.put(group, peerLogs);
         }
       }
       leaderlessSince.keySet().retainAll(leaderless);
@@ -236,14 +240,15 @@ final class ElectionGuard {
   private void report() {
     obstacles.keySet().retainAll(leaderlessSince.keySet());
     Set<String> offline = new HashSet<>();
-    for (GroupEntry entry : leaderlessSince.isEmpty() ? List.<GroupEntry>of() : carrier.created()) {
+    for (GroupEntry entry :
+        leaderlessSince.isEmpty() ? List.<GroupEntry>of() : localReplicas.created()) {
       RaftGroupId group = entry.id(spec.cluster());
       Optional<RaftServer.Division> replica =
-          isOffline(group) ? carrier.division(group) : Optional.empty();
+          isOffline(group) ? localReplicas.division(group) : Optional.empty();
       if (replica.isPresent()) {
         long now = System.nanoTime();
         String obstacle =
-            survey(replica.get())
+            peerLogs(replica.get())
                 .explain(standing(replica.get()).last(), voters(replica.get()), now);
         String repair = "electing a leader of " + entry.name();
         obstacles.put(group, obstacle);

@@ -27,13 +27,14 @@ final class FirstVoters {
 
   private final NodeId self;
   private final GroupRegistry registry;
-  private final GroupCarrier carrier;
+  private final LocalReplicas localReplicas;
   private final CatalogCalls catalog;
 
-  FirstVoters(NodeId self, GroupRegistry registry, GroupCarrier carrier, CatalogCalls catalog) {
+  FirstVoters(
+      NodeId self, GroupRegistry registry, LocalReplicas localReplicas, CatalogCalls catalog) {
     this.self = self;
     this.registry = registry;
-    this.carrier = carrier;
+    this.localReplicas = localReplicas;
     this.catalog = catalog;
   }
 
@@ -66,7 +67,7 @@ final class FirstVoters {
                 ChangeRow.Kind.READY, topic.name(), partition, generation, List.of(self)));
       }
     }
-    carrier.planFirstVoters(entries);
+    localReplicas.planFirstVoters(entries);
     Optional<Topic> after = Optional.of(topic);
     for (int from = 0; from < changes.size() && after.isPresent(); from += CHANGES_IN_FLIGHT) {
       int to = Math.min(changes.size(), from + CHANGES_IN_FLIGHT);

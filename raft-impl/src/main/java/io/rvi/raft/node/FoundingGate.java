@@ -15,8 +15,8 @@ import org.apache.ratis.util.ProtoUtils;
  * <p>A new node that first sees the catalog after that election cannot tell whether it is new or
  * was wiped. The leader then has to remove the node from the voters and add it again. Until that is
  * done, the catalog tolerates one crash fewer and the node holds no partition. {@link
- * CatalogKeeper} therefore keeps the gate shut until the other nodes have their replicas. Rejecting
- * a pre-vote is always safe. Thread-safe.
+ * CatalogReconciler} therefore keeps the gate shut until the other nodes have their replicas.
+ * Rejecting a pre-vote is always safe. Thread-safe.
  */
 final class FoundingGate implements ServerInterceptor {
   private final RaftGroupId catalog;

@@ -28,14 +28,14 @@ final class GroupRecovery {
    * a shorter log, because the replica could then vote for a candidate that lacks entries that the
    * replica has acknowledged.
    */
-  static void mendLog(GroupEntry entry, Path home) throws StartException {
+  static void repairLog(GroupEntry entry, Path home) throws StartException {
     Optional<LogDamage> damage;
     Path vote = VoteFile.in(home);
     try {
       VoteFile.createIfNew(home);
       // A truncated term parses as an earlier term, in which this replica could vote again.
       if (Files.exists(vote) && !MetadataFile.text(vote).endsWith("\n")) {
-        throw unopened(entry, home, "vote file " + vote + " is incomplete", null);
+        throw openFailure(entry, home, "vote file " + vote + " is incomplete", null);
       }
       damage = LogDamage.findUnnoticed(home);
       if (damage.isEmpty()) {
@@ -50,14 +50,14 @@ final class GroupRecovery {
         }
       }
     } catch (IOException e) {
-      throw unopened(entry, home, e);
+      throw openFailure(entry, home, e);
     }
     if (damage.isPresent()) {
-      throw unopened(entry, home, damage.get().toString(), null);
+      throw openFailure(entry, home, damage.get().toString(), null);
     }
   }
 
-  static StartException unopened(GroupEntry entry, Path home, Exception cause) {
+  static StartException openFailure(GroupEntry entry, Path home, Exception cause) {
     if (cause instanceof MetadataFile.DamagedException damaged) {
       return damaged.refusal();
     }
@@ -73,7 +73,7 @@ final class GroupRecovery {
               + "; its disk is full, so free some space and start the node again",
           cause);
     }
-    return unopened(entry, home, reason(home, cause), cause);
+    return openFailure(entry, home, reason(home, cause), cause);
   }
 
   private static boolean isDiskFull(Path home) {
@@ -84,7 +84,7 @@ final class GroupRecovery {
     }
   }
 
-  private static StartException unopened(
+  private static StartException openFailure(
       GroupEntry entry, Path home, String reason, @Nullable Exception cause) {
     return new StartException(
         StartException.Kind.STORAGE,

@@ -25,7 +25,7 @@ final class GroupRegistry {
 
   /**
    * The file's content, by name and in creation order. The map is copied on write so that readers,
-   * above all {@link GroupWatch}, never block on the disk.
+   * above all {@link GroupMonitor}, never block on the disk.
    */
   private volatile Map<String, GroupEntry> entries;
 

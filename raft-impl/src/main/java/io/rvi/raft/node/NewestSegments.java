@@ -53,7 +53,7 @@ final class NewestSegments {
    * @param home the group's directory
    * @param nowNanos the monotonic time
    */
-  synchronized void look(RaftServer.Division division, Path home, long nowNanos)
+  synchronized void update(RaftServer.Division division, Path home, long nowNanos)
       throws IOException {
     RaftGroupId id = division.getMemberId().getGroupId();
     long index = division.getRaftLog().getLastCommittedIndex();

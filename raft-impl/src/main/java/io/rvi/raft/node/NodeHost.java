@@ -25,8 +25,8 @@ final class NodeHost implements ReplicaHost, ReplicaChecks {
 
   /** The parts that need the Ratis server, which in turn is built with this host. */
   record Parts(
-      GroupCarrier groups,
-      ReplicaKeeper replicas,
+      LocalReplicas groups,
+      ReplicaReconciler replicas,
       ElectionGuard elections,
       UnreadableLogs unreadable,
       SoleVoters soleVoters,

@@ -90,7 +90,7 @@ public final class OfflinePartition implements OfflineLog {
       if (entry.isPresent()) {
         return entry;
       }
-      if (now != null && endsBadly(now)) {
+      if (now != null && endsInDamage(now)) {
         throw new IOException(
             "log file "
                 + name(file)
@@ -107,7 +107,7 @@ public final class OfflinePartition implements OfflineLog {
     }
   }
 
-  private boolean endsBadly(SegmentScanner ended) {
+  private boolean endsInDamage(SegmentScanner ended) {
     return ended.state() == SegmentScanner.State.DAMAGED
         || (ended.state() == SegmentScanner.State.TORN && files.hasNext());
   }

@@ -58,9 +58,9 @@ public final class RaftNode implements LogNode {
   private final NodeSpec spec;
   private final NodeDirectory directory;
   private final RaftServer server;
-  private final GroupCarrier carrier;
+  private final LocalReplicas localReplicas;
   private final HandOver handOver;
-  private final GroupWatch watch;
+  private final GroupMonitor watch;
   private final ExecutorService readers;
   private final ExecutorService changes;
   private final CatalogCalls catalog;
@@ -68,11 +68,11 @@ public final class RaftNode implements LogNode {
   private final FoundingGate founding;
   private final LeadershipChecks leadership = new LeadershipChecks();
   private final SharedHeartbeats heartbeats;
-  private final CatalogKeeper catalogKeeper;
-  private final ReplicaKeeper replicaKeeper;
-  private final VoterKeeper voterKeeper;
-  private final LeaderReturn leaderReturn;
-  private final Ending ending = new Ending();
+  private final CatalogReconciler catalogReconciler;
+  private final ReplicaReconciler replicaReconciler;
+  private final VoterReconciler voterReconciler;
+  private final PreferredLeaderElection preferredLeaders;
+  private final Shutdown shutdown = new Shutdown();
   private final FailedGroups failedGroups;
   private final Repairs repairs;
   private final ElectionGuard elections;
@@ -108,39 +108,49 @@ public final class RaftNode implements LogNode {
             .setStateMachineRegistry(this::machine)
             .build();
     RatisProperties.storage(properties, directory.groups());
-    this.carrier = new GroupCarrier(spec, directory, registry, server);
-    this.handOver = new HandOver(server, () -> new AppliedCalls(spec), ending::isHurried);
-    this.failedGroups = new FailedGroups(carrier::division, handOver::all, closer()::closeAll);
+    this.localReplicas = new LocalReplicas(spec, directory, registry, server);
+    this.handOver = new HandOver(server, () -> new AppliedCalls(spec), shutdown::isHurried);
+    this.failedGroups =
+        new FailedGroups(localReplicas::division, handOver::all, closer()::closeAll);
     this.watch =
-        new GroupWatch(
+        new GroupMonitor(
             spec,
-            carrier::open,
+            localReplicas::open,
             handOver::all,
-            carrier::noteNewestSegment,
-            carrier::mayHaveLostEntries,
+            localReplicas::markNewestSegment,
+            localReplicas::mayHaveLostEntries,
             new ElectionBackoff(server.getProperties())::update);
-    this.reconnector = new Reconnector(spec, carrier::led, this::disconnect);
+    this.reconnector = new Reconnector(spec, localReplicas::led, this::disconnect);
     this.catalog = new CatalogCalls(spec, server);
     this.repairs = new Repairs(spec);
-    this.elections = new ElectionGuard(spec, carrier, repairs);
-    this.unreadable = new UnreadableLogs(spec, directory.groups(), carrier, handOver);
-    this.soleVoters = new SoleVoters(spec, directory.groups(), carrier, unreadable);
-    this.catalogKeeper =
-        new CatalogKeeper(spec, registry, carrier, founding, repairs, this::failUnlessStopping);
-    this.replicaKeeper =
-        new ReplicaKeeper(
+    this.elections = new ElectionGuard(spec, localReplicas, repairs);
+    this.unreadable = new UnreadableLogs(spec, directory.groups(), localReplicas, handOver);
+    this.soleVoters = new SoleVoters(spec, directory.groups(), localReplicas, unreadable);
+    this.catalogReconciler =
+        new CatalogReconciler(
+            spec, registry, localReplicas, founding, repairs, this::failUnlessStopping);
+    this.replicaReconciler =
+        new ReplicaReconciler(
             spec,
             registry,
-            carrier,
+            localReplicas,
             catalog,
             repairs,
             unreadable,
             soleVoters,
             this::failUnlessStopping);
-    this.voterKeeper =
-        new VoterKeeper(
-            spec, leadership, carrier, replicaKeeper, catalog, handOver, repairs, unreadable);
-    this.leaderReturn = new LeaderReturn(spec, carrier, replicaKeeper, handOver);
+    this.voterReconciler =
+        new VoterReconciler(
+            spec,
+            leadership,
+            localReplicas,
+            replicaReconciler,
+            catalog,
+            handOver,
+            repairs,
+            unreadable);
+    this.preferredLeaders =
+        new PreferredLeaderElection(spec, localReplicas, replicaReconciler, handOver);
   }
 
   /**
@@ -194,17 +204,17 @@ public final class RaftNode implements LogNode {
           e);
     }
     heartbeats.start();
-    carrier.introduceAll();
+    localReplicas.introduceAll();
     reconnector.start();
     elections.start();
     unreadable.start();
     soleVoters.openAll();
     gate.open();
-    catalogKeeper.start();
+    catalogReconciler.start();
     watch.start();
-    replicaKeeper.start();
-    voterKeeper.start();
-    leaderReturn.start();
+    replicaReconciler.start();
+    voterReconciler.start();
+    preferredLeaders.start();
   }
 
   private Parameters parameters() {
@@ -224,7 +234,7 @@ public final class RaftNode implements LogNode {
 
   private NodeHost.Parts parts() {
     return new NodeHost.Parts(
-        carrier, replicaKeeper, elections, unreadable, soleVoters, reconnector);
+        localReplicas, replicaReconciler, elections, unreadable, soleVoters, reconnector);
   }
 
   private void disconnect(RaftPeerId peer) {
@@ -263,13 +273,13 @@ public final class RaftNode implements LogNode {
 
   @Override
   public NodeStatus status() {
-    if (status.state() == NodeStatus.State.RUNNING && !ending.isBegun()) {
+    if (status.state() == NodeStatus.State.RUNNING && !shutdown.isBegun()) {
       List<String> ended =
-          carrier.ended().stream()
-              .filter(replicaKeeper::isFaultToEnd)
+          localReplicas.ended().stream()
+              .filter(replicaReconciler::isFaultToEnd)
               .map(GroupEntry::name)
               .toList();
-      if (!ended.isEmpty() && !ending.isBegun()) {
+      if (!ended.isEmpty() && !shutdown.isBegun()) {
         fail("groups " + ended + " stopped unexpectedly; see the log, and restart the node");
       }
     }
@@ -287,37 +297,37 @@ public final class RaftNode implements LogNode {
 
   @Override
   public void close() {
-    ending.inOrder(this::end);
+    shutdown.inOrder(this::end);
   }
 
   @Override
   public void halt() {
-    ending.atOnce(this::end);
+    shutdown.atOnce(this::end);
   }
 
   private void end() {
     changes.shutdownNow();
-    leaderReturn.close();
-    voterKeeper.close();
-    replicaKeeper.close();
-    catalogKeeper.close();
+    preferredLeaders.close();
+    voterReconciler.close();
+    replicaReconciler.close();
+    catalogReconciler.close();
     catalog.close();
     watch.close();
     unreadable.close();
     elections.close();
-    if (!ending.isHurried()) {
+    if (!shutdown.isHurried()) {
       // Transfer the partitions before the catalog: appends depend only on partition leaders, and a
       // concurrent catalog election would slow the partitions' elections.
       Map<Boolean, List<RaftServer.Division>> led =
-          carrier.led().stream().collect(Collectors.partitioningBy(this::isCatalog));
+          localReplicas.led().stream().collect(Collectors.partitioningBy(this::isCatalog));
       handOver.all(led.getOrDefault(false, List.of()));
       handOver.all(led.getOrDefault(true, List.of()));
-      WrittenLogs.await(carrier.open(), WRITE_MAX, ending::isHurried);
+      QueuedWrites.await(localReplicas.open(), WRITE_MAX, shutdown::isHurried);
     }
     reconnector.close();
     heartbeats.close();
-    if (ending.isHurried()) {
-      CutOff.run(server, spec.listen(), this::closeServer);
+    if (shutdown.isHurried()) {
+      AbruptStop.run(server, spec.listen(), this::closeServer);
     } else {
       closeServer();
     }
@@ -331,7 +341,7 @@ public final class RaftNode implements LogNode {
   }
 
   private void closeServer() {
-    closer().closeAll(carrier.open());
+    closer().closeAll(localReplicas.open());
     // Bound this close too: Ratis waits forever for a group whose open hangs on the disk.
     closer().closeAll(List.of(server));
   }
@@ -353,14 +363,14 @@ public final class RaftNode implements LogNode {
     try {
       changes.execute(task);
     } catch (RejectedExecutionException e) {
-      if (!ending.isBegun()) {
+      if (!shutdown.isBegun()) {
         fail("too many group changes are waiting; restart the node");
       }
     }
   }
 
   private void failUnlessStopping(String reason) {
-    if (!ending.isBegun()) {
+    if (!shutdown.isBegun()) {
       fail(reason);
     }
   }
@@ -375,12 +385,12 @@ public final class RaftNode implements LogNode {
             + RootCause.of(cause)
             + "; fix the cause, and restart the node");
     LOG.warn("{}: failure in group {}: {}", spec.id(), group.getUuid(), cause.toString());
-    carrier.giveUp(group);
+    localReplicas.giveUp(group);
     failedGroups.add(group);
     if (group.equals(Names.catalog(spec.cluster()))) {
       // Clients find leaders through the catalog, so this node's leaders would be unreachable.
-      for (RaftServer.Division open : carrier.open()) {
-        carrier.giveUp(open.getMemberId().getGroupId());
+      for (RaftServer.Division open : localReplicas.open()) {
+        localReplicas.giveUp(open.getMemberId().getGroupId());
         failedGroups.add(open.getMemberId().getGroupId());
       }
     }

@@ -28,23 +28,23 @@ import org.apache.ratis.server.protocol.TermIndex;
  *
  * <p>Such a replica elects itself without a request that {@link ElectionGuard} could veto. If it is
  * an older copy from before a reassignment, it would lead beside the real leader. So its {@link
- * Survey} precedes its opening, and it stays closed if another voter has a newer log.
+ * PeerLogs} precedes its opening, and it stays closed if another voter has a newer log.
  */
 final class SoleVoters {
   private static final long POLL_INTERVAL_MS = 50;
 
   private final NodeSpec spec;
   private final Path groups;
-  private final GroupCarrier carrier;
+  private final LocalReplicas localReplicas;
   private final UnreadableLogs unreadable;
 
   /** The replicas not yet opened. Peers get these answers, so two nodes never await each other. */
   private final Map<RaftGroupId, Standing> waiting = new ConcurrentHashMap<>();
 
-  SoleVoters(NodeSpec spec, Path groups, GroupCarrier carrier, UnreadableLogs unreadable) {
+  SoleVoters(NodeSpec spec, Path groups, LocalReplicas localReplicas, UnreadableLogs unreadable) {
     this.spec = spec;
     this.groups = groups;
-    this.carrier = carrier;
+    this.localReplicas = localReplicas;
     this.unreadable = unreadable;
   }
 
@@ -54,11 +54,11 @@ final class SoleVoters {
 
   /** Opens all of the node's groups, the sole voters last. */
   void openAll() throws StartException {
-    List<GroupEntry> sole = carrier.created().stream().filter(this::defer).toList();
-    carrier.openAllExcept(sole);
-    Map<RaftGroupId, Survey> surveys = survey();
+    List<GroupEntry> sole = localReplicas.created().stream().filter(this::defer).toList();
+    localReplicas.openAllExcept(sole);
+    Map<RaftGroupId, PeerLogs> peerLogsByGroup = peerLogs();
     for (GroupEntry entry : sole) {
-      Optional<NodeId> newer = superseding(entry, surveys);
+      Optional<NodeId> newer = superseding(entry, peerLogsByGroup);
       if (newer.isPresent()) {
         unreadable.reject(
             entry,
@@ -71,7 +71,7 @@ final class SoleVoters {
                 + " and replace that directory with a copy of the one on "
                 + newer.get());
       } else {
-        carrier.open(entry);
+        localReplicas.open(entry);
       }
       waiting.remove(entry.id(spec.cluster()));
     }
@@ -79,7 +79,8 @@ final class SoleVoters {
 
   /**
    * Whether an entry is that of a planned sole voter, although the group has since run and gained
-   * other voters. May wait for a survey. Call only after {@link #openAll}, and from one thread.
+   * other voters. May wait for the peers' reports. Call only after {@link #openAll}, and from one
+   * thread.
    *
    * @param row as the catalog's leader has just returned it
    */
@@ -88,23 +89,25 @@ final class SoleVoters {
     if (entry.created()
         || row.generation() == 0
         || !entry.replicas().equals(List.of(spec.id()))
-        || !carrier.mayHaveLostEntries(group)) {
+        || !localReplicas.mayHaveLostEntries(group)) {
       return false;
     }
     try {
       // A completed reassignment is proof, whichever peers respond.
       return defer(entry)
-          && (!row.replicas().equals(entry.replicas()) || superseding(entry, survey()).isPresent());
+          && (!row.replicas().equals(entry.replicas())
+              || superseding(entry, peerLogs()).isPresent());
     } finally {
       waiting.remove(group);
     }
   }
 
-  private Optional<NodeId> superseding(GroupEntry entry, Map<RaftGroupId, Survey> surveys)
+  private Optional<NodeId> superseding(GroupEntry entry, Map<RaftGroupId, PeerLogs> peerLogsByGroup)
       throws StartException {
     RaftGroupId group = entry.id(spec.cluster());
     TermIndex last = Objects.requireNonNull(waiting.get(group)).last();
-    Optional<NodeId> newer = Objects.requireNonNull(surveys.get(group)).supersedingSoleVoter(last);
+    Optional<NodeId> newer =
+        Objects.requireNonNull(peerLogsByGroup.get(group)).supersedingSoleVoter(last);
     return newer.isPresent() && isSoleInLog(entry) ? newer : Optional.empty();
   }
 
@@ -131,7 +134,7 @@ final class SoleVoters {
     try {
       return isSole(entry, log(entry).lastConfiguration());
     } catch (IOException e) {
-      throw GroupRecovery.unopened(entry, log(entry).home(), e);
+      throw GroupRecovery.openFailure(entry, log(entry).home(), e);
     }
   }
 
@@ -145,16 +148,17 @@ final class SoleVoters {
   }
 
   /** Returns once every node has reported on the waiting groups or is no longer waited for. */
-  private Map<RaftGroupId, Survey> survey() throws StartException {
+  private Map<RaftGroupId, PeerLogs> peerLogs() throws StartException {
     Set<NodeId> peers = new HashSet<>(spec.peers().keySet());
     peers.remove(spec.id());
-    Map<RaftGroupId, Survey> surveys = new HashMap<>();
+    Map<RaftGroupId, PeerLogs> peerLogsByGroup = new HashMap<>();
     waiting
         .keySet()
-        .forEach(group -> surveys.put(group, new Survey(peers, true, System.nanoTime())));
+        .forEach(group -> peerLogsByGroup.put(group, new PeerLogs(peers, true, System.nanoTime())));
     try (StandingCalls calls = new StandingCalls(spec)) {
-      while (surveys.values().stream().anyMatch(s -> !s.awaited(System.nanoTime()).isEmpty())) {
-        calls.ask(peers, surveys);
+      while (peerLogsByGroup.values().stream()
+          .anyMatch(s -> !s.awaited(System.nanoTime()).isEmpty())) {
+        calls.ask(peers, peerLogsByGroup);
         TimeUnit.MILLISECONDS.sleep(POLL_INTERVAL_MS);
       }
     } catch (InterruptedException e) {
@@ -162,7 +166,7 @@ final class SoleVoters {
       throw new StartException(
           StartException.Kind.MACHINE, "node " + spec.id() + " was interrupted while starting", e);
     }
-    return surveys;
+    return peerLogsByGroup;
   }
 
   private StoredLog log(GroupEntry entry) {

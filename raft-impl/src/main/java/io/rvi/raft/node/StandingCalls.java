@@ -20,8 +20,9 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks other nodes about their replicas, and passes the answers to the groups' surveys. Each node
- * gets one request for all groups, and no other while that is unanswered. Never waits for a reply.
+ * Asks other nodes about their replicas, and passes the answers to each group's {@link PeerLogs}.
+ * Each node gets one request for all groups, and no other while that is unanswered. Never waits for
+ * a reply.
  */
 final class StandingCalls implements AutoCloseable {
   private final NodeSpec spec;
@@ -32,17 +33,17 @@ final class StandingCalls implements AutoCloseable {
     this.spec = spec;
   }
 
-  /** With no surveys, closes the connections. */
-  synchronized void ask(Set<NodeId> peers, Map<RaftGroupId, Survey> surveys) {
-    if (surveys.isEmpty()) {
+  /** With no groups, closes the connections. */
+  synchronized void ask(Set<NodeId> peers, Map<RaftGroupId, PeerLogs> peerLogsByGroup) {
+    if (peerLogsByGroup.isEmpty()) {
       close();
       return;
     }
-    List<Map.Entry<RaftGroupId, Survey>> asked = List.copyOf(surveys.entrySet());
+    List<Map.Entry<RaftGroupId, PeerLogs>> asked = List.copyOf(peerLogsByGroup.entrySet());
     ByteString query =
         Query.Standings.withCommits(asked.stream().map(e -> e.getKey().getUuid()).toList())
             .encode();
-    List<Survey> receivers = asked.stream().map(Map.Entry::getValue).toList();
+    List<PeerLogs> receivers = asked.stream().map(Map.Entry::getValue).toList();
     for (NodeId peer : peers) {
       CompletableFuture<?> before = inFlight.get(peer);
       if (before == null || before.isDone()) {
@@ -55,17 +56,18 @@ final class StandingCalls implements AutoCloseable {
     }
   }
 
-  private static void deliver(NodeId peer, List<Survey> surveys, @Nullable RaftClientReply reply) {
+  private static void deliver(
+      NodeId peer, List<PeerLogs> peerLogsByGroup, @Nullable RaftClientReply reply) {
     long now = System.nanoTime();
     List<Standing> standings =
         reply != null && reply.isSuccess()
-            ? Standing.parse(reply.getMessage().getContent(), surveys.size())
+            ? Standing.parse(reply.getMessage().getContent(), peerLogsByGroup.size())
             : List.of();
-    for (int i = 0; i < surveys.size(); i++) {
-      if (standings.size() == surveys.size()) {
-        surveys.get(i).heard(peer, standings.get(i), now);
+    for (int i = 0; i < peerLogsByGroup.size(); i++) {
+      if (standings.size() == peerLogsByGroup.size()) {
+        peerLogsByGroup.get(i).heard(peer, standings.get(i), now);
       } else {
-        surveys.get(i).unanswered(peer, now);
+        peerLogsByGroup.get(i).unanswered(peer, now);
       }
     }
   }

@@ -32,8 +32,8 @@ import org.slf4j.LoggerFactory;
  * leading.
  *
  * <p>The replica transfers leadership, and its files are then checked. If they are damaged, it
- * stays <i>unreadable</i> until {@link ReplicaKeeper} replaces it or the node restarts. It still
- * votes and acknowledges, because it may be needed for a majority. It leads only if no other
+ * stays <i>unreadable</i> until {@link ReplicaReconciler} replaces it or the node restarts. It
+ * still votes and acknowledges, because it may be needed for a majority. It leads only if no other
  * replica can, and keeps trying to hand over. Thread-safe.
  */
 final class UnreadableLogs {
@@ -58,7 +58,7 @@ final class UnreadableLogs {
 
   private final NodeSpec spec;
   private final Path groups;
-  private final GroupCarrier carrier;
+  private final LocalReplicas localReplicas;
   private final HandOver handOver;
   private final Set<NodeId> peers;
   private final StandingCalls calls;
@@ -70,7 +70,7 @@ final class UnreadableLogs {
     final CompletableFuture<Void> transferTried = new CompletableFuture<>();
 
     /** Asked only once the replica is damaged, to learn whether it can be spared. */
-    final Survey survey;
+    final PeerLogs peerLogs;
 
     /** For the node's status; null while there is nothing to show. */
     volatile @Nullable String detail;
@@ -88,11 +88,11 @@ final class UnreadableLogs {
 
     Failure(String cause, Set<NodeId> peers) {
       this.cause = cause;
-      this.survey = new Survey(peers, false, System.nanoTime());
+      this.peerLogs = new PeerLogs(peers, false, System.nanoTime());
     }
 
     /** Returns how many consecutive scans have found this, and delays the next one. */
-    int found(String finding, Duration pause) {
+    int countFinding(String finding, Duration pause) {
       sameFindings = finding.equals(lastFinding) ? sameFindings + 1 : 1;
       lastFinding = finding;
       nextScanNanos = System.nanoTime() + pause.toNanos();
@@ -101,10 +101,10 @@ final class UnreadableLogs {
   }
 
   /** Idle until {@link #start}. {@code groups} is the parent of the groups' directories. */
-  UnreadableLogs(NodeSpec spec, Path groups, GroupCarrier carrier, HandOver handOver) {
+  UnreadableLogs(NodeSpec spec, Path groups, LocalReplicas localReplicas, HandOver handOver) {
     this.spec = spec;
     this.groups = groups;
-    this.carrier = carrier;
+    this.localReplicas = localReplicas;
     this.handOver = handOver;
     this.peers =
         spec.peers().keySet().stream()
@@ -116,7 +116,7 @@ final class UnreadableLogs {
 
   void start() {
     var unused =
-        thread.scheduleWithFixedDelay(this::look, PERIOD_MS, PERIOD_MS, TimeUnit.MILLISECONDS);
+        thread.scheduleWithFixedDelay(this::poll, PERIOD_MS, PERIOD_MS, TimeUnit.MILLISECONDS);
   }
 
   void close() {
@@ -134,7 +134,7 @@ final class UnreadableLogs {
   void reject(GroupEntry entry, String reason) {
     Failure failure = new Failure(reason, peers);
     failure.rejected = true;
-    condemn(entry, failure, reason);
+    markDamaged(entry, failure, reason);
     failures.put(entry.id(spec.cluster()), failure);
   }
 
@@ -150,7 +150,7 @@ final class UnreadableLogs {
   }
 
   Stream<GroupEntry> damagedPartitions() {
-    return carrier.created().stream().filter(entry -> !entry.isCatalog() && isDamaged(entry));
+    return localReplicas.created().stream().filter(entry -> !entry.isCatalog() && isDamaged(entry));
   }
 
   /**
@@ -164,9 +164,9 @@ final class UnreadableLogs {
         && failure.damaged
         && row.settled()
         && row.target().size() > 2
-        && failure.survey.areHealthy(
+        && failure.peerLogs.areHealthy(
             row.target().stream().filter(peers::contains).toList(), System.nanoTime())
-        && carrier
+        && localReplicas
             .division(entry)
             .map(replica -> followsInFullGroup(replica, row))
             .orElse(failure.rejected);
@@ -196,13 +196,13 @@ final class UnreadableLogs {
         .sorted();
   }
 
-  private void look() {
+  private void poll() {
     try {
       if (!failures.isEmpty()) {
         Map<RaftGroupId, Failure> current = Map.copyOf(failures);
         transfer(current);
         current.values().forEach(failure -> failure.transferTried.complete(null));
-        for (GroupEntry entry : carrier.created()) {
+        for (GroupEntry entry : localReplicas.created()) {
           Failure failure = current.get(entry.id(spec.cluster()));
           if (failure != null
               && !failure.damaged
@@ -211,14 +211,14 @@ final class UnreadableLogs {
           }
         }
       }
-      Map<RaftGroupId, Survey> surveys = new HashMap<>();
+      Map<RaftGroupId, PeerLogs> peerLogsByGroup = new HashMap<>();
       failures.forEach(
           (group, failure) -> {
             if (failure.damaged) {
-              surveys.put(group, failure.survey);
+              peerLogsByGroup.put(group, failure.peerLogs);
             }
           });
-      calls.ask(peers, surveys);
+      calls.ask(peers, peerLogsByGroup);
     } catch (RuntimeException e) { // Uncaught, it would cancel all later rounds.
       LOG.warn("{}: handling unreadable logs: {}", spec.id(), e.toString());
     }
@@ -226,7 +226,7 @@ final class UnreadableLogs {
 
   private void transfer(Map<RaftGroupId, Failure> current) {
     Map<RaftServer.Division, Failure> due = new HashMap<>();
-    for (RaftServer.Division led : carrier.led()) {
+    for (RaftServer.Division led : localReplicas.led()) {
       Failure failure = current.get(led.getMemberId().getGroupId());
       if (failure != null && System.nanoTime() - failure.nextTransferNanos >= 0) {
         due.put(led, failure);
@@ -251,9 +251,9 @@ final class UnreadableLogs {
     } catch (IOException e) {
       String error = "its log in " + home + " can't be read: " + e;
       // A lack of descriptors can last, and says nothing about the files.
-      if (failure.found(error, ERROR_PAUSE) >= SCANS_FOR_ERROR
+      if (failure.countFinding(error, ERROR_PAUSE) >= SCANS_FOR_ERROR
           && !error.contains("Too many open files")) {
-        condemn(entry, failure, error + "; " + remedy(entry));
+        markDamaged(entry, failure, error + "; " + remedy(entry));
       } else {
         failure.detail =
             "group "
@@ -271,12 +271,12 @@ final class UnreadableLogs {
           entry.name(),
           failure.cause);
       failures.remove(group, failure);
-    } else if (failure.found(damage.get(), DAMAGE_PAUSE) >= SCANS_FOR_DAMAGE) {
-      condemn(entry, failure, damage.get() + "; " + remedy(entry));
+    } else if (failure.countFinding(damage.get(), DAMAGE_PAUSE) >= SCANS_FOR_DAMAGE) {
+      markDamaged(entry, failure, damage.get() + "; " + remedy(entry));
     }
   }
 
-  private void condemn(GroupEntry entry, Failure failure, String reason) {
+  private void markDamaged(GroupEntry entry, Failure failure, String reason) {
     failure.detail = "group " + entry.name() + ": " + reason;
     failure.damaged = true;
     LOG.error("{}: {}", spec.id(), failure.detail);

@@ -47,7 +47,7 @@ final class SegmentLengths {
     }
     long position = SegmentScanner.HEADER.length;
     for (long i = 0; i < entries; i++) {
-      look(position, EntryFrame.LENGTH_BYTES_MAX);
+      load(position, EntryFrame.LENGTH_BYTES_MAX);
       int start = (int) (position - windowStart);
       Optional<EntryFrame> frame = EntryFrame.at(window.array(), start, window.limit());
       if (frame.isEmpty()) {
@@ -63,13 +63,13 @@ final class SegmentLengths {
 
   private boolean beginsWithHeader() throws IOException {
     int length = SegmentScanner.HEADER.length;
-    look(0, length);
+    load(0, length);
     return window.limit() >= length
         && Arrays.equals(SegmentScanner.HEADER, 0, length, window.array(), 0, length);
   }
 
   /** Sees to it that the window holds these bytes, or all up to the end of the file. */
-  private void look(long position, int bytes) throws IOException {
+  private void load(long position, int bytes) throws IOException {
     long end = Math.min(fileBytes, position + bytes);
     if (position >= windowStart && end <= windowStart + window.limit()) {
       return;

@@ -57,7 +57,7 @@ final class FencedAcknowledgements implements ServerInterceptor {
       @Override
       public void onMessage(Q message) {
         if (message instanceof AppendEntriesRequestProto request) {
-          fence.hears(request);
+          fence.onRequest(request);
         }
         super.onMessage(message);
       }
@@ -73,7 +73,7 @@ final class FencedAcknowledgements implements ServerInterceptor {
       this.terms = terms;
     }
 
-    void hears(AppendEntriesRequestProto request) {
+    void onRequest(AppendEntriesRequestProto request) {
       leaderTerm = request.getLeaderTerm();
     }
 

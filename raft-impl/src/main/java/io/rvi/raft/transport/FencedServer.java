@@ -157,7 +157,7 @@ final class FencedServer implements InvocationHandler {
     checks.contacted(replica, RaftPeerId.valueOf(request.getServerRequest().getRequestorId()));
     OptionalLong veto = checks.veto(replica, request);
     if (veto.isPresent()) {
-      return CheckedCampaigns.rejection(request, veto.getAsLong());
+      return CandidateTransport.rejection(request, veto.getAsLong());
     }
     RequestVoteReplyProto reply =
         request.getPreVote()

@@ -28,7 +28,7 @@ public final class NodeServices implements GrpcServices.Customizer {
       NettyServerBuilder builder, EnumSet<GrpcServices.Type> types) {
     return builder
         .intercept(gate)
-        .intercept(new CountedVotes())
+        .intercept(new EmptyLogVotes())
         .intercept(new FencedAcknowledgements(terms));
   }
 }

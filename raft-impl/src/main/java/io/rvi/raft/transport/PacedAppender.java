@@ -73,7 +73,7 @@ final class PacedAppender extends GrpcLogAppender {
   private final AtomicBoolean reportedLess = new AtomicBoolean();
 
   private final PeerSilence silence;
-  private final AwaitForSignal signal = new KeptSignal(this);
+  private final AwaitForSignal signal = new LatchedSignal(this);
   private final UnansweredEntries unanswered = new UnansweredEntries();
 
   /** The match index at the last shared round. Used only on that timer's thread, like the count. */
@@ -92,7 +92,7 @@ final class PacedAppender extends GrpcLogAppender {
       ReplicaChecks replicas,
       PeerSilence silence,
       @Nullable PeerHeartbeats shared) {
-    super(server, new HeardReplies(state, checks), follower);
+    super(server, new ObservedLeaderState(state, checks), follower);
     this.checks = checks;
     this.replicas = replicas;
     this.isEager = PacedGrpc.isEager(server.getRaftServer().getProperties());
@@ -105,7 +105,7 @@ final class PacedAppender extends GrpcLogAppender {
   /** Also called by the superclass's constructor, so it uses no field. */
   @Override
   public GrpcServicesImpl getServerRpc() {
-    return CheckedCampaigns.unwrap(getServer().getRaftServer().getServerRpc());
+    return CandidateTransport.unwrap(getServer().getRaftServer().getServerRpc());
   }
 
   /**

@@ -92,7 +92,7 @@ public final class PacedGrpc implements RpcType {
           isEager(server.getProperties())
               ? withoutHandoffs(fenced.proxy(), new DirectRequests(server, fenced::isFenced))
               : super.newRaftServerRpc(fenced.proxy());
-      return CheckedCampaigns.around(transport, server, replicas);
+      return CandidateTransport.around(transport, server, replicas);
     }
 
     private GrpcServices withoutHandoffs(RaftServer server, DirectRequests requests) {

@@ -60,7 +60,7 @@ final class PeerHeartbeats {
   }
 
   /** Sends one round. Called once per heartbeat interval, by one thread. */
-  void beat() {
+  void sendRound() {
     appenders.removeIf(appender -> !appender.isRunning());
     active = appenders.size() >= GROUPS_MIN;
     roundsLeft = active ? ROUNDS_TO_WAKE : roundsLeft - 1;

@@ -74,7 +74,7 @@ public final class SharedHeartbeats {
   public void start() {
     var unused =
         timer.scheduleWithFixedDelay(
-            this::beat, intervalMicros, intervalMicros, TimeUnit.MICROSECONDS);
+            this::sendRound, intervalMicros, intervalMicros, TimeUnit.MICROSECONDS);
   }
 
   /** Stops sending, at once. */
@@ -103,10 +103,10 @@ public final class SharedHeartbeats {
         .build();
   }
 
-  private void beat() {
+  private void sendRound() {
     for (PeerHeartbeats peer : peers.values()) {
       try {
-        peer.beat();
+        peer.sendRound();
       } catch (RuntimeException
           | OutOfMemoryError e) { // Uncaught, it would cancel all later rounds.
         LoggerFactory.getLogger(SharedHeartbeats.class).warn("can't send heartbeats", e);

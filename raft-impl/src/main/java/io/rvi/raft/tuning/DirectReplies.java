@@ -48,9 +48,9 @@ public final class DirectReplies {
   }
 
   /** Ratis builds its channels without a hook. Groups share a connection, so this is idempotent. */
-  private static void intercept(Member<?> member, Object connection) {
+  private static void intercept(PrivateField<?> member, Object connection) {
     @SuppressWarnings("unchecked") // A stub's methods return stubs of its own class.
-    Member<Object> field = (Member<Object>) member;
+    PrivateField<Object> field = (PrivateField<Object>) member;
     AbstractStub<?> stub = (AbstractStub<?>) field.get(connection);
     if (stub.getCallOptions().getExecutor() == null) {
       field.set(

@@ -33,47 +33,49 @@ public final class RatisInternals {
 
   private static volatile @Nullable RatisInternals loaded;
 
-  final Member<Object> logWorker;
-  final Member<Object> segmentStream;
-  final Member<Object> segmentChannel;
-  final Member<Boolean> forced;
-  final Member<?> pendingFlush;
+  final PrivateField<Object> logWorker;
+  final PrivateField<Object> segmentStream;
+  final PrivateField<Object> segmentChannel;
+  final PrivateField<Boolean> forced;
+  final PrivateField<?> pendingFlush;
   final Method flushBuffer;
-  final Member<ExecutorService> replyPool;
-  final Member<?> peerStub;
+  final PrivateField<ExecutorService> replyPool;
+  final PrivateField<?> peerStub;
   final Method resetBackoff;
-  final Member<?> appendStreams;
-  final Member<?> clientStub;
-  final Member<TimeDuration> timeoutMin;
-  final Member<TimeDuration> timeoutMax;
-  final Member<Object> voteHolder;
-  final Member<?> voteWriter;
+  final PrivateField<?> appendStreams;
+  final PrivateField<?> clientStub;
+  final PrivateField<TimeDuration> timeoutMin;
+  final PrivateField<TimeDuration> timeoutMax;
+  final PrivateField<Object> voteHolder;
+  final PrivateField<?> voteWriter;
 
   private RatisInternals() throws ReflectiveOperationException {
     Class<?> worker = Class.forName(LOG_PACKAGE + ".SegmentedRaftLogWorker");
     Class<?> channel = Class.forName(LOG_PACKAGE + ".BufferedWriteChannel");
     Class<?> peer =
         Class.forName(GrpcServicesImpl.class.getPackageName() + ".GrpcServerProtocolClient");
-    logWorker = new Member<>(SegmentedRaftLog.class, "fileLogWorker", Object.class);
-    segmentStream = new Member<>(worker, "out", Object.class);
-    segmentChannel = new Member<>(SegmentedRaftLogOutputStream.class, "out", Object.class);
-    forced = new Member<>(channel, "forced", boolean.class);
-    pendingFlush = new Member<>(channel, "flushFuture", AtomicReference.class);
+    logWorker = new PrivateField<>(SegmentedRaftLog.class, "fileLogWorker", Object.class);
+    segmentStream = new PrivateField<>(worker, "out", Object.class);
+    segmentChannel = new PrivateField<>(SegmentedRaftLogOutputStream.class, "out", Object.class);
+    forced = new PrivateField<>(channel, "forced", boolean.class);
+    pendingFlush = new PrivateField<>(channel, "flushFuture", AtomicReference.class);
     flushBuffer = channel.getDeclaredMethod("flushBuffer");
     flushBuffer.setAccessible(true);
-    replyPool = new Member<>(GrpcServicesImpl.class, "executor", ExecutorService.class);
-    peerStub = new Member<>(peer, "asyncStub", AbstractStub.class);
+    replyPool = new PrivateField<>(GrpcServicesImpl.class, "executor", ExecutorService.class);
+    peerStub = new PrivateField<>(peer, "asyncStub", AbstractStub.class);
     resetBackoff = peer.getDeclaredMethod("resetConnectBackoff");
     resetBackoff.setAccessible(true);
-    appendStreams = new Member<>(GrpcLogAppender.class, "appendLogRequestObserver", Object.class);
-    clientStub = new Member<>(GrpcClientProtocolClient.class, "asyncStub", AbstractStub.class);
+    appendStreams =
+        new PrivateField<>(GrpcLogAppender.class, "appendLogRequestObserver", Object.class);
+    clientStub =
+        new PrivateField<>(GrpcClientProtocolClient.class, "asyncStub", AbstractStub.class);
     Class<?> timers =
         Class.forName(RaftServer.class.getPackageName() + ".impl.DivisionPropertiesImpl");
-    timeoutMin = new Member<>(timers, "rpcTimeoutMin", TimeDuration.class);
-    timeoutMax = new Member<>(timers, "rpcTimeoutMax", TimeDuration.class);
-    voteHolder = new Member<>(RaftStorageImpl.class, "metaFile", Object.class);
+    timeoutMin = new PrivateField<>(timers, "rpcTimeoutMin", TimeDuration.class);
+    timeoutMax = new PrivateField<>(timers, "rpcTimeoutMax", TimeDuration.class);
+    voteHolder = new PrivateField<>(RaftStorageImpl.class, "metaFile", Object.class);
     Class<?> holder = Class.forName(RaftStorageImpl.class.getName() + "$MetaFile");
-    voteWriter = new Member<>(holder, "ref", AtomicReference.class);
+    voteWriter = new PrivateField<>(holder, "ref", AtomicReference.class);
   }
 
   /**

@@ -13,8 +13,8 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
  * @param kind what happened
  * @param topic the topic's name
  * @param partition the partition's number
- * @param generation of the row that it is about; for {@link Kind#REASSIGN} the id of the wish, or 0
- *     in logs from before wishes had ids: then it counts as new
+ * @param generation of the row that it is about; for {@link Kind#REASSIGN} the id of the request,
+ *     or 0 in logs from before requests had ids: then it counts as new
  * @param nodes the nodes wanted for {@link Kind#REASSIGN}, none for {@link Kind#REACHED}, else one
  */
 public record ChangeRow(Kind kind, String topic, int partition, long generation, List<NodeId> nodes)
@@ -40,11 +40,12 @@ public record ChangeRow(Kind kind, String topic, int partition, long generation,
    *
    * @param topic the topic's name
    * @param partition the partition's number
-   * @param wish names the wish, the same each time it is sent; not 0
+   * @param requestId names the request, the same each time it is sent; not 0
    * @param nodes the nodes wanted
    */
-  public static ChangeRow reassign(String topic, int partition, long wish, List<NodeId> nodes) {
-    return new ChangeRow(Kind.REASSIGN, topic, partition, wish, nodes);
+  public static ChangeRow reassign(
+      String topic, int partition, long requestId, List<NodeId> nodes) {
+    return new ChangeRow(Kind.REASSIGN, topic, partition, requestId, nodes);
   }
 
   /** Copies the list. */

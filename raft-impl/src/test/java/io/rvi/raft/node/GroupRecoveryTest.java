@@ -25,7 +25,7 @@ final class GroupRecoveryTest {
     try (Recording recording = new Recording()) {
       recording.enable("jdk.FileForce").withoutThreshold();
       recording.start();
-      GroupRecovery.mendLog(GroupEntry.partition("t", 0, List.of(new NodeId(1))), home);
+      GroupRecovery.repairLog(GroupEntry.partition("t", 0, List.of(new NodeId(1))), home);
       recording.stop();
       recording.dump(events);
     }

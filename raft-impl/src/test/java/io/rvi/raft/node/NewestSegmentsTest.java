@@ -57,7 +57,7 @@ final class NewestSegmentsTest {
         Fakes.answering(RaftLog.class, Map.of("getLastCommittedIndex", 7L, "getNextIndex", 11L));
     RaftGroupMemberId member = RaftGroupMemberId.valueOf(RaftPeerId.valueOf("n1"), GROUP);
     NewestSegments marks = new NewestSegments(home);
-    marks.look(
+    marks.update(
         Fakes.answering(
             RaftServer.Division.class, Map.of("getMemberId", member, "getRaftLog", log)),
         home,

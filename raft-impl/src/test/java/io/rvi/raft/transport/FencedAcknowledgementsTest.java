@@ -52,7 +52,7 @@ final class FencedAcknowledgementsTest {
 
   private static Fence fence(long leaderTerm, long currentTerm) {
     Fence fence = new Fence(group -> group.equals(GROUP) ? currentTerm : 0);
-    fence.hears(AppendEntriesRequestProto.newBuilder().setLeaderTerm(leaderTerm).build());
+    fence.onRequest(AppendEntriesRequestProto.newBuilder().setLeaderTerm(leaderTerm).build());
     return fence;
   }
 

@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * <p>All nodes are asked, because an older copy may not know the current voters. Times are
  * monotonic. Thread-safe.
  */
-final class Survey {
+final class PeerLogs {
   /**
    * How long a silent node is waited for. After that it counts as crashed, so that a majority can
    * still elect a leader.
@@ -101,7 +101,7 @@ final class Survey {
    */
   record Objection(long term, String text) {}
 
-  Survey(Set<NodeId> peers, boolean inDoubt, long nowNanos) {
+  PeerLogs(Set<NodeId> peers, boolean inDoubt, long nowNanos) {
     this.peers = new TreeSet<>(peers);
     this.inDoubt = inDoubt;
     this.waitingSinceNanos = nowNanos;

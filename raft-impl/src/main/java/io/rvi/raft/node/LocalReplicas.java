@@ -1,6 +1,6 @@
 package io.rvi.raft.node;
 
-import static io.rvi.raft.node.GroupRecovery.unopened;
+import static io.rvi.raft.node.GroupRecovery.openFailure;
 
 import io.rvi.api.NodeId;
 import io.rvi.raft.config.RatisProperties;
@@ -42,8 +42,8 @@ import org.slf4j.LoggerFactory;
  * This class supplies the configured addresses before Ratis reads any file, so they take
  * precedence.
  */
-final class GroupCarrier {
-  private static final Logger LOG = LoggerFactory.getLogger(GroupCarrier.class);
+final class LocalReplicas {
+  private static final Logger LOG = LoggerFactory.getLogger(LocalReplicas.class);
 
   /**
    * Opening a group reads its whole log. An open that takes longer than this is considered hung.
@@ -70,7 +70,7 @@ final class GroupCarrier {
   /** Groups that this incarnation of the node created as an initial voter. */
   private final Set<RaftGroupId> firstOpened = ConcurrentHashMap.newKeySet();
 
-  GroupCarrier(NodeSpec spec, NodeDirectory directory, GroupRegistry registry, RaftServer server) {
+  LocalReplicas(NodeSpec spec, NodeDirectory directory, GroupRegistry registry, RaftServer server) {
     this.spec = spec;
     this.directory = directory;
     this.registry = registry;
@@ -80,7 +80,7 @@ final class GroupCarrier {
 
   /**
    * Opens the catalog and the created groups, and finishes interrupted deletions. Partitions that
-   * are only planned are left to {@link ReplicaKeeper}.
+   * are only planned are left to {@link ReplicaReconciler}.
    */
   void openAllExcept(List<GroupEntry> deferred) throws StartException {
     registry.requireOnly(spec.peers().keySet());
@@ -106,7 +106,7 @@ final class GroupCarrier {
 
   /** Durably registers a group that is about to be opened for the first time. */
   void plan(GroupEntry entry) throws StartException {
-    note(entry);
+    register(entry);
   }
 
   /**
@@ -115,7 +115,7 @@ final class GroupCarrier {
    * never opened them.
    */
   void planFirstVoters(List<GroupEntry> entries) throws StartException {
-    note(entries);
+    register(entries);
     entries.forEach(entry -> firstOpened.add(entry.id(spec.cluster())));
   }
 
@@ -126,7 +126,7 @@ final class GroupCarrier {
 
   /** Deletes this node's replica of a group. */
   void delete(GroupEntry entry) throws StartException {
-    note(entry.as(GroupEntry.State.LEAVING));
+    register(entry.as(GroupEntry.State.LEAVING));
     firstOpened.remove(entry.id(spec.cluster()));
     end(entry, true);
     try {
@@ -134,7 +134,7 @@ final class GroupCarrier {
       newest.forget(entry.id(spec.cluster()));
       registry.remove(entry.name());
     } catch (IOException e) {
-      throw unopened(entry, home(entry), e);
+      throw openFailure(entry, home(entry), e);
     }
     LOG.info("{}: deleted its replica of group {}", spec.id(), entry.name());
   }
@@ -217,11 +217,11 @@ final class GroupCarrier {
     }
     discardUnfinishedRefill(entry, home);
     requireNewestSegment(entry, home);
-    GroupRecovery.mendLog(entry, home);
+    GroupRecovery.repairLog(entry, home);
     try {
       newest.beforeOpening(id, home);
     } catch (IOException e) {
-      throw unopened(entry, home, e);
+      throw openFailure(entry, home, e);
     }
     int partitions = Math.max(1, registry.entries().size() - 1); // Minus the catalog.
     RatisProperties.segments(
@@ -230,7 +230,7 @@ final class GroupCarrier {
     GroupManagementRequest request =
         GroupManagementRequest.newAdd(ClientId.randomId(), server.getId(), 0, group, false);
     manage(entry, request);
-    note(entry.as(GroupEntry.State.CREATED));
+    register(entry.as(GroupEntry.State.CREATED));
   }
 
   private void discardUnfinishedRefill(GroupEntry entry, Path home) throws StartException {
@@ -242,7 +242,7 @@ final class GroupCarrier {
         newest.forget(entry.id(spec.cluster()));
         marker.delete();
       } catch (IOException e) {
-        throw unopened(entry, home, e);
+        throw openFailure(entry, home, e);
       }
     }
   }
@@ -257,17 +257,17 @@ final class GroupCarrier {
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw unopened(entry, home, e);
+      throw openFailure(entry, home, e);
     } catch (ExecutionException | TimeoutException | IOException e) {
-      throw unopened(entry, home, e);
+      throw openFailure(entry, home, e);
     }
   }
 
-  private void note(GroupEntry entry) throws StartException {
-    note(List.of(entry));
+  private void register(GroupEntry entry) throws StartException {
+    register(List.of(entry));
   }
 
-  private void note(List<GroupEntry> entries) throws StartException {
+  private void register(List<GroupEntry> entries) throws StartException {
     try {
       registry.put(entries);
     } catch (IOException e) {
@@ -308,15 +308,15 @@ final class GroupCarrier {
             null);
       }
     } catch (IOException e) {
-      throw unopened(entry, home, e);
+      throw openFailure(entry, home, e);
     }
   }
 
   /** Updates an open group's {@link NewestSegments} marker file. May block on the disk. */
-  void noteNewestSegment(RaftServer.Division division, long nowNanos) {
+  void markNewestSegment(RaftServer.Division division, long nowNanos) {
     RaftGroupId id = division.getMemberId().getGroupId();
     try {
-      newest.look(division, home(id), nowNanos);
+      newest.update(division, home(id), nowNanos);
     } catch (IOException e) {
       LOG.warn("{}: recording the newest segment of {}: {}", spec.id(), id, e.toString());
     }

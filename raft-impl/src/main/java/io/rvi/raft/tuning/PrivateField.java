@@ -5,12 +5,12 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A private field of a Ratis class. */
-final class Member<T> {
+final class PrivateField<T> {
   private final Field field;
   private final Class<T> type;
 
   /** Throws unless the class declares such a field. */
-  Member(Class<?> owner, String name, Class<T> type) throws NoSuchFieldException {
+  PrivateField(Class<?> owner, String name, Class<T> type) throws NoSuchFieldException {
     this.field = owner.getDeclaredField(name);
     this.type = type;
     if (!type.isAssignableFrom(field.getType())) {

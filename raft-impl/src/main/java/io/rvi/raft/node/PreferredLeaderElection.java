@@ -17,18 +17,19 @@ import org.slf4j.LoggerFactory;
  * eventually leave one node leading everything. Ratis rejects writes during a transfer, so groups
  * are transferred one at a time, and only to a replica that is caught up.
  */
-final class LeaderReturn {
-  private static final Logger LOG = LoggerFactory.getLogger(LeaderReturn.class);
+final class PreferredLeaderElection {
+  private static final Logger LOG = LoggerFactory.getLogger(PreferredLeaderElection.class);
 
   private final NodeSpec spec;
-  private final GroupCarrier carrier;
-  private final ReplicaKeeper replicas;
+  private final LocalReplicas localReplicas;
+  private final ReplicaReconciler replicas;
   private final HandOver handOver;
   private final ScheduledThreadPoolExecutor thread;
 
-  LeaderReturn(NodeSpec spec, GroupCarrier carrier, ReplicaKeeper replicas, HandOver handOver) {
+  PreferredLeaderElection(
+      NodeSpec spec, LocalReplicas localReplicas, ReplicaReconciler replicas, HandOver handOver) {
     this.spec = spec;
-    this.carrier = carrier;
+    this.localReplicas = localReplicas;
     this.replicas = replicas;
     this.handOver = handOver;
     this.thread = Timers.create(spec.id(), "leaders");
@@ -38,7 +39,7 @@ final class LeaderReturn {
     long periodMs = spec.settings().get(CommonSettings.LEADER_BALANCE).toMillis();
     if (periodMs > 0) {
       var unused =
-          thread.scheduleWithFixedDelay(this::look, periodMs, periodMs, TimeUnit.MILLISECONDS);
+          thread.scheduleWithFixedDelay(this::poll, periodMs, periodMs, TimeUnit.MILLISECONDS);
     }
   }
 
@@ -46,12 +47,12 @@ final class LeaderReturn {
     Timers.end(thread, spec.id() + "-leaders");
   }
 
-  private void look() {
-    for (GroupEntry entry : carrier.created()) {
+  private void poll() {
+    for (GroupEntry entry : localReplicas.created()) {
       try {
         Optional<NodeId> preferred = preferred(entry);
         Optional<RaftServer.Division> led =
-            carrier.division(entry).filter(division -> division.getInfo().isLeaderReady());
+            localReplicas.division(entry).filter(division -> division.getInfo().isLeaderReady());
         if (preferred.isPresent() && led.isPresent()) {
           handOver.ifCaughtUp(led.get(), Names.peer(preferred.get()));
         }

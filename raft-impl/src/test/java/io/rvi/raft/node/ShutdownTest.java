@@ -15,13 +15,14 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.junit.jupiter.api.Test;
 
-final class EndingTest {
+/** A node shuts down once, however many callers ask for it. */
+final class ShutdownTest {
   private static final long WAIT_MAX_S = 30;
 
   /** Never over in a test. */
   private static final Duration FOR_EVER = Duration.ofDays(1);
 
-  private final Ending ending = new Ending();
+  private final Shutdown shutdown = new Shutdown();
 
   @Test
   void shouldCutTheWaitForAHangingLogShortAndReturnFromAHaltWhenAllIsOver() throws Exception {
@@ -31,16 +32,16 @@ final class EndingTest {
     CompletableFuture<Void> closing =
         CompletableFuture.runAsync(
             () ->
-                ending.inOrder(
+                shutdown.inOrder(
                     () -> {
                       begun.countDown();
-                      WrittenLogs.await(List.of(hanging()), FOR_EVER, ending::isHurried);
+                      QueuedWrites.await(List.of(hanging()), FOR_EVER, shutdown::isHurried);
                       over.set(true);
                     }));
     assertThat(begun.await(WAIT_MAX_S, TimeUnit.SECONDS)).isTrue();
 
     // when
-    ending.atOnce(() -> over.set(false));
+    shutdown.atOnce(() -> over.set(false));
 
     // then
     assertThat(over).isTrue();
@@ -53,15 +54,15 @@ final class EndingTest {
     CompletableFuture<Void> failing =
         CompletableFuture.runAsync(
             () ->
-                ending.inOrder(
+                shutdown.inOrder(
                     () -> {
                       throw new IllegalStateException("a test's");
                     }));
     assertThat(failing.handle((nothing, failure) -> failure).join()).isNotNull();
 
     // when, then it returns
-    ending.atOnce(() -> {});
-    assertThat(ending.isBegun()).isTrue();
+    shutdown.atOnce(() -> {});
+    assertThat(shutdown.isBegun()).isTrue();
   }
 
   private static RaftServer.Division hanging() {

@@ -19,7 +19,7 @@ import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
  *
  * <p>Safe for several threads.
  */
-final class CountedVotes implements ServerInterceptor {
+final class EmptyLogVotes implements ServerInterceptor {
   @Override
   public <Q, R> ServerCall.Listener<Q> interceptCall(
       ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {

@@ -6,10 +6,10 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** A signal that arrives before its thread waits. */
-final class KeptSignalTest {
+final class LatchedSignalTest {
   @Test
   void shouldEndTheNextWaitAndNoOther() throws Exception {
-    KeptSignal signal = new KeptSignal("appender");
+    LatchedSignal signal = new LatchedSignal("appender");
 
     signal.signal();
     signal.signal();

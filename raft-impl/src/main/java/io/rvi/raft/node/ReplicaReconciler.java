@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * until the group has removed it from the voters, and only then is deleted and recreated. So is an
  * older copy that {@link SoleVoters} keeps closed.
  */
-final class ReplicaKeeper {
+final class ReplicaReconciler {
   private static final long PERIOD_MS = 100;
 
   /**
@@ -52,7 +52,7 @@ final class ReplicaKeeper {
 
   private final NodeSpec spec;
   private final GroupRegistry registry;
-  private final GroupCarrier carrier;
+  private final LocalReplicas localReplicas;
   private final CatalogCalls catalog;
   private final FirstVoters firstVoters;
   private final Repairs repairs;
@@ -86,10 +86,10 @@ final class ReplicaKeeper {
    *
    * @param failed receives the reason if a replica cannot be opened or deleted
    */
-  ReplicaKeeper(
+  ReplicaReconciler(
       NodeSpec spec,
       GroupRegistry registry,
-      GroupCarrier carrier,
+      LocalReplicas localReplicas,
       CatalogCalls catalog,
       Repairs repairs,
       UnreadableLogs unreadable,
@@ -97,9 +97,9 @@ final class ReplicaKeeper {
       Consumer<String> failed) {
     this.spec = spec;
     this.registry = registry;
-    this.carrier = carrier;
+    this.localReplicas = localReplicas;
     this.catalog = catalog;
-    this.firstVoters = new FirstVoters(spec.id(), registry, carrier, catalog);
+    this.firstVoters = new FirstVoters(spec.id(), registry, localReplicas, catalog);
     this.repairs = repairs;
     this.unreadable = unreadable;
     this.soleVoters = soleVoters;
@@ -110,7 +110,7 @@ final class ReplicaKeeper {
   void start() {
     started = true;
     var unused =
-        thread.scheduleWithFixedDelay(this::look, PERIOD_MS, PERIOD_MS, TimeUnit.MILLISECONDS);
+        thread.scheduleWithFixedDelay(this::reconcile, PERIOD_MS, PERIOD_MS, TimeUnit.MILLISECONDS);
   }
 
   void close() {
@@ -125,7 +125,7 @@ final class ReplicaKeeper {
       return;
     }
     try {
-      thread.execute(this::look);
+      thread.execute(this::reconcile);
     } catch (RejectedExecutionException e) {
       // The node is shutting down, so nothing more is opened or deleted.
     }
@@ -145,9 +145,9 @@ final class ReplicaKeeper {
   boolean isFaultToEnd(GroupEntry entry) {
     Row row = entry.isCatalog() ? null : row(entry);
     if (entry.isCatalog()) {
-      return !carrier.endedAsNonVoter(entry) && carrier.hasEnded(entry);
+      return !localReplicas.endedAsNonVoter(entry) && localReplicas.hasEnded(entry);
     }
-    return carrier.isGivenUp(entry) && (row == null || row.target().contains(spec.id()));
+    return localReplicas.isGivenUp(entry) && (row == null || row.target().contains(spec.id()));
   }
 
   /**
@@ -155,10 +155,10 @@ final class ReplicaKeeper {
    * stopping.
    */
   private boolean mayReopen(GroupEntry entry) {
-    if (carrier.isGivenUp(entry)) {
+    if (localReplicas.isGivenUp(entry)) {
       return false;
     }
-    if (carrier.endedAsNonVoter(entry)) {
+    if (localReplicas.endedAsNonVoter(entry)) {
       return true;
     }
     long nowNanos = System.nanoTime();
@@ -167,7 +167,7 @@ final class ReplicaKeeper {
     int times = last == null || ranForLong ? 1 : last.times() + 1;
     reopened.put(entry.name(), new Reopened(times, nowNanos));
     if (times > REOPENED_MAX) {
-      carrier.giveUp(entry.id(spec.cluster()));
+      localReplicas.giveUp(entry.id(spec.cluster()));
     }
     return times <= REOPENED_MAX;
   }
@@ -180,9 +180,9 @@ final class ReplicaKeeper {
     return row.replicas().equals(row.target()) && !row.ready().contains(spec.id());
   }
 
-  private void look() {
-    for (GroupEntry ended : carrier.ended()) {
-      if (!ended.isCatalog() && !carrier.isGivenUp(ended)) {
+  private void reconcile() {
+    for (GroupEntry ended : localReplicas.ended()) {
+      if (!ended.isCatalog() && !localReplicas.isGivenUp(ended)) {
         open.add(ended.topic());
       }
     }
@@ -230,7 +230,7 @@ final class ReplicaKeeper {
 
   private boolean isActionDue(Row row, @Nullable GroupEntry entry) {
     if (row.target().contains(spec.id())) {
-      boolean runs = entry != null && entry.created() && !carrier.hasEnded(entry);
+      boolean runs = entry != null && entry.created() && !localReplicas.hasEnded(entry);
       return !runs
           || !row.ready().contains(spec.id())
           || (entry != null && unreadable.isReplaceable(entry, row));
@@ -238,7 +238,7 @@ final class ReplicaKeeper {
     if (entry == null) {
       return row.replicas().contains(spec.id()); // It may be an initial voter.
     }
-    return !entry.created() || hasLeft(row) || carrier.endedAsNonVoter(entry);
+    return !entry.created() || hasLeft(row) || localReplicas.endedAsNonVoter(entry);
   }
 
   /**
@@ -257,7 +257,7 @@ final class ReplicaKeeper {
       GroupEntry before = registry.find(GroupEntry.name(name, partition));
       done &= keep(topic.get(), partition, topic.get().rows().get(partition));
       if (before != null && !before.created()) {
-        carrier.division(before).ifPresent(opened -> elections.awaitRoom(opened.getInfo()));
+        localReplicas.division(before).ifPresent(opened -> elections.awaitRoom(opened.getInfo()));
       }
     }
     return done;
@@ -273,8 +273,8 @@ final class ReplicaKeeper {
     if (!row.target().contains(self)) {
       if (entry != null && hasLeft(row)) {
         delete(entry);
-      } else if (entry != null && carrier.endedAsNonVoter(entry)) {
-        carrier.open(entry);
+      } else if (entry != null && localReplicas.endedAsNonVoter(entry)) {
+        localReplicas.open(entry);
       } else if (entry != null && !entry.created() && entry.replicas().contains(self)) {
         return beginAsVoter(topic, partition, row, entry); // Its own removal may need its vote.
       }
@@ -284,7 +284,7 @@ final class ReplicaKeeper {
       return true; // Wait until the group has removed this node from its voters.
     }
     if (entry == null ? row.ready().contains(self) : unreadable.isReplaceable(entry, row)) {
-      return say(ChangeRow.Kind.LOST, topic, partition, row);
+      return changeRow(ChangeRow.Kind.LOST, topic, partition, row);
     }
     if (entry != null && unreadable.isDamaged(entry) && !row.ready().contains(self)) {
       delete(entry);
@@ -293,7 +293,7 @@ final class ReplicaKeeper {
     if (entry != null
         && entry.created()
         && row.ready().contains(self)
-        && (!carrier.hasEnded(entry) || !mayReopen(entry))) {
+        && (!localReplicas.hasEnded(entry) || !mayReopen(entry))) {
       return true;
     }
     if (entry != null && entry.replicas().contains(self)) {
@@ -303,7 +303,7 @@ final class ReplicaKeeper {
   }
 
   private void delete(GroupEntry entry) throws StartException {
-    carrier.delete(entry);
+    localReplicas.delete(entry);
     unreadable.forget(entry);
   }
 
@@ -313,10 +313,11 @@ final class ReplicaKeeper {
    */
   private boolean beginAsVoter(Topic topic, int partition, Row row, GroupEntry entry)
       throws StartException {
-    if (!row.ready().contains(spec.id()) && !say(ChangeRow.Kind.READY, topic, partition, row)) {
+    if (!row.ready().contains(spec.id())
+        && !changeRow(ChangeRow.Kind.READY, topic, partition, row)) {
       return false;
     }
-    carrier.open(entry);
+    localReplicas.open(entry);
     return true;
   }
 
@@ -327,13 +328,14 @@ final class ReplicaKeeper {
     if (entry == null) {
       List<NodeId> others = row.shown().stream().filter(n -> !n.equals(spec.id())).toList();
       entry = GroupEntry.partition(topic.name(), partition, others);
-      carrier.plan(entry);
+      localReplicas.plan(entry);
     }
-    carrier.open(entry);
-    return row.ready().contains(spec.id()) || say(ChangeRow.Kind.READY, topic, partition, row);
+    localReplicas.open(entry);
+    return row.ready().contains(spec.id())
+        || changeRow(ChangeRow.Kind.READY, topic, partition, row);
   }
 
-  private boolean say(ChangeRow.Kind kind, Topic topic, int partition, Row row) {
+  private boolean changeRow(ChangeRow.Kind kind, Topic topic, int partition, Row row) {
     NodeId self = spec.id();
     Optional<Topic> after =
         catalog.change(

@@ -45,8 +45,8 @@ import org.slf4j.LoggerFactory;
  * <p>A founder delays the first election until every node that responds has its replica, so that a
  * slow node is not mistaken for a wiped one; see {@link FoundingGate}.
  */
-final class CatalogKeeper {
-  private static final Logger LOG = LoggerFactory.getLogger(CatalogKeeper.class);
+final class CatalogReconciler {
+  private static final Logger LOG = LoggerFactory.getLogger(CatalogReconciler.class);
   private static final long PERIOD_MS = 50;
   private static final String REPAIR = "joining the catalog";
 
@@ -68,7 +68,7 @@ final class CatalogKeeper {
 
   private final NodeSpec spec;
   private final GroupRegistry registry;
-  private final GroupCarrier carrier;
+  private final LocalReplicas localReplicas;
   private final CatalogPeers peers;
   private final FoundingGate gate;
   private final Repairs repairs;
@@ -81,17 +81,17 @@ final class CatalogKeeper {
    *
    * @param failed receives the reason if the catalog cannot be opened
    */
-  CatalogKeeper(
+  CatalogReconciler(
       NodeSpec spec,
       GroupRegistry registry,
-      GroupCarrier carrier,
+      LocalReplicas localReplicas,
       FoundingGate gate,
       Repairs repairs,
       Consumer<String> failed) {
     this.spec = spec;
     this.registry = registry;
-    this.carrier = carrier;
-    this.peers = new CatalogPeers(spec, carrier);
+    this.localReplicas = localReplicas;
+    this.peers = new CatalogPeers(spec, localReplicas);
     this.gate = gate;
     this.repairs = repairs;
     this.failed = failed;
@@ -101,10 +101,11 @@ final class CatalogKeeper {
   /** Starts polling. In a single-node cluster, creates the catalog synchronously instead. */
   void start() throws StartException {
     if (spec.peers().size() == 1) {
-      found();
+      createCatalog();
       return;
     }
-    var unused = thread.scheduleWithFixedDelay(this::look, 0, PERIOD_MS, TimeUnit.MILLISECONDS);
+    var unused =
+        thread.scheduleWithFixedDelay(this::reconcile, 0, PERIOD_MS, TimeUnit.MILLISECONDS);
   }
 
   void close() {
@@ -112,14 +113,14 @@ final class CatalogKeeper {
     peers.close();
   }
 
-  private void look() {
+  private void reconcile() {
     try {
       GroupEntry entry = registry.find(GroupEntry.CATALOG);
       if (entry == null) {
         begin();
         blocked("it needs a leader among the other nodes, or all nodes if the cluster is new");
-      } else if (carrier.endedAsNonVoter(entry)) {
-        carrier.open(entry);
+      } else if (localReplicas.endedAsNonVoter(entry)) {
+        localReplicas.open(entry);
       } else if (mayLackVote(entry)) {
         askForVote();
         blocked(
@@ -139,7 +140,8 @@ final class CatalogKeeper {
   private void begin() throws StartException, IOException, InterruptedException {
     Map<NodeId, Optional<ReplicaStatus>> heard = peers.ask();
     boolean hadLeader =
-        heard.values().stream().anyMatch(held -> held.filter(CatalogKeeper::hadLeader).isPresent());
+        heard.values().stream()
+            .anyMatch(held -> held.filter(CatalogReconciler::hadLeader).isPresent());
     if (!hadLeader) {
       if (heard.size() == spec.peers().size() - 1) {
         foundWithOthers();
@@ -150,15 +152,15 @@ final class CatalogKeeper {
     if (leader.isPresent() && isDropped(leader.get())) {
       LOG.warn("{}: the local catalog replica is missing; rejoining as a non-voter", spec.id());
       GroupEntry entry = GroupEntry.catalog(others());
-      carrier.plan(entry);
-      carrier.open(entry);
+      localReplicas.plan(entry);
+      localReplicas.open(entry);
     }
   }
 
   private void foundWithOthers() throws StartException, InterruptedException {
     gate.shut();
     try {
-      found();
+      createCatalog();
       awaitOtherFounders();
     } finally {
       gate.open();
@@ -191,8 +193,8 @@ final class CatalogKeeper {
     }
   }
 
-  private void found() throws StartException {
-    carrier.openNew(GroupEntry.catalog(spec.peers().keySet().stream().sorted().toList()));
+  private void createCatalog() throws StartException {
+    localReplicas.openNew(GroupEntry.catalog(spec.peers().keySet().stream().sorted().toList()));
   }
 
   /** Treats any term above 0 as having had a leader, because votes may have been cast in it. */
@@ -232,12 +234,15 @@ final class CatalogKeeper {
    */
   private boolean mayLackVote(GroupEntry entry) {
     Optional<DivisionInfo> open =
-        carrier.division(entry).map(RaftServer.Division::getInfo).filter(DivisionInfo::isAlive);
+        localReplicas
+            .division(entry)
+            .map(RaftServer.Division::getInfo)
+            .filter(DivisionInfo::isAlive);
     if (open.isEmpty()) {
       return false;
     }
     leaderlessPolls = open.get().getLeaderId() == null ? leaderlessPolls + 1 : 0;
-    return !carrier.isVoter(entry)
+    return !localReplicas.isVoter(entry)
         || open.get().getLifeCycleState() == LifeCycle.State.STARTING
         || leaderlessPolls > LEADERLESS_POLLS_MAX;
   }

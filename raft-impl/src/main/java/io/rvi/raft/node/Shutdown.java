@@ -7,12 +7,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * Runs a node's shutdown exactly once. Later callers wait for the shutdown to finish, because only
  * then are the port and the directory free. A halt cuts short the waits of a graceful shutdown.
  */
-final class Ending {
+final class Shutdown {
   private final AtomicBoolean begun = new AtomicBoolean();
   private final CountDownLatch over = new CountDownLatch(1);
   private volatile boolean hurried;
 
-  Ending() {}
+  Shutdown() {}
 
   boolean isBegun() {
     return begun.get();

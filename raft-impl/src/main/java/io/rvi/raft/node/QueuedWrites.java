@@ -12,11 +12,11 @@ import org.slf4j.LoggerFactory;
  * Waits for queued log writes before a graceful stop. Ratis drops queued writes when it closes a
  * log, but in flush class {@code none} those entries may already have been acknowledged.
  */
-final class WrittenLogs {
-  private static final Logger LOG = LoggerFactory.getLogger(WrittenLogs.class);
+final class QueuedWrites {
+  private static final Logger LOG = LoggerFactory.getLogger(QueuedWrites.class);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(1);
 
-  private WrittenLogs() {}
+  private QueuedWrites() {}
 
   /**
    * Returns once each log is written up to its current end, or when the timeout expires, for
@@ -26,9 +26,9 @@ final class WrittenLogs {
    * @param hurried whether to stop waiting now
    */
   static void await(List<RaftServer.Division> groups, Duration waitMax, BooleanSupplier hurried) {
-    List<Held> held = groups.stream().map(Held::of).toList();
+    List<LogEnd> held = groups.stream().map(LogEnd::of).toList();
     long startNanos = System.nanoTime();
-    while (!held.stream().allMatch(Held::isWritten)) {
+    while (!held.stream().allMatch(LogEnd::isWritten)) {
       Duration waited = Duration.ofNanos(System.nanoTime() - startNanos);
       if (hurried.getAsBoolean() || waited.compareTo(waitMax) > 0) {
         LOG.warn("logs were not fully written within {}; the unwritten entries are lost", waited);
@@ -38,9 +38,9 @@ final class WrittenLogs {
     }
   }
 
-  private record Held(RaftServer.Division group, long lastIndex) {
-    static Held of(RaftServer.Division group) {
-      return new Held(group, group.getRaftLog().getNextIndex() - 1);
+  private record LogEnd(RaftServer.Division group, long lastIndex) {
+    static LogEnd of(RaftServer.Division group) {
+      return new LogEnd(group, group.getRaftLog().getNextIndex() - 1);
     }
 
     boolean isWritten() {

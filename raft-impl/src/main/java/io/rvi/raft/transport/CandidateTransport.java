@@ -25,12 +25,12 @@ import org.jspecify.annotations.Nullable;
  * rejected without being sent, and one that fails makes its channel dial again. All other calls are
  * forwarded unchanged.
  */
-final class CheckedCampaigns implements InvocationHandler {
+final class CandidateTransport implements InvocationHandler {
   private final GrpcServices transport;
   private final RaftServer server;
   private final ReplicaChecks checks;
 
-  private CheckedCampaigns(GrpcServices transport, RaftServer server, ReplicaChecks checks) {
+  private CandidateTransport(GrpcServices transport, RaftServer server, ReplicaChecks checks) {
     this.transport = transport;
     this.server = server;
     this.checks = checks;
@@ -41,14 +41,14 @@ final class CheckedCampaigns implements InvocationHandler {
         Proxy.newProxyInstance(
             GrpcServices.class.getClassLoader(),
             new Class<?>[] {GrpcServices.class},
-            new CheckedCampaigns(transport, server, checks));
+            new CandidateTransport(transport, server, checks));
   }
 
   /** Ratis's own transport, which its appenders require. */
   static GrpcServicesImpl unwrap(RaftServerRpc rpc) {
     return rpc instanceof GrpcServicesImpl plain
         ? plain
-        : (GrpcServicesImpl) ((CheckedCampaigns) Proxy.getInvocationHandler(rpc)).transport;
+        : (GrpcServicesImpl) ((CandidateTransport) Proxy.getInvocationHandler(rpc)).transport;
   }
 
   @Override

@@ -8,8 +8,8 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
  * What a leader lets into its log. An entry that can't be read would meet every replica, at each
  * start again; so its sender is told, and nothing is logged.
  */
-final class Admission {
-  private Admission() {}
+final class EntryValidation {
+  private EntryValidation() {}
 
   /**
    * Refuses a transaction whose content can't be read; an empty one, a nudge, is let in.

@@ -18,12 +18,12 @@ import org.slf4j.LoggerFactory;
  * stream ends only when its group closes. The port is therefore closed on a separate thread, which
  * is interrupted once the groups are closed.
  */
-final class CutOff {
-  private static final Logger LOG = LoggerFactory.getLogger(CutOff.class);
+final class AbruptStop {
+  private static final Logger LOG = LoggerFactory.getLogger(AbruptStop.class);
   private static final Duration WAIT_MAX = Duration.ofSeconds(5);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(1);
 
-  private CutOff() {}
+  private AbruptStop() {}
 
   /** Closes the port at {@code listen}, then runs {@code closeServer} to close everything else. */
   static void run(RaftServer server, Endpoint listen, Runnable closeServer) {

@@ -48,8 +48,8 @@ import org.slf4j.LoggerFactory;
  * <p>A separate thread writes the marker files, so that the monitoring thread never blocks on the
  * hung disk that it has to detect.
  */
-final class GroupWatch {
-  private static final Logger LOG = LoggerFactory.getLogger(GroupWatch.class);
+final class GroupMonitor {
+  private static final Logger LOG = LoggerFactory.getLogger(GroupMonitor.class);
   static final long PERIOD_MS = 100;
 
   /** The maximum number of nudges per group. Nudging stops after the first success. */
@@ -62,12 +62,12 @@ final class GroupWatch {
   private static final long NUDGE_MAX_MS = 5 * PERIOD_MS;
 
   /** How long {@link #close} waits for a marker write. A healthy disk needs milliseconds. */
-  private static final Duration NOTE_MAX = Duration.ofSeconds(1);
+  private static final Duration MARK_MAX = Duration.ofSeconds(1);
 
   private final NodeSpec spec;
   private final Supplier<List<RaftServer.Division>> open;
   private final Consumer<List<RaftServer.Division>> handOver;
-  private final ObjLongConsumer<RaftServer.Division> note;
+  private final ObjLongConsumer<RaftServer.Division> mark;
   private final Predicate<RaftGroupId> mayHaveLostEntries;
   private final ObjLongConsumer<List<RaftServer.Division>> backOff;
   private final long stallMaxNanos;
@@ -80,7 +80,7 @@ final class GroupWatch {
   private long idleSinceNanos;
 
   private final ScheduledThreadPoolExecutor timer;
-  private final ScheduledThreadPoolExecutor notes;
+  private final ScheduledThreadPoolExecutor marker;
 
   /** The monitoring state of one group. */
   private static final class Watched {
@@ -99,57 +99,57 @@ final class GroupWatch {
    * @param open supplies the running groups; neither the supplier nor the groups' getters may block
    *     on the disk
    * @param handOver transfers the leadership of groups, blocking for a few seconds at most
-   * @param note updates a group's marker file, given the monotonic time; may block indefinitely
+   * @param mark updates a group's marker file, given the monotonic time; may block indefinitely
    * @param mayHaveLostEntries false for a replica that is open for the first time
    * @param backOff adjusts the election timeouts to the open groups and to the milliseconds since
    *     the last check ended; must not block
    */
-  GroupWatch(
+  GroupMonitor(
       NodeSpec spec,
       Supplier<List<RaftServer.Division>> open,
       Consumer<List<RaftServer.Division>> handOver,
-      ObjLongConsumer<RaftServer.Division> note,
+      ObjLongConsumer<RaftServer.Division> mark,
       Predicate<RaftGroupId> mayHaveLostEntries,
       ObjLongConsumer<List<RaftServer.Division>> backOff) {
     this.spec = spec;
     this.open = open;
     this.handOver = handOver;
-    this.note = note;
+    this.mark = mark;
     this.mayHaveLostEntries = mayHaveLostEntries;
     this.backOff = backOff;
     this.stallMaxNanos = spec.settings().get(CommonSettings.STALL_MAX).toNanos();
     this.gapMaxNanos = Math.min(TimeUnit.MILLISECONDS.toNanos(NUDGE_MAX_MS), stallMaxNanos / 2);
     this.timer = Timers.create(spec.id(), "watch");
-    this.notes = Timers.create(spec.id(), "notes");
+    this.marker = Timers.create(spec.id(), "notes");
   }
 
   void start() {
     idleSinceNanos = System.nanoTime();
     var unusedWatch =
-        timer.scheduleWithFixedDelay(this::look, PERIOD_MS, PERIOD_MS, TimeUnit.MILLISECONDS);
+        timer.scheduleWithFixedDelay(this::poll, PERIOD_MS, PERIOD_MS, TimeUnit.MILLISECONDS);
     var unusedNotes =
-        notes.scheduleWithFixedDelay(this::note, PERIOD_MS, PERIOD_MS, TimeUnit.MILLISECONDS);
+        marker.scheduleWithFixedDelay(this::mark, PERIOD_MS, PERIOD_MS, TimeUnit.MILLISECONDS);
   }
 
   /** Returns within seconds even if the disk hangs, leaving a blocked daemon thread behind. */
   void close() {
-    notes.shutdownNow(); // Interrupt the marker thread first, so both threads stop concurrently.
+    marker.shutdownNow(); // Interrupt the marker thread first, so both threads stop concurrently.
     Timers.end(timer, spec.id() + "-watch");
-    Timers.end(notes, spec.id() + "-notes", NOTE_MAX);
+    Timers.end(marker, spec.id() + "-notes", MARK_MAX);
   }
 
-  private void note() {
+  private void mark() {
     try {
       long now = System.nanoTime();
       for (RaftServer.Division division : open.get()) {
-        note.accept(division, now);
+        mark.accept(division, now);
       }
     } catch (RuntimeException e) {
       LOG.warn("{}: recording the newest segments of its groups: {}", spec.id(), e.toString());
     }
   }
 
-  private void look() {
+  private void poll() {
     try {
       long now = System.nanoTime();
       List<RaftServer.Division> groups = open.get();

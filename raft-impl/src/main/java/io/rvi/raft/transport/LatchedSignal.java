@@ -8,10 +8,10 @@ import org.apache.ratis.util.AwaitForSignal;
  * Wakes one thread, and keeps a signal that arrives before the thread waits. Ratis's own loses that
  * signal, and relies on the next one.
  */
-final class KeptSignal extends AwaitForSignal {
+final class LatchedSignal extends AwaitForSignal {
   private final Semaphore signals = new Semaphore(0);
 
-  KeptSignal(Object name) {
+  LatchedSignal(Object name) {
     super(name);
   }
 

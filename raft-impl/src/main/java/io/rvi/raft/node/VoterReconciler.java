@@ -43,7 +43,7 @@ import org.apache.ratis.server.RaftServerConfigKeys;
  * <p>Each step is derived from the current voters, so a new leader continues where the previous one
  * stopped.
  */
-final class VoterKeeper {
+final class VoterReconciler {
   private static final long PERIOD_MS = 100;
   private static final long POLL_INTERVAL_MS = 5;
 
@@ -55,8 +55,8 @@ final class VoterKeeper {
 
   private final NodeSpec spec;
   private final LeadershipChecks leadership;
-  private final GroupCarrier carrier;
-  private final ReplicaKeeper replicas;
+  private final LocalReplicas localReplicas;
+  private final ReplicaReconciler replicas;
   private final CatalogCalls catalog;
   private final HandOver handOver;
   private final Repairs repairs;
@@ -66,18 +66,18 @@ final class VoterKeeper {
   /** The repairs that the last pass left blocked. Used only on the keeper's thread. */
   private Set<String> blocked = Set.of();
 
-  VoterKeeper(
+  VoterReconciler(
       NodeSpec spec,
       LeadershipChecks leadership,
-      GroupCarrier carrier,
-      ReplicaKeeper replicas,
+      LocalReplicas localReplicas,
+      ReplicaReconciler replicas,
       CatalogCalls catalog,
       HandOver handOver,
       Repairs repairs,
       UnreadableLogs unreadable) {
     this.spec = spec;
     this.leadership = leadership;
-    this.carrier = carrier;
+    this.localReplicas = localReplicas;
     this.replicas = replicas;
     this.catalog = catalog;
     this.handOver = handOver;
@@ -88,18 +88,18 @@ final class VoterKeeper {
 
   void start() {
     var unused =
-        thread.scheduleWithFixedDelay(this::look, PERIOD_MS, PERIOD_MS, TimeUnit.MILLISECONDS);
+        thread.scheduleWithFixedDelay(this::reconcile, PERIOD_MS, PERIOD_MS, TimeUnit.MILLISECONDS);
   }
 
   void close() {
     Timers.end(thread, spec.id() + "-voters");
   }
 
-  private void look() {
+  private void reconcile() {
     Set<String> stillBlocked = new HashSet<>();
-    for (GroupEntry entry : carrier.created()) {
+    for (GroupEntry entry : localReplicas.created()) {
       try {
-        Optional<RaftServer.Division> division = carrier.division(entry);
+        Optional<RaftServer.Division> division = localReplicas.division(entry);
         if (division.isPresent() && isDue(entry, division.get())) {
           step(entry, division.get());
         }
@@ -135,7 +135,7 @@ final class VoterKeeper {
   private void step(GroupEntry entry, RaftServer.Division division)
       throws IOException, ExecutionException, TimeoutException, InterruptedException {
     long term = division.getInfo().getCurrentTerm();
-    Topic topic = catalog.find(entry.topic()).orElseThrow(VoterKeeper::noCatalog);
+    Topic topic = catalog.find(entry.topic()).orElseThrow(VoterReconciler::noCatalog);
     Row row = topic.rows().get(entry.partition());
     Set<NodeId> voters = voters(division);
     List<NodeId> missing = row.target().stream().filter(node -> !voters.contains(node)).toList();
@@ -143,7 +143,7 @@ final class VoterKeeper {
     if (!row.lost().isEmpty()) {
       NodeId lost = removable(row.lost(), division, voters);
       configure(division, term, without(voters, lost));
-      tell(ChangeRow.Kind.DROPPED, entry, row, List.of(lost));
+      changeRow(ChangeRow.Kind.DROPPED, entry, row, List.of(lost));
     } else if (!missing.isEmpty()) {
       if (unreadable.contains(division.getMemberId().getGroupId())) {
         throw new IOException("this node can't read the log that " + missing + " must copy");
@@ -161,7 +161,7 @@ final class VoterKeeper {
       configure(division, term, without(voters, removable(leaving, division, voters)));
     } else if (!isReached(row)) {
       configure(division, term, voters); // This no-op change proves the voter set is committed.
-      tell(ChangeRow.Kind.REACHED, entry, row, List.of());
+      changeRow(ChangeRow.Kind.REACHED, entry, row, List.of());
     }
   }
 
@@ -224,7 +224,7 @@ final class VoterKeeper {
     }
   }
 
-  private void tell(ChangeRow.Kind kind, GroupEntry entry, Row row, List<NodeId> nodes)
+  private void changeRow(ChangeRow.Kind kind, GroupEntry entry, Row row, List<NodeId> nodes)
       throws IOException {
     ChangeRow change =
         new ChangeRow(kind, entry.topic(), entry.partition(), row.generation(), nodes);
@@ -250,7 +250,7 @@ final class VoterKeeper {
     RaftServer server = division.getRaftServer();
     SetConfigurationRequest.Arguments arguments =
         SetConfigurationRequest.Arguments.newBuilder()
-            .setServersInNewConf(voters.stream().sorted().map(carrier::peer).toList())
+            .setServersInNewConf(voters.stream().sorted().map(localReplicas::peer).toList())
             .build();
     RaftClientReply reply =
         server

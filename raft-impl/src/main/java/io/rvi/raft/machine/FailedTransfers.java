@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
  * Who did not take a group's leadership over a short while ago. Ratis refuses all writes while it
  * waits for that, so nobody is asked again at once. Safe for several threads.
  */
-final class Doubts {
+final class FailedTransfers {
   private static final long NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final Map<NodeId, Long> failedAt = new ConcurrentHashMap<>();
@@ -19,7 +19,7 @@ final class Doubts {
     failedAt.put(node, System.nanoTime());
   }
 
-  boolean concern(NodeId node) {
+  boolean includes(NodeId node) {
     Long at = failedAt.get(node);
     return at != null && System.nanoTime() - at < NANOS;
   }

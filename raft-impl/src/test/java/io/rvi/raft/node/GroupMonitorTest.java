@@ -25,7 +25,8 @@ import org.apache.ratis.server.raftlog.RaftLog;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-final class GroupWatchTest {
+/** What the monitor of a node does about stalled logs and hung disks. */
+final class GroupMonitorTest {
   private static final NodeId ONE = new NodeId(1);
   private static final long WAIT_MAX_S = 30;
 
@@ -45,7 +46,7 @@ final class GroupWatchTest {
   void shouldHandOverAGroupThatStandsStillWhileTheNoteOfItsNewestFileHangs() throws Exception {
     // given a group that this node leads, with entries that are not written
     RaftServer.Division stalled = division();
-    GroupWatch watch =
+    GroupMonitor watch =
         watch(
             stalled,
             groups -> {
@@ -70,7 +71,7 @@ final class GroupWatchTest {
   @Test
   void shouldEndThoughANoteHangsThatNobodyCanInterrupt() throws Exception {
     // given
-    GroupWatch watch = watch(division(), groups -> {}, (group, nanos) -> hang());
+    GroupMonitor watch = watch(division(), groups -> {}, (group, nanos) -> hang());
     watch.start();
     assertThat(hanging.await(WAIT_MAX_S, TimeUnit.SECONDS)).isTrue();
 
@@ -99,7 +100,7 @@ final class GroupWatchTest {
     }
   }
 
-  private static GroupWatch watch(
+  private static GroupMonitor watch(
       RaftServer.Division division,
       Consumer<List<RaftServer.Division>> handOver,
       ObjLongConsumer<RaftServer.Division> note) {
@@ -109,7 +110,7 @@ final class GroupWatchTest {
     NodeSpec spec =
         new NodeSpec(
             "c", ONE, endpoint, Map.of(ONE, endpoint), Path.of("unused"), Map.of(), settings);
-    return new GroupWatch(
+    return new GroupMonitor(
         spec, () -> List.of(division), handOver, note, group -> true, (open, sleptMs) -> {});
   }
 

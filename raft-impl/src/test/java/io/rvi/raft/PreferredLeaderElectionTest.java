@@ -13,7 +13,7 @@ import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.Test;
 
 /** Leaders are spread evenly again after a node was away. */
-final class LeaderReturnTest {
+final class PreferredLeaderElectionTest {
   private static final int PARTITIONS = 3;
 
   @Test

@@ -10,11 +10,11 @@ import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.server.protocol.TermIndex;
 
 /** A leader as its appenders see it, which also reports each reply to the node. */
-final class HeardReplies implements LeaderState {
+final class ObservedLeaderState implements LeaderState {
   private final LeaderState leader;
   private final LeadershipChecks checks;
 
-  HeardReplies(LeaderState leader, LeadershipChecks checks) {
+  ObservedLeaderState(LeaderState leader, LeadershipChecks checks) {
     this.leader = leader;
     this.checks = checks;
   }
