@@ -23,7 +23,6 @@ public final class RaftParity {
   /**
    * The items.
    *
-   * @param settings resolved settings
    * @return text by item
    */
   public static Map<ParityItem, String> effective(Settings settings) {

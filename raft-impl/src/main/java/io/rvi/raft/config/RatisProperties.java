@@ -41,7 +41,6 @@ public final class RatisProperties {
   /**
    * The configuration of a server.
    *
-   * @param settings resolved settings
    * @param nodes how many nodes the cluster has
    * @param listen what to bind
    * @throws SettingException when two settings contradict each other
@@ -81,7 +80,6 @@ public final class RatisProperties {
    * Sets how large the log files of the next group are that a server opens.
    *
    * @param properties the server's; read again by Ratis for each group it opens
-   * @param settings resolved settings
    * @param heapBytes of this process
    * @param partitions how many the node holds, that one included; above 0
    */
@@ -95,22 +93,14 @@ public final class RatisProperties {
         orDerived(settings, RaftSettings.SEGMENT_BYTES, derived));
   }
 
-  /**
-   * The configuration of a client.
-   *
-   * @param settings resolved settings
-   */
+  /** The configuration of a client. */
   public static RaftProperties client(Settings settings) {
     RaftProperties properties = common(settings);
     put(properties, RaftSettings.CLIENT_REQUEST_TIMEOUT, attemptTimeout(settings));
     return properties;
   }
 
-  /**
-   * How long a client waits for one attempt.
-   *
-   * @param settings resolved settings
-   */
+  /** How long a client waits for one attempt. */
   public static Duration attemptTimeout(Settings settings) {
     if (settings.isSet(RaftSettings.CLIENT_REQUEST_TIMEOUT)) {
       return settings.get(RaftSettings.CLIENT_REQUEST_TIMEOUT);

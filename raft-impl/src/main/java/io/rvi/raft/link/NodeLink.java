@@ -62,7 +62,6 @@ public final class NodeLink {
   /**
    * A link to a node; connects with its first request.
    *
-   * @param node which
    * @param endpoint where to dial it
    * @param properties the Ratis configuration of a client
    */
@@ -107,7 +106,6 @@ public final class NodeLink {
   /**
    * Sends what is to be replicated; the node must lead the group.
    *
-   * @param group the group
    * @param content the entry's content
    */
   public CompletableFuture<RaftClientReply> write(RaftGroupId group, ByteString content) {
@@ -123,12 +121,7 @@ public final class NodeLink {
         .whenComplete((reply, failure) -> replied.add(call));
   }
 
-  /**
-   * Asks the state machine of a group; the node must believe that it leads it.
-   *
-   * @param group the group
-   * @param content the question
-   */
+  /** Asks the state machine of a group; the node must believe that it leads it. */
   public CompletableFuture<RaftClientReply> read(RaftGroupId group, ByteString content) {
     return send(
         request(group, content, calls.getAndIncrement(), RaftClientRequest.readRequestType())
@@ -136,12 +129,7 @@ public final class NodeLink {
             .build());
   }
 
-  /**
-   * Asks the state machine of a group as it is on this node, leader or not.
-   *
-   * @param group the group
-   * @param content the question
-   */
+  /** Asks the state machine of a group as it is on this node, leader or not. */
   public CompletableFuture<RaftClientReply> ask(RaftGroupId group, ByteString content) {
     return send(
         request(
@@ -167,7 +155,6 @@ public final class NodeLink {
   /**
    * Changes the voters of a group; the node must lead it. Waits, with a bound.
    *
-   * @param group the group
    * @param from the voters as they are; nothing happens if they are others
    * @param to the voters wanted
    * @throws IOException when there was no answer; the change may come about all the same

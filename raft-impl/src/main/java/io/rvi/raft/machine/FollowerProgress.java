@@ -9,7 +9,6 @@ import org.apache.ratis.server.DivisionInfo;
 /**
  * How far a follower is, as its leader knows.
  *
- * @param id who
  * @param matchIndex the last entry that it is known to have
  * @param silentMs since when nothing was heard of it
  */

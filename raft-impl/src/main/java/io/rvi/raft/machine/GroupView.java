@@ -56,7 +56,6 @@ final class GroupView {
    * applied all that anybody had acknowledged before: its own term's by itself, and what is older
    * before it was ready.
    *
-   * @param host the node
    * @param question asked then
    * @return the answer; fails in the one way that Ratis passes on as a reply when the replica does
    *     not lead, or is being closed
@@ -105,7 +104,6 @@ final class GroupView {
   /**
    * Hands leadership over, unless it is known that the other can't take it.
    *
-   * @param target to whom
    * @param failedTransfers of this group; the same ones each time
    * @return an empty message, or what went wrong; whoever asked may ask again
    */

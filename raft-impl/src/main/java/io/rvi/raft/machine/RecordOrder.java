@@ -18,7 +18,6 @@ public final class RecordOrder {
   /**
    * Applies a batch.
    *
-   * @param batch the batch
    * @param term its entry's term
    * @param logIndex its entry's index
    * @return what became of it

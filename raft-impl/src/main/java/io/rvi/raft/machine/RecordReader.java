@@ -27,7 +27,6 @@ final class RecordReader {
   /**
    * Answers a read.
    *
-   * @param log the log
    * @param query what is asked
    * @return the answer; a log that can't be read is an answer too
    */

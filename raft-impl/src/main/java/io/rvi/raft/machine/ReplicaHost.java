@@ -29,12 +29,7 @@ public interface ReplicaHost {
    */
   void topicChanged(Topic topic);
 
-  /**
-   * A group's log can no longer be written. Must return at once.
-   *
-   * @param group the group
-   * @param cause what failed
-   */
+  /** A group's log can no longer be written. Must return at once. */
   void logFailed(RaftGroupId group, Throwable cause);
 
   /** A group's log is about to lose its entries from {@code index} on. May block on the disk. */

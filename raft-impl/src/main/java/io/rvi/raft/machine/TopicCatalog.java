@@ -75,7 +75,6 @@ final class TopicCatalog {
   /**
    * Changes where a partition lies, unless the command is about an earlier generation of it.
    *
-   * @param command what happened
    * @return the topic as it is now; none when there is no such partition
    */
   synchronized Optional<Topic> change(ChangeRow command) {
@@ -134,11 +133,7 @@ final class TopicCatalog {
     return isNew;
   }
 
-  /**
-   * Finds a topic.
-   *
-   * @param name its name
-   */
+  /** Finds a topic. */
   synchronized Optional<Topic> find(String name) {
     return Optional.ofNullable(topics.get(name));
   }

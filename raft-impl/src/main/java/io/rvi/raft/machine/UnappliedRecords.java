@@ -37,7 +37,6 @@ final class UnappliedRecords {
    * The records in the entries after one index, up to another. Those behind an entry that can't be
    * read, as after a truncation, are left out: nobody may count on them.
    *
-   * @param log where
    * @param applied the index of the last applied entry
    * @param upTo the index of the last entry to look at
    */

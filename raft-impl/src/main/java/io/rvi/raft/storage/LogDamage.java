@@ -17,7 +17,6 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
  *
  * @param file the file at fault
  * @param index the log index of the first entry that is missing or damaged
- * @param what in words
  */
 public record LogDamage(Path file, long index, String what) {
   /**

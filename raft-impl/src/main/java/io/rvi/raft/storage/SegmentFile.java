@@ -15,7 +15,6 @@ import java.util.stream.Stream;
  * One file of a group's log, as Ratis names it: {@code log_<first>-<last>} once it is closed,
  * {@code log_inprogress_<first>} while it is written.
  *
- * @param path where
  * @param firstIndex the index of its first entry, 0 or more
  * @param lastIndex the index of its last entry when it is closed
  */

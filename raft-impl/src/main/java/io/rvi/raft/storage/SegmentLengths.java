@@ -31,7 +31,6 @@ final class SegmentLengths {
    * Whether a closed file has as many entries as its name says. What may follow them is ignored, as
    * Ratis does.
    *
-   * @param file which
    * @param lastIndex the index of its last entry, as its name says
    * @throws IOException when the file can't be read
    */

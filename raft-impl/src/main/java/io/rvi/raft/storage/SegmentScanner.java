@@ -58,7 +58,6 @@ public final class SegmentScanner {
   /**
    * Opens a file.
    *
-   * @param file which
    * @throws IOException naming the file when it can't be read
    */
   public static SegmentScanner open(SegmentFile file) throws IOException {

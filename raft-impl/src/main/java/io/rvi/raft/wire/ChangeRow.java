@@ -10,7 +10,6 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
  * Changes where a partition lies. Answered by the {@link Topic} as it now is, or by nothing when
  * there is no such partition. What comes too late, for an earlier generation, changes nothing.
  *
- * @param kind what happened
  * @param topic the topic's name
  * @param partition the partition's number
  * @param generation of the row that it is about; for {@link Kind#REASSIGN} the id of the request,
@@ -48,7 +47,6 @@ public record ChangeRow(Kind kind, String topic, int partition, long generation,
     return new ChangeRow(Kind.REASSIGN, topic, partition, requestId, nodes);
   }
 
-  /** Copies the list. */
   public ChangeRow {
     nodes = List.copyOf(nodes);
   }

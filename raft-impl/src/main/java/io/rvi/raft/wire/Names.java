@@ -28,17 +28,12 @@ public final class Names {
    *
    * @param cluster the cluster's name
    * @param topic the topic's name
-   * @param partition its number
    */
   public static RaftGroupId partition(String cluster, String topic, int partition) {
     return group("partition/" + cluster + "/" + topic + "/" + partition);
   }
 
-  /**
-   * The Ratis peer of a node.
-   *
-   * @param node the node
-   */
+  /** The Ratis peer of a node. */
   public static RaftPeerId peer(NodeId node) {
     return RaftPeerId.valueOf(node.toString());
   }

@@ -61,11 +61,7 @@ public sealed interface Query {
     }
   }
 
-  /**
-   * Asks a leader to hand leadership over.
-   *
-   * @param target to whom
-   */
+  /** Asks a leader to hand leadership over. */
   record HandOver(NodeId target) implements Query {
     @Override
     public ByteString encode() {
@@ -74,11 +70,7 @@ public sealed interface Query {
     }
   }
 
-  /**
-   * Asks the catalog where a topic's partitions lie; answered by {@link Topic}, or by nothing.
-   *
-   * @param topic its name
-   */
+  /** Asks the catalog where a topic's partitions lie; answered by {@link Topic}, or by nothing. */
   record Lookup(String topic) implements Query {
     @Override
     public ByteString encode() {
@@ -113,8 +105,6 @@ public sealed interface Query {
   /**
    * A question to a leader that makes sure that it leads before it answers; one that does not lead
    * answers with an error.
-   *
-   * @param query the question
    */
   record Linearizable(Query query) implements Query {
     @Override
@@ -126,8 +116,6 @@ public sealed interface Query {
   /**
    * Asks the catalog how a topic began. Answered by a {@link Topic} whose rows hold the initial
    * voters and, as ready, every node that has ever reported a replica; or by nothing.
-   *
-   * @param topic its name
    */
   record Origin(String topic) implements Query {
     @Override

@@ -49,7 +49,6 @@ public record ReadReply(
     }
   }
 
-  /** Copies the list. */
   public ReadReply {
     payloads = List.copyOf(payloads);
   }

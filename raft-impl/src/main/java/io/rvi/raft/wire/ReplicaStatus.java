@@ -19,7 +19,6 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
  */
 public record ReplicaStatus(
     NodeId node, long term, boolean leading, long highWatermark, long logEnd, Set<NodeId> voters) {
-  /** Copies the set. */
   public ReplicaStatus {
     voters = Set.copyOf(voters);
   }

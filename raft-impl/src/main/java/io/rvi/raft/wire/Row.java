@@ -25,7 +25,6 @@ public record Row(
     List<NodeId> target,
     Set<NodeId> ready,
     Set<NodeId> lost) {
-  /** Copies the collections. */
   public Row {
     replicas = List.copyOf(replicas);
     target = List.copyOf(target);
@@ -70,29 +69,17 @@ public record Row(
         generation, target, target, intersection(ready, target), intersection(lost, target));
   }
 
-  /**
-   * A node holds a replica.
-   *
-   * @param node which
-   */
+  /** A node holds a replica. */
   public Row withReady(NodeId node) {
     return new Row(generation, replicas, target, union(ready, node), lost);
   }
 
-  /**
-   * A node had a replica and has it no more.
-   *
-   * @param node which
-   */
+  /** A node had a replica and has it no more. */
   public Row withLost(NodeId node) {
     return new Row(generation + 1, replicas, target, without(ready, node), union(lost, node));
   }
 
-  /**
-   * A lost replica's node is no voter any more.
-   *
-   * @param node which
-   */
+  /** A lost replica's node is no voter any more. */
   public Row withDropped(NodeId node) {
     return new Row(generation, replicas, target, ready, without(lost, node));
   }

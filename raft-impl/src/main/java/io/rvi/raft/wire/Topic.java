@@ -10,12 +10,10 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 /**
  * A topic and where its partitions lie.
  *
- * @param name its name
  * @param replicas how many replicas each partition was created with
  * @param rows where each partition lies
  */
 public record Topic(String name, int replicas, List<Row> rows) {
-  /** Copies the list. */
   public Topic {
     rows = List.copyOf(rows);
   }
@@ -23,7 +21,6 @@ public record Topic(String name, int replicas, List<Row> rows) {
   /**
    * A new topic.
    *
-   * @param name its name
    * @param assignment for each partition its replicas, the preferred leader first
    */
   public static Topic created(String name, List<List<NodeId>> assignment) {
