@@ -13,12 +13,13 @@ import java.util.Deque;
  * copies then take half of the link or more. A stream delivers in order or fails, so entries that
  * are on it need no copy.
  *
- * <p>A replica that closes during an append never answers it, so the trust in a stream is limited.
- * The limit doubles each time it is reached, until it covers the largest message on the slowest
- * link. Times are monotonic. Thread-safe.
+ * <p>A replica that closes during an append never answers it. The next heartbeat then fails the
+ * stream, unless the replica has reopened already, so the trust in a stream has a limit. It doubles
+ * each time it is reached, until it covers the largest message on the slowest link. Times are
+ * monotonic. Thread-safe.
  */
 final class UnansweredEntries {
-  static final Duration FIRST_WAIT = Duration.ofSeconds(2);
+  static final Duration FIRST_WAIT = Duration.ofSeconds(30);
   static final Duration WAIT_MAX = Duration.ofMinutes(10);
 
   private record Message(long callId, long firstIndex, long lastIndex) {}
