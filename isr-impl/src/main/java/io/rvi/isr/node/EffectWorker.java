@@ -37,6 +37,7 @@ final class EffectWorker {
 
   private long lastRequestId;
   private long flushGeneration;
+  private int fetchesPending;
 
   /**
    * The first batch of the current run, or null if there is no run. A run is a sequence of fetched
@@ -73,6 +74,11 @@ final class EffectWorker {
   /** The generation of the latest {@link ReplicaEffect.Flush} effect that was executed. */
   long flushGeneration() {
     return flushGeneration;
+  }
+
+  /** Whether a fetch has been sent and is neither answered nor lost yet. */
+  boolean isFetching() {
+    return fetchesPending > 0;
   }
 
   /** Registers a pending request and returns the request id to use in protocol events. */
@@ -262,6 +268,7 @@ final class EffectWorker {
   private void sendFetch(ReplicaEffect.SendFetch fetch) {
     FetchRequest request = fetch.request();
     Runnable lost = () -> replica.submit(new ReplicaEvent.FetchFailed(request.correlationId()));
+    fetchesPending++;
     around
         .peers()
         .request(
@@ -269,13 +276,17 @@ final class EffectWorker {
             new ReplicaMessage.Fetch(request),
             around.settings().replica().times().fetchTimeoutMs(),
             (reply, payload) -> {
+              fetchesPending--;
               if (reply instanceof ReplicaMessage.FetchReply answer) {
                 replica.fetched(answer.response(), payload);
               } else {
                 lost.run();
               }
             },
-            lost);
+            () -> {
+              fetchesPending--;
+              lost.run();
+            });
   }
 
   private void acknowledge(ReplicaEffect.Acknowledge effect, boolean stored) {

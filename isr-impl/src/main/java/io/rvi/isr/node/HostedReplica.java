@@ -130,6 +130,9 @@ final class HostedReplica implements LogListener {
 
   /** Drives the replica's timers and checks for records past retention. */
   void tick() {
+    if (worker.isFetching()) {
+      submit(new ReplicaEvent.FetchPending());
+    }
     submit(new ReplicaEvent.Tick());
     if (!around.settings().log().retention().equals(Retention.ALL)) {
       long start = log().expired(core.status().highWatermark(), around.clock().wallMs());

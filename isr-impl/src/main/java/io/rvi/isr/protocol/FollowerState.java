@@ -116,6 +116,8 @@ final class FollowerState {
     }
     if (event instanceof ReplicaEvent.FetchFailed failed) {
       failed(failed.correlationId(), nowMs);
+    } else if (event instanceof ReplicaEvent.FetchPending) {
+      awaitedSinceMs = nowMs;
     }
     return null;
   }

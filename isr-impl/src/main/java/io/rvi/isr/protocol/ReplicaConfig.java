@@ -86,7 +86,7 @@ public record ReplicaConfig(
    * @param lagTimeMaxMs a follower that has not caught up for this long leaves the ISR
    * @param fetchWaitMaxMs how long a leader parks a fetch that finds no records; less than half of
    *     {@code lagTimeMaxMs}, so that an idle follower is never mistaken for a dead one
-   * @param fetchTimeoutMs how long a follower waits for a response before it fetches again
+   * @param fetchTimeoutMs how long a follower waits for a silent leader before it fetches again
    * @param fetchBackoffMs how long a follower waits after a failed fetch
    * @param proposalRetryMs how long a leader waits before it retries a proposal
    * @param checkpointMs how often the high watermark is checkpointed

@@ -80,6 +80,13 @@ public sealed interface ReplicaEvent {
    */
   record AnswerCutShort(long requestId, long endOffset) implements ReplicaEvent {}
 
+  /**
+   * The shell is still waiting for a fetch, and will end it with {@link FetchAnswered} or {@link
+   * FetchFailed}. This restarts the fetch timeout, because only the shell can tell a response that
+   * is still arriving from a lost one.
+   */
+  record FetchPending() implements ReplicaEvent {}
+
   /** This replica's fetch will get no response, because the connection broke or did not exist. */
   record FetchFailed(long correlationId) implements ReplicaEvent {}
 

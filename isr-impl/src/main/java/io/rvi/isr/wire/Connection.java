@@ -21,10 +21,17 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Promises: each request ends with exactly one call of its handler; requests leave in the order
  * of the calls. Does not promise that a request arrives, nor that replies come in order.
+ *
+ * <p>A request does not time out while its reply may be arriving, or queued behind other replies on
+ * a slow link. After its timeout, the request is lost once the peer has been silent for that same
+ * time, or once a ping shows that the peer had not sent the reply.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // A failed write or close ends in channelInactive.
 public final class Connection {
   private static final long NOTHING_WAITED = Long.MIN_VALUE;
+
+  /** The correlation id of messages that are not matched to a request. */
+  private static final int UNMATCHED = 0;
 
   /** What Netty counts for a message that waits beside its bytes. */
   private static final int ENTRY_BYTES = 96;
@@ -44,6 +51,12 @@ public final class Connection {
 
   /** When the peer was last heard, or first given a reason to speak; valid while requests wait. */
   private long heardNanos;
+
+  /** When bytes last arrived, even if they did not complete a frame. */
+  private long readNanos = System.nanoTime();
+
+  /** Whether the peer has reported progress since {@link #isStuck} was last asked. */
+  private boolean progressReported;
 
   private boolean pinging;
   private @Nullable ScheduledFuture<?> lifeCheck;
@@ -72,7 +85,23 @@ public final class Connection {
     this.peerName = peerName;
   }
 
-  private record Pending(int correlation, long deadlineNanos, ReplyHandler handler) {}
+  private static final class Pending {
+    final int correlation;
+    final long timeoutNanos;
+    final long deadlineNanos;
+    final ReplyHandler handler;
+
+    /** Whether the request is a ping, or a ping has been sent to find out about it. */
+    boolean probed;
+
+    Pending(int correlation, long timeoutNanos, ReplyHandler handler, boolean ping) {
+      this.correlation = correlation;
+      this.timeoutNanos = timeoutNanos;
+      this.deadlineNanos = System.nanoTime() + timeoutNanos;
+      this.handler = handler;
+      this.probed = ping;
+    }
+  }
 
   /** The peer's node id, 0 for a client. */
   public int peer() {
@@ -99,7 +128,7 @@ public final class Connection {
    *
    * @param message what to ask
    * @param payload record batches beside it, or null; taken over
-   * @param timeoutNanos how long to wait for the reply, above 0
+   * @param timeoutNanos how long to wait for a reply that is not arriving, above 0
    * @param handler learns the end; called at once when the connection is closed
    */
   public void request(
@@ -113,10 +142,11 @@ public final class Connection {
       heardNanos = System.nanoTime();
     }
     int correlation = correlationNext++;
-    Pending request = new Pending(correlation, System.nanoTime() + timeoutNanos, handler);
+    Pending request =
+        new Pending(correlation, timeoutNanos, handler, message instanceof SessionMessage.Ping);
     pending.put(correlation, request);
     overdueOrder.add(request);
-    watch(request.deadlineNanos());
+    watch(request.deadlineNanos);
     write(correlation, message, payload);
   }
 
@@ -127,7 +157,7 @@ public final class Connection {
    */
   public void tell(Message message) {
     if (closedBecause == null) {
-      write(0, message, null);
+      write(UNMATCHED, message, null);
     }
   }
 
@@ -165,7 +195,8 @@ public final class Connection {
    * If not, {@link WireError#OVERLOADED} is the answer.
    */
   public boolean hasRoom(int bytes) {
-    return outbound.haveRoom(bytes, held, peer == 0);
+    boolean fits = held == 0 || held + bytes <= ConnectionLimits.RECORD_BYTES_MAX;
+    return fits && outbound.haveRoom(bytes, held, peer == 0);
   }
 
   /**
@@ -224,10 +255,14 @@ public final class Connection {
     }
   }
 
-  /** Whether something waits for the peer and it has taken nothing since the last call. */
+  /**
+   * Whether something waits for the peer and it has taken nothing since the last call. A socket
+   * with a large buffer takes bytes in rare bursts on a slow link, so the peer's reports count too.
+   */
   boolean isStuck() {
     ChannelOutboundBuffer waiting = channel.unsafe().outboundBuffer();
-    long before = takenBefore;
+    long before = progressReported ? NOTHING_WAITED : takenBefore;
+    progressReported = false;
     takenBefore =
         waiting == null || waiting.totalPendingWriteBytes() == 0
             ? NOTHING_WAITED
@@ -249,15 +284,26 @@ public final class Connection {
     }
   }
 
+  /** Notes that bytes have arrived. */
+  void read(long nowNanos) {
+    readNanos = nowNanos;
+    heardNanos = nowNanos;
+  }
+
+  /** Tells the peer that a frame is still arriving, which it cannot see from its own socket. */
+  void reportProgress() {
+    tell(new SessionMessage.Done());
+  }
+
   /** Takes a reply of the peer. One that nobody waits for is late, or forged: it is dropped. */
   void replied(Frame frame) {
-    heardNanos = System.nanoTime();
+    progressReported |= frame.correlation() == UNMATCHED;
     Pending request = pending.remove(frame.correlation());
-    while (!overdueOrder.isEmpty() && !pending.containsKey(overdueOrder.getFirst().correlation())) {
+    while (!overdueOrder.isEmpty() && !pending.containsKey(overdueOrder.getFirst().correlation)) {
       overdueOrder.removeFirst();
     }
     if (request != null) {
-      request.handler().replied(frame.message(), frame.payload());
+      request.handler.replied(frame.message(), frame.payload());
     }
   }
 
@@ -275,12 +321,12 @@ public final class Connection {
     }
     List<Pending> lost = new ArrayList<>(pending.size());
     for (Pending request : overdueOrder) {
-      if (pending.remove(request.correlation()) != null) {
+      if (pending.remove(request.correlation) != null) {
         lost.add(request);
       }
     }
     overdueOrder.clear();
-    lost.forEach(request -> request.handler().lost(reason));
+    lost.forEach(request -> request.handler.lost(reason));
   }
 
   /**
@@ -342,14 +388,21 @@ public final class Connection {
   private void loseOverdue() {
     overdueCheck = null;
     long nowNanos = System.nanoTime();
-    List<Pending> overdue = new ArrayList<>();
+    List<Pending> silent = new ArrayList<>();
+    List<Pending> unexplained = new ArrayList<>();
     long nextNanos = Long.MAX_VALUE;
-    overdueOrder.removeIf(request -> !pending.containsKey(request.correlation()));
+    overdueOrder.removeIf(request -> !pending.containsKey(request.correlation));
     for (Pending request : overdueOrder) {
-      long leftNanos = request.deadlineNanos() - nowNanos;
+      long leftNanos = request.deadlineNanos - nowNanos;
       if (leftNanos <= 0) {
-        overdue.add(request);
-        pending.remove(request.correlation());
+        leftNanos = readNanos + request.timeoutNanos - nowNanos;
+        if (leftNanos > 0 && !request.probed) {
+          request.probed = true;
+          unexplained.add(request);
+        }
+      }
+      if (leftNanos <= 0) {
+        silent.add(request);
       } else {
         nextNanos = Math.min(nextNanos, leftNanos);
       }
@@ -357,6 +410,37 @@ public final class Connection {
     if (nextNanos != Long.MAX_VALUE) {
       watch(nowNanos + nextNanos);
     }
-    overdue.forEach(request -> request.handler().lost("no reply from " + peerName + " in time"));
+    loseIfPending(silent);
+    if (!unexplained.isEmpty()) {
+      probe(unexplained);
+    }
+  }
+
+  /** The ping's reply follows all that the peer has sent, so what is missing then was not sent. */
+  private void probe(List<Pending> overdue) {
+    long timeoutNanos = overdue.stream().mapToLong(one -> one.timeoutNanos).max().orElseThrow();
+    request(
+        new SessionMessage.Ping(),
+        null,
+        timeoutNanos,
+        new ReplyHandler() {
+          @Override
+          public void replied(Message reply, ByteBuf payload) {
+            loseIfPending(overdue);
+          }
+
+          @Override
+          public void lost(String reason) {
+            loseIfPending(overdue);
+          }
+        });
+  }
+
+  private void loseIfPending(List<Pending> overdue) {
+    for (Pending request : overdue) {
+      if (pending.remove(request.correlation) != null) {
+        request.handler.lost("no reply from " + peerName + " in time");
+      }
+    }
   }
 }

@@ -35,6 +35,9 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Fr
 
   private long bytesRead;
 
+  /** When progress was last reported, or a read last began between two frames. */
+  private long progressNanos;
+
   // As the last stall check had them.
   private long bytesReadBefore;
   private long unfinishedBefore = NONE;
@@ -108,12 +111,28 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Fr
     bytesRead += in.readableBytes();
     try {
       if (reader != null && !ended) {
-        reader.read(in);
+        read(reader, in);
       }
     } catch (WireFormatException e) {
       end("it sent " + e.getMessage(), true);
     } finally {
       in.release();
+    }
+  }
+
+  private void read(FrameReader frames, ByteBuf in) throws WireFormatException {
+    long nowNanos = System.nanoTime();
+    if (frames.unfinished() == 0) {
+      progressNanos = nowNanos;
+    }
+    if (connection != null) {
+      connection.read(nowNanos);
+    }
+    frames.read(in);
+    boolean due = nowNanos - progressNanos >= ConnectionLimits.PROGRESS_NANOS;
+    if (due && connection != null && frames.unfinished() > 0) {
+      progressNanos = nowNanos;
+      connection.reportProgress();
     }
   }
 
@@ -172,7 +191,8 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Fr
     boolean incomplete = greets || unfinished > 0;
     stalls = incomplete && unfinished == unfinishedBefore ? stalls + 1 : 0;
     boolean stopped = stalls > 0 && (greets || bytesRead == bytesReadBefore);
-    if (stopped || stalls >= ConnectionLimits.FRAME_STALLS_MAX) {
+    boolean ofClient = connection == null || connection.peer() == 0;
+    if (stopped || (ofClient && stalls >= ConnectionLimits.FRAME_STALLS_MAX)) {
       end("the peer did not complete a handshake or frame in time", true);
     }
     bytesReadBefore = bytesRead;

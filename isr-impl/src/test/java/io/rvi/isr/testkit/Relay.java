@@ -10,7 +10,9 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 
 /** A TCP link that can be cut: passes bytes between whoever connects and a fixed address. */
 public final class Relay implements AutoCloseable {
@@ -25,6 +27,7 @@ public final class Relay implements AutoCloseable {
   private final Object gate = new Object();
   private boolean holding;
   private volatile boolean held;
+  private volatile long bytesPerSecond;
 
   private Relay(ServerSocket listening, InetSocketAddress target) {
     this.listening = listening;
@@ -63,6 +66,11 @@ public final class Relay implements AutoCloseable {
   /** Breaks all connections; new ones are welcome. */
   public void drop() {
     closeAll();
+  }
+
+  /** Limits each direction of each connection to this rate. */
+  public void throttle(long limitBytesPerSecond) {
+    bytesPerSecond = limitBytesPerSecond;
   }
 
   /** From now on requests arrive and their answers do not. */
@@ -176,12 +184,24 @@ public final class Relay implements AutoCloseable {
         if (!answers) {
           passGate();
         }
-        out.write(buffer, 0, read);
+        forward(buffer, read, out);
       }
     } catch (IOException e) {
       // The connection ended; both sides are closed below.
     } finally {
       release(from, to);
+    }
+  }
+
+  private void forward(byte[] buffer, int length, OutputStream out) throws IOException {
+    long rate = bytesPerSecond;
+    int step = rate == 0 ? length : (int) Math.max(1, rate / 100);
+    for (int at = 0; at < length; at += step) {
+      int bytes = Math.min(step, length - at);
+      if (rate > 0) {
+        LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(bytes) / rate);
+      }
+      out.write(buffer, at, bytes);
     }
   }
 

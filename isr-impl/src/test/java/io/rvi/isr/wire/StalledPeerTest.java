@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -135,6 +137,57 @@ class StalledPeerTest {
     trickle(channel, frame(new SessionMessage.Ping(), 1_000), 1);
 
     assertThat(channel.isOpen()).isFalse();
+  }
+
+  @Test
+  void shouldKeepANodeWhoseFrameKeepsArriving() {
+    EmbeddedChannel channel = serve();
+    channel.writeInbound(frame(new SessionMessage.Hello("c", 2, "node 2"), 0));
+
+    trickle(channel, frame(new SessionMessage.Ping(), 1_000), 10);
+
+    assertThat(channel.isOpen()).isTrue();
+  }
+
+  @Test
+  void shouldKeepAConnectionWhoseSocketIsFullWhileThePeerReportsProgress() {
+    EmbeddedChannel channel = serve();
+    channel.writeInbound(hello());
+    var unused = channel.write(Unpooled.wrappedBuffer(new byte[PIECE_BYTES])); // Never flushed.
+
+    for (int i = 0; i < 3; i++) {
+      channel.writeInbound(Frame.encode(channel.alloc(), 0, new SessionMessage.Done(), null));
+      pass(channel);
+    }
+    assertThat(channel.isOpen()).isTrue();
+
+    pass(channel);
+    assertThat(channel.isOpen()).isFalse();
+  }
+
+  @Test
+  void shouldRefuseRecordsBeforeItWouldDisconnectAFollowerForThem() {
+    EmbeddedChannel channel = new EmbeddedChannel();
+    Connection follower = new Connection(channel, 2, "node 2", new OutboundRecords(8L << 30));
+    ByteBuf records = Unpooled.wrappedBuffer(new byte[FRAME_BYTES_MAX]);
+    // Writes are held back, as on a full socket.
+    channel
+        .pipeline()
+        .addFirst(
+            new ChannelOutboundHandlerAdapter() {
+              @Override
+              public void flush(ChannelHandlerContext context) {}
+            });
+
+    int partitions = 0;
+    while (partitions < 1_000 && follower.hasRoom(FRAME_BYTES_MAX)) {
+      follower.reply(++partitions, new SessionMessage.Done(), records.retainedDuplicate());
+      channel.runPendingTasks();
+    }
+
+    assertThat(partitions).isGreaterThan(1);
+    assertThat(follower.isOpen()).isTrue();
+    channel.finishAndReleaseAll();
   }
 
   @Test

@@ -232,6 +232,21 @@ class TransportTest {
   }
 
   @Test
+  void shouldLoseAnUnansweredRequestAlthoughThePeerKeepsAnsweringOthers() throws Exception {
+    Transport client = transport("client");
+    Link link = link(client, "c", 1, TIMEOUT_NANOS);
+    End end = new End();
+    long timeoutNanos = TimeUnit.MILLISECONDS.toNanos(200);
+
+    client.eventLoop().execute(() -> link.request(UNANSWERED, null, timeoutNanos, end));
+    Eventually.until(
+        () -> "the request ends",
+        () -> ask(client, link, QUESTION, 0).end.join() != null && end.end.isDone());
+
+    assertThat(end.failure()).hasMessageContaining("no reply");
+  }
+
+  @Test
   void shouldGiveAPeerUpThatFallsSilent() throws Exception {
     // given a peer that welcomes and never says another word
     try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
