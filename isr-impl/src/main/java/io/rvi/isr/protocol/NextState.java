@@ -17,6 +17,12 @@ final class NextState {
    */
   private static final int READMISSION_RETRIES = 10;
 
+  /**
+   * How often that wait doubles while replacing the leader does not help. The links may only be
+   * slow, and each replacement interrupts the transfer that the followers need.
+   */
+  private static final int DOUBLINGS_MAX = 4;
+
   /** The rank of a leader that replaces the one whose rank was stored. Any log may take over. */
   private static final OffsetAndEpoch RANKLESS = new OffsetAndEpoch(0, EpochHistory.NO_EPOCH);
 
@@ -113,8 +119,12 @@ final class NextState {
     // A leader that has not changed the ISR in its epoch may still be comparing logs, and a replica
     // that appears late in that wait starts it over.
     long comparisonMs = control.hasLeaderWritten() ? 0 : 2 * config.recoveryWaitMs();
-    return waitedMs >= READMISSION_RETRIES * config.metadataRetryMs() + comparisonMs
-        ? eligible
-        : null;
+    long readmissionMs = READMISSION_RETRIES * config.metadataRetryMs();
+    int doublings = Math.min(DOUBLINGS_MAX, control.futileReplacements(state, readmissionMs));
+    if (waitedMs < (readmissionMs << doublings) + comparisonMs) {
+      return null;
+    }
+    control.noteReplacement(state, doublings, nowMs);
+    return eligible;
   }
 }

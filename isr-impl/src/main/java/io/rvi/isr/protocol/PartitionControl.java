@@ -48,6 +48,17 @@ final class PartitionControl {
   // Whether the current state is known to have replaced another of the same epoch.
   private boolean leaderWrote;
 
+  // The last replacement of a leader that seemed cut off, if any.
+  private @Nullable Replacement replacement;
+
+  /**
+   * A replacement of the leader of {@code epoch}, when the stored prefix ended at {@code
+   * committed}.
+   *
+   * @param repeats how many replacements in a row had not helped before this one
+   */
+  private record Replacement(long epoch, long committed, long atMs, int repeats) {}
+
   /** A compare-and-set in flight. */
   record Write(long writeId, int expectedVersion, PartitionState state) {}
 
@@ -266,6 +277,34 @@ final class PartitionControl {
       excludedSinceMs = nowMs;
     }
     return nowMs - excludedSinceMs;
+  }
+
+  /**
+   * How many leaders in a row were replaced in vain. A replacement was in vain if its new leader
+   * has committed nothing, and was short of replicas again within {@code soonMs}.
+   */
+  int futileReplacements(PartitionState state, long soonMs) {
+    Replacement last = replacement;
+    if (last == null || excludedSinceMs == null) {
+      return 0;
+    }
+    if (state.leaderEpoch() == last.epoch) {
+      return last.repeats; // The replacement has not been stored.
+    }
+    boolean futile =
+        state.leaderEpoch() == last.epoch + 1
+            && committed(state) == last.committed
+            && excludedSinceMs - last.atMs <= soonMs;
+    return futile ? last.repeats + 1 : 0;
+  }
+
+  void noteReplacement(PartitionState state, int repeats, long nowMs) {
+    replacement = new Replacement(state.leaderEpoch(), committed(state), nowMs, repeats);
+  }
+
+  private static long committed(PartitionState state) {
+    CommonPrefix prefix = state.prefix();
+    return prefix == null ? 0 : prefix.end();
   }
 
   /** Starts or continues the wait before an unclean election; returns how long it has lasted. */

@@ -10,6 +10,7 @@ import static io.rvi.isr.protocol.Fixtures.PARTITION;
 import static io.rvi.isr.protocol.Fixtures.TOPIC_ID;
 import static io.rvi.isr.protocol.Fixtures.member;
 import static io.rvi.isr.protocol.Fixtures.state;
+import static io.rvi.isr.protocol.Fixtures.withElr;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.isr.protocol.ControllerEffect.AdminResult;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class ControllerTest {
@@ -24,7 +26,7 @@ final class ControllerTest {
   private static final TopicAssignment TOPIC =
       new TopicAssignment("t", TOPIC_ID, List.of(List.of(N1, N2, N3)));
 
-  private final ControllerCore controller = new ControllerCore(CONFIG, List.of(N1, N2));
+  private ControllerCore controller = new ControllerCore(CONFIG, List.of(N1, N2));
   private final List<ControllerEffect> effects = new ArrayList<>();
   private long nowMs = 1_000;
 
@@ -231,6 +233,47 @@ final class ControllerTest {
     nowMs += CONFIG.preferredLeaderMs();
     handle(new ControllerEvent.Tick());
     assertThat(only(ControllerEffect.WriteState.class).state().leader()).isEqualTo(N1);
+  }
+
+  @Test
+  void shouldWaitLongerUpToALimitWhileReplacingTheLeaderDoesNotHelp() {
+    controller = new ControllerCore(ControllerConfig.withDefaults(2), List.of(N1, N2, N3));
+    VersionedState stored = new VersionedState(withElr(state(N1, 3, M1), M2, M3), 7);
+    inOffice(stored, M1, M2, M3);
+
+    List<Long> waitsMs = new ArrayList<>();
+    for (int round = 0; round < 7; round++) {
+      if (round == 6) {
+        List<Member> all = stored.state().electable().toList();
+        stored = leaderStores(stored, all, List.of());
+        nowMs += 3_000;
+      }
+      Member leader = stored.state().leaderMember();
+      List<Member> others = Stream.of(M1, M2, M3).filter(one -> !one.equals(leader)).toList();
+      stored = leaderStores(stored, List.of(leader), others);
+      long sinceMs = nowMs;
+      while (all(ControllerEffect.WriteState.class).isEmpty() && nowMs - sinceMs < 60_000) {
+        nowMs += 1_000;
+        handle(new ControllerEvent.Tick());
+      }
+      waitsMs.add(nowMs - sinceMs);
+      ControllerEffect.WriteState write = only(ControllerEffect.WriteState.class);
+      stored = new VersionedState(write.state(), stored.version() + 1);
+      handle(
+          new ControllerEvent.WriteAnswered(
+              write.writeId(), new WriteOutcome.Committed(stored.version())));
+    }
+
+    assertThat(waitsMs).containsExactly(2_000L, 4_000L, 8_000L, 16_000L, 32_000L, 32_000L, 2_000L);
+  }
+
+  private VersionedState leaderStores(VersionedState before, List<Member> isr, List<Member> elr) {
+    PartitionState state =
+        state(before.state().leader(), before.state().leaderEpoch(), isr.toArray(Member[]::new));
+    VersionedState after =
+        new VersionedState(withElr(state, elr.toArray(Member[]::new)), before.version() + 1);
+    handle(new ControllerEvent.StateRead(PARTITION, after));
+    return after;
   }
 
   private void inOffice(VersionedState state, Member... registered) {
