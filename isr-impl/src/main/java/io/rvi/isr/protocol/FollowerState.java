@@ -20,6 +20,7 @@ final class FollowerState {
 
   private final ReplicaLog log;
   private final ReplicaConfig config;
+  private final Member leaderMember;
   private final NodeId leader;
   private final long epoch;
   // Whether the replica has durably stored this epoch as its accepted epoch.
@@ -46,10 +47,11 @@ final class FollowerState {
   // The latest confirmation round received from this leader.
   private long round;
 
-  FollowerState(ReplicaLog log, ReplicaConfig config, NodeId leader, long epoch) {
+  FollowerState(ReplicaLog log, ReplicaConfig config, Member leader, long epoch) {
     this.log = log;
     this.config = config;
-    this.leader = leader;
+    this.leaderMember = leader;
+    this.leader = leader.node();
     this.epoch = epoch;
     accepted = log.acceptedEpoch() >= epoch;
   }
@@ -65,8 +67,8 @@ final class FollowerState {
     accepted |= durableEpoch >= epoch;
   }
 
-  NodeId leader() {
-    return leader;
+  Member leader() {
+    return leaderMember;
   }
 
   long epoch() {

@@ -57,6 +57,10 @@ final class InSyncSet {
     return state instanceof IsrState.Unresolved;
   }
 
+  boolean hasProposed() {
+    return proposalNumber > 0;
+  }
+
   /** Proposes a new ISR. Requires {@link #mayPropose}. */
   void propose(List<Member> isr, List<Member> elr, @Nullable CommonPrefix prefix, Effects out) {
     VersionedState stored = state.stored();

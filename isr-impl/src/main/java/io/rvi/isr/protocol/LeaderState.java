@@ -23,6 +23,7 @@ final class LeaderState {
   private final long epoch;
   // The log end when the epoch began. All records acknowledged earlier are below this offset.
   private final long epochStart;
+  private final long beganMs;
   private final InSyncSet isr;
   private final Followers followers;
   private final PrefixRule prefix;
@@ -52,6 +53,7 @@ final class LeaderState {
     assigned = metadata.replicas();
     appends = new PendingAppends(epoch);
     reads = new WaitingReads(epoch);
+    beganMs = nowMs;
     lastTickMs = nowMs;
     followers = new Followers(replica.self().node(), metadata, config, nowMs);
   }
@@ -356,12 +358,23 @@ final class LeaderState {
       next = stored.withoutLeaving();
     }
     boolean endsEligibility = next.size() >= required() && !stored.elr().isEmpty();
-    boolean commits = prefix.isWriteDue(isr.state(), required());
-    if (!next.equals(now) || endsEligibility || commits || isr.isUnresolved()) {
+    boolean writeDue = prefix.isWriteDue(isr.state(), required()) || mustAnnounce(stored, nowMs);
+    if (!next.equals(now) || endsEligibility || writeDue || isr.isUnresolved()) {
       List<Member> elr = EligibleReplicas.beside(stored, next, required());
       long inAll = elr.isEmpty() ? HighWatermark.over(next, this::counted) : -1;
       isr.propose(next, elr, prefix.next(stored, Math.max(log.highWatermark(), inAll)), out);
     }
+  }
+
+  /**
+   * Whether to store the state unchanged, because no follower has joined an ISR that is too small.
+   * The write shows the controller that it need not allow for a log comparison any more (R25).
+   */
+  private boolean mustAnnounce(PartitionState stored, long nowMs) {
+    return !isr.hasProposed()
+        && stored.isr().size() < required()
+        && !stored.elr().isEmpty()
+        && nowMs - beganMs >= config.times().fetchWaitMaxMs();
   }
 
   private int required() {

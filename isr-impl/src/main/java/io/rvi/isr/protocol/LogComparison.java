@@ -41,6 +41,7 @@ final class LogComparison {
   private final boolean incomplete;
   private final Map<NodeId, FetchRequest> fetches = new TreeMap<>();
   private final Set<NodeId> appeared = new HashSet<>();
+  private final Set<Member> unreachable;
   private final StateWriter writer;
   private Metadata metadata;
 
@@ -53,7 +54,13 @@ final class LogComparison {
   // epoch, because ZooKeeper may apply the handover even if the response is lost.
   private @Nullable Member successor;
 
-  LogComparison(ReplicaLog log, ReplicaConfig config, Metadata metadata, long nowMs) {
+  LogComparison(
+      ReplicaLog log,
+      ReplicaConfig config,
+      Metadata metadata,
+      Set<Member> unreachable,
+      long nowMs) {
+    this.unreachable = unreachable;
     this.log = log;
     this.config = config;
     this.metadata = metadata;
@@ -223,12 +230,26 @@ final class LogComparison {
     }
     return fetches.values().stream()
         .filter(this::isMoreComplete)
+        .filter(fetch -> !isPassedOver(fetch))
         .max(
             Comparator.comparing(LogComparison::end, COMPLETENESS)
                 .thenComparing(fetch -> state.isElectable(fetch.follower())))
         .map(FetchRequest::follower)
         // A witness whose log end proves nothing checks its own log once it is elected.
         .orElse(incomplete ? witness : state.leaderMember());
+  }
+
+  /**
+   * Whether to disregard a more complete log because it cannot be fetched. Records that are known
+   * to be committed are never given up: this log, or a reachable electable one, must have the
+   * prefix.
+   */
+  private boolean isPassedOver(FetchRequest fetch) {
+    return unreachable.contains(fetch.follower())
+        && (!incomplete
+            || electableFetches()
+                .anyMatch(
+                    other -> !unreachable.contains(other.follower()) && isMoreComplete(other)));
   }
 
   /**

@@ -26,6 +26,7 @@ public final class ReplicaCore {
   private final Departure departure;
   private final Restoration restoration;
   private final AcceptedMetadata metadata;
+  private final UnreachableLeaders unreachable;
 
   private Replica replica;
   // At most one of these three roles is set, and none if offline, halted or removed.
@@ -53,6 +54,7 @@ public final class ReplicaCore {
     this.departure = new Departure(config.times().proposalRetryMs());
     this.restoration = new Restoration(this.log, config);
     this.metadata = new AcceptedMetadata(this.log, config.rules(), restoration);
+    this.unreachable = new UnreachableLeaders(config.times().recoveryWaitMs());
   }
 
   /**
@@ -124,6 +126,7 @@ public final class ReplicaCore {
     } else if (leader != null) {
       handleLeading(leader, event, nowMs, out);
     } else if (follower != null) {
+      unreachable.observe(event, follower.leader(), nowMs);
       String breach = follower.handle(event, replica.topicId(), nowMs, out);
       if (breach != null) {
         halt(breach, out);
@@ -296,11 +299,11 @@ public final class ReplicaCore {
         return;
       }
       cutToHighWatermarkIfLegacy(out);
-      follower = new FollowerState(log, config, state.leader(), state.leaderEpoch());
+      follower = new FollowerState(log, config, state.leaderMember(), state.leaderEpoch());
       follower.begin(out);
     } else if (isCurrentIncarnation(state.leaderMember())) {
       if (LogComparison.isNeeded(log, config, state)) {
-        comparison = new LogComparison(log, config, entered, nowMs);
+        comparison = new LogComparison(log, config, entered, unreachable.at(nowMs), nowMs);
       } else {
         lead(entered, nowMs, out);
       }

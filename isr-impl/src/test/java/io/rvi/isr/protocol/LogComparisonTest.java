@@ -148,6 +148,81 @@ final class LogComparisonTest {
     assertThat(proposed(replica).leader()).isEqualTo(N2);
   }
 
+  @Test
+  void shouldPassOverALongerLogOnlyAfterFailingToFetchItForTheWholeWait() {
+    assertThat(proposed(compared(failingToFetch(WAIT_MS - 1), M2, 0)).leader()).isEqualTo(N2);
+    assertThat(leads(compared(failingToFetch(WAIT_MS), M2, 0))).isTrue();
+  }
+
+  @Test
+  void shouldYieldAgainToALeaderThatHasRestartedOrRespondedOrNotBeenTriedLately() {
+    FetchResponse refusal =
+        new FetchResponse(
+            Fixtures.TOPIC_ID, 0, 3, 1, 50, FetchError.NOT_LEADER, null, -1, 0, List.of());
+
+    assertThat(
+            List.of(
+                compared(failingToFetch(WAIT_MS), Fixtures.member(2, 9), 0),
+                compared(
+                    failingToFetch(WAIT_MS).turn(new ReplicaEvent.FetchAnswered(refusal)), M2, 0),
+                compared(failingToFetch(WAIT_MS).pass(WAIT_MS + 1), M2, 0)))
+        .allMatch(replica -> proposed(replica).leader().equals(N2));
+  }
+
+  @Test
+  void shouldKeepYieldingToTheOnlyLogWithRecordsKnownToBeCommitted() {
+    assertThat(proposed(compared(failingToFetch(WAIT_MS), M2, 60)).leader()).isEqualTo(N2);
+  }
+
+  @Test
+  void shouldYieldToAReachableLogWithTheCommittedRecordsRatherThanALongerOne() {
+    assertThat(proposed(compared(failingToFetch(WAIT_MS), M2, 55)).leader()).isEqualTo(N3);
+  }
+
+  @Test
+  void shouldShowTheControllerOnceThatItLeadsWithTooFewReplicas() {
+    Driver replica = elected(2, withElr(state(N1, 4, M1), M2), M1, M2).fetchedBy(M2, 1, 40, 2);
+
+    PartitionState same = proposed(replica.pass(Fixtures.LAG_MAX_MS));
+    replica.turn(new ReplicaEvent.ProposalAnswered(same.nonce(), new WriteOutcome.Committed(2)));
+
+    assertThat(same.isr()).containsExactly(M1);
+    assertThat(same.elr()).containsExactly(M2);
+    assertThat(replica.pass(WAIT_MS).all(ReplicaEffect.ProposeIsr.class)).isEmpty();
+  }
+
+  /** Node 1 follows node 2 in epoch 3, and its fetches fail for this long. */
+  private static Driver failingToFetch(long ms) {
+    return elected(2, withElr(state(N2, 3, M2), M1, M3), M1, M2, M3)
+        .turn(new ReplicaEvent.FetchFailed(1))
+        .pass(ms)
+        .turn(new ReplicaEvent.FetchFailed(2));
+  }
+
+  /**
+   * Node 1 is elected, and node 2 reports 70 records. Node 3 reports as many as node 1 if nothing
+   * is known to be committed, and 55 otherwise.
+   */
+  private static Driver compared(Driver replica, Member second, long committed) {
+    PartitionState state =
+        new PartitionState(
+            Fixtures.TOPIC_ID,
+            N1,
+            4,
+            List.of(M1),
+            List.of(second, M3),
+            1,
+            new Nonce("test", 4),
+            null,
+            committed == 0 ? CommonPrefix.EMPTY : new CommonPrefix(committed, 2, 2),
+            null);
+    Metadata elected = metadata(M1, new VersionedState(state, 2), M1, second, M3);
+    return replica
+        .turn(new ReplicaEvent.MetadataReceived(elected))
+        .fetchedBy(second, 1, 70, 2)
+        .fetchedBy(M3, 1, committed == 0 ? 50 : 55, 2);
+  }
+
   private static RecoveredLog emptyLog() {
     EpochHistory none = EpochHistory.recover(List.of(), List.of(), 0);
     return new RecoveredLog(0, 0, 0, 0, none, new ProducerState(1, 1), 2);

@@ -1,0 +1,54 @@
+package io.rvi.isr.protocol;
+
+import io.rvi.api.NodeId;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The leaders from which this replica has been unable to fetch, across epochs.
+ *
+ * <p>A node that can dial out but cannot be dialled still reports its log in every {@link
+ * LogComparison}. If that log is the longest, the node would regain leadership each time the
+ * controller replaces it, and the partition would never accept writes.
+ */
+final class UnreachableLeaders {
+  private final long waitMs;
+  private final Map<NodeId, Failures> byNode = new HashMap<>();
+
+  /** Fetches from one incarnation of a leader that failed without a response in between. */
+  private record Failures(Member leader, long firstMs, long lastMs) {}
+
+  /** A leader counts as unreachable once fetches from it have failed for {@code waitMs}. */
+  UnreachableLeaders(long waitMs) {
+    this.waitMs = waitMs;
+  }
+
+  /** Notes the outcome of a fetch, if the event is one. */
+  void observe(ReplicaEvent event, Member leader, long nowMs) {
+    if (event instanceof ReplicaEvent.FetchAnswered) {
+      byNode.remove(leader.node());
+    } else if (event instanceof ReplicaEvent.FetchFailed) {
+      Failures known = byNode.get(leader.node());
+      long firstMs =
+          known != null && known.leader.equals(leader) && isRecent(known, nowMs)
+              ? known.firstMs
+              : nowMs;
+      byNode.put(leader.node(), new Failures(leader, firstMs, nowMs));
+    }
+  }
+
+  Set<Member> at(long nowMs) {
+    return byNode.values().stream()
+        .filter(failures -> failures.lastMs - failures.firstMs >= waitMs)
+        .filter(failures -> isRecent(failures, nowMs))
+        .map(Failures::leader)
+        .collect(Collectors.toUnmodifiableSet());
+  }
+
+  /** Old failures prove nothing, because the link may have been repaired since. */
+  private boolean isRecent(Failures failures, long nowMs) {
+    return nowMs - failures.lastMs <= Math.max(waitMs, ReplicaConfig.Times.RECOVERY_WAIT_MS);
+  }
+}
