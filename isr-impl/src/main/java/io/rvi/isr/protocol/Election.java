@@ -45,7 +45,13 @@ final class Election {
    *     member can replace it
    */
   @Nullable Elected elect(PartitionState state, Collection<NodeId> replicas) {
-    Member fromIsr = first(state.isr(), replicas);
+    // A node that keeps restarting must not win every election. The old leader is therefore the
+    // last resort, and members that have registered again come after those that have not.
+    List<Member> followers =
+        state.isr().stream().filter(member -> !member.node().equals(state.leader())).toList();
+    Member steady =
+        first(followers.stream().filter(cluster::isCurrentIncarnation).toList(), replicas);
+    Member fromIsr = steady == null ? first(followers, replicas) : steady;
     if (fromIsr != null) {
       return new Elected(fromIsr.node(), refreshed(state.isr()), state.elr());
     }
@@ -61,7 +67,8 @@ final class Election {
       elr.remove(fromElr);
       return new Elected(fromElr.node(), refreshed(isr), elr);
     }
-    Member bounced = lastResort(state);
+    Member restarted = first(state.isr(), replicas);
+    Member bounced = restarted == null ? lastResort(state) : restarted;
     if (bounced != null) {
       return new Elected(bounced.node(), refreshed(state.isr()), state.elr());
     }

@@ -45,6 +45,22 @@ final class ElectionTest {
   }
 
   @Test
+  void shouldElectARestartedLeaderOnlyIfNobodyElseCanLead() {
+    registered(member(1, 9), M2, M3);
+
+    assertThat(leader(state(N1, 1, M1, M2, M3))).isEqualTo(N2);
+    assertThat(leader(withElr(state(N1, 1, M1), M3))).isEqualTo(N3);
+    assertThat(leader(state(N1, 1, M1))).isEqualTo(N1);
+  }
+
+  @Test
+  void shouldPreferAMemberThatHasNotRestarted() {
+    registered(member(2, 9), M3);
+
+    assertThat(leader(state(N1, 1, M1, M2, M3))).isEqualTo(N3);
+  }
+
+  @Test
   void shouldNotElectAMemberWithAnotherDisk() {
     registered(wiped(2, 9));
 
@@ -96,7 +112,7 @@ final class ElectionTest {
     registered(member(1, 2), M2);
 
     assertThat(election.isDue(state(N1, 1, M1, M2))).isTrue();
-    assertThat(leader(state(N1, 1, M1, M2))).isEqualTo(N1);
+    assertThat(leader(state(N1, 1, M1, M2))).isEqualTo(N2);
   }
 
   @Test
