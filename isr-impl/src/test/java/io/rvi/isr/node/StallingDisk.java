@@ -26,6 +26,7 @@ final class StallingDisk implements Disk {
   private final AtomicInteger fsyncsBegun = new AtomicInteger();
   private final AtomicBoolean failsNextWrite = new AtomicBoolean();
   private final AtomicBoolean failsNextFsync = new AtomicBoolean();
+  private final AtomicInteger changesLeft = new AtomicInteger(Integer.MAX_VALUE);
   private volatile CountDownLatch changes = OPEN;
   private volatile CountDownLatch fsyncs = OPEN;
 
@@ -49,6 +50,16 @@ final class StallingDisk implements Disk {
   /** The next fsync of a file to return fails, and no later one. */
   void failNextFsync() {
     failsNextFsync.set(true);
+  }
+
+  /** Fails every change and fsync after so many more; a write stores half of its bytes first. */
+  void fillUpAfter(int more) {
+    changesLeft.set(more);
+  }
+
+  /** Undoes {@link #fillUpAfter}, and returns whether anything has failed because of it. */
+  boolean freeSpace() {
+    return changesLeft.getAndSet(Integer.MAX_VALUE) < 0;
   }
 
   private static void failIf(AtomicBoolean fails) throws IOException {
@@ -77,7 +88,10 @@ final class StallingDisk implements Disk {
     return fsyncsBegun.get();
   }
 
-  private void pass(CountDownLatch gate) {
+  private void pass(CountDownLatch gate) throws IOException {
+    if (changesLeft.getAndDecrement() <= 0) {
+      throw new IOException("No space left on device");
+    }
     if (gate.getCount() == 0) {
       return;
     }
@@ -167,6 +181,9 @@ final class StallingDisk implements Disk {
     @Override
     public void write(ByteBuffer bytes, long position) throws IOException {
       failIf(failsNextWrite);
+      if (changesLeft.get() == 0) {
+        file.write(bytes.slice(bytes.position(), bytes.remaining() / 2), position);
+      }
       use(changes, () -> file.write(bytes, position));
     }
 
