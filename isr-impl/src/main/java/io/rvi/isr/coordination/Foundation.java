@@ -140,7 +140,9 @@ final class Foundation {
                 + paths.root()
                 + ", but the data directory belongs to cluster "
                 + ours
-                + ": use that cluster's ZooKeeper, or an empty directory",
+                + ": use that cluster's ZooKeeper or restore its backup. To join a new cluster"
+                + " instead, keep this directory, which may hold the only copy of its records, and"
+                + " configure an empty directory",
             null));
   }
 }

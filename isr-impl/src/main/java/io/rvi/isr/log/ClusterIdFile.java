@@ -38,8 +38,8 @@ public final class ClusterIdFile {
       throw new LogFailure(
           LogFailure.Kind.DAMAGED,
           e.getMessage()
-              + ": restore it from another node's directory, or delete it if this"
-              + " node is configured with its own cluster's ZooKeeper",
+              + ": restore it from another node's directory, or check that this node is configured"
+              + " with its own cluster's ZooKeeper and only then delete it",
           e);
     } catch (IOException e) {
       throw failure("read", e);

@@ -55,7 +55,8 @@ public final class Departures {
           file.path()
               + " does not record the epoch in which the replica left ("
               + e.getMessage()
-              + "): empty the node's data directory to replicate it again",
+              + "): check that each partition on this node has a leader on another node, and only"
+              + " then move this node's data directory away to replicate it again",
           e);
     } catch (IOException e) {
       throw new LogFailure(LogFailure.Kind.DISK, "cannot read " + file.path() + ": " + e, e);

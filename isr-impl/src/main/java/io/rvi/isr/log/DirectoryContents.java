@@ -69,7 +69,7 @@ final class DirectoryContents {
             + (names.contains(StorageIdentity.FILE)
                 ? ", and its identity file is of another kind"
                 : ", and no identity file")
-            + "; nothing was changed: give this node an empty directory, or its own",
+            + "; nothing was changed: keep these files, and give this node an empty directory, or its own",
         null);
   }
 

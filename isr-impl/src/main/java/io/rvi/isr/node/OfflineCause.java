@@ -69,8 +69,9 @@ final class OfflineCause {
               + " (empty, if its data is lost), or see its status if it is running";
       case TWO_HISTORIES ->
           " is offline because this node stored new records after ZooKeeper was restored, and"
-              + " another may have older ones that it lacks: stop all nodes, move the partition's"
-              + " directory away either here or on all others, and start them again";
+              + " another may have older ones that it lacks: stop all nodes, and check with dump-log"
+              + " which records you can give up; then move the partition's directory away either"
+              + " here or on all others, keep it, and start them again";
     };
   }
 
@@ -88,6 +89,7 @@ final class OfflineCause {
         + "/"
         + name
         + ", but ZooKeeper does not have that topic: restore a ZooKeeper backup made after its"
-        + " creation, or move that directory away on every node to give the records up";
+        + " creation, or check with dump-log that you can give the records up and then move that"
+        + " directory away on every node";
   }
 }

@@ -49,7 +49,8 @@ public final class StoppedNode {
           logs
               + " holds "
               + found
-              + ", from different topics with the same name; remove the older one");
+              + ", from different topics with the same name; check with dump-log which one you want,"
+              + " and move the other out of a copy of the data directory");
     }
     return StoppedLog.open(disk, logs.resolve(found.get(0)));
   }

@@ -34,6 +34,6 @@ class DeparturesTest {
     assertThatThrownBy(() -> departures.epoch(REPLICA))
         .isInstanceOf(LogFailure.class)
         .hasMessageContaining(REPLICA)
-        .hasMessageContaining("empty the node's data directory");
+        .hasMessageContaining("check that each partition on this node has a leader");
   }
 }

@@ -187,6 +187,8 @@ class StalledPeerTest {
 
     assertThat(partitions).isGreaterThan(1);
     assertThat(follower.isOpen()).isTrue();
+    channel.pipeline().removeFirst();
+    channel.flush();
     channel.finishAndReleaseAll();
   }
 
