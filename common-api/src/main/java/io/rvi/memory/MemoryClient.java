@@ -88,10 +88,10 @@ final class MemoryClient implements LogClient {
 
   @Override
   public CompletableFuture<Void> createTopic(String name, int partitions, int replicas) {
-    String complaint = complaint(name, partitions, replicas);
-    if (!complaint.isEmpty()) {
+    String validationError = validationError(name, partitions, replicas);
+    if (!validationError.isEmpty()) {
       return CompletableFuture.failedFuture(
-          new RequestFailedException(ErrorCode.INVALID_ARGUMENT, complaint));
+          new RequestFailedException(ErrorCode.INVALID_ARGUMENT, validationError));
     }
     Replication replication = spec.settings().get(MemoryBackend.REPLICATION);
     return submit(
@@ -108,7 +108,7 @@ final class MemoryClient implements LogClient {
         .thenApply(topic -> null);
   }
 
-  private String complaint(String name, int partitions, int replicas) {
+  private String validationError(String name, int partitions, int replicas) {
     int nodes = spec.nodes().size();
     if (!TOPIC_NAME.matcher(name).matches()) {
       return "topic name \""
@@ -141,11 +141,11 @@ final class MemoryClient implements LogClient {
   @Override
   public CompletableFuture<Void> reassign(String topic, int partition, List<NodeId> replicas) {
     List<NodeId> wanted = List.copyOf(replicas);
-    String complaint =
+    String validationError =
         ReassignmentCheck.complaint(topic + "-" + partition, wanted, spec.nodes().keySet());
-    if (!complaint.isEmpty()) {
+    if (!validationError.isEmpty()) {
       return CompletableFuture.failedFuture(
-          new RequestFailedException(ErrorCode.INVALID_ARGUMENT, complaint));
+          new RequestFailedException(ErrorCode.INVALID_ARGUMENT, validationError));
     }
     return change(topic, partition, found -> cluster.reassign(found, wanted));
   }

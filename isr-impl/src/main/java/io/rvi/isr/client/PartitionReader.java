@@ -56,7 +56,7 @@ final class PartitionReader {
         operation ->
             attempt(
                 operation,
-                new Question(asked, bytesMax, consistency),
+                new ReadParameters(asked, bytesMax, consistency),
                 (reply, payload) -> read(operation, reply, payload, fromOffset, maxBytes)));
   }
 
@@ -66,7 +66,7 @@ final class PartitionReader {
         operation ->
             attempt(
                 operation,
-                new Question(HIGH_WATERMARK_ONLY, 0, Consistency.COMMITTED),
+                new ReadParameters(HIGH_WATERMARK_ONLY, 0, Consistency.COMMITTED),
                 (reply, payload) -> operation.succeed(reply.startOffset())));
   }
 
@@ -76,14 +76,14 @@ final class PartitionReader {
         operation ->
             attempt(
                 operation,
-                new Question(HIGH_WATERMARK_ONLY, 0, consistency),
+                new ReadParameters(HIGH_WATERMARK_ONLY, 0, consistency),
                 (reply, payload) -> {
                   learn(reply);
                   operation.succeed(highWatermark);
                 }));
   }
 
-  private record Question(long fromOffset, int bytesMax, Consistency consistency) {}
+  private record ReadParameters(long fromOffset, int bytesMax, Consistency consistency) {}
 
   /** What to do with the reply that an attempt brought. */
   private interface Success {
@@ -122,7 +122,7 @@ final class PartitionReader {
     }
   }
 
-  private <T> void attempt(Operation<T> operation, Question question, Success success) {
+  private <T> void attempt(Operation<T> operation, ReadParameters parameters, Success success) {
     Route route = topic.route(partition);
     if (route == null) {
       refreshAndRetry(operation, null);
@@ -132,12 +132,14 @@ final class PartitionReader {
         new ReadRequest(
             route.topicId(),
             partition,
-            question.fromOffset(),
-            question.bytesMax(),
-            question.consistency(),
+            parameters.fromOffset(),
+            parameters.bytesMax(),
+            parameters.consistency(),
             0);
     long timeoutNanos = Math.min(operation.leftNanos(), client.settings().patienceNanos());
-    route.leader().request(request, null, timeoutNanos, new Answer<>(operation, question, success));
+    route
+        .leader()
+        .request(request, null, timeoutNanos, new Answer<>(operation, parameters, success));
   }
 
   /**
@@ -168,12 +170,12 @@ final class PartitionReader {
   /** The end of one attempt. */
   private final class Answer<T> implements ReplyHandler {
     private final Operation<T> operation;
-    private final Question question;
+    private final ReadParameters parameters;
     private final Success success;
 
-    Answer(Operation<T> operation, Question question, Success success) {
+    Answer(Operation<T> operation, ReadParameters parameters, Success success) {
       this.operation = operation;
-      this.question = question;
+      this.parameters = parameters;
       this.success = success;
     }
 
@@ -205,7 +207,7 @@ final class PartitionReader {
 
     /** A replica that is behind may know less than one that answered before; it will catch up. */
     private void outOfRange(String detail) {
-      if (question.fromOffset() <= highWatermark) {
+      if (parameters.fromOffset() <= highWatermark) {
         operation.again(ErrorCode.OFFSET_OUT_OF_RANGE, detail);
       } else {
         operation.fail(ErrorCode.OFFSET_OUT_OF_RANGE, detail);

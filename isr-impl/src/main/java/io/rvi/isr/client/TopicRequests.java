@@ -49,13 +49,13 @@ final class TopicRequests {
 
   CompletableFuture<Void> create(String name, int partitions, int replicas) {
     CreateTopicRequest request = new CreateTopicRequest(name, partitions, replicas);
-    String complaint = complaint(request);
+    String validationError = validationError(request);
     AtomicBoolean created = new AtomicBoolean();
     return client.operate(
         "creation of topic " + name,
         operation -> {
-          if (!complaint.isEmpty()) {
-            operation.fail(ErrorCode.INVALID_ARGUMENT, complaint);
+          if (!validationError.isEmpty()) {
+            operation.fail(ErrorCode.INVALID_ARGUMENT, validationError);
           } else if (created.get()) {
             awaitLeaders(operation, client.topic(name));
           } else {
@@ -71,7 +71,7 @@ final class TopicRequests {
         });
   }
 
-  private String complaint(CreateTopicRequest request) {
+  private String validationError(CreateTopicRequest request) {
     int count = nodes.size();
     if (!TOPIC_NAME.matcher(request.topic()).matches()) {
       return "topic name \""
@@ -122,7 +122,7 @@ final class TopicRequests {
             noLeader(operation, view);
           }
         };
-    new Survey(view, check).ask(links, topicId, spareNanos);
+    new ReplicaQuery(view, check).ask(links, topicId, spareNanos);
   }
 
   private static void noLeader(Operation<Void> operation, TopicView view) {
@@ -132,14 +132,14 @@ final class TopicRequests {
   CompletableFuture<Void> reassign(String topic, int partition, List<NodeId> replicas) {
     List<NodeId> wanted = List.copyOf(replicas);
     String name = topic + "-" + partition;
-    String complaint = ReassignmentCheck.complaint(name, wanted, nodes.ids());
+    String validationError = ReassignmentCheck.complaint(name, wanted, nodes.ids());
     List<Integer> ids = wanted.stream().map(NodeId::value).toList();
     long wish = ThreadLocalRandom.current().nextLong();
     return client.operate(
         "reassignment of " + name,
         operation -> {
-          if (!complaint.isEmpty()) {
-            operation.fail(ErrorCode.INVALID_ARGUMENT, complaint);
+          if (!validationError.isEmpty()) {
+            operation.fail(ErrorCode.INVALID_ARGUMENT, validationError);
           } else {
             whenItExists(
                 operation,
@@ -241,18 +241,18 @@ final class TopicRequests {
     } else if (topicId == null || !view.fresh()) {
       operation.again(ErrorCode.NO_LEADER, view.lastFailure());
     } else {
-      new Survey(view, operation::succeed).ask(nodes.all(), topicId, operation.leftNanos());
+      new ReplicaQuery(view, operation::succeed).ask(nodes.all(), topicId, operation.leftNanos());
     }
   }
 
   /** Gathers what nodes say of their replicas. */
-  private final class Survey {
+  private final class ReplicaQuery {
     private final TopicView view;
     private final Consumer<TopicDescription> done;
     private final TreeMap<Integer, DescribeReply> answers = new TreeMap<>();
     private int due;
 
-    Survey(TopicView view, Consumer<TopicDescription> done) {
+    ReplicaQuery(TopicView view, Consumer<TopicDescription> done) {
       this.view = view;
       this.done = done;
     }

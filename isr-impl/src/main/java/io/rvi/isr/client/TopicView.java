@@ -31,7 +31,7 @@ final class TopicView {
   private @Nullable UUID topicId;
 
   /** The question that is under way, if any. */
-  private @Nullable Question question;
+  private @Nullable MetadataRefresh refresh;
 
   /** Whether the last question was answered with the topic's state. */
   private boolean fresh;
@@ -127,9 +127,9 @@ final class TopicView {
    */
   void refresh(Runnable then) {
     waiting.add(then);
-    if (question == null) {
-      Question asked = new Question();
-      question = asked;
+    if (refresh == null) {
+      MetadataRefresh asked = new MetadataRefresh();
+      refresh = asked;
       nodes
           .all()
           .forEach(link -> link.request(new MetadataRequest(topic), null, timeoutNanos, asked));
@@ -137,7 +137,7 @@ final class TopicView {
   }
 
   /** A question to every node. */
-  private final class Question implements ReplyHandler {
+  private final class MetadataRefresh implements ReplyHandler {
     /** Nodes that may still answer. */
     private int open = nodes.size();
 
@@ -167,10 +167,10 @@ final class TopicView {
     }
 
     private void over(boolean answered) {
-      if (question != this) {
+      if (refresh != this) {
         return;
       }
-      question = null;
+      refresh = null;
       fresh = answered;
       List<Runnable> done = List.copyOf(waiting);
       waiting.clear();

@@ -19,12 +19,15 @@ final class AbandonableZooKeeper extends ZooKeeper {
   /** Six hours; Curator multiplies by 100 in an int. */
   static final int ENDLESS_MS = Integer.MAX_VALUE / 100;
 
-  private final PromptServers servers;
+  private final FastReconnectHostProvider servers;
   private final int askedTimeoutMs;
   private final long madeNanos = System.nanoTime();
 
   private AbandonableZooKeeper(
-      String connectString, int sessionTimeoutMs, Watcher watcher, PromptServers servers)
+      String connectString,
+      int sessionTimeoutMs,
+      Watcher watcher,
+      FastReconnectHostProvider servers)
       throws IOException {
     super(connectString, sessionTimeoutMs, watcher, false, servers, servers.clientConfig());
     this.servers = servers;
@@ -36,7 +39,7 @@ final class AbandonableZooKeeper extends ZooKeeper {
       int sessionTimeoutMs,
       Watcher watcher,
       AbandonableZooKeeper before,
-      PromptServers servers)
+      FastReconnectHostProvider servers)
       throws IOException {
     super(
         connectString,
@@ -58,7 +61,7 @@ final class AbandonableZooKeeper extends ZooKeeper {
         connectString,
         sessionTimeoutMs,
         watcher,
-        new PromptServers(connectString, sessionTimeoutMs));
+        new FastReconnectHostProvider(connectString, sessionTimeoutMs));
   }
 
   /** A handle that goes on with this one's session, if that lives. */
@@ -68,7 +71,7 @@ final class AbandonableZooKeeper extends ZooKeeper {
         askedTimeoutMs,
         watcher,
         this,
-        new PromptServers(connectString, askedTimeoutMs));
+        new FastReconnectHostProvider(connectString, askedTimeoutMs));
   }
 
   /**

@@ -17,7 +17,7 @@ final class Connection {
   private static final int CLOSE_WAIT_MS = 2_000;
 
   private final CuratorFramework curator;
-  private final Handover handover;
+  private final LoopExecutor loopExecutor;
   private final Listener listener;
   private final Handles handles;
 
@@ -37,8 +37,9 @@ final class Connection {
     void lost();
   }
 
-  Connection(String connectString, int sessionTimeoutMs, Handover handover, Listener listener) {
-    this.handover = handover;
+  Connection(
+      String connectString, int sessionTimeoutMs, LoopExecutor loopExecutor, Listener listener) {
+    this.loopExecutor = loopExecutor;
     this.listener = listener;
     this.handles =
         new Handles(
@@ -84,9 +85,9 @@ final class Connection {
 
   private void changed(ConnectionState state) {
     switch (state) {
-      case CONNECTED, RECONNECTED -> handover.run(this::connected);
-      case SUSPENDED -> handover.run(this::suspended);
-      case LOST -> handover.run(this::lost);
+      case CONNECTED, RECONNECTED -> loopExecutor.run(this::connected);
+      case SUSPENDED -> loopExecutor.run(this::suspended);
+      case LOST -> loopExecutor.run(this::lost);
       case READ_ONLY -> throw new IllegalStateException("no read-only session was asked for");
     }
   }

@@ -35,18 +35,18 @@ public final class Coordination {
   private final ScheduledExecutorService loop;
   private final CoordinationListener listener;
   private final Paths paths;
-  private final Handover handover;
+  private final LoopExecutor loopExecutor;
   private final Connection connection;
   private final ZNodeMirror mirror;
   private final Registration registration;
-  private final Candidacy candidacy;
+  private final ControllerElection controllerElection;
   private final StateWrites writes;
-  private final Foundation foundation;
+  private final ClusterBootstrap bootstrap;
   private final CompletableFuture<UUID> started = new CompletableFuture<>();
 
   private volatile @Nullable Session session;
   private @Nullable UUID clusterId;
-  private final Fence fence;
+  private final SuspensionTimer suspensionTimer;
   private String obstacle;
   private boolean registered;
   private boolean synced;
@@ -64,30 +64,31 @@ public final class Coordination {
     this.loop = loop;
     this.listener = listener;
     this.paths = new Paths(spec.cluster());
-    this.handover = new Handover(loop);
-    this.fence = new Fence(loop, handover, listener::suspended);
+    this.loopExecutor = new LoopExecutor(loop);
+    this.suspensionTimer = new SuspensionTimer(loop, loopExecutor, listener::suspended);
     this.obstacle =
         "ZooKeeper at "
             + spec.connectString()
             + " does not respond: start it, or correct its address";
     int timeoutMs = Math.toIntExact(spec.sessionTimeout().toMillis());
     this.connection =
-        new Connection(spec.connectString(), timeoutMs, handover, new ConnectionEvents());
-    this.mirror = new ZNodeMirror(paths.root(), handover, new MirrorEvents());
+        new Connection(spec.connectString(), timeoutMs, loopExecutor, new ConnectionEvents());
+    this.mirror = new ZNodeMirror(paths.root(), loopExecutor, new MirrorEvents());
     this.registration =
         new Registration(
             paths,
             spec.node(),
             spec.storageId().toString(),
             spec.cleanStop(),
-            handover,
+            loopExecutor,
             new RegistrationEvents());
-    this.candidacy =
-        new Candidacy(paths, spec.node(), mirror, registration::isDead, handover, listener);
-    this.writes = new StateWrites(paths, handover);
-    this.foundation =
-        new Foundation(
-            paths, spec.connectString(), spec.clusterId(), handover, new FoundationEvents());
+    this.controllerElection =
+        new ControllerElection(
+            paths, spec.node(), mirror, registration::isDead, loopExecutor, listener);
+    this.writes = new StateWrites(paths, loopExecutor);
+    this.bootstrap =
+        new ClusterBootstrap(
+            paths, spec.connectString(), spec.clusterId(), loopExecutor, new BootstrapEvents());
   }
 
   /**
@@ -169,9 +170,9 @@ public final class Coordination {
     writes.confirm(partition, version, outcome);
   }
 
-  /** Gives the office of controller up, if this node holds it, and stands again. */
+  /** Resigns if this node is the controller, and takes part in the next election. */
   public void standAgain() {
-    candidacy.standAgain();
+    controllerElection.standAgain();
   }
 
   /**
@@ -193,14 +194,14 @@ public final class Coordination {
    * reached. Waits seconds at the most; nothing is told any more.
    */
   public void close() {
-    handover.close();
+    loopExecutor.close();
     endStart();
     connection.close();
   }
 
   /** Ends as a killed process would: the session expires by itself. Nothing is told any more. */
   public void abandon() {
-    handover.close();
+    loopExecutor.close();
     endStart();
     connection.abandon();
   }
@@ -223,14 +224,14 @@ public final class Coordination {
     return result -> {
       outcome.accept(result);
       if (result instanceof WriteOutcome.ControllerMoved) {
-        candidacy.fenced(controllerEpoch);
+        controllerElection.fenced(controllerEpoch);
       }
     };
   }
 
   /** Runs the work on the loop, unless this has ended by then. */
   private ScheduledFuture<?> after(long delayMs, Runnable work) {
-    return loop.schedule(() -> handover.run(work), delayMs, TimeUnit.MILLISECONDS);
+    return loop.schedule(() -> loopExecutor.run(work), delayMs, TimeUnit.MILLISECONDS);
   }
 
   private void startTimedOut() {
@@ -248,7 +249,7 @@ public final class Coordination {
   private void begin(Session connected) {
     synced = false;
     mirror.connected(connected);
-    candidacy.connected(connected);
+    controllerElection.connected(connected);
     registration.connected(connected);
     writes.connected(connected);
   }
@@ -257,7 +258,7 @@ public final class Coordination {
     UUID id = clusterId;
     if (registered && synced && id != null) {
       started.complete(id);
-      candidacy.look();
+      controllerElection.look();
     }
   }
 
@@ -270,7 +271,7 @@ public final class Coordination {
   private final class ConnectionEvents implements Connection.Listener {
     @Override
     public void connected(Session connected) {
-      fence.disarm();
+      suspensionTimer.disarm();
       long askedMs = spec.sessionTimeout().toMillis();
       if (connected.timeoutMs() > askedMs) {
         fail(connected.tooLong(spec));
@@ -287,7 +288,7 @@ public final class Coordination {
       boolean resumed = before != null && before.id() == connected.id();
       session = connected;
       if (clusterId == null) {
-        foundation.begin(connected);
+        bootstrap.begin(connected);
       } else {
         begin(connected);
       }
@@ -303,26 +304,26 @@ public final class Coordination {
       writes.disconnected();
       Session by = session;
       if (by != null) {
-        fence.arm(by.timeoutMs());
+        suspensionTimer.arm(by.timeoutMs());
       }
     }
 
     @Override
     public void lost() {
-      fence.disarm();
+      suspensionTimer.disarm();
       mirror.disconnected();
       registration.disconnected();
       writes.disconnected();
       registered = false;
-      candidacy.lost();
+      controllerElection.lost();
       listener.lost();
     }
   }
 
   /** The cluster's foundation. */
-  private final class FoundationEvents implements Foundation.Listener {
+  private final class BootstrapEvents implements ClusterBootstrap.Listener {
     @Override
-    public void founded(UUID found) {
+    public void bootstrapped(UUID found) {
       clusterId = found;
       Session by = session;
       if (by != null) {
@@ -341,7 +342,7 @@ public final class Coordination {
     @Override
     public void changed(String path, @Nullable ZNode before, @Nullable ZNode after) {
       if (path.equals(paths.controller())) {
-        listener.controller(Candidacy.nodeOf(after));
+        listener.controller(ControllerElection.nodeOf(after));
       } else if (path.startsWith(paths.nodes() + "/")) {
         if (synced) {
           tellNodes();
@@ -357,14 +358,14 @@ public final class Coordination {
         registration.changed(after);
       }
       if (synced && registered && path.startsWith(paths.controller())) {
-        candidacy.look();
+        controllerElection.look();
       }
     }
 
     @Override
     public void synced() {
       UUID id = clusterId;
-      if (id == null || !foundation.isStill(id, mirror.get(paths.clusterId()))) {
+      if (id == null || !bootstrap.isStill(id, mirror.get(paths.clusterId()))) {
         return;
       }
       synced = true;
@@ -385,7 +386,7 @@ public final class Coordination {
     }
 
     @Override
-    public void inTheWay(String message) {
+    public void conflict(String message) {
       obstacle = message;
       if (started.isDone()) {
         fail(new StartException(StartException.Kind.CONFIGURATION, message, null));

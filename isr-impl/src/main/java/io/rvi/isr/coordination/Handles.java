@@ -13,18 +13,18 @@ import org.jspecify.annotations.Nullable;
  * itself, with its threads and its session.
  */
 final class Handles implements ZookeeperFactory {
-  private final Maker maker;
+  private final Factory factory;
   private volatile @Nullable AbandonableZooKeeper newest;
   private volatile boolean ending;
 
   /** Makes a handle with a session of its own. */
-  interface Maker {
+  interface Factory {
     AbandonableZooKeeper make(String connectString, int sessionTimeoutMs, Watcher watcher)
         throws IOException;
   }
 
-  Handles(Maker maker) {
-    this.maker = maker;
+  Handles(Factory factory) {
+    this.factory = factory;
   }
 
   /** The newest handle, or null before the first. */
@@ -54,7 +54,7 @@ final class Handles implements ZookeeperFactory {
     AbandonableZooKeeper made =
         before != null && before.mayLeaveASession()
             ? before.successor(connectString, watcher)
-            : maker.make(connectString, sessionTimeoutMs, watcher);
+            : factory.make(connectString, sessionTimeoutMs, watcher);
     newest = made;
     if (ending) {
       made.abandon(); // end() may have looked just before.

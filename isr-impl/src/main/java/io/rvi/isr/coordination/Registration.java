@@ -33,7 +33,7 @@ final class Registration {
   private final NodeId node;
   private final String storageId;
   private final boolean cleanStop;
-  private final Handover handover;
+  private final LoopExecutor loopExecutor;
   private final Listener listener;
   private final Set<Long> deadSessions = new HashSet<>();
   private @Nullable Session session;
@@ -47,7 +47,7 @@ final class Registration {
     void registered(long incarnation);
 
     /** Another node holds our id for now. */
-    void inTheWay(String message);
+    void conflict(String message);
   }
 
   Registration(
@@ -55,13 +55,13 @@ final class Registration {
       NodeId node,
       String storageId,
       boolean cleanStop,
-      Handover handover,
+      LoopExecutor loopExecutor,
       Listener listener) {
     this.path = paths.node(node);
     this.node = node;
     this.storageId = storageId;
     this.cleanStop = cleanStop;
-    this.handover = handover;
+    this.loopExecutor = loopExecutor;
     this.listener = listener;
   }
 
@@ -107,7 +107,7 @@ final class Registration {
             Paths.OPEN,
             CreateMode.EPHEMERAL,
             (code, at, context, name, stat) ->
-                handover.run(() -> created(by, Code.get(code), stat)),
+                loopExecutor.run(() -> created(by, Code.get(code), stat)),
             null);
   }
 
@@ -131,7 +131,7 @@ final class Registration {
             path,
             false,
             (code, at, context, data, stat) ->
-                handover.run(
+                loopExecutor.run(
                     () ->
                         looked(
                             by,
@@ -156,7 +156,7 @@ final class Registration {
       replace(by, found);
     } else {
       underWay = false;
-      listener.inTheWay(
+      listener.conflict(
           "node id "
               + node
               + " is in use by a node with another data directory ("
@@ -176,7 +176,7 @@ final class Registration {
         .multi(
             ops,
             (code, at, context, results) ->
-                handover.run(
+                loopExecutor.run(
                     () -> {
                       if (by.equals(session)) {
                         // Whatever the answer, the znode says what is true, and its czxid.

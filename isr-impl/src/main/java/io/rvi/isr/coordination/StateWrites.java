@@ -27,15 +27,15 @@ final class StateWrites {
   private static final int WAITING_MAX = 65_536;
 
   private final Paths paths;
-  private final Handover handover;
+  private final LoopExecutor loopExecutor;
   private final Queue<Waiting> waiting = new ArrayDeque<>();
   private @Nullable Session session;
 
   private record Waiting(Consumer<Session> send) {}
 
-  StateWrites(Paths paths, Handover handover) {
+  StateWrites(Paths paths, LoopExecutor loopExecutor) {
     this.paths = paths;
-    this.handover = handover;
+    this.loopExecutor = loopExecutor;
   }
 
   void connected(Session connected) {
@@ -65,7 +65,7 @@ final class StateWrites {
                     content,
                     checked(expectedVersion),
                     (code, at, context, stat) ->
-                        handover.run(
+                        loopExecutor.run(
                             () ->
                                 end(
                                     by,
@@ -129,7 +129,7 @@ final class StateWrites {
                   path,
                   false,
                   (code, at, context, data, stat) ->
-                      handover.run(
+                      loopExecutor.run(
                           () -> {
                             if (data != null && stat != null) {
                               current.accept(StateText.state(ZNode.of(path, data, stat)));
@@ -154,7 +154,7 @@ final class StateWrites {
                 .multi(
                     ops,
                     (code, at, context, results) ->
-                        handover.run(
+                        loopExecutor.run(
                             () -> {
                               if (asController && isFenced(results)) {
                                 outcome.accept(new WriteOutcome.ControllerMoved());
@@ -194,7 +194,7 @@ final class StateWrites {
             path,
             false,
             (code, at, context, data, stat) ->
-                handover.run(
+                loopExecutor.run(
                     () -> {
                       if (Code.get(code) == Code.OK && data != null && stat != null) {
                         outcome.accept(

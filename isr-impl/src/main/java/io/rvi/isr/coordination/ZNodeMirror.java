@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ZNodeMirror {
   private final String root;
-  private final Handover handover;
+  private final LoopExecutor loopExecutor;
   private final Listener listener;
   private final NavigableMap<String, ZNode> nodes = new TreeMap<>();
 
@@ -58,9 +58,9 @@ final class ZNodeMirror {
     void synced();
   }
 
-  ZNodeMirror(String root, Handover handover, Listener listener) {
+  ZNodeMirror(String root, LoopExecutor loopExecutor, Listener listener) {
     this.root = root;
-    this.handover = handover;
+    this.loopExecutor = loopExecutor;
     this.listener = listener;
   }
 
@@ -91,7 +91,7 @@ final class ZNodeMirror {
               root,
               this::event,
               AddWatchMode.PERSISTENT_RECURSIVE,
-              (code, path, context) -> handover.run(() -> watched(asked, connected, code)),
+              (code, path, context) -> loopExecutor.run(() -> watched(asked, connected, code)),
               null);
     } else {
       // The client re-armed the watch as it reconnected, before any request that is sent now.
@@ -150,7 +150,7 @@ final class ZNodeMirror {
         .sync(
             root,
             (code, path, context) ->
-                handover.run(
+                loopExecutor.run(
                     () -> {
                       if (Code.get(code) == Code.OK && session != null) {
                         whenAtRest(inStep, cutOff);
@@ -171,7 +171,7 @@ final class ZNodeMirror {
 
   private void event(WatchedEvent event) {
     if (event.getType() != Watcher.Event.EventType.None && event.getPath() != null) {
-      handover.run(() -> reread(event.getPath()));
+      loopExecutor.run(() -> reread(event.getPath()));
     }
   }
 
@@ -192,7 +192,7 @@ final class ZNodeMirror {
             path,
             false,
             (code, at, context, data, stat) ->
-                handover.run(() -> answered(asked, path, Code.get(code), data, stat)),
+                loopExecutor.run(() -> answered(asked, path, Code.get(code), data, stat)),
             null);
   }
 
@@ -233,7 +233,7 @@ final class ZNodeMirror {
             path,
             false,
             (int code, String at, Object context, List<String> children) ->
-                handover.run(() -> listed(asked, path, Code.get(code), children)),
+                loopExecutor.run(() -> listed(asked, path, Code.get(code), children)),
             null);
   }
 

@@ -23,7 +23,7 @@ public final class DiskLane {
   private final Executor pool;
   private final Executor owner;
   private final Consumer<IOException> failed;
-  private final ArrayDeque<Piece> queue = new ArrayDeque<>();
+  private final ArrayDeque<Task> queue = new ArrayDeque<>();
   private @Nullable CountDownLatch underWay;
   private boolean closed;
 
@@ -49,7 +49,7 @@ public final class DiskLane {
     void run() throws IOException;
   }
 
-  private record Piece(Supplier<Work> prepare, Runnable done) {}
+  private record Task(Supplier<Work> prepare, Runnable done) {}
 
   /**
    * Queues a piece of work.
@@ -59,23 +59,23 @@ public final class DiskLane {
    */
   public void submit(Supplier<Work> prepare, Runnable done) {
     if (!closed) {
-      queue.add(new Piece(prepare, done));
+      queue.add(new Task(prepare, done));
       startNext();
     }
   }
 
   private void startNext() {
-    Piece piece = underWay == null ? queue.poll() : null;
-    if (piece == null) {
+    Task task = underWay == null ? queue.poll() : null;
+    if (task == null) {
       return;
     }
-    Work work = piece.prepare().get();
+    Work work = task.prepare().get();
     CountDownLatch latch = new CountDownLatch(1);
     underWay = latch;
-    pool.execute(() -> runPiece(piece, work, latch));
+    pool.execute(() -> runPiece(task, work, latch));
   }
 
-  private void runPiece(Piece piece, Work work, CountDownLatch latch) {
+  private void runPiece(Task task, Work work, CountDownLatch latch) {
     @Nullable IOException failure = null;
     try {
       work.run();
@@ -91,13 +91,13 @@ public final class DiskLane {
     }
     IOException outcome = failure;
     try {
-      owner.execute(() -> ended(piece, outcome));
+      owner.execute(() -> ended(task, outcome));
     } catch (RejectedExecutionException e) {
       // The owner has ended, and with it everybody who could wait for this.
     }
   }
 
-  private void ended(Piece piece, @Nullable IOException failure) {
+  private void ended(Task task, @Nullable IOException failure) {
     underWay = null;
     if (closed) {
       return;
@@ -108,7 +108,7 @@ public final class DiskLane {
       failed.accept(failure);
       return;
     }
-    piece.done().run();
+    task.done().run();
     startNext();
   }
 

@@ -143,7 +143,7 @@ public final class PartitionLog {
     health.checkUsable();
     long baseOffset = endOffset();
     BatchBytes.stamp(batch, batch.position(), baseOffset, epoch, timestampMs);
-    write(batch, List.of(BatchIntake.header(batch, baseOffset, place.directory())));
+    write(batch, List.of(BatchValidator.header(batch, baseOffset, place.directory())));
     return baseOffset;
   }
 
@@ -158,7 +158,7 @@ public final class PartitionLog {
     health.checkUsable();
     // This replica may have led an epoch without records, and its successor may have older ones.
     sideFiles.epochsChanged(epochs.truncateFrom(endOffset()));
-    write(batches, BatchIntake.check(batches, endOffset(), epochs.newest(), place.directory()));
+    write(batches, BatchValidator.check(batches, endOffset(), epochs.newest(), place.directory()));
   }
 
   private void write(ByteBuffer batches, List<BatchHeader> headers) throws LogFailure {
@@ -307,7 +307,7 @@ public final class PartitionLog {
       flusher.truncated(chain.startOffset());
       highWatermark = Math.min(highWatermark, endOffset());
       sideFiles.lowerCheckpoint(startOffset(), startOffset(), highWatermark);
-      SetAside.move(place.disk(), place.directory(), chain, damage);
+      DamagedSegments.move(place.disk(), place.directory(), chain, damage);
       health.damageSetAside();
     } catch (IOException e) {
       throw fail("set damage aside in", e);

@@ -49,21 +49,21 @@ final class SegmentScan {
       try {
         BatchHeader header = batchAt(segment.bytes());
         if (header.baseOffset() != segment.endOffset()) {
-          throw new IllegalPlace();
+          throw new UnexpectedOffset();
         }
         segment.note(header);
         eachBatch.accept(header);
       } catch (BatchException e) {
         fault = e.fault();
-      } catch (IllegalPlace e) {
+      } catch (UnexpectedOffset e) {
         fault = BatchFault.FIELD;
       }
     }
   }
 
   /** An intact batch of another offset than the next one. */
-  private static final class IllegalPlace extends Exception {
-    IllegalPlace() {
+  private static final class UnexpectedOffset extends Exception {
+    UnexpectedOffset() {
       super("", null, false, false);
     }
   }

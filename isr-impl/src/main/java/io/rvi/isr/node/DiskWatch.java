@@ -81,7 +81,7 @@ final class DiskWatch {
   void start() {
     var unused =
         timer.scheduleWithFixedDelay(
-            () -> look(System.nanoTime()), periodNanos, periodNanos, TimeUnit.NANOSECONDS);
+            () -> check(System.nanoTime()), periodNanos, periodNanos, TimeUnit.NANOSECONDS);
   }
 
   /**
@@ -105,7 +105,7 @@ final class DiskWatch {
    *
    * @param nowNanos the time on a monotonic clock
    */
-  void look(long nowNanos) {
+  void check(long nowNanos) {
     for (WatchedDisk.Worker worker : disk.workers()) {
       StallDetector detector =
           detectors.computeIfAbsent(
@@ -114,7 +114,7 @@ final class DiskWatch {
       if (detector.isStalled(worker.ended(), worker.begun(), nowNanos)
           && detector.stoodStillNanos() >= nanosMax) {
         timer.shutdown();
-        tell(words(worker, detector.stoodStillNanos(), nanosMax));
+        tell(describe(worker, detector.stoodStillNanos(), nanosMax));
         return;
       }
     }
@@ -128,7 +128,7 @@ final class DiskWatch {
     }
   }
 
-  private static String words(WatchedDisk.Worker worker, long nanos, long nanosMax) {
+  private static String describe(WatchedDisk.Worker worker, long nanos, long nanosMax) {
     return "the disk hangs: "
         + worker.work()
         + " has been running for "

@@ -40,10 +40,10 @@ final class HostedReplica implements LogListener {
   private static final int TURN_EVENTS_MAX = 1_024;
 
   private final TopicPartition partition;
-  private final ReplicaSurroundings around;
+  private final ReplicaContext context;
   private final ReplicaCore core;
   private final Effects effects = new Effects();
-  private final EffectWorker worker;
+  private final EffectExecutor executor;
   private final ArrayDeque<Queued> queue = new ArrayDeque<>();
   private final List<ByteBuf> spent = new ArrayList<>();
   private final List<Runnable> settled = new ArrayList<>();
@@ -79,18 +79,18 @@ final class HostedReplica implements LogListener {
       TopicPartition partition,
       UUID topicId,
       OpenedLog opened,
-      ReplicaSurroundings around,
+      ReplicaContext context,
       LongConsumer left)
       throws LogFailure {
     this.partition = partition;
-    this.around = around;
+    this.context = context;
     this.left = left;
-    ReplicaConfig config = around.settings().replica();
+    ReplicaConfig config = context.settings().replica();
     this.core = new ReplicaCore(self, partition, topicId, opened.recovered(config), config);
-    this.worker = new EffectWorker(partition, opened.log(), around, this);
+    this.executor = new EffectExecutor(partition, opened.log(), context, this);
     opened.attach(this);
-    core.start(around.clock().monotonicMs(), effects);
-    worker.perform(effects);
+    core.start(context.clock().monotonicMs(), effects);
+    executor.perform(effects);
     effects.clear();
   }
 
@@ -105,11 +105,11 @@ final class HostedReplica implements LogListener {
 
   /** Why the partition is offline and what to do, or null if this node knows of no cause. */
   @Nullable String offlineCause() {
-    return OfflineCause.of(partition, around.view(), core.obstacle());
+    return OfflineCause.of(partition, context.view(), core.obstacle());
   }
 
   PartitionLog log() {
-    return worker.log();
+    return executor.log();
   }
 
   /** Queues an event that has no network buffer. */
@@ -130,12 +130,12 @@ final class HostedReplica implements LogListener {
 
   /** Drives the replica's timers and checks for records past retention. */
   void tick() {
-    if (worker.isFetching()) {
+    if (executor.isFetching()) {
       submit(new ReplicaEvent.FetchPending());
     }
     submit(new ReplicaEvent.Tick());
-    if (!around.settings().log().retention().equals(Retention.ALL)) {
-      long start = log().expired(core.status().highWatermark(), around.clock().wallMs());
+    if (!context.settings().log().retention().equals(Retention.ALL)) {
+      long start = log().expired(core.status().highWatermark(), context.clock().wallMs());
       if (start > log().startOffset()) {
         submit(new ReplicaEvent.RecordsExpired(start));
       }
@@ -143,18 +143,18 @@ final class HostedReplica implements LogListener {
   }
 
   /** Queues a client's append. Retains {@code bytes}, which backs the batch. */
-  void produce(Asker asker, StoredBatch batch, ByteBuf bytes) {
+  void produce(RequestContext caller, StoredBatch batch, ByteBuf bytes) {
     long deadlineMs = deadlineMs();
-    queue(new ReplicaEvent.Produce(worker.expect(asker), batch, deadlineMs), bytes.retain());
+    queue(new ReplicaEvent.Produce(executor.expect(caller), batch, deadlineMs), bytes.retain());
   }
 
-  void read(Asker asker, ReadRequest request) {
+  void read(RequestContext caller, ReadRequest request) {
     long deadlineMs = deadlineMs();
     long waitUntilMs =
-        Math.min(deadlineMs, around.clock().monotonicMs() + Math.max(0, request.waitMaxMs()));
+        Math.min(deadlineMs, context.clock().monotonicMs() + Math.max(0, request.waitMaxMs()));
     submit(
         new ReplicaEvent.Read(
-            worker.expect(asker),
+            executor.expect(caller),
             request.fromOffset(),
             request.bytesMax(),
             waitUntilMs,
@@ -162,8 +162,8 @@ final class HostedReplica implements LogListener {
             request.consistency()));
   }
 
-  void fetch(Asker asker, FetchRequest request) {
-    submit(new ReplicaEvent.FetchReceived(worker.expect(asker), request));
+  void fetch(RequestContext caller, FetchRequest request) {
+    submit(new ReplicaEvent.FetchReceived(executor.expect(caller), request));
   }
 
   void report(DurableReport report) {
@@ -192,7 +192,7 @@ final class HostedReplica implements LogListener {
 
   @Override
   public void flushed(long durableOffset) {
-    submit(new ReplicaEvent.Flushed(durableOffset, worker.flushGeneration()));
+    submit(new ReplicaEvent.Flushed(durableOffset, executor.flushGeneration()));
   }
 
   @Override
@@ -215,7 +215,7 @@ final class HostedReplica implements LogListener {
   }
 
   private long deadlineMs() {
-    return around.clock().monotonicMs() + around.settings().requestDeadline().toMillis();
+    return context.clock().monotonicMs() + context.settings().requestDeadline().toMillis();
   }
 
   private void queue(ReplicaEvent event, @Nullable ByteBuf bytes) {
@@ -240,7 +240,7 @@ final class HostedReplica implements LogListener {
   private void planTurn() {
     if (!turnPlanned) {
       turnPlanned = true;
-      around.loop().execute(turn);
+      context.loop().execute(turn);
     }
   }
 
@@ -249,7 +249,7 @@ final class HostedReplica implements LogListener {
   private void planTurnSoon() {
     if (!soonPlanned) {
       soonPlanned = true;
-      around
+      context
           .loop()
           .schedule(
               () -> {
@@ -271,7 +271,7 @@ final class HostedReplica implements LogListener {
       if (effects.isTurnWanted()) {
         planTurnSoon();
       }
-      worker.perform(effects);
+      executor.perform(effects);
     } catch (RuntimeException | Error e) {
       halt(e);
     } finally {
@@ -295,14 +295,14 @@ final class HostedReplica implements LogListener {
   private void halt(Throwable fault) {
     LOG.error("{} halts after an internal error", partition, fault);
     String reason = "internal error: " + fault;
-    around.failed().accept(partition + ": " + reason);
+    context.failed().accept(partition + ": " + reason);
     settled.clear();
-    worker.dropAskers();
-    core.handle(new ReplicaEvent.IoFailed(reason), around.clock().monotonicMs(), new Effects());
+    executor.disconnectCallers();
+    core.handle(new ReplicaEvent.IoFailed(reason), context.clock().monotonicMs(), new Effects());
   }
 
   private void handleQueued() {
-    long nowMs = around.clock().monotonicMs();
+    long nowMs = context.clock().monotonicMs();
     for (int handled = 0; isMore(handled); handled++) {
       Queued next = queue.poll();
       if (next.bytes() != null) {

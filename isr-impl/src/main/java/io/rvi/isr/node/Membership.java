@@ -33,7 +33,7 @@ final class Membership {
   private final Peers peers;
   private final Coordination coordination;
   private final Replicas replicas;
-  private final ControllerOffice office;
+  private final ControllerRunner controllerRunner;
   private final ReplicaWatch watch;
 
   /** Must be called on the event loop, after the node's storage has been opened. */
@@ -42,29 +42,31 @@ final class Membership {
     this.spec = spec;
     this.loop = node.loop();
     this.view = node.view();
-    this.peers = new Peers(spec, node.transport(), loop, node.desk());
-    ClusterNews news =
-        new ClusterNews(
+    this.peers = new Peers(spec, node.transport(), loop, node.dispatcher());
+    ClusterEventDispatcher events =
+        new ClusterEventDispatcher(
             spec.id(), coordinationSpec.storageId(), view, node::failed, node::startOver);
-    this.coordination = new Coordination(coordinationSpec, loop, news);
+    this.coordination = new Coordination(coordinationSpec, loop, events);
     this.replicas =
         new Replicas(
             node.storage(),
             spec.peers().keySet(),
-            new ReplicaSurroundings(
+            new ReplicaContext(
                 loop, Clock.SYSTEM, peers, coordination, view, settings, node::failed));
-    this.office =
-        new ControllerOffice(
+    this.controllerRunner =
+        new ControllerRunner(
             spec.id(),
             spec.peers().keySet(),
             settings.controller(),
-            new ControllerOffice.Parts(loop, Clock.SYSTEM, coordination, view, peers, replicas),
+            new ControllerRunner.Dependencies(
+                loop, Clock.SYSTEM, coordination, view, peers, replicas),
             node::failed);
     this.watch = new ReplicaWatch(view, replicas, settings);
-    news.tell(replicas, office);
-    AdminDesk admin =
-        new AdminDesk(office, view, spec.peers().keySet(), settings.replica().minInsyncReplicas());
-    node.desk().open(new RequestDesk.Staff(replicas, admin, coordination));
+    events.setRecipients(replicas, controllerRunner);
+    AdminHandler admin =
+        new AdminHandler(
+            controllerRunner, view, spec.peers().keySet(), settings.replica().minInsyncReplicas());
+    node.dispatcher().open(new RequestDispatcher.Handlers(replicas, admin, coordination));
   }
 
   Replicas replicas() {
@@ -90,7 +92,7 @@ final class Membership {
   void tick() {
     peers.dial();
     replicas.tick();
-    office.tick();
+    controllerRunner.tick();
     watch.tick(Clock.SYSTEM.monotonicMs());
   }
 
@@ -127,8 +129,8 @@ final class Membership {
     int controller = view.controllerId();
     if (done.isDone() || self == null) {
       done.complete(false);
-    } else if (office.inOffice()) {
-      office.leave(spec.id(), self.incarnation(), answer -> left(answer, done));
+    } else if (controllerRunner.isActive()) {
+      controllerRunner.leave(spec.id(), self.incarnation(), answer -> left(answer, done));
     } else if (controller == 0 || controller == spec.id().value()) {
       askLater(done);
     } else {

@@ -49,7 +49,7 @@ final class NodeRuntime {
   private final NodeSettings settings;
   private final ClusterView view = new ClusterView();
   private final AtomicBoolean stopped = new AtomicBoolean();
-  private final RequestDesk desk;
+  private final RequestDispatcher dispatcher;
   private final Transport transport;
   private final EventLoop loop;
   private final ThreadPoolExecutor pool;
@@ -70,7 +70,7 @@ final class NodeRuntime {
     this.replace = replace;
     this.spec = spec;
     this.settings = settings;
-    this.desk = new RequestDesk(settings.recordBytesMax(), view);
+    this.dispatcher = new RequestDispatcher(settings.recordBytesMax(), view);
     this.transport = Transport.start("isr-" + spec.id(), 1, Transport.FRAME_BYTES_MAX);
     this.loop = transport.eventLoop();
     this.pool =
@@ -95,7 +95,7 @@ final class NodeRuntime {
   void begin(String zooKeeper, String bootToken) throws StartException {
     try {
       // Bind first: a port conflict is cheap to detect, and peers may connect once we register.
-      transport.listen(spec.listen(), spec.cluster(), spec.id().value(), desk);
+      transport.listen(spec.listen(), spec.cluster(), spec.id().value(), dispatcher);
       NodeStorage opened =
           onLoop(
               OPEN_MS_MAX,
@@ -257,8 +257,8 @@ final class NodeRuntime {
     return view;
   }
 
-  RequestDesk desk() {
-    return desk;
+  RequestDispatcher dispatcher() {
+    return dispatcher;
   }
 
   NodeStorage storage() {
@@ -321,7 +321,7 @@ final class NodeRuntime {
       onLoop(
           STOP_MS_MAX,
           () -> {
-            desk.stop();
+            dispatcher.stop();
             leaving.replicas().close();
             storage().closeClean();
             return true;
@@ -357,7 +357,7 @@ final class NodeRuntime {
     // and closing the file blocks until the pending I/O completes.
     pool.getQueue().clear();
     pool.shutdown();
-    Thread last = thread("release", this::letGo);
+    Thread last = thread("release", this::releaseStorage);
     last.start();
     long msMax = disk.isFailed() ? HUNG_STOP_MS_MAX : STOP_MS_MAX;
     if (!NodeThreads.hasEnded(last, msMax)) {
@@ -372,7 +372,7 @@ final class NodeRuntime {
    * Closes the files once no thread uses them. The directory stays locked until then, so that a
    * hung write of this node cannot complete after another node or runtime has opened the directory.
    */
-  private void letGo() {
+  private void releaseStorage() {
     transport.awaitEnd();
     try {
       while (!pool.awaitTermination(STOP_MS_MAX, TimeUnit.MILLISECONDS)) {

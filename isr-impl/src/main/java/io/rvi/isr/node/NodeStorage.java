@@ -119,7 +119,7 @@ final class NodeStorage {
   private void openLogs() throws LogFailure {
     deleteRemoved();
     directory.warnings().forEach(LOG::warn);
-    giveUpWhatIsLost();
+    replaceIdentityIfLogsAreMissing();
     boolean doubtful = directory.powerLossPossible() && settings.replica().flush() == Flush.NONE;
     for (ReplicaName name : names()) {
       OpenedLog opened = openReadable(name);
@@ -176,7 +176,7 @@ final class NodeStorage {
    * opened: opening creates missing files, so a crash at that point would leave an empty log and no
    * evidence of the loss.
    */
-  private void giveUpWhatIsLost() throws LogFailure {
+  private void replaceIdentityIfLogsAreMissing() throws LogFailure {
     List<String> losses = directory.losses();
     for (String loss : losses) {
       LOG.error("{}; the storage gets a new identity and replicates all logs again", loss);

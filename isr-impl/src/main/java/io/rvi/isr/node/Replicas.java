@@ -40,7 +40,7 @@ final class Replicas {
 
   private final NodeStorage storage;
   private final List<NodeId> nodes;
-  private final ReplicaSurroundings around;
+  private final ReplicaContext context;
   private final Map<ReplicaKey, HostedReplica> hosted = new HashMap<>();
 
   /**
@@ -59,11 +59,11 @@ final class Replicas {
   /** Whether the node has read all of the cluster's state at least once. */
   private boolean synced;
 
-  Replicas(NodeStorage storage, Set<NodeId> nodes, ReplicaSurroundings around) {
+  Replicas(NodeStorage storage, Set<NodeId> nodes, ReplicaContext context) {
     this.nodes = nodes.stream().sorted().toList();
     this.storage = storage;
-    this.around = around;
-    this.creationLane = storage.lane(e -> around.failed().accept(String.valueOf(e.getMessage())));
+    this.context = context;
+    this.creationLane = storage.lane(e -> context.failed().accept(String.valueOf(e.getMessage())));
   }
 
   /**
@@ -81,7 +81,7 @@ final class Replicas {
       OpenedLog opened = Objects.requireNonNull(storage.found().get(name));
       HostedReplica replica =
           new HostedReplica(
-              me, name.partition(), name.topicId(), opened, around, epoch -> remove(name, epoch));
+              me, name.partition(), name.topicId(), opened, context, epoch -> remove(name, epoch));
       if (!awaited.containsKey(name)) {
         replica.submit(new ReplicaEvent.Restarted());
       }
@@ -114,7 +114,7 @@ final class Replicas {
 
   /** The replicas with records whose topic ZooKeeper lacks, as it does after a restore. */
   List<ReplicaName> ofUnknownTopics() {
-    unclaimed.removeIf(name -> around.view().topic(name.topicId()) != null);
+    unclaimed.removeIf(name -> context.view().topic(name.topicId()) != null);
     return synced ? List.copyOf(unclaimed) : List.of();
   }
 
@@ -197,9 +197,9 @@ final class Replicas {
         createLogs();
       }
     } catch (LogFailure e) {
-      around.failed().accept(String.valueOf(e.getMessage()));
+      context.failed().accept(String.valueOf(e.getMessage()));
     } catch (RuntimeException | Error e) { // Uncaught, it would silently end all log creation.
-      around.failed().accept("internal error: " + e);
+      context.failed().accept("internal error: " + e);
     }
   }
 
@@ -209,7 +209,7 @@ final class Replicas {
       created.submit(new ReplicaEvent.Restarted());
     }
     // The metadata may be stale: this node may already have seen a later reassignment.
-    VersionedState seen = around.view().state(name.partition());
+    VersionedState seen = context.view().state(name.partition());
     if (seen != null) {
       stateSeen(name.partition(), seen);
     }
@@ -222,7 +222,7 @@ final class Replicas {
    */
   void stateSeen(TopicPartition partition, VersionedState state) {
     HostedReplica replica = find(state.state().topicId(), partition.partition());
-    TopicAssignment topic = around.view().topic(state.state().topicId());
+    TopicAssignment topic = context.view().topic(state.state().topicId());
     if (replica != null) {
       replica.submit(
           topic == null
@@ -245,7 +245,7 @@ final class Replicas {
           () -> () -> storage.remove(name, epoch),
           () -> LOG.info("replica {} was reassigned to other nodes and is deleted", name));
     } catch (LogFailure e) {
-      around.failed().accept(String.valueOf(e.getMessage()));
+      context.failed().accept(String.valueOf(e.getMessage()));
     }
   }
 

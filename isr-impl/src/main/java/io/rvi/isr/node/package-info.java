@@ -10,8 +10,8 @@
  * order: storage, messages to other nodes, responses to clients.
  *
  * <pre>
- *   socket -> RequestDesk -> HostedReplica: events -> ReplicaCore -> effects -> log
- *                        \-> ControllerOffice           |-> Peers (fetches), Coordination (in-sync set)
+ *   socket -> RequestDispatcher -> HostedReplica: events -> ReplicaCore -> effects -> log
+ *                        \-> ControllerRunner           |-> Peers (fetches), Coordination (in-sync set)
  *                                                       \-> socket (responses)
  * </pre>
  *

@@ -19,7 +19,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** A replica on a {@link Stage}: its disk obeys at once, its messages wait for the script. */
-final class Actor implements Observed {
+final class Actor implements ReplicaView {
   // A design that goes back and forth for ever must not do so on the stage.
   private static final int TURNS_MAX = 10;
 

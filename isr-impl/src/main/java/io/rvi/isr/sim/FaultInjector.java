@@ -96,7 +96,7 @@ final class FaultInjector {
       case CUT -> cut(node, random);
       case SESSION -> cluster.expireSession(node);
       case PAUSE -> node.pause(random.between(20, 150));
-      case CONTROLLER -> cluster.office().fill();
+      case CONTROLLER -> cluster.simController().fill();
       case REASSIGN -> reassign(random);
       case LAG_AND_MOVE -> lagAndMove(random);
       case AWAY_AND_BACK -> awayAndBack(random);
@@ -159,7 +159,7 @@ final class FaultInjector {
     long downMs = random.between(1, 200);
     world.note(() -> node.id() + " is to stop");
     node.receive(new ReplicaEvent.ShutdownStarted());
-    cluster.office().askForLeave(node, done -> leave(node, life, done, 0));
+    cluster.simController().askForLeave(node, done -> leave(node, life, done, 0));
     world.after(HAND_OVER_MAX_MS, () -> stop(node, life, "without leave"));
     // It comes back also after the faults have ended: nobody else would start it.
     world.after(HAND_OVER_MAX_MS + downMs, () -> cluster.restart(node));
@@ -172,7 +172,7 @@ final class FaultInjector {
     if (done) {
       stop(node, life, "with leave");
     } else if (tries < LEAVE_TRIES_MAX) {
-      cluster.office().askForLeave(node, again -> leave(node, life, again, tries + 1));
+      cluster.simController().askForLeave(node, again -> leave(node, life, again, tries + 1));
     }
   }
 
@@ -333,7 +333,7 @@ final class FaultInjector {
     long id = cluster.nextRequestId();
     if (random.percent(30)) {
       cluster
-          .office()
+          .simController()
           .ask(new ControllerEvent.TransferLeadership(id, partition.id(), nodes.get(0)));
       return;
     }
@@ -341,11 +341,11 @@ final class FaultInjector {
     List<NodeId> target = nodes.subList(0, least + random.below(nodes.size() - least + 1));
     ControllerEvent.Reassign earlier = lastWish;
     lastWish = new ControllerEvent.Reassign(id, partition.id(), id, target);
-    cluster.office().ask(lastWish);
+    cluster.simController().ask(lastWish);
     if (earlier != null) {
       // Its client does not know yet that it is done, or replaced.
       cluster
-          .office()
+          .simController()
           .ask(
               new ControllerEvent.Reassign(
                   cluster.nextRequestId(), earlier.partition(), earlier.wish(), earlier.target()));

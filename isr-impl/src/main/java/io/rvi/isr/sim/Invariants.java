@@ -190,7 +190,7 @@ final class Invariants {
   }
 
   /** Checks one node after its turn: G1, G9, G10, G14. */
-  void checkNode(Observed node) {
+  void checkNode(ReplicaView node) {
     ReplicaStatus status = node.status();
     if (status == null || status.role() == ReplicaStatus.Role.HALTED) {
       return;
@@ -280,7 +280,7 @@ final class Invariants {
    *
    * @param nodes all of them, node 1 first
    */
-  void checkStored(VersionedState stored, List<? extends Observed> nodes) {
+  void checkStored(VersionedState stored, List<? extends ReplicaView> nodes) {
     PartitionState state = stored.state();
     if (!cleanMode) {
       return;
@@ -288,7 +288,7 @@ final class Invariants {
     checkHoldCommitted(state.isr(), "in sync", nodes);
     checkHoldCommitted(state.elr(), "eligible", nodes);
     for (int i = 0; i < nodes.size(); i++) {
-      Observed node = nodes.get(i);
+      ReplicaView node = nodes.get(i);
       IsrState isr = node.isrState();
       // Who knows what is stored waits for at least that.
       if (isr != null
@@ -312,9 +312,10 @@ final class Invariants {
     }
   }
 
-  private void checkHoldCommitted(List<Member> members, String as, List<? extends Observed> nodes) {
+  private void checkHoldCommitted(
+      List<Member> members, String as, List<? extends ReplicaView> nodes) {
     for (Member member : members) {
-      Observed node = nodes.get(member.node().value() - 1);
+      ReplicaView node = nodes.get(member.node().value() - 1);
       SimDisk disk = node.disk();
       disk.checkRepaired(countsDurable);
       if (disk.storageId().equals(member.storageId()) && !disk.isDamaged()) {

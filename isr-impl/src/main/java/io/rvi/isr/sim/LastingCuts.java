@@ -29,7 +29,7 @@ final class LastingCuts {
     }
     long id = cluster.nextRequestId();
     cluster
-        .office()
+        .simController()
         .ask(new ControllerEvent.TransferLeadership(id, SimCluster.PARTITION, node.id()));
   }
 

@@ -39,7 +39,7 @@ final class SimCluster {
   // Fetches that wait at a node, by request.
   private final Map<Long, PendingFetch> fetches = new HashMap<>();
   private final SimClients clients;
-  private final SimOffice office;
+  private final SimController simController;
   private long lastRequestId;
 
   private record PendingFetch(SimReplica from, int life, SimReplica servedBy, int servingLife) {}
@@ -62,7 +62,7 @@ final class SimCluster {
       Collections.rotate(assigned, -1);
     }
     clients = new SimClients(this, world);
-    office = new SimOffice(this, world);
+    simController = new SimController(this, world);
   }
 
   private SimPartition newPartition(int index, List<NodeId> assigned) {
@@ -93,8 +93,8 @@ final class SimCluster {
     return zooKeeper;
   }
 
-  SimOffice office() {
-    return office;
+  SimController simController() {
+    return simController;
   }
 
   List<SimPartition> partitions() {
@@ -142,11 +142,11 @@ final class SimCluster {
       zooKeeper.create(first);
       partition.invariants().created(first);
     }
-    zooKeeper.watch(office::registrationsChanged, office::stateChanged);
+    zooKeeper.watch(simController::registrationsChanged, simController::stateChanged);
     for (SimNode node : nodes) {
       node.start(members.get(node.id().value() - 1), config, controllerConfig);
     }
-    office.fill();
+    simController.fill();
   }
 
   /** Checks everything that holds at any moment. */
@@ -189,7 +189,7 @@ final class SimCluster {
     node.die();
     clients.nodeDied(node);
     fetches.values().removeIf(fetch -> fetch.servedBy.node() == node);
-    office.lose(node);
+    simController.lose(node);
   }
 
   /** What waits although nobody will come for it (G18, G19), in one line; null if nothing does. */
@@ -220,7 +220,7 @@ final class SimCluster {
       return;
     }
     zooKeeper.expire(was);
-    office.lose(node);
+    simController.lose(node);
     int life = node.life();
     world.after(
         world.random().between(0, 80),
@@ -233,8 +233,8 @@ final class SimCluster {
 
   /** The node begins a new session, and with it a new life; what the last session owned is gone. */
   void registerAgain(SimNode node) {
-    office.lose(node);
-    office.receive(node, new ControllerEvent.Lost());
+    simController.lose(node);
+    simController.receive(node, new ControllerEvent.Lost());
     node.registeredAgain(zooKeeper.register(node.id(), node.storageId()));
   }
 

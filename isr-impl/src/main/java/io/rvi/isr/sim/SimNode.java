@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A node: a process that lives and dies, on a disk that outlives it, with a clock of its own. Hosts
- * a replica of each partition, and a controller that may get the office.
+ * a replica of each partition, and a controller that may become active.
  */
 final class SimNode {
   private static final long CLOCK_SKEW_MAX_MS = 1_000_000;
@@ -168,7 +168,7 @@ final class SimNode {
       if (replica.disk().hosts()) {
         replica.start(registered, config, born > 0);
       }
-      cluster.office().look(replica);
+      cluster.simController().look(replica);
     }
     world.after(1, () -> tick(born, config.tickMs()));
   }
@@ -179,7 +179,7 @@ final class SimNode {
       if (world.random().percent(READ_STATE_PERCENT)) {
         replicas.forEach(SimReplica::readStoredState);
       }
-      cluster.office().receive(this, new ControllerEvent.Tick());
+      cluster.simController().receive(this, new ControllerEvent.Tick());
       world.after(tickMs + world.random().between(0, 2), () -> tick(born, tickMs));
     }
   }

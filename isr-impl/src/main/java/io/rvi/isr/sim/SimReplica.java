@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * A replica of a partition on a node. Runs the production state machine and carries its effects out
  * on the simulated world, in the order that {@link Effects} demands.
  */
-final class SimReplica implements Observed {
+final class SimReplica implements ReplicaView {
   private final SimNode node;
   private final SimPartition partition;
   private final SimCluster cluster;
@@ -219,7 +219,7 @@ final class SimReplica implements Observed {
         && metadata.replicas().contains(id())) {
       disk.host();
       start(self, cluster.config(), !metadata.isNewTo(self));
-      cluster.office().look(this);
+      cluster.simController().look(this);
     }
   }
 

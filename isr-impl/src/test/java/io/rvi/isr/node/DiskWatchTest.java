@@ -64,7 +64,7 @@ class DiskWatchTest {
   private void lookFor(DiskWatch watch, Duration time) {
     for (Duration passed = Duration.ZERO; passed.compareTo(time) < 0; passed = passed.plus(LOOK)) {
       now += LOOK.toNanos();
-      watch.look(now);
+      watch.check(now);
     }
   }
 

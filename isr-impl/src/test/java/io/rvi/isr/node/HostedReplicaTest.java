@@ -49,7 +49,7 @@ import org.junit.jupiter.api.io.TempDir;
 class HostedReplicaTest {
   @TempDir Path directory;
 
-  private final CompletableFuture<Asker> asked = new CompletableFuture<>();
+  private final CompletableFuture<RequestContext> asked = new CompletableFuture<>();
   private final LoneReplica lone = new LoneReplica();
 
   @AfterEach
@@ -87,12 +87,12 @@ class HostedReplicaTest {
       HostedReplica replica = lone.start(directory, null);
       ReadRequest read = new ReadRequest(TOPIC, 0, 0, 1, Consistency.COMMITTED, 0);
       CompletableFuture<WireClient.Answer> answer = client.ask(HERE, read, null);
-      Asker asker = asked.get(10, TimeUnit.SECONDS);
+      RequestContext caller = asked.get(10, TimeUnit.SECONDS);
 
       // when
       lone.onLoop(
           () -> {
-            replica.read(asker, read);
+            replica.read(caller, read);
             return null;
           });
 
@@ -111,7 +111,7 @@ class HostedReplicaTest {
         "c",
         HERE.value(),
         (connection, correlation, request, payload) ->
-            asked.complete(new Asker(connection, correlation)));
+            asked.complete(new RequestContext(connection, correlation)));
     return address;
   }
 

@@ -110,8 +110,8 @@ final class LoneReplica implements AutoCloseable {
 
   /** A replica whose in-sync set stays as it is needs no ZooKeeper. */
   @SuppressWarnings("NullAway")
-  private ReplicaSurroundings surroundings(@Nullable ClusterView view, Peers peers, Flush flush) {
-    return new ReplicaSurroundings(
+  private ReplicaContext surroundings(@Nullable ClusterView view, Peers peers, Flush flush) {
+    return new ReplicaContext(
         loop, Clock.SYSTEM, peers, null, view, settings(flush, Optional.empty()), told::add);
   }
 

@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ReplicaFlushTest {
   @TempDir Path directory;
 
-  private final CompletableFuture<Asker> asked = new CompletableFuture<>();
+  private final CompletableFuture<RequestContext> asked = new CompletableFuture<>();
   private final LoneReplica lone = new LoneReplica();
 
   @AfterEach
@@ -66,15 +66,15 @@ class ReplicaFlushTest {
           () ->
               client.append(HERE, TOPIC, 0, "first").join().message()
                   instanceof ClientMessage.ProduceReply);
-      Asker asker = asked.get(10, TimeUnit.SECONDS);
+      RequestContext caller = asked.get(10, TimeUnit.SECONDS);
       int before = pieces.get();
       long end = replica.log().endOffset();
 
       // when two requests share a turn
       lone.onLoop(
           () -> {
-            produce(replica, asker, Unpooled.wrappedBuffer(WireClient.batch("a")));
-            produce(replica, asker, Unpooled.wrappedBuffer(WireClient.batch("b")));
+            produce(replica, caller, Unpooled.wrappedBuffer(WireClient.batch("a")));
+            produce(replica, caller, Unpooled.wrappedBuffer(WireClient.batch("b")));
             return null;
           });
 
@@ -113,18 +113,18 @@ class ReplicaFlushTest {
             "c",
             HERE.value(),
             (connection, correlation, request, payload) -> {
-              Asker asker = new Asker(connection, correlation);
-              asked.complete(asker);
-              produce(replica, asker, payload);
+              RequestContext caller = new RequestContext(connection, correlation);
+              asked.complete(caller);
+              produce(replica, caller, payload);
             });
     return address;
   }
 
-  private static void produce(HostedReplica replica, Asker asker, ByteBuf payload) {
+  private static void produce(HostedReplica replica, RequestContext caller, ByteBuf payload) {
     ByteBuffer bytes = payload.nioBuffer();
     try {
       StoredBatch batch = new StoredBatch(bytes, 0, BatchBytes.checked(bytes, 0), false);
-      replica.produce(asker, batch, payload);
+      replica.produce(caller, batch, payload);
     } catch (BatchException e) {
       throw new AssertionError(e);
     }

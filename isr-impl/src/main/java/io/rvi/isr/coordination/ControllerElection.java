@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *    +------- lost, or unknown -----+---- another's, gone, or session lost +
  * </pre>
  */
-final class Candidacy {
+final class ControllerElection {
   private static final String NODE = "node";
   private static final String EPOCH = "epoch";
 
@@ -32,7 +32,7 @@ final class Candidacy {
   private final NodeId node;
   private final ZNodeMirror mirror;
   private final LongPredicate deadSession;
-  private final Handover handover;
+  private final LoopExecutor loopExecutor;
   private final CoordinationListener listener;
   private @Nullable Session session;
   private boolean standing;
@@ -43,21 +43,21 @@ final class Candidacy {
   /** Whether the node was told of it. */
   private boolean told;
 
-  /** The last epoch that this node gave up; it never holds the office in it again. */
+  /** The last epoch that this node gave up; it is never the controller in it again. */
   private long resignedEpoch;
 
-  Candidacy(
+  ControllerElection(
       Paths paths,
       NodeId node,
       ZNodeMirror mirror,
       LongPredicate deadSession,
-      Handover handover,
+      LoopExecutor loopExecutor,
       CoordinationListener listener) {
     this.paths = paths;
     this.node = node;
     this.mirror = mirror;
     this.deadSession = deadSession;
-    this.handover = handover;
+    this.loopExecutor = loopExecutor;
     this.listener = listener;
   }
 
@@ -89,7 +89,7 @@ final class Candidacy {
     }
   }
 
-  /** Gives the office up, and looks who holds it. */
+  /** Resigns, and reads who the controller is. */
   void standAgain() {
     resign();
     mirror.reread(paths.controllerEpoch());
@@ -117,13 +117,13 @@ final class Candidacy {
       win(by, ownEpoch);
     } else if (controller == null || ours || deadSession.test(controller.owner())) {
       resign();
-      stand(by, controller);
+      tryToBecomeController(by, controller);
     } else {
       resign();
     }
   }
 
-  private void stand(Session by, @Nullable ZNode deadController) {
+  private void tryToBecomeController(Session by, @Nullable ZNode deadController) {
     ZNode epochs = mirror.get(paths.controllerEpoch());
     if (epochs == null) {
       return;
@@ -142,16 +142,16 @@ final class Candidacy {
         .multi(
             ops,
             (code, at, context, results) ->
-                handover.run(
+                loopExecutor.run(
                     () -> {
                       if (by.equals(session)) {
-                        stood(by, Code.get(code), next);
+                        attemptEnded(by, Code.get(code), next);
                       }
                     }),
             null);
   }
 
-  private void stood(Session by, Code code, long asked) {
+  private void attemptEnded(Session by, Code code, long asked) {
     standing = false;
     if (code == Code.OK) {
       win(by, asked);

@@ -7,11 +7,11 @@ import java.util.concurrent.RejectedExecutionException;
  * Takes work from ZooKeeper's threads to the node's event loop, in order. ZooKeeper's threads must
  * never wait: each of them would wait for an answer that only it can deliver.
  */
-final class Handover {
+final class LoopExecutor {
   private final Executor loop;
   private volatile boolean closed;
 
-  Handover(Executor loop) {
+  LoopExecutor(Executor loop) {
     this.loop = loop;
   }
 

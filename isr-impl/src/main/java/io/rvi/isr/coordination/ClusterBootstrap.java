@@ -11,19 +11,19 @@ import org.jspecify.annotations.Nullable;
  * Lays the cluster's persistent znodes, once in its life, and finds out which cluster this is. All
  * steps may be repeated, by several nodes at once.
  */
-final class Foundation {
+final class ClusterBootstrap {
   private static final byte[] NOTHING = {};
 
   private final Paths paths;
   private final String connectString;
   private final @Nullable UUID expected;
-  private final Handover handover;
+  private final LoopExecutor loopExecutor;
   private final Listener listener;
 
   /** What is told, on the loop; nothing, when the connection breaks: then it is begun again. */
   interface Listener {
     /** The znodes are there. */
-    void founded(UUID clusterId);
+    void bootstrapped(UUID clusterId);
 
     /** The ensemble denies access, or does not hold the cluster of this node's directory. */
     void foreign(StartException reason);
@@ -34,30 +34,30 @@ final class Foundation {
    *
    * @param expected the cluster id that the node's directory holds, or null for a new directory
    */
-  Foundation(
+  ClusterBootstrap(
       Paths paths,
       String connectString,
       @Nullable UUID expected,
-      Handover handover,
+      LoopExecutor loopExecutor,
       Listener listener) {
     this.paths = paths;
     this.connectString = connectString;
     this.expected = expected;
-    this.handover = handover;
+    this.loopExecutor = loopExecutor;
     this.listener = listener;
   }
 
   /** Begins, or begins again after a reconnect. */
   void begin(Session by) {
     if (expected == null) {
-      lay(by);
+      createZNodes(by);
     } else {
       identify(by);
     }
   }
 
   /** One connection carries requests out in order, so only the last answer matters. */
-  private void lay(Session by) {
+  private void createZNodes(Session by) {
     for (String parent : paths.parents()) {
       create(by, parent, NOTHING);
     }
@@ -82,7 +82,8 @@ final class Foundation {
         .getData(
             paths.clusterId(),
             false,
-            (code, at, context, data, stat) -> handover.run(() -> identified(Code.get(code), data)),
+            (code, at, context, data, stat) ->
+                loopExecutor.run(() -> identified(Code.get(code), data)),
             null);
   }
 
@@ -90,7 +91,7 @@ final class Foundation {
     if (code == Code.OK && data != null) {
       UUID found = UUID.fromString(new String(data, StandardCharsets.UTF_8));
       if (expected == null || expected.equals(found)) {
-        listener.founded(found);
+        listener.bootstrapped(found);
       } else {
         foreign("holds cluster " + found);
       }

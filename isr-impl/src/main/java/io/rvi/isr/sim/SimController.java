@@ -18,10 +18,10 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * The controller's office: who holds it, and the effects of whoever does, or still believes to. A
+ * Tracks the active controller, and runs the effects of each node that believes it is active. A
  * deposed controller learns of it late.
  */
-final class SimOffice {
+final class SimController {
   private static final long DETECTION_MAX_MS = 20;
   private static final long COALESCED_MAX_MS = 300;
   private static final long LEAVE_RETRY_MS = 5;
@@ -34,7 +34,7 @@ final class SimOffice {
 
   private record Leaver(SimNode node, int life, Consumer<Boolean> answer) {}
 
-  SimOffice(SimCluster cluster, World world) {
+  SimController(SimCluster cluster, World world) {
     this.cluster = cluster;
     this.world = world;
   }
@@ -47,7 +47,7 @@ final class SimOffice {
     }
   }
 
-  /** The controller's office is vacant: some node that lives will get it. */
+  /** There is no controller: some running node will be elected. */
   void fill() {
     if (planned) {
       return;

@@ -6,15 +6,15 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Tells, once a connection is broken for long, that the session may be lost. Used on the loop. */
-final class Fence {
+final class SuspensionTimer {
   private final ScheduledExecutorService loop;
-  private final Handover handover;
+  private final LoopExecutor loopExecutor;
   private final Runnable suspended;
   private @Nullable ScheduledFuture<?> armed;
 
-  Fence(ScheduledExecutorService loop, Handover handover, Runnable suspended) {
+  SuspensionTimer(ScheduledExecutorService loop, LoopExecutor loopExecutor, Runnable suspended) {
     this.loop = loop;
-    this.handover = handover;
+    this.loopExecutor = loopExecutor;
     this.suspended = suspended;
   }
 
@@ -24,7 +24,7 @@ final class Fence {
       // The server has last heard of us up to two thirds of the timeout ago: half of the rest.
       armed =
           loop.schedule(
-              () -> handover.run(this::strike), sessionTimeoutMs / 6, TimeUnit.MILLISECONDS);
+              () -> loopExecutor.run(this::expire), sessionTimeoutMs / 6, TimeUnit.MILLISECONDS);
     }
   }
 
@@ -36,7 +36,7 @@ final class Fence {
     }
   }
 
-  private void strike() {
+  private void expire() {
     if (armed != null) {
       armed = null;
       suspended.run();

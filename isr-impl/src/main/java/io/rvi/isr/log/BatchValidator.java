@@ -11,8 +11,8 @@ import java.util.List;
 /**
  * Checks batches before they are appended: what is wrong is refused, and the log stays as it is.
  */
-final class BatchIntake {
-  private BatchIntake() {}
+final class BatchValidator {
+  private BatchValidator() {}
 
   /**
    * Reads the header of a batch that the caller stamped.

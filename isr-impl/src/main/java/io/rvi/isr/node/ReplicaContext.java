@@ -10,7 +10,7 @@ import java.util.function.Consumer;
  * @param view supplies leader hints for error responses
  * @param failed called with the reason when a replica halts
  */
-record ReplicaSurroundings(
+record ReplicaContext(
     EventLoop loop,
     Clock clock,
     Peers peers,

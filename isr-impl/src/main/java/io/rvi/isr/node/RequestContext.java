@@ -8,4 +8,4 @@ import io.rvi.isr.wire.Connection;
  * @param connection the connection that the request arrived on
  * @param correlation the request's id on that connection
  */
-record Asker(Connection connection, int correlation) {}
+record RequestContext(Connection connection, int correlation) {}

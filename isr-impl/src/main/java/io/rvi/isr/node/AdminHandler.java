@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  * Validates administrative requests and passes them to the controller, provided that this node is
  * the controller.
  */
-final class AdminDesk {
+final class AdminHandler {
   private static final Pattern TOPIC_NAME = Pattern.compile("[A-Za-z0-9._-]{1,100}");
 
   /**
@@ -24,43 +24,47 @@ final class AdminDesk {
    */
   private static final int PARTITIONS_MAX = 1_000;
 
-  private final ControllerOffice office;
+  private final ControllerRunner controllerRunner;
   private final ClusterView view;
   private final Set<NodeId> nodes;
   private final int minInsyncReplicas;
 
-  AdminDesk(ControllerOffice office, ClusterView view, Set<NodeId> nodes, int minInsyncReplicas) {
-    this.office = office;
+  AdminHandler(
+      ControllerRunner controllerRunner,
+      ClusterView view,
+      Set<NodeId> nodes,
+      int minInsyncReplicas) {
+    this.controllerRunner = controllerRunner;
     this.view = view;
     this.nodes = Set.copyOf(nodes);
     this.minInsyncReplicas = minInsyncReplicas;
   }
 
-  void createTopic(Asker asker, ClientMessage.CreateTopicRequest request) {
-    String complaint = complaint(request);
-    if (!complaint.isEmpty()) {
-      refuse(asker, WireError.INVALID_ARGUMENT, complaint);
-    } else if (isHere(asker)) {
-      office.createTopic(
+  void createTopic(RequestContext caller, ClientMessage.CreateTopicRequest request) {
+    String validationError = validationError(request);
+    if (!validationError.isEmpty()) {
+      refuse(caller, WireError.INVALID_ARGUMENT, validationError);
+    } else if (isHere(caller)) {
+      controllerRunner.createTopic(
           request.topic(),
           request.partitions(),
           request.replicas(),
-          answer -> answer(asker, request.topic(), answer));
+          answer -> answer(caller, request.topic(), answer));
     }
   }
 
-  void leave(Asker asker, NodeId node, long incarnation) {
-    if (isHere(asker)) {
-      office.leave(node, incarnation, answer -> answer(asker, "node " + node, answer));
+  void leave(RequestContext caller, NodeId node, long incarnation) {
+    if (isHere(caller)) {
+      controllerRunner.leave(node, incarnation, answer -> answer(caller, "node " + node, answer));
     }
   }
 
-  void reassign(Asker asker, ClientMessage.ReassignRequest request) {
+  void reassign(RequestContext caller, ClientMessage.ReassignRequest request) {
     TopicPartition partition = new TopicPartition(request.topic(), request.partition());
     List<NodeId> target = request.replicas().stream().map(NodeId::new).toList();
-    String complaint = ReassignmentCheck.complaint(partition.toString(), target, nodes);
-    if (complaint.isEmpty() && target.size() < minInsyncReplicas) {
-      complaint =
+    String validationError = ReassignmentCheck.complaint(partition.toString(), target, nodes);
+    if (validationError.isEmpty() && target.size() < minInsyncReplicas) {
+      validationError =
           "replicas "
               + target
               + " of "
@@ -68,25 +72,28 @@ final class AdminDesk {
               + " are fewer than min.insync.replicas "
               + minInsyncReplicas;
     }
-    if (!complaint.isEmpty()) {
-      refuse(asker, WireError.INVALID_ARGUMENT, complaint);
-    } else if (isHere(asker)) {
-      office.reassign(
-          partition, request.wish(), target, answer -> answer(asker, partition.toString(), answer));
+    if (!validationError.isEmpty()) {
+      refuse(caller, WireError.INVALID_ARGUMENT, validationError);
+    } else if (isHere(caller)) {
+      controllerRunner.reassign(
+          partition,
+          request.wish(),
+          target,
+          answer -> answer(caller, partition.toString(), answer));
     }
   }
 
-  void transferLeadership(Asker asker, ClientMessage.TransferRequest request) {
+  void transferLeadership(RequestContext caller, ClientMessage.TransferRequest request) {
     TopicPartition partition = new TopicPartition(request.topic(), request.partition());
-    if (isHere(asker)) {
-      office.transferLeadership(
+    if (isHere(caller)) {
+      controllerRunner.transferLeadership(
           partition,
           new NodeId(request.leader()),
-          answer -> answer(asker, partition.toString(), answer));
+          answer -> answer(caller, partition.toString(), answer));
     }
   }
 
-  private String complaint(ClientMessage.CreateTopicRequest request) {
+  private String validationError(ClientMessage.CreateTopicRequest request) {
     if (!TOPIC_NAME.matcher(request.topic()).matches()
         || request.topic().equals(".")
         || request.topic().equals("..")) {
@@ -117,39 +124,40 @@ final class AdminDesk {
     return "";
   }
 
-  private boolean isHere(Asker asker) {
-    if (office.inOffice() && office.hasRoom()) {
+  private boolean isHere(RequestContext caller) {
+    if (controllerRunner.isActive() && controllerRunner.hasRoom()) {
       return true;
     }
-    refuseAsOther(asker);
+    refuseAsNonController(caller);
     return false;
   }
 
-  private void refuseAsOther(Asker asker) {
-    asker
+  private void refuseAsNonController(RequestContext caller) {
+    caller
         .connection()
         .refuse(
-            asker.correlation(),
+            caller.correlation(),
             WireError.NOT_CONTROLLER,
-            office.inOffice() ? 0 : view.controllerId(),
+            controllerRunner.isActive() ? 0 : view.controllerId(),
             "this node is not the controller");
   }
 
-  private void answer(Asker asker, String subject, ControllerEffect.AnswerAdmin answer) {
+  private void answer(RequestContext caller, String subject, ControllerEffect.AnswerAdmin answer) {
     switch (answer.result()) {
-      case DONE, EXISTS -> asker.connection().reply(asker.correlation(), new SessionMessage.Done());
+      case DONE, EXISTS ->
+          caller.connection().reply(caller.correlation(), new SessionMessage.Done());
       case EXISTS_OTHERWISE ->
           refuse(
-              asker,
+              caller,
               WireError.TOPIC_EXISTS,
               subject + " exists with a different partition or replica count");
-      case INVALID -> refuse(asker, WireError.INVALID_ARGUMENT, subject + ": " + answer.detail());
-      case NOT_NOW -> refuse(asker, WireError.NOT_READY, subject + ": " + answer.detail());
-      case NOT_CONTROLLER -> refuseAsOther(asker);
+      case INVALID -> refuse(caller, WireError.INVALID_ARGUMENT, subject + ": " + answer.detail());
+      case NOT_NOW -> refuse(caller, WireError.NOT_READY, subject + ": " + answer.detail());
+      case NOT_CONTROLLER -> refuseAsNonController(caller);
     }
   }
 
-  private static void refuse(Asker asker, WireError error, String detail) {
-    asker.connection().refuse(asker.correlation(), error, 0, detail);
+  private static void refuse(RequestContext caller, WireError error, String detail) {
+    caller.connection().refuse(caller.correlation(), error, 0, detail);
   }
 }

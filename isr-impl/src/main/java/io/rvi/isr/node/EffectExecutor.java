@@ -19,21 +19,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Executes the effects of a replica's turn in order: persist, send, acknowledge. */
-final class EffectWorker {
-  private static final Logger LOG = LoggerFactory.getLogger(EffectWorker.class);
+final class EffectExecutor {
+  private static final Logger LOG = LoggerFactory.getLogger(EffectExecutor.class);
 
   private final TopicPartition partition;
   private final PartitionLog log;
-  private final ReplicaSurroundings around;
+  private final ReplicaContext context;
   private final HostedReplica replica;
   private final FreshBatches fresh = new FreshBatches();
-  private final Answers answers;
+  private final ResponseSender responses;
 
   /**
    * Pending requests by request id. A request is removed only after its response is sent, so that
-   * {@link #dropAskers} still finds the request if sending throws.
+   * {@link #disconnectCallers} still finds the request if sending throws.
    */
-  private final LongObjectHashMap<Asker> askers = new LongObjectHashMap<>();
+  private final LongObjectHashMap<RequestContext> callers = new LongObjectHashMap<>();
 
   private long lastRequestId;
   private long flushGeneration;
@@ -48,23 +48,20 @@ final class EffectWorker {
 
   private int runEnd;
 
-  EffectWorker(
-      TopicPartition partition,
-      PartitionLog log,
-      ReplicaSurroundings around,
-      HostedReplica replica) {
+  EffectExecutor(
+      TopicPartition partition, PartitionLog log, ReplicaContext context, HostedReplica replica) {
     this.partition = partition;
     this.log = log;
-    this.around = around;
+    this.context = context;
     this.replica = replica;
-    this.answers =
-        new Answers(
+    this.responses =
+        new ResponseSender(
             partition,
             log,
-            around.view(),
+            context.view(),
             replica::offlineCause,
             fresh,
-            around.settings().replica().fetchBytesMax());
+            context.settings().replica().fetchBytesMax());
   }
 
   PartitionLog log() {
@@ -82,9 +79,9 @@ final class EffectWorker {
   }
 
   /** Registers a pending request and returns the request id to use in protocol events. */
-  long expect(Asker asker) {
+  long expect(RequestContext caller) {
     long requestId = ++lastRequestId;
-    askers.put(requestId, asker);
+    callers.put(requestId, caller);
     return requestId;
   }
 
@@ -93,10 +90,10 @@ final class EffectWorker {
    * because it is unknown which of the turn's effects were lost. Closing a connection also needs no
    * buffer allocation, whereas responding does.
    */
-  void dropAskers() {
-    List<Asker> waiting = List.copyOf(askers.values());
-    askers.clear();
-    waiting.forEach(asker -> asker.connection().close("internal error"));
+  void disconnectCallers() {
+    List<RequestContext> waiting = List.copyOf(callers.values());
+    callers.clear();
+    waiting.forEach(caller -> caller.connection().close("internal error"));
   }
 
   void perform(Effects effects) {
@@ -143,7 +140,7 @@ final class EffectWorker {
     }
     writeRun();
     requireEnd(effect.baseOffset());
-    log.appendAsLeader(batch.slice(), effect.epoch(), around.clock().wallMs());
+    log.appendAsLeader(batch.slice(), effect.epoch(), context.clock().wallMs());
     fresh.add(batch, effect.baseOffset());
   }
 
@@ -198,7 +195,7 @@ final class EffectWorker {
   }
 
   private void flush() {
-    if (around.settings().replica().flush() == Flush.EACH) {
+    if (context.settings().replica().flush() == Flush.EACH) {
       log.flushAlone();
     } else {
       log.flush();
@@ -215,17 +212,17 @@ final class EffectWorker {
 
   private void send(ReplicaEffect.Send effect) {
     if (effect instanceof ReplicaEffect.AnswerFetch answer) {
-      Asker asker = askers.get(answer.requestId());
-      if (asker != null) {
-        answerFetch(asker, answer);
-        askers.remove(answer.requestId());
+      RequestContext caller = callers.get(answer.requestId());
+      if (caller != null) {
+        answerFetch(caller, answer);
+        callers.remove(answer.requestId());
       }
     } else if (effect instanceof ReplicaEffect.SendFetch fetch) {
       sendFetch(fetch);
     } else if (effect instanceof ReplicaEffect.SendDurableReport report) {
-      around.peers().tell(report.leader(), new ReplicaMessage.Report(report.report()));
+      context.peers().tell(report.leader(), new ReplicaMessage.Report(report.report()));
     } else if (effect instanceof ReplicaEffect.ProposeIsr proposal) {
-      around
+      context
           .coordination()
           .changeInSyncSet(
               partition,
@@ -235,11 +232,11 @@ final class EffectWorker {
                   replica.submit(
                       new ReplicaEvent.ProposalAnswered(proposal.proposed().nonce(), outcome)));
     } else if (effect instanceof ReplicaEffect.ReadState) {
-      around
+      context
           .coordination()
           .readState(partition, state -> replica.submit(new ReplicaEvent.StateRead(state)));
     } else if (effect instanceof ReplicaEffect.ConfirmState confirm) {
-      around
+      context
           .coordination()
           .confirmState(
               partition,
@@ -253,14 +250,14 @@ final class EffectWorker {
     }
   }
 
-  private void answerFetch(Asker asker, ReplicaEffect.AnswerFetch answer) {
+  private void answerFetch(RequestContext caller, ReplicaEffect.AnswerFetch answer) {
     try {
-      long end = answers.fetch(asker, answer);
-      if (end < answer.upToOffset() && around.settings().replica().fetchesInFlight() > 1) {
+      long end = responses.fetch(caller, answer);
+      if (end < answer.upToOffset() && context.settings().replica().fetchesInFlight() > 1) {
         replica.submit(new ReplicaEvent.AnswerCutShort(answer.requestId(), end));
       }
     } catch (LogFailure e) {
-      asker.connection().close("the log could not be read: " + e.getMessage());
+      caller.connection().close("the log could not be read: " + e.getMessage());
       replica.failed(e);
     }
   }
@@ -269,12 +266,12 @@ final class EffectWorker {
     FetchRequest request = fetch.request();
     Runnable lost = () -> replica.submit(new ReplicaEvent.FetchFailed(request.correlationId()));
     fetchesPending++;
-    around
+    context
         .peers()
         .request(
             fetch.leader(),
             new ReplicaMessage.Fetch(request),
-            around.settings().replica().times().fetchTimeoutMs(),
+            context.settings().replica().times().fetchTimeoutMs(),
             (reply, payload) -> {
               fetchesPending--;
               if (reply instanceof ReplicaMessage.FetchReply answer) {
@@ -291,16 +288,16 @@ final class EffectWorker {
 
   private void acknowledge(ReplicaEffect.Acknowledge effect, boolean stored) {
     if (effect instanceof ReplicaEffect.AnswerProduce answer) {
-      Asker asker = askers.get(answer.requestId());
-      if (asker != null) {
-        answers.produce(asker, answer, stored);
-        askers.remove(answer.requestId());
+      RequestContext caller = callers.get(answer.requestId());
+      if (caller != null) {
+        responses.produce(caller, answer, stored);
+        callers.remove(answer.requestId());
       }
     } else if (effect instanceof ReplicaEffect.AnswerRead answer) {
-      Asker asker = askers.get(answer.requestId());
-      if (asker != null) {
-        answerRead(asker, answer);
-        askers.remove(answer.requestId());
+      RequestContext caller = callers.get(answer.requestId());
+      if (caller != null) {
+        answerRead(caller, answer);
+        callers.remove(answer.requestId());
       }
     } else if (effect instanceof ReplicaEffect.CommittedRecordsLost lost) {
       logLoss(lost);
@@ -309,7 +306,7 @@ final class EffectWorker {
     } else if (effect instanceof ReplicaEffect.Removed removed) {
       replica.removed(removed.epoch());
     } else if (effect instanceof ReplicaEffect.Halted halted) {
-      around.failed().accept(partition + ": " + halted.reason());
+      context.failed().accept(partition + ": " + halted.reason());
     } else {
       throw new IllegalStateException("no such effect: " + effect);
     }
@@ -349,11 +346,11 @@ final class EffectWorker {
     }
   }
 
-  private void answerRead(Asker asker, ReplicaEffect.AnswerRead answer) {
+  private void answerRead(RequestContext caller, ReplicaEffect.AnswerRead answer) {
     try {
-      answers.read(asker, answer);
+      responses.read(caller, answer);
     } catch (LogFailure e) {
-      answers.storageFailed(asker, e);
+      responses.storageFailed(caller, e);
       replica.failed(e);
     }
   }

@@ -7,7 +7,7 @@ import io.rvi.isr.protocol.ReplicaStatus;
 import org.jspecify.annotations.Nullable;
 
 /** A node as the omniscient observer sees it. */
-interface Observed {
+interface ReplicaView {
   NodeId id();
 
   SimDisk disk();

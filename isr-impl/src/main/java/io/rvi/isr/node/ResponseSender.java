@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * responses before the network sends any. To bound memory use, records are read from the log only
  * if the connection has room to buffer them.
  */
-final class Answers {
+final class ResponseSender {
   private final TopicPartition partition;
   private final PartitionLog log;
   private final ClusterView view;
@@ -34,7 +34,7 @@ final class Answers {
    * @param bytesMax the maximum record bytes in a response, even if the request asks for more. A
    *     batch that exceeds this limit is sent in a response of its own.
    */
-  Answers(
+  ResponseSender(
       TopicPartition partition,
       PartitionLog log,
       ClusterView view,
@@ -55,64 +55,64 @@ final class Answers {
    *
    * @return the offset after the last record sent, or {@code answer.upToOffset()} if refused
    */
-  long fetch(Asker asker, ReplicaEffect.AnswerFetch answer) throws LogFailure {
+  long fetch(RequestContext caller, ReplicaEffect.AnswerFetch answer) throws LogFailure {
     long from = answer.head().fetchOffset();
     long end = answer.upToOffset();
     int wanted = Math.min(answer.maxBytes(), bytesMax);
     ByteBuf payload = fresh.between(from, end, wanted);
-    if (payload != null && !asker.connection().hasRoom(payload.readableBytes())) {
+    if (payload != null && !caller.connection().hasRoom(payload.readableBytes())) {
       payload.release();
-      refuseFull(asker);
+      refuseFull(caller);
       return end;
     }
     if (payload == null && end > from) {
       LogSlice slice = find(from, end, wanted);
-      if (!asker.connection().hasRoom(slice.bytes())) {
-        refuseFull(asker);
+      if (!caller.connection().hasRoom(slice.bytes())) {
+        refuseFull(caller);
         return end;
       }
       payload = batches(slice);
       end = payload == null ? from : slice.nextOffset();
     }
-    asker
+    caller
         .connection()
-        .reply(asker.correlation(), new ReplicaMessage.FetchReply(answer.head()), payload);
+        .reply(caller.correlation(), new ReplicaMessage.FetchReply(answer.head()), payload);
     return end;
   }
 
-  void produce(Asker asker, ReplicaEffect.AnswerProduce answer, boolean stored) {
+  void produce(RequestContext caller, ReplicaEffect.AnswerProduce answer, boolean stored) {
     if (!stored) {
-      refuse(asker, WireError.STORAGE, "the log of " + partition + " could not be written");
+      refuse(caller, WireError.STORAGE, "the log of " + partition + " could not be written");
     } else if (answer.error() == ProduceError.NONE) {
-      asker
+      caller
           .connection()
           .reply(
-              asker.correlation(),
+              caller.correlation(),
               new ClientMessage.ProduceReply(answer.baseOffset(), answer.epoch()));
     } else {
-      refuse(asker, errorOf(answer.error()), partition + ": " + answer.error());
+      refuse(caller, errorOf(answer.error()), partition + ": " + answer.error());
     }
   }
 
-  void read(Asker asker, ReplicaEffect.AnswerRead answer) throws LogFailure {
+  void read(RequestContext caller, ReplicaEffect.AnswerRead answer) throws LogFailure {
     if (answer.error() != ReadError.NONE) {
-      refuseRead(asker, answer);
+      refuseRead(caller, answer);
       return;
     }
     long from = answer.fromOffset();
     ByteBuf payload = null;
     if (from >= log.startOffset() && from < answer.highWatermark()) {
       LogSlice slice = find(from, answer.highWatermark(), answer.maxBytes());
-      if (!asker.connection().hasRoom(slice.bytes())) {
-        refuseFull(asker);
+      if (!caller.connection().hasRoom(slice.bytes())) {
+        refuseFull(caller);
         return;
       }
       payload = batches(slice);
     }
-    asker
+    caller
         .connection()
         .reply(
-            asker.correlation(),
+            caller.correlation(),
             new ClientMessage.ReadReply(log.startOffset(), answer.highWatermark()),
             payload);
   }
@@ -121,20 +121,20 @@ final class Answers {
     return log.find(from, upTo, Math.min(wanted, bytesMax));
   }
 
-  private void refuseFull(Asker asker) {
-    refuse(asker, WireError.OVERLOADED, "too many response bytes are waiting to be read");
+  private void refuseFull(RequestContext caller) {
+    refuse(caller, WireError.OVERLOADED, "too many response bytes are waiting to be read");
   }
 
-  void storageFailed(Asker asker, LogFailure failure) {
-    refuse(asker, WireError.STORAGE, String.valueOf(failure.getMessage()));
+  void storageFailed(RequestContext caller, LogFailure failure) {
+    refuse(caller, WireError.STORAGE, String.valueOf(failure.getMessage()));
   }
 
-  private void refuseRead(Asker asker, ReplicaEffect.AnswerRead answer) {
+  private void refuseRead(RequestContext caller, ReplicaEffect.AnswerRead answer) {
     String detail =
         answer.error() == ReadError.OFFSET_OUT_OF_RANGE
             ? range(answer.fromOffset(), answer.highWatermark())
             : partition + ": " + answer.error();
-    refuse(asker, errorOf(answer.error()), detail);
+    refuse(caller, errorOf(answer.error()), detail);
   }
 
   private String range(long offset, long highWatermark) {
@@ -149,7 +149,7 @@ final class Answers {
         + "]";
   }
 
-  private void refuse(Asker asker, WireError error, String detail) {
+  private void refuse(RequestContext caller, WireError error, String detail) {
     int hint = error == WireError.NOT_LEADER ? view.leaderId(partition) : 0;
     String cause =
         switch (error) {
@@ -157,7 +157,7 @@ final class Answers {
           case NOT_ENOUGH_REPLICAS -> OfflineCause.ofSmallIsr(partition);
           default -> null;
         };
-    asker.connection().refuse(asker.correlation(), error, hint, cause == null ? detail : cause);
+    caller.connection().refuse(caller.correlation(), error, hint, cause == null ? detail : cause);
   }
 
   private @Nullable ByteBuf batches(LogSlice slice) throws LogFailure {

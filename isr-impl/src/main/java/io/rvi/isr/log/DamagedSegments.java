@@ -5,11 +5,11 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 
 /** Moves damaged files of a log aside, as evidence, and keeps the intact records before them. */
-final class SetAside {
+final class DamagedSegments {
   private static final String SUFFIX = ".damaged";
   private static final int COPY_BYTES = 1 << 20;
 
-  private SetAside() {}
+  private DamagedSegments() {}
 
   /** Ends the chain at the damage; the files from there on stay beside it under another name. */
   static void move(Disk disk, Path directory, SegmentChain chain, Damage damage)

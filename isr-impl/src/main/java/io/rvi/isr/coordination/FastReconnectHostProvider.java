@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * an interrupt left on it there ends that sleep as it begins. Whether it is going to sleep is known
  * from a setting that it reads in each new connection.
  */
-final class PromptServers implements HostProvider {
+final class FastReconnectHostProvider implements HostProvider {
   /** After each attempt that failed the client sleeps so long, which nothing shortens. */
   private static final long CLIENT_PAUSE_MS = 100;
 
@@ -36,7 +36,7 @@ final class PromptServers implements HostProvider {
   private volatile boolean sleepsNext;
   private volatile boolean failed;
 
-  PromptServers(String connectString, int sessionTimeoutMs) {
+  FastReconnectHostProvider(String connectString, int sessionTimeoutMs) {
     this.servers =
         new StaticHostProvider(new ConnectStringParser(connectString).getServerAddresses());
     long betweenMs = Math.min(LONGEST_PAUSE_MS, sessionTimeoutMs / ATTEMPTS_A_SESSION);

@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Dispatches ZooKeeper events to the node's cluster view, replicas and controller. */
-final class ClusterNews implements CoordinationListener {
-  private static final Logger LOG = LoggerFactory.getLogger(ClusterNews.class);
+final class ClusterEventDispatcher implements CoordinationListener {
+  private static final Logger LOG = LoggerFactory.getLogger(ClusterEventDispatcher.class);
 
   private final NodeId self;
   private final UUID storageId;
@@ -24,9 +24,9 @@ final class ClusterNews implements CoordinationListener {
   private final Consumer<String> failed;
   private final Consumer<String> startOver;
   private @Nullable Replicas replicas;
-  private @Nullable ControllerOffice office;
+  private @Nullable ControllerRunner controllerRunner;
 
-  ClusterNews(
+  ClusterEventDispatcher(
       NodeId self,
       UUID storageId,
       ClusterView view,
@@ -40,9 +40,9 @@ final class ClusterNews implements CoordinationListener {
   }
 
   /** Sets the recipients. Must be called before the first event arrives. */
-  void tell(Replicas toldReplicas, ControllerOffice toldOffice) {
-    replicas = toldReplicas;
-    office = toldOffice;
+  void setRecipients(Replicas hostedReplicas, ControllerRunner runner) {
+    replicas = hostedReplicas;
+    controllerRunner = runner;
   }
 
   @Override
@@ -80,16 +80,16 @@ final class ClusterNews implements CoordinationListener {
     if (replicas != null) {
       replicas.session(connected);
     }
-    if (office != null) {
-      office.session(connected);
+    if (controllerRunner != null) {
+      controllerRunner.session(connected);
     }
   }
 
   @Override
   public void liveNodes(List<LiveNode> nodes) {
     view.live(nodes.stream().map(LiveNode::member).toList());
-    if (office != null) {
-      office.liveNodesChanged();
+    if (controllerRunner != null) {
+      controllerRunner.liveNodesChanged();
     }
   }
 
@@ -121,8 +121,8 @@ final class ClusterNews implements CoordinationListener {
     if (replicas != null) {
       replicas.stateSeen(partition, state);
     }
-    if (office != null) {
-      office.stateChanged(partition, state);
+    if (controllerRunner != null) {
+      controllerRunner.stateChanged(partition, state);
     }
   }
 
@@ -137,23 +137,23 @@ final class ClusterNews implements CoordinationListener {
     if (replicas != null) {
       replicas.synced();
     }
-    if (office != null) {
-      office.clusterRead();
+    if (controllerRunner != null) {
+      controllerRunner.clusterRead();
     }
   }
 
   @Override
   public void won(long controllerEpoch) {
     LOG.info("node {} is controller, epoch {}", self, controllerEpoch);
-    if (office != null) {
-      office.won(controllerEpoch);
+    if (controllerRunner != null) {
+      controllerRunner.won(controllerEpoch);
     }
   }
 
   @Override
   public void resigned(long controllerEpoch) {
-    if (office != null) {
-      office.resigned();
+    if (controllerRunner != null) {
+      controllerRunner.resigned();
     }
   }
 

@@ -30,25 +30,25 @@ import org.jspecify.annotations.Nullable;
  * Routes incoming requests to a replica or the controller, and refuses requests that this node
  * cannot serve.
  */
-final class RequestDesk implements RequestHandler {
+final class RequestDispatcher implements RequestHandler {
   private static final SessionMessage.Done DONE = new SessionMessage.Done();
 
   private final int recordBytesMax;
   private final ClusterView view;
-  private @Nullable Staff staff;
+  private @Nullable Handlers handlers;
   private boolean stopping;
 
   /** The components that handle requests once the node has started. */
-  record Staff(Replicas replicas, AdminDesk admin, Coordination coordination) {}
+  record Handlers(Replicas replicas, AdminHandler admin, Coordination coordination) {}
 
-  RequestDesk(int recordBytesMax, ClusterView view) {
+  RequestDispatcher(int recordBytesMax, ClusterView view) {
     this.recordBytesMax = recordBytesMax;
     this.view = view;
   }
 
   /** Starts serving requests. */
-  void open(Staff members) {
-    staff = members;
+  void open(Handlers started) {
+    handlers = started;
   }
 
   /** Refuses all further requests because the node is stopping. */
@@ -58,55 +58,58 @@ final class RequestDesk implements RequestHandler {
 
   @Override
   public void requested(Connection connection, int correlation, Message request, ByteBuf payload) {
-    Asker asker = new Asker(connection, correlation);
-    Staff on = staff;
-    if (on == null || stopping) {
-      refuse(asker, WireError.STOPPING, "the node is starting or stopping");
+    RequestContext caller = new RequestContext(connection, correlation);
+    Handlers targets = handlers;
+    if (targets == null || stopping) {
+      refuse(caller, WireError.STOPPING, "the node is starting or stopping");
     } else if (request instanceof ClientMessage.ProduceRequest produce) {
-      produce(on, asker, produce, payload);
+      produce(targets, caller, produce, payload);
     } else if (request instanceof ReplicaMessage.Fetch fetch) {
-      fetch(on, asker, fetch.request());
+      fetch(targets, caller, fetch.request());
     } else if (request instanceof ClientMessage.ReadRequest read) {
-      read(on, asker, read);
+      read(targets, caller, read);
     } else if (request instanceof ReplicaMessage.Report report) {
-      report(on, report);
+      report(targets, report);
     } else {
-      takeRare(on, asker, request);
+      handleControlRequest(targets, caller, request);
     }
   }
 
-  private void takeRare(Staff on, Asker asker, Message request) {
+  private void handleControlRequest(Handlers targets, RequestContext caller, Message request) {
     if (request instanceof ClientMessage.MetadataRequest metadata) {
-      metadata(on, asker, metadata.topic());
+      metadata(targets, caller, metadata.topic());
     } else if (request instanceof ClientMessage.DescribeRequest describe) {
-      asker
+      caller
           .connection()
           .reply(
-              asker.correlation(),
-              new ClientMessage.DescribeReply(on.replicas().reports(describe.topicId())));
+              caller.correlation(),
+              new ClientMessage.DescribeReply(targets.replicas().reports(describe.topicId())));
     } else if (request instanceof ClientMessage.CreateTopicRequest create) {
-      on.admin().createTopic(asker, create);
+      targets.admin().createTopic(caller, create);
     } else if (request instanceof ClientMessage.ReassignRequest reassign) {
-      on.admin().reassign(asker, reassign);
+      targets.admin().reassign(caller, reassign);
     } else if (request instanceof ClientMessage.TransferRequest transfer) {
-      on.admin().transferLeadership(asker, transfer);
+      targets.admin().transferLeadership(caller, transfer);
     } else if (request instanceof ReplicaMessage.LeaveRequest leave) {
-      on.admin().leave(asker, leave.node(), leave.incarnation());
+      targets.admin().leave(caller, leave.node(), leave.incarnation());
     } else if (request instanceof ReplicaMessage.StateRequest state) {
-      states(on, asker, state.states());
+      states(targets, caller, state.states());
     } else if (request instanceof ReplicaMessage.ChangeNotice) {
       // The controller watches every partition's state itself.
-      asker.connection().reply(asker.correlation(), DONE);
+      caller.connection().reply(caller.correlation(), DONE);
     } else {
-      refuse(asker, WireError.UNSUPPORTED, "no such request: " + request.type());
+      refuse(caller, WireError.UNSUPPORTED, "no such request: " + request.type());
     }
   }
 
   private void produce(
-      Staff on, Asker asker, ClientMessage.ProduceRequest request, ByteBuf payload) {
-    HostedReplica replica = on.replicas().find(request.topicId(), request.partition());
+      Handlers targets,
+      RequestContext caller,
+      ClientMessage.ProduceRequest request,
+      ByteBuf payload) {
+    HostedReplica replica = targets.replicas().find(request.topicId(), request.partition());
     if (replica == null) {
-      refuseUnhosted(on, asker, request.topicId(), request.partition());
+      refuseUnhosted(targets, caller, request.topicId(), request.partition());
       return;
     }
     ByteBuffer bytes = payload.nioBuffer();
@@ -115,10 +118,10 @@ final class RequestDesk implements RequestHandler {
       BatchHeader header = BatchBytes.checked(bytes, at);
       int largest = BatchBytes.checkRecords(bytes, at, header);
       if (header.bytes() != bytes.remaining()) {
-        refuse(asker, WireError.CORRUPT_BATCH, "the payload is not exactly one batch");
+        refuse(caller, WireError.CORRUPT_BATCH, "the payload is not exactly one batch");
       } else if (header.bytes() > Transport.BATCH_BYTES_MAX) {
         refuse(
-            asker,
+            caller,
             WireError.RECORD_TOO_LARGE,
             "a batch of "
                 + header.bytes()
@@ -126,30 +129,30 @@ final class RequestDesk implements RequestHandler {
                 + Transport.BATCH_BYTES_MAX);
       } else if (largest > recordBytesMax) {
         refuse(
-            asker,
+            caller,
             WireError.RECORD_TOO_LARGE,
             "a record of " + largest + " bytes is larger than record.bytes.max " + recordBytesMax);
       } else {
-        replica.produce(asker, new StoredBatch(bytes, at, header, false), payload);
+        replica.produce(caller, new StoredBatch(bytes, at, header, false), payload);
       }
     } catch (BatchException e) {
-      refuse(asker, WireError.CORRUPT_BATCH, "the payload is not a batch: " + e.fault().words());
+      refuse(caller, WireError.CORRUPT_BATCH, "the payload is not a batch: " + e.fault().words());
     }
   }
 
-  private void read(Staff on, Asker asker, ClientMessage.ReadRequest request) {
-    HostedReplica replica = on.replicas().find(request.topicId(), request.partition());
+  private void read(Handlers targets, RequestContext caller, ClientMessage.ReadRequest request) {
+    HostedReplica replica = targets.replicas().find(request.topicId(), request.partition());
     if (replica == null) {
-      refuseUnhosted(on, asker, request.topicId(), request.partition());
+      refuseUnhosted(targets, caller, request.topicId(), request.partition());
     } else {
-      replica.read(asker, request);
+      replica.read(caller, request);
     }
   }
 
-  private static void fetch(Staff on, Asker asker, FetchRequest request) {
-    HostedReplica replica = on.replicas().find(request.topicId(), request.partition());
+  private static void fetch(Handlers targets, RequestContext caller, FetchRequest request) {
+    HostedReplica replica = targets.replicas().find(request.topicId(), request.partition());
     if (replica != null) {
-      replica.fetch(asker, request);
+      replica.fetch(caller, request);
       return;
     }
     FetchResponse unknown =
@@ -164,12 +167,12 @@ final class RequestDesk implements RequestHandler {
             0,
             0,
             List.of());
-    asker.connection().reply(asker.correlation(), new ReplicaMessage.FetchReply(unknown));
+    caller.connection().reply(caller.correlation(), new ReplicaMessage.FetchReply(unknown));
   }
 
-  private static void report(Staff on, ReplicaMessage.Report report) {
+  private static void report(Handlers targets, ReplicaMessage.Report report) {
     HostedReplica replica =
-        on.replicas().find(report.report().topicId(), report.report().partition());
+        targets.replicas().find(report.report().topicId(), report.report().partition());
     if (replica != null) {
       replica.report(report.report());
     }
@@ -179,61 +182,64 @@ final class RequestDesk implements RequestHandler {
    * Responds to a metadata request. A topic that is missing from the cache may have just been
    * created, so the node syncs with ZooKeeper before it reports the topic as unknown.
    */
-  private void metadata(Staff on, Asker asker, String name) {
+  private void metadata(Handlers targets, RequestContext caller, String name) {
     if (view.topic(name) != null) {
-      answerMetadata(asker, name);
+      answerMetadata(caller, name);
     } else {
-      on.coordination()
+      targets
+          .coordination()
           .whenInStep(
-              () -> answerMetadata(asker, name),
-              () -> refuse(asker, WireError.NOT_READY, "the node has no session with ZooKeeper"));
+              () -> answerMetadata(caller, name),
+              () -> refuse(caller, WireError.NOT_READY, "the node has no session with ZooKeeper"));
     }
   }
 
-  private void answerMetadata(Asker asker, String name) {
+  private void answerMetadata(RequestContext caller, String name) {
     TopicAssignment topic = view.topic(name);
     if (topic == null) {
-      refuse(asker, WireError.UNKNOWN_TOPIC, "no topic " + name);
+      refuse(caller, WireError.UNKNOWN_TOPIC, "no topic " + name);
     } else {
-      asker
+      caller
           .connection()
           .reply(
-              asker.correlation(),
+              caller.correlation(),
               new ClientMessage.MetadataReply(topic.topicId(), view.partitions(topic)));
     }
   }
 
-  private static void states(Staff on, Asker asker, List<Metadata> states) {
+  private static void states(Handlers targets, RequestContext caller, List<Metadata> states) {
     if (states.isEmpty()) {
-      refuse(asker, WireError.INVALID_ARGUMENT, "a state request without a state");
+      refuse(caller, WireError.INVALID_ARGUMENT, "a state request without a state");
       return;
     }
     AtomicInteger open = new AtomicInteger(states.size());
     boolean taken = true;
     for (Metadata state : states) {
       taken &=
-          on.replicas()
+          targets
+              .replicas()
               .metadata(
                   state,
                   () -> {
                     if (open.decrementAndGet() == 0) {
-                      asker.connection().reply(asker.correlation(), DONE);
+                      caller.connection().reply(caller.correlation(), DONE);
                     }
                   });
     }
     if (!taken) {
       // The controller then resends every state, even the accepted ones, which is harmless.
-      refuse(asker, WireError.NOT_READY, "this node is not registered yet, or has no log yet");
+      refuse(caller, WireError.NOT_READY, "this node is not registered yet, or has no log yet");
     }
   }
 
-  private void refuseUnhosted(Staff on, Asker asker, UUID topicId, int partition) {
+  private void refuseUnhosted(
+      Handlers targets, RequestContext caller, UUID topicId, int partition) {
     TopicAssignment topic = view.topic(topicId);
     if (topic == null) {
-      refuse(asker, WireError.UNKNOWN_TOPIC, "no topic of id " + topicId);
+      refuse(caller, WireError.UNKNOWN_TOPIC, "no topic of id " + topicId);
     } else if (partition < 0 || partition >= topic.replicas().size()) {
       refuse(
-          asker,
+          caller,
           WireError.UNKNOWN_PARTITION,
           "topic "
               + topic.topic()
@@ -243,20 +249,20 @@ final class RequestDesk implements RequestHandler {
               + partition);
     } else {
       TopicPartition name = new TopicPartition(topic.topic(), partition);
-      ReplicaName hidden = on.replicas().hiddenBy(topic.topic());
+      ReplicaName hidden = targets.replicas().hiddenBy(topic.topic());
       String cause =
           hidden == null ? OfflineCause.of(name, view, null) : OfflineCause.ofUnknownTopic(hidden);
-      asker
+      caller
           .connection()
           .refuse(
-              asker.correlation(),
+              caller.correlation(),
               WireError.NOT_LEADER,
               view.leaderId(name),
               Objects.requireNonNullElse(cause, name + " has no replica here"));
     }
   }
 
-  private static void refuse(Asker asker, WireError error, String detail) {
-    asker.connection().refuse(asker.correlation(), error, 0, detail);
+  private static void refuse(RequestContext caller, WireError error, String detail) {
+    caller.connection().refuse(caller.correlation(), error, 0, detail);
   }
 }

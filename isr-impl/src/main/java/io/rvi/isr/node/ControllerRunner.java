@@ -25,14 +25,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Runs this node's {@link ControllerCore}, which is active while the node is the controller. */
-final class ControllerOffice {
-  private static final Logger LOG = LoggerFactory.getLogger(ControllerOffice.class);
+final class ControllerRunner {
+  private static final Logger LOG = LoggerFactory.getLogger(ControllerRunner.class);
 
   /** Limit on pending admin requests. Further requests are refused with {@code NOT_CONTROLLER}. */
   private static final int REQUESTS_MAX = 10_000;
 
   private final NodeId self;
-  private final Parts parts;
+  private final Dependencies dependencies;
   private final Consumer<String> failed;
   private final ControllerConfig config;
   private final ControllerCore core;
@@ -48,7 +48,7 @@ final class ControllerOffice {
   private boolean connected = true;
 
   /** The parts of the node that the controller uses. */
-  record Parts(
+  record Dependencies(
       EventLoop loop,
       Clock clock,
       Coordination coordination,
@@ -62,15 +62,15 @@ final class ControllerOffice {
    * @param failed called when a turn throws. The turn's effects are lost, so another node must take
    *     over as controller.
    */
-  ControllerOffice(
+  ControllerRunner(
       NodeId self,
       Set<NodeId> nodes,
       ControllerConfig config,
-      Parts parts,
+      Dependencies dependencies,
       Consumer<String> failed) {
     this.self = self;
     this.failed = failed;
-    this.parts = parts;
+    this.dependencies = dependencies;
     this.config = config;
     this.core = new ControllerCore(config, nodes);
   }
@@ -93,13 +93,13 @@ final class ControllerOffice {
     connected = isConnected;
   }
 
-  boolean inOffice() {
+  boolean isActive() {
     return epoch > 0;
   }
 
   void liveNodesChanged() {
-    if (inOffice()) {
-      submit(new ControllerEvent.RegistrationsRead(parts.view().live()));
+    if (isActive()) {
+      submit(new ControllerEvent.RegistrationsRead(dependencies.view().live()));
     }
   }
 
@@ -108,21 +108,23 @@ final class ControllerOffice {
    * of any write whose response was lost.
    */
   void clusterRead() {
-    if (inOffice()) {
+    if (isActive()) {
       submit(
           new ControllerEvent.ClusterRead(
-              parts.view().live(), parts.view().topics(), parts.view().states()));
+              dependencies.view().live(),
+              dependencies.view().topics(),
+              dependencies.view().states()));
     }
   }
 
   void stateChanged(TopicPartition partition, VersionedState state) {
-    if (inOffice()) {
+    if (isActive()) {
       submit(new ControllerEvent.StateRead(partition, state));
     }
   }
 
   void tick() {
-    if (inOffice() && connected) {
+    if (isActive() && connected) {
       submit(new ControllerEvent.Tick());
     }
   }
@@ -164,7 +166,7 @@ final class ControllerOffice {
     queue.add(event);
     if (!turnPlanned) {
       turnPlanned = true;
-      parts.loop().execute(turn);
+      dependencies.loop().execute(turn);
     }
   }
 
@@ -176,14 +178,14 @@ final class ControllerOffice {
       LOG.error("the controller on node {} stops after an internal error", self, e);
       epoch = 0;
       queue.clear();
-      parts.view().controller(null); // Stop redirecting clients to this node.
+      dependencies.view().controller(null); // Stop redirecting clients to this node.
       failed.accept("internal error: " + e);
     }
   }
 
   private void handleQueued() {
     List<ControllerEffect> effects = new ArrayList<>();
-    long nowMs = parts.clock().monotonicMs();
+    long nowMs = dependencies.clock().monotonicMs();
     for (ControllerEvent event = queue.poll(); event != null; event = queue.poll()) {
       core.handle(event, nowMs, effects);
     }
@@ -194,7 +196,7 @@ final class ControllerOffice {
     if (effect instanceof ControllerEffect.ReadAll) {
       clusterRead();
     } else if (effect instanceof ControllerEffect.ReadState read) {
-      parts
+      dependencies
           .coordination()
           .readState(
               read.partition(),
@@ -207,7 +209,7 @@ final class ControllerOffice {
         request.accept(answer);
       }
     } else if (effect instanceof ControllerEffect.Resign) {
-      parts.coordination().standAgain();
+      dependencies.coordination().standAgain();
     } else if (effect instanceof ControllerEffect.UncleanElection unclean) {
       LOG.error(
           "{}: unclean election after epoch {}, because none of the in-sync {} or eligible {}"
@@ -223,7 +225,7 @@ final class ControllerOffice {
   }
 
   private void write(ControllerEffect effect) {
-    Coordination coordination = parts.coordination();
+    Coordination coordination = dependencies.coordination();
     if (effect instanceof ControllerEffect.WriteState write) {
       coordination.changeState(
           epoch,
@@ -255,15 +257,15 @@ final class ControllerOffice {
     if (node.equals(self)) {
       // Use a separate task, so that an exception in a replica does not stop the controller.
       // If this node is not ready for the metadata, it sends no ack and the controller resends.
-      parts
+      dependencies
           .loop()
           .execute(
               () -> {
-                boolean unused = parts.replicas().metadata(metadata, noticed);
+                boolean unused = dependencies.replicas().metadata(metadata, noticed);
               });
       return;
     }
-    parts
+    dependencies
         .peers()
         .request(
             node,
