@@ -25,7 +25,6 @@ public interface BackendCommand {
    * Runs the command.
    *
    * @param arguments the arguments after the command's name
-   * @param out receives the output
    * @param err receives diagnostics; an error is one line that names the argument or file at fault
    *     and how to fix it
    * @return the process's exit code: {@link #FINE}, {@link #USAGE}, or another of the CLI's codes

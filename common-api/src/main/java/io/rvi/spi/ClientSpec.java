@@ -8,7 +8,6 @@ import java.util.Map;
  *
  * <p>A client connects only to the addresses in {@code nodes}, never to one that a node advertises.
  *
- * @param cluster the cluster's name
  * @param clientId a name for logs and messages; letters, digits and hyphens
  * @param nodes the address at which this client reaches each node of the cluster
  */

@@ -112,7 +112,6 @@ public final class BatchBytes {
    *
    * @param buffer where the batch lies
    * @param position index of its first byte
-   * @param header its header
    * @return the payload bytes of the largest record
    * @throws BatchException when they do not
    */
@@ -167,9 +166,7 @@ public final class BatchBytes {
   /**
    * Whether a range holds zeros alone.
    *
-   * @param buffer the bytes
    * @param position index of the first
-   * @param bytes how many
    */
   public static boolean isZero(ByteBuffer buffer, int position, int bytes) {
     for (int i = position; i < position + bytes; i++) {

@@ -4,11 +4,7 @@ package io.rvi.isr.batch;
 public final class BatchException extends Exception {
   private final BatchFault fault;
 
-  /**
-   * Creates the exception.
-   *
-   * @param fault what is wrong
-   */
+  /** Creates the exception. */
   public BatchException(BatchFault fault) {
     super(fault.words(), null, false, false);
     this.fault = fault;

@@ -37,8 +37,6 @@ public final class BatchWriter {
    * Completes the batch; offset, epoch and time stay 0 until a leader stamps them. The buffer's
    * position is then the end of the batch.
    *
-   * @param producerId the producer
-   * @param producerEpoch its epoch
    * @param baseSequence its number of the first record
    * @throws IllegalStateException without a record
    */
@@ -63,8 +61,6 @@ public final class BatchWriter {
    *
    * @param buffer where the batch lies
    * @param position index of its first byte
-   * @param producerId the producer
-   * @param producerEpoch its epoch
    * @param baseSequence its number of the first record
    */
   public static void identify(

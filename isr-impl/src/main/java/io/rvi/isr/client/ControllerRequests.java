@@ -30,8 +30,6 @@ final class ControllerRequests {
    * Asks once, following a hint to the controller; what may succeed later makes the operation try
    * again.
    *
-   * @param operation for which
-   * @param request what is asked
    * @param link whom to ask first
    * @param done runs when it is done
    */

@@ -22,7 +22,6 @@ final class Inbox {
   /**
    * Creates an empty inbox.
    *
-   * @param loop the event loop
    * @param drain run on it when there is something new
    * @param refuse ends an append that the loop will never see; called by any thread
    */

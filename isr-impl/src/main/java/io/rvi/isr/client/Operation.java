@@ -34,7 +34,6 @@ final class Operation<T> {
    * Creates the operation.
    *
    * @param what it is, for messages: "read of topic orders"
-   * @param loop the event loop
    * @param endNanos when it ends at the latest, on the clock of System.nanoTime
    * @param attempt makes one attempt, which ends in succeed, fail or again
    * @param ended learns that it is over

@@ -106,7 +106,6 @@ public final class Coordination {
   /**
    * A leader changes the in-sync set of a partition.
    *
-   * @param partition which
    * @param desired the state to store
    * @param expectedVersion the version it replaces, 0 or more
    * @param outcome told once, on the loop, in this call or later; not before there is a connection
@@ -122,8 +121,6 @@ public final class Coordination {
   /**
    * A controller changes the state of a partition, which fails once another is controller.
    *
-   * @param controllerEpoch the controller's epoch
-   * @param partition which
    * @param desired the state to store
    * @param expectedVersion the version it replaces, 0 or more
    * @param outcome as in {@link #changeInSyncSet}
@@ -141,8 +138,6 @@ public final class Coordination {
   /**
    * A controller creates a topic and its partitions at once.
    *
-   * @param controllerEpoch the controller's epoch
-   * @param topic the topic
    * @param states the first state of each partition
    * @param outcome as in {@link #changeInSyncSet}; rejected when a topic of this name exists
    */
@@ -162,7 +157,6 @@ public final class Coordination {
   /**
    * Asks whether a partition's state is still the stored one, in order with all writes.
    *
-   * @param partition which
    * @param version the state's version, 0 or more
    * @param outcome told once: committed if it was, after this call; rejected if it was not
    */
@@ -178,7 +172,6 @@ public final class Coordination {
   /**
    * Runs work when this node has been told all that had happened in the cluster by now.
    *
-   * @param inStep the work
    * @param cutOff run instead when the connection is broken or breaks meanwhile
    */
   public void whenInStep(Runnable inStep, Runnable cutOff) {

@@ -10,9 +10,7 @@ import org.jspecify.annotations.Nullable;
  * Who takes part in which cluster, and how.
  *
  * @param connectString where the ensemble is; nothing else is dialled
- * @param cluster the cluster's name
  * @param clusterId the cluster id that the data directory holds, or null for a new directory
- * @param node who this is
  * @param storageId the identity of its storage, which this process has locked
  * @param cleanStop whether the last process on this storage stopped in order
  * @param sessionTimeout the session timeout to ask for; a longer one is refused

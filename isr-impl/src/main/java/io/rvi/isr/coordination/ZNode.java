@@ -6,7 +6,6 @@ import org.apache.zookeeper.data.Stat;
 /**
  * A znode as it was read.
  *
- * @param path its path
  * @param text its content, UTF-8
  * @param version how often its content was set since it was created, 0 or more
  * @param czxid the transaction that created it

@@ -137,7 +137,6 @@ final class ZNodeMirror {
   /**
    * Runs work when all that had happened by now has been read.
    *
-   * @param inStep the work
    * @param cutOff run instead when there is no connection, or it breaks before the answer
    */
   void whenInStep(Runnable inStep, Runnable cutOff) {

@@ -22,7 +22,6 @@ public final class Departures {
   /**
    * The memory of a node's directory; nothing is read or made yet.
    *
-   * @param disk where it lies
    * @param root the node's directory
    */
   public Departures(Disk disk, Path root) {

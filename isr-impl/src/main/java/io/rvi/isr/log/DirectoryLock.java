@@ -30,7 +30,6 @@ final class DirectoryLock {
   /**
    * Takes the lock; one that a dead process left is taken over.
    *
-   * @param directory which
    * @param self who takes it, in words
    * @throws LogFailure when another node holds it, naming both
    */

@@ -16,11 +16,7 @@ import java.util.List;
  *     several threads on different files.
  */
 public interface Disk {
-  /**
-   * Opens a file for reading and writing, creating it when absent.
-   *
-   * @param file its path
-   */
+  /** Opens a file for reading and writing, creating it when absent. */
   DiskFile open(Path file) throws IOException;
 
   /**
@@ -30,18 +26,10 @@ public interface Disk {
    */
   List<String> list(Path directory) throws IOException;
 
-  /**
-   * Whether there is a file or directory.
-   *
-   * @param path its path
-   */
+  /** Whether there is a file or directory. */
   boolean exists(Path path);
 
-  /**
-   * Creates a directory and those above it, where absent.
-   *
-   * @param directory its path
-   */
+  /** Creates a directory and those above it, where absent. */
   void createDirectories(Path directory) throws IOException;
 
   /**
@@ -52,11 +40,7 @@ public interface Disk {
    */
   void replace(Path source, Path target) throws IOException;
 
-  /**
-   * Deletes a file; one that is absent already is fine.
-   *
-   * @param file its path
-   */
+  /** Deletes a file; one that is absent already is fine. */
   void delete(Path file) throws IOException;
 
   /**

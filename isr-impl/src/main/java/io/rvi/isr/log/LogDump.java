@@ -15,7 +15,6 @@ public final class LogDump {
   /**
    * Creates the printer.
    *
-   * @param disk to read from
    * @param out where the lines go
    */
   public LogDump(Disk disk, PrintStream out) {

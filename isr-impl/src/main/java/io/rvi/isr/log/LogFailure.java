@@ -28,7 +28,6 @@ public final class LogFailure extends IOException {
   /**
    * Creates the failure.
    *
-   * @param kind what kind
    * @param message one line that names file, offset and what to do
    * @param cause what led to it, or null
    */

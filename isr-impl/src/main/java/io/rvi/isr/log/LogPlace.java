@@ -7,7 +7,6 @@ import java.util.concurrent.Executor;
 /**
  * Where a log lies and on which threads it works.
  *
- * @param disk beneath it
  * @param directory of this log alone; its name is made durable by {@link StorageDirectory#hold}
  * @param settings the shape of its files
  * @param owner runs a task on the owner's thread

@@ -63,7 +63,6 @@ public final class PartitionLog {
   /**
    * Opens a log, creating it when absent. Blocks while it reads what may not have been flushed.
    *
-   * @param place where it lies
    * @param powerLossPossible whether unflushed bytes may be gone: the machine, or what counts as
    *     it, stopped since the log was used last (rule R12)
    * @param listener learns of flushes and of the failure

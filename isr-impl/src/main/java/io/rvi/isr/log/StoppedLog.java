@@ -55,7 +55,6 @@ public final class StoppedLog implements OfflineLog {
   /**
    * Opens a log.
    *
-   * @param disk beneath it
    * @param directory of this log alone
    * @throws IOException when the directory can't be read
    */

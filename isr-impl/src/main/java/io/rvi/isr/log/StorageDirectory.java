@@ -58,8 +58,6 @@ public final class StorageDirectory {
   /**
    * Who opens the directory.
    *
-   * @param cluster the cluster's name
-   * @param node the node's id
    * @param bootToken changes when unflushed bytes may have been lost: the kernel's boot id, or what
    *     stands for it
    * @param newStorageIds draws random storage ids
@@ -117,9 +115,6 @@ public final class StorageDirectory {
    * Takes a directory into use, creating it when absent. A lock that a dead process left is taken
    * over. The mark of a clean stop is removed, durably, before this returns.
    *
-   * @param disk beneath it
-   * @param path the directory
-   * @param tenant who opens it
    * @throws LogFailure when another node uses it or owned it, when it holds files and none shows
    *     that it is a node's, or when the disk fails, naming what; nothing in it is changed in the
    *     first three cases
@@ -146,7 +141,6 @@ public final class StorageDirectory {
   /**
    * Makes sure that no node uses a directory. Changes nothing in it.
    *
-   * @param path the directory
    * @throws LogFailure when a node uses it, naming the node
    */
   public static void requireUnused(Path path) throws IOException {
@@ -265,11 +259,7 @@ public final class StorageDirectory {
     return ownerFile.holds(List.of(STORAGE_ID + identity.storageId()));
   }
 
-  /**
-   * Replaces the storage id, durably: what the old one promised does not count any more.
-   *
-   * @param storageId the new one
-   */
+  /** Replaces the storage id, durably: what the old one promised does not count any more. */
   public void replaceIdentity(UUID storageId) throws LogFailure {
     write(identity.withStorageId(storageId));
   }

@@ -14,8 +14,6 @@ import java.util.UUID;
  * so the replicas that it promised something of are named in the same file: the one cannot be lost
  * without the other, and both change as one.
  *
- * @param cluster the cluster's name
- * @param node the node's id
  * @param storageId drawn at format, replaced when what it promised may be lost
  * @param bootToken says in which life of the machine all that the storage had promised was last
  *     known to be there

@@ -61,7 +61,6 @@ public final class ReplicaCore {
    * Starts the replica. Must be called once, before any event.
    *
    * @param nowMs the time on a monotonic clock
-   * @param out receives the effects
    */
   public void start(long nowMs, Effects out) {
     log.opened(nowMs);
@@ -73,7 +72,6 @@ public final class ReplicaCore {
    * Handles one event of a turn.
    *
    * @param nowMs the time on a monotonic clock, read once per turn
-   * @param out receives the effects
    */
   public void handle(ReplicaEvent event, long nowMs, Effects out) {
     if (event instanceof ReplicaEvent.Produce produce) {
@@ -175,7 +173,6 @@ public final class ReplicaCore {
    * response to a parked fetch.
    *
    * @param nowMs the time of the turn
-   * @param out receives the effects
    */
   public void settle(long nowMs, Effects out) {
     if (isOver()) {

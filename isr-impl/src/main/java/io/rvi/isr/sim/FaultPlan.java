@@ -17,7 +17,6 @@ import java.util.Set;
 record FaultPlan(List<Planned> faults, Quality quality) {
   private static final long EVERY_MS = 60;
 
-  /** Copies the list. */
   FaultPlan {
     faults = List.copyOf(faults);
   }
@@ -25,8 +24,6 @@ record FaultPlan(List<Planned> faults, Quality quality) {
   /**
    * A fault to come.
    *
-   * @param atMs when
-   * @param kind what
    * @param salt decides everything else about it
    */
   record Planned(long atMs, Fault kind, long salt) {

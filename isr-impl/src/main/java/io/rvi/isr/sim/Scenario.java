@@ -9,11 +9,9 @@ import java.util.List;
  * Everything that decides a walk: the same scenario is the same walk, to the byte.
  *
  * @param seed of the chances that are nobody's plan: delays, losses, what clients do
- * @param replicas how many
  * @param partitions how many, each with a replica on each node
  * @param config of the replicas
  * @param controllerConfig of the controllers
- * @param plan what goes wrong
  */
 record Scenario(
     long seed,

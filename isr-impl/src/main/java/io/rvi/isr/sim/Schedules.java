@@ -135,7 +135,6 @@ public final class Schedules {
   /**
    * How a schedule went.
    *
-   * @param name its name
    * @param title what it is about, one line
    * @param legacy whether it ran under the rules of the earlier design
    * @param violation the invariant that was violated and how, or null if all held
@@ -179,7 +178,6 @@ public final class Schedules {
    *
    * @param name of the script
    * @param actors of it, the preferred leader first
-   * @param script what happens
    */
   static Outcome play(String name, List<String> actors, Consumer<Stage> script) {
     return play(new Schedule(name, name, actors, PRESENT, script), false);

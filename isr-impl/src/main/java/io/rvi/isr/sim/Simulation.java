@@ -20,11 +20,7 @@ public final class Simulation {
 
   private final Options options;
 
-  /**
-   * A simulation.
-   *
-   * @param options what to simulate
-   */
+  /** A simulation. */
   public Simulation(Options options) {
     this.options = Objects.requireNonNull(options, "options");
   }
@@ -33,7 +29,6 @@ public final class Simulation {
    * What to simulate.
    *
    * @param seed of the first walk; the next have the seeds that follow
-   * @param walks how many
    * @param replicas 1 to 7; several numbers take turns, by seed
    * @param faults the kinds of faults that may happen
    * @param truncation how followers truncate
@@ -115,7 +110,6 @@ public final class Simulation {
    * @param replicas of the walk
    * @param step the event at which it was found
    * @param invariant the number and name of the invariant
-   * @param message what was found
    * @param trace what happened before, one line each
    */
   public record Failure(
@@ -137,7 +131,6 @@ public final class Simulation {
    *
    * @param setting what the walk was configured with, and how bad network and ZooKeeper were
    * @param faults what had to go wrong, one line each
-   * @param failure how it went
    */
   public record Shortest(String setting, List<String> faults, Failure failure) {
     /** Copies the list. */

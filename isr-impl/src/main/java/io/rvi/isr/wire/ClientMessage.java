@@ -22,8 +22,6 @@ public sealed interface ClientMessage extends Message {
   /**
    * Asks any node what it knows of a topic. Replies: {@link MetadataReply}, or a failure with
    * {@link WireError#UNKNOWN_TOPIC}.
-   *
-   * @param topic the topic's name
    */
   record MetadataRequest(String topic) implements ClientMessage {
     @Override
@@ -76,7 +74,6 @@ public sealed interface ClientMessage extends Message {
    * when it existed with this shape), or a failure: {@link WireError#NOT_CONTROLLER} with a hint,
    * {@link WireError#TOPIC_EXISTS}, {@link WireError#INVALID_ARGUMENT}.
    *
-   * @param topic the topic's name
    * @param partitions 1 or more
    * @param replicas 1 or more
    */
@@ -104,8 +101,6 @@ public sealed interface ClientMessage extends Message {
    * for; or a failure: {@link WireError#NOT_CONTROLLER} with a hint, {@link
    * WireError#INVALID_ARGUMENT}.
    *
-   * @param topic the topic's name
-   * @param partition the partition
    * @param wish names the wish: drawn at random once, and the same each time it is sent
    * @param replicas node ids, the preferred leader first
    */
@@ -141,8 +136,6 @@ public sealed interface ClientMessage extends Message {
    * Hands the leadership of a partition over, sent to any node, again until it is done. Replies: as
    * {@link ReassignRequest}.
    *
-   * @param topic the topic's name
-   * @param partition the partition
    * @param leader the node that shall lead
    */
   record TransferRequest(String topic, int partition, int leader) implements ClientMessage {
@@ -169,11 +162,7 @@ public sealed interface ClientMessage extends Message {
     }
   }
 
-  /**
-   * Asks a node about its own replicas of a topic. Replies: {@link DescribeReply}.
-   *
-   * @param topicId the topic
-   */
+  /** Asks a node about its own replicas of a topic. Replies: {@link DescribeReply}. */
   record DescribeRequest(UUID topicId) implements ClientMessage {
     @Override
     public MessageType type() {
@@ -219,9 +208,6 @@ public sealed interface ClientMessage extends Message {
   /**
    * Appends the batch that is the frame's payload. Replies: {@link ProduceReply} once committed, or
    * a failure whose error says what became of the batch.
-   *
-   * @param topicId the topic
-   * @param partition the partition
    */
   record ProduceRequest(UUID topicId, int partition) implements ClientMessage {
     @Override
@@ -267,8 +253,6 @@ public sealed interface ClientMessage extends Message {
    * Reads committed records, or only the high watermark. Replies: {@link ReadReply} with whole
    * batches as payload, the first of which may begin before the offset; or a failure.
    *
-   * @param topicId the topic
-   * @param partition the partition
    * @param fromOffset first offset wanted; -1 asks for the high watermark alone
    * @param bytesMax bound on the payload; one larger batch comes alone
    * @param consistency how fresh the answer must be

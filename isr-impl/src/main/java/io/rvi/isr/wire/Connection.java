@@ -126,7 +126,6 @@ public final class Connection {
   /**
    * Sends a request.
    *
-   * @param message what to ask
    * @param payload record batches beside it, or null; taken over
    * @param timeoutNanos how long to wait for a reply that is not arriving, above 0
    * @param handler learns the end; called at once when the connection is closed
@@ -150,23 +149,14 @@ public final class Connection {
     write(correlation, message, payload);
   }
 
-  /**
-   * Sends a message that has no reply.
-   *
-   * @param message what to say
-   */
+  /** Sends a message that has no reply. */
   public void tell(Message message) {
     if (closedBecause == null) {
       write(UNMATCHED, message, null);
     }
   }
 
-  /**
-   * Answers a request. Does nothing when the connection is closed.
-   *
-   * @param correlation names the request
-   * @param message the reply
-   */
+  /** Answers a request. Does nothing when the connection is closed. */
   public void reply(int correlation, Message message) {
     reply(correlation, message, null);
   }
@@ -174,8 +164,6 @@ public final class Connection {
   /**
    * Answers a request with record batches. Does nothing when the connection is closed.
    *
-   * @param correlation names the request
-   * @param message the reply
    * @param payload record batches beside it, or null; taken over
    */
   public void reply(int correlation, Message message, @Nullable ByteBuf payload) {
@@ -202,8 +190,6 @@ public final class Connection {
   /**
    * Answers a request with a failure.
    *
-   * @param correlation names the request
-   * @param error why
    * @param hint the node to ask instead, or 0
    * @param detail one line, possibly empty
    */

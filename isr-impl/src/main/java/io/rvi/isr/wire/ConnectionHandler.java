@@ -66,7 +66,6 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Fr
     /**
      * Judges the other side's greeting.
      *
-     * @param frame its first frame
      * @param reply sends an answer to it
      * @return who it is
      * @throws WireFormatException when it is not welcome, saying why

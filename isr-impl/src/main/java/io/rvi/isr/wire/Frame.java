@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param type the type of its message
  * @param correlation matches a reply to its request
- * @param message the message
  * @param payload the record batches beside it, readable bytes only; valid as long as the frame's
  *     buffer is
  */
@@ -65,7 +64,6 @@ record Frame(MessageType type, int correlation, Message message, ByteBuf payload
   /**
    * Reads a whole frame.
    *
-   * @param in the bytes
    * @param at index of the frame's first byte
    * @param totalBytes its length, as {@link #totalBytes} checked it
    */
@@ -90,7 +88,6 @@ record Frame(MessageType type, int correlation, Message message, ByteBuf payload
    *
    * @param allocator where the buffer comes from
    * @param correlation of the request, or of the request that is answered
-   * @param message what to say
    * @param payload the record batches beside it, or null; its readable bytes are taken over
    */
   static ByteBuf encode(

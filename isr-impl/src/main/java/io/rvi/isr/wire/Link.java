@@ -62,7 +62,6 @@ public final class Link {
   /**
    * Sends a request, dialling first if need be.
    *
-   * @param message what to ask
    * @param payload record batches beside it, or null; taken over
    * @param timeoutNanos how long to wait for the reply once it is sent, above 0
    * @param handler learns the end; called at once when there is no connection and none is dialled

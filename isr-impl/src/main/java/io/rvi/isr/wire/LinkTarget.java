@@ -27,10 +27,7 @@ public record LinkTarget(
    * A target that may be silent for as long as connecting may take.
    *
    * @param cluster the cluster of both
-   * @param node the node's id
-   * @param endpoint its address
    * @param self own node id, 0 for a client
-   * @param selfName the own name
    * @param connectNanosMax both bounds
    */
   public LinkTarget(

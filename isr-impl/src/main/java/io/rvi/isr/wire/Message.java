@@ -10,10 +10,6 @@ public sealed interface Message permits SessionMessage, ClientMessage, ReplicaMe
   /** Its type on the wire. */
   MessageType type();
 
-  /**
-   * Writes the fields in the order of the record's components.
-   *
-   * @param out where to
-   */
+  /** Writes the fields in the order of the record's components. */
   void encode(ByteBuf out);
 }

@@ -12,11 +12,7 @@ import java.util.UUID;
 
 /** What nodes say to each other. */
 public sealed interface ReplicaMessage extends Message {
-  /**
-   * A follower's fetch. Replies: {@link FetchReply}, also for a refusal.
-   *
-   * @param request the fetch
-   */
+  /** A follower's fetch. Replies: {@link FetchReply}, also for a refusal. */
   record Fetch(FetchRequest request) implements ReplicaMessage {
     @Override
     public MessageType type() {
@@ -60,8 +56,6 @@ public sealed interface ReplicaMessage extends Message {
   /**
    * The leader's answer to a fetch. The batches, copied as the leader stored them, are the frame's
    * payload: {@link FetchResponse#batches()} does not travel and arrives empty.
-   *
-   * @param response the answer
    */
   record FetchReply(FetchResponse response) implements ReplicaMessage {
     private static final FetchError[] ERRORS = FetchError.values();
@@ -100,11 +94,7 @@ public sealed interface ReplicaMessage extends Message {
     }
   }
 
-  /**
-   * A follower's news of its durable offset. One way: nothing replies.
-   *
-   * @param report the news
-   */
+  /** A follower's news of its durable offset. One way: nothing replies. */
   record Report(DurableReport report) implements ReplicaMessage {
     @Override
     public MessageType type() {
@@ -170,9 +160,6 @@ public sealed interface ReplicaMessage extends Message {
   /**
    * A leader tells the controller that it changed a partition's in-sync set. Replies: {@link
    * SessionMessage.Done}.
-   *
-   * @param topicId the topic
-   * @param partition the partition
    */
   record ChangeNotice(UUID topicId, int partition) implements ReplicaMessage {
     @Override
@@ -195,9 +182,6 @@ public sealed interface ReplicaMessage extends Message {
    * A node that stops in order, or whose storage failed, asks the controller to hand its
    * leaderships over. Replies: {@link SessionMessage.Done} once it leads nothing that another could
    * lead.
-   *
-   * @param node its node id
-   * @param incarnation its incarnation
    */
   record LeaveRequest(NodeId node, long incarnation) implements ReplicaMessage {
     @Override

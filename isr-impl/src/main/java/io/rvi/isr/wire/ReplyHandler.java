@@ -7,7 +7,6 @@ public interface ReplyHandler {
   /**
    * Takes the reply, which may be a {@link SessionMessage.Failure}.
    *
-   * @param reply the message
    * @param payload the record batches beside it; valid during the call unless retained
    */
   void replied(Message reply, ByteBuf payload);

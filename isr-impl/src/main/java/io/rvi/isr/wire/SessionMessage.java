@@ -83,7 +83,6 @@ public sealed interface SessionMessage extends Message {
   /**
    * The reply to a request that failed.
    *
-   * @param error why
    * @param hint the node to ask instead, 0 when unknown or not applicable
    * @param detail one line that names what is at fault; may be empty
    */

@@ -117,7 +117,6 @@ public final class Transport implements AutoCloseable {
   /**
    * Serves requests at an address; returns when it is bound.
    *
-   * @param listen the address
    * @param cluster only peers of this cluster are welcome
    * @param node the own node id
    * @param requests takes the requests of all connections
