@@ -22,7 +22,6 @@ public final class Departures {
   /**
    * The memory of a node's directory; nothing is read or made yet.
    *
-   * @param disk where it lies
    * @param root the node's directory
    */
   public Departures(Disk disk, Path root) {
@@ -55,7 +54,8 @@ public final class Departures {
           file.path()
               + " does not record the epoch in which the replica left ("
               + e.getMessage()
-              + "): empty the node's data directory to replicate it again",
+              + "): check that each partition on this node has a leader on another node, and only"
+              + " then move this node's data directory away to replicate it again",
           e);
     } catch (IOException e) {
       throw new LogFailure(LogFailure.Kind.DISK, "cannot read " + file.path() + ": " + e, e);

@@ -63,7 +63,6 @@ public final class PartitionLog {
   /**
    * Opens a log, creating it when absent. Blocks while it reads what may not have been flushed.
    *
-   * @param place where it lies
    * @param powerLossPossible whether unflushed bytes may be gone: the machine, or what counts as
    *     it, stopped since the log was used last (rule R12)
    * @param listener learns of flushes and of the failure
@@ -143,7 +142,7 @@ public final class PartitionLog {
     health.checkUsable();
     long baseOffset = endOffset();
     BatchBytes.stamp(batch, batch.position(), baseOffset, epoch, timestampMs);
-    write(batch, List.of(BatchIntake.header(batch, baseOffset, place.directory())));
+    write(batch, List.of(BatchValidator.header(batch, baseOffset, place.directory())));
     return baseOffset;
   }
 
@@ -158,7 +157,7 @@ public final class PartitionLog {
     health.checkUsable();
     // This replica may have led an epoch without records, and its successor may have older ones.
     sideFiles.epochsChanged(epochs.truncateFrom(endOffset()));
-    write(batches, BatchIntake.check(batches, endOffset(), epochs.newest(), place.directory()));
+    write(batches, BatchValidator.check(batches, endOffset(), epochs.newest(), place.directory()));
   }
 
   private void write(ByteBuffer batches, List<BatchHeader> headers) throws LogFailure {
@@ -307,7 +306,7 @@ public final class PartitionLog {
       flusher.truncated(chain.startOffset());
       highWatermark = Math.min(highWatermark, endOffset());
       sideFiles.lowerCheckpoint(startOffset(), startOffset(), highWatermark);
-      SetAside.move(place.disk(), place.directory(), chain, damage);
+      DamagedSegments.move(place.disk(), place.directory(), chain, damage);
       health.damageSetAside();
     } catch (IOException e) {
       throw fail("set damage aside in", e);
