@@ -45,6 +45,15 @@ public interface LogBackend {
     return Optional.empty();
   }
 
+  /**
+   * For a backend that never truncates its log, the most heap that a replica keeps for each entry,
+   * which holds one client batch; 0 for any other. Run plans use it to warn of loads that would
+   * exhaust the heap or the disk.
+   */
+  default int heapBytesPerEntry() {
+    return 0;
+  }
+
   /** Every setting that the backend accepts, including {@link CommonSettings}, each listed once. */
   List<Setting<?>> settings();
 

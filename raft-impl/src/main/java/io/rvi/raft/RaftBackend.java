@@ -32,6 +32,9 @@ public final class RaftBackend implements LogBackend {
   /** About as many groups as three cold nodes on two cores open within the default deadline. */
   private static final int PARTITIONS_WITHOUT_WARNING = 24;
 
+  /** The upper end of what the indexes of Ratis and of the state machine were measured to take. */
+  private static final int HEAP_BYTES_PER_ENTRY = 440;
+
   /** For {@link java.util.ServiceLoader}. */
   public RaftBackend() {}
 
@@ -90,6 +93,11 @@ public final class RaftBackend implements LogBackend {
                 + " partitions on a small machine, creating the topic can exceed request.deadline"
                 + " and CPU contention can cause elections; raise request.deadline and"
                 + " failureDetection (see docs/raft.md)");
+  }
+
+  @Override
+  public int heapBytesPerEntry() {
+    return HEAP_BYTES_PER_ENTRY;
   }
 
   @Override

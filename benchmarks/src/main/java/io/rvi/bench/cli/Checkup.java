@@ -79,6 +79,7 @@ final class Checkup {
     }
     results.add(output());
     results.add(new DiskCheck(config).result());
+    results.addAll(new LogGrowthCheck(memory.run()).results());
     results.add(volumes());
     results.add(StartChecks.loopback());
     Path temporary = Path.of(System.getProperty("java.io.tmpdir"));

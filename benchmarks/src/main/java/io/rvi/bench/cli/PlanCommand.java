@@ -43,6 +43,7 @@ final class PlanCommand implements Callable<Integer> {
           .pairing(Room.here())
           .ifPresent(poor -> terminal.say("note: " + poor.text()));
     }
+    new LogGrowthCheck(run).results().forEach(poor -> terminal.say("note: " + poor.text()));
     List<String> hosts = RunHosts.lines(run, context);
     if (json) {
       hosts.forEach(terminal::say);

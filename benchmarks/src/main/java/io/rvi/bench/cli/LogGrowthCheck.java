@@ -1,0 +1,205 @@
+package io.rvi.bench.cli;
+
+import io.rvi.bench.cli.Checkup.Grade;
+import io.rvi.bench.cli.Checkup.Result;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.RatePlan;
+import io.rvi.bench.experiment.Step;
+import io.rvi.bench.experiment.Workload;
+import io.rvi.bench.internal.analysis.Layouts;
+import io.rvi.bench.internal.analysis.Pairing;
+import io.rvi.bench.internal.analysis.SharedClusters;
+import io.rvi.bench.internal.engine.Experiments;
+import io.rvi.bench.internal.engine.PlannedRun;
+import io.rvi.bench.internal.engine.Trial;
+import io.rvi.bench.internal.trial.Estimates;
+import io.rvi.bench.internal.trial.Room;
+import io.rvi.bench.lab.Lab;
+import io.rvi.bench.lab.Topology;
+import io.rvi.bench.result.BundleWriter;
+import io.rvi.spi.CommonSettings;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Warns of fixed-rate loads that would exhaust the heap or the disk of a backend that never
+ * truncates its log. It only warns, because batching and warm-ups depend on the machine, and a rate
+ * sweep may stop early.
+ */
+record LogGrowthCheck(PlannedRun run) {
+  /** About what a client sends to a partition on two cores. Higher rates make batches larger. */
+  private static final double BATCHES_PER_SECOND_MAX = 1_000;
+
+  /** The old generation's share of the heap, where everything that is kept ends up. */
+  private static final double USABLE_HEAP_SHARE = 2.0 / 3;
+
+  private static final String LOAD_KEYS = "ratePerSecond, duration or warmup";
+
+  /**
+   * What one set of node JVMs is sent during its life.
+   *
+   * @param cells the cells that share the JVMs; each is sent all phases
+   * @param keys the keys that decide the phases
+   */
+  private record Load(List<Cell> cells, List<Phase> phases, boolean isEmbedded, String keys) {
+    String backend() {
+      return cells.get(0).backend();
+    }
+
+    int replicas() {
+      return cells.stream().mapToInt(Cell::replicas).sum();
+    }
+  }
+
+  private record Phase(double ratePerSecond, double seconds) {}
+
+  /** The warnings for this machine. The disks of other hosts are unknown here. */
+  List<Result> results() {
+    List<Result> results = new ArrayList<>();
+    heap(Runtime.getRuntime().maxMemory()).ifPresent(results::add);
+    if (run.config().topology() != Topology.HOSTS) {
+      disk(BundleWriter.nearestExisting(run.config().work()).toFile().getUsableSpace())
+          .ifPresent(results::add);
+    }
+    return results;
+  }
+
+  /** Empty if every load fits. Embedded nodes share {@code ownHeapBytes}. */
+  Optional<Result> heap(long ownHeapBytes) {
+    return loads()
+        .filter(
+            load ->
+                heapNeeded(load) > (load.isEmbedded() ? ownHeapBytes : run.config().heapBytes()))
+        .max(Comparator.comparingDouble(this::heapNeeded))
+        .map(
+            load ->
+                warning(
+                    String.format(
+                        Locale.ROOT,
+                        "%s would exhaust the heap: it keeps up to %d bytes for each log entry and"
+                            + " never truncates its log, so about %,d entries need %s of %d MiB; %s,"
+                            + " or lower %s",
+                        load.backend(),
+                        bytesPerEntry(load.backend()),
+                        Math.round(entries(load)),
+                        load.isEmbedded() ? "a heap in this JVM" : "a nodeHeap",
+                        mebibytes(heapNeeded(load)),
+                        load.isEmbedded()
+                            ? "set topology=processes and latencyInOneJvm=false"
+                            : "raise nodeHeap",
+                        load.keys())));
+  }
+
+  /** Empty if every load fits. Each cluster is deleted before the next step starts. */
+  Optional<Result> disk(long freeBytes) {
+    return loads()
+        .filter(load -> diskNeeded(load) > freeBytes)
+        .max(Comparator.comparingDouble(LogGrowthCheck::diskNeeded))
+        .map(
+            load ->
+                warning(
+                    String.format(
+                        Locale.ROOT,
+                        "%s would fill the disk: it never truncates its log, so its replicas need about"
+                            + " %d MiB, and %s has %d MiB free; set -P work=DIR to a larger disk, or"
+                            + " lower recordBytes, %s",
+                        load.backend(),
+                        mebibytes(diskNeeded(load)),
+                        run.config().work(),
+                        freeBytes >> 20,
+                        load.keys())));
+  }
+
+  private Stream<Load> loads() {
+    return Stream.concat(run.trials().stream().flatMap(this::loadsOf), sweeps())
+        .filter(load -> bytesPerEntry(load.backend()) > 0);
+  }
+
+  private Stream<Load> loadsOf(Trial trial) {
+    Plan plan = run.plan();
+    double duration = Estimates.seconds(run.config().load().duration());
+    if (trial.step() instanceof Step.LoadStep step) {
+      return Room.group(step.cells(), new SharedClusters(plan)::clusterOf).stream()
+          .map(cells -> atRunRate(cells, duration, Pairing.isInOneJvm(plan)));
+    }
+    if (trial.step() != null || Experiments.of(trial).replacedKeys().containsKey("duration")) {
+      return Stream.empty();
+    }
+    // A trial that ends with its events is shorter than a long duration.
+    double seconds = Math.min(duration, trial.task().seconds());
+    return trial.cells().stream().map(cell -> atRunRate(List.of(cell), seconds, false));
+  }
+
+  /** The topics of shared JVMs take turns during the warm-up. */
+  private Load atRunRate(List<Cell> cells, double seconds, boolean isInOneJvm) {
+    Cell widest = cells.get(0);
+    double warmUp = Estimates.warmUp(run.plan().shape(), widest) / cells.size();
+    return new Load(
+        cells,
+        List.of(new Phase(run.plan().shape().ratePerSecond(), warmUp + seconds)),
+        isInOneJvm || widest.topology() == Topology.EMBEDDED,
+        LOAD_KEYS);
+  }
+
+  /** A sweep that holds every rate but the last, and then bisects just below that. */
+  private Stream<Load> sweeps() {
+    RatePlan sweep = run.plan().rate();
+    if (sweep == null) {
+      return Stream.empty();
+    }
+    double seconds = Estimates.seconds(sweep.warmUp().plus(sweep.length()));
+    List<Phase> phases = new ArrayList<>();
+    sweep.ladder().forEach(rate -> phases.add(new Phase(rate, seconds)));
+    phases.add(new Phase(phases.get(phases.size() - 1).ratePerSecond(), sweep.steps() * seconds));
+    return sweep.cells().stream()
+        .map(
+            cell ->
+                new Load(
+                    List.of(cell),
+                    phases,
+                    cell.topology() == Topology.EMBEDDED,
+                    "rates, rateTime or rateSteps"));
+  }
+
+  /** The entries in the fullest JVM, whose node has a replica of every topic. */
+  private double entries(Load load) {
+    Workload.Layout layout = Layouts.of(run.plan().shape());
+    double batchesMax = BATCHES_PER_SECOND_MAX * layout.producers() * layout.partitions();
+    int batchBytes = run.config().settingsOf(load.backend()).get(CommonSettings.BATCH_BYTES);
+    int recordsPerBatchMax = Math.max(1, batchBytes / load.cells().get(0).recordBytes());
+    double perReplica = 0;
+    for (Phase phase : load.phases()) {
+      double rate = phase.ratePerSecond();
+      perReplica +=
+          phase.seconds() * Math.max(Math.min(rate, batchesMax), rate / recordsPerBatchMax);
+    }
+    return perReplica * (load.isEmbedded() ? load.replicas() : load.cells().size());
+  }
+
+  private double heapNeeded(Load load) {
+    return entries(load) * bytesPerEntry(load.backend()) / USABLE_HEAP_SHARE;
+  }
+
+  private static double diskNeeded(Load load) {
+    double records =
+        load.phases().stream().mapToDouble(phase -> phase.ratePerSecond() * phase.seconds()).sum();
+    return records * load.cells().get(0).recordBytes() * load.replicas();
+  }
+
+  private static int bytesPerEntry(String backend) {
+    return Lab.backend(backend).heapBytesPerEntry();
+  }
+
+  private static long mebibytes(double bytes) {
+    return (long) Math.ceil(bytes / (1 << 20));
+  }
+
+  private static Result warning(String text) {
+    return new Result("log growth", Grade.POOR, text);
+  }
+}
