@@ -20,8 +20,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Runs a schedule under load, and fails unless the cluster stays correct and fully recovers. */
+/**
+ * Runs a schedule under load, and fails unless the cluster stays correct, makes progress wherever
+ * it has a quorum, and fully recovers.
+ */
 final class Campaign {
   /** Per client and fault. An undisturbed reader completes two or more requests per fault. */
   private static final double SUCCESSES_MIN = 0.25;
@@ -34,6 +38,7 @@ final class Campaign {
 
   private final Cluster cluster;
   private final List<List<Step>> rounds;
+  private final List<List<Step>> absences;
   private final Path directory;
   private final Journal journal;
   private final Replication replication;
@@ -42,32 +47,46 @@ final class Campaign {
   private final Leaders leaders;
   private final Backups backups;
   private final LogClient prober;
+  private final Quorums quorums;
+  private final Progress progress;
 
-  private Campaign(Cluster cluster, List<List<Step>> rounds, Path directory) throws StartException {
+  private Campaign(
+      Cluster cluster, List<List<Step>> rounds, List<List<Step>> absences, Path directory)
+      throws StartException {
     this.cluster = cluster;
     this.rounds = rounds;
+    this.absences = absences;
+    this.quorums = new Quorums(cluster.zooKeeper().isPresent());
     this.directory = directory;
     this.journal = new Journal(directory.resolve("journal.txt"));
     this.replication = new Replication(cluster);
     this.admin = cluster.connect("admin", Map.of("request.deadline", "60s"));
-    this.moves = new Moves(cluster.connect("mover", Map.of("request.deadline", "6s")), journal);
+    this.moves =
+        new Moves(cluster.connect("mover", Map.of("request.deadline", "6s")), quorums, journal);
     this.prober = cluster.connect("prober", Map.of("request.deadline", "6s"));
-    this.leaders = new Leaders(cluster, prober, journal);
+    this.leaders = new Leaders(cluster, prober, quorums, journal);
+    this.progress = new Progress(cluster, journal);
     this.backups = new Backups(cluster, directory, journal);
   }
 
-  /** Returns a summary. The directory is deleted on success and keeps the evidence otherwise. */
-  static List<String> run(ClusterSpec spec, List<List<Step>> rounds, Path directory)
+  /**
+   * Returns a summary. The directory is deleted on success and keeps the evidence otherwise.
+   *
+   * @param absences from {@link AbsenceSchedule}; the nth follows round n * {@link
+   *     AbsenceSchedule#ROUNDS_APART}
+   */
+  static List<String> run(
+      ClusterSpec spec, List<List<Step>> rounds, List<List<Step>> absences, Path directory)
       throws IOException {
     Files.write(
         directory.resolve("schedule.txt"),
-        rounds.stream()
+        Stream.concat(rounds.stream(), absences.stream())
             .map(round -> round.stream().map(step -> step + "\n").collect(Collectors.joining()))
             .toList());
     List<String> summary;
     try (Lab lab = Lab.open(directory.resolve("lab"));
         Cluster cluster = lab.start(spec)) {
-      summary = new Campaign(cluster, rounds, directory).runKeepingEvidence();
+      summary = new Campaign(cluster, rounds, absences, directory).runKeepingEvidence();
     } catch (Exception | AssertionError e) {
       throw new AssertionError(
           e + "\nThe schedule and node logs are in " + directory.toAbsolutePath(), e);
@@ -101,6 +120,11 @@ final class Campaign {
         play(rounds.get(round % rounds.size()), outages, load);
         outages.awaitRestarts();
         awaitRecovery(load);
+        int absence = round / AbsenceSchedule.ROUNDS_APART;
+        if (round % AbsenceSchedule.ROUNDS_APART == 0 && absence < absences.size()) {
+          journal.note("absence " + (absence + 1) + " of " + absences.size());
+          playAbsence(absences.get(absence), outages, load);
+        }
       }
       return judge(load);
     }
@@ -115,20 +139,74 @@ final class Campaign {
   private void play(List<Step> round, Outages outages, Load load) throws Exception {
     for (int index = 0; index < round.size(); index++) {
       Step step = round.get(index);
-      if (step instanceof Step.Inject inject) {
-        inject(inject.fault(), outages);
-        if (index == 0) {
-          load.faultsBegan();
-        }
-        Waits.pace(System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(inject.holdMs()));
-      } else if (step instanceof Step.Backup backup) {
-        outages.backUp(backup.node());
-      } else if (step instanceof Step.Heal heal) {
-        if (index == round.size() - 1) {
-          load.faultsEnding();
-        }
-        outages.heal(heal.outage());
+      if (step instanceof Step.Heal heal && !Schedule.isBrief(round, index)) {
+        Fault.Outage outage = heal.outage();
+        progress.await(
+            load, quorums.partitions(outages.inEffect()), outage, outages.sinceNs(outage), false);
       }
+      if (index == round.size() - 1) {
+        load.faultsEnding();
+      }
+      take(step, outages, load);
+      if (index == 0) {
+        load.faultsBegan();
+      }
+      hold(step);
+    }
+  }
+
+  /** Its traffic and moves do not count towards the minimums of the other rounds. */
+  private void playAbsence(List<Step> round, Outages outages, Load load) throws Exception {
+    // A late move would undo the round's placement.
+    moves.awaitTransfers();
+    moves.awaitReassignments();
+    for (Step step : round) {
+      take(step, outages, load);
+      hold(step);
+    }
+    outages.awaitRestarts();
+    moves.forgetPlacement();
+    awaitRecovery(load);
+  }
+
+  private void take(Step step, Outages outages, Load load) throws Exception {
+    if (step instanceof Step.Inject inject) {
+      if (inject.fault() instanceof Fault.FullDisk) {
+        load.diskIsFull(true);
+      } else if (inject.fault() instanceof Fault.StorageFault damage) {
+        quorums.damaged(damage.node());
+      }
+      inject(inject.fault(), outages);
+    } else if (step instanceof Step.Backup backup) {
+      outages.backUp(backup.node());
+    } else if (step instanceof Step.Heal heal) {
+      outages.heal(heal.outage());
+    } else if (step instanceof Step.Place place) {
+      for (int partition = 0; partition < Layout.PARTITIONS; partition++) {
+        leaders.place(partition, place.replicas().get(partition));
+      }
+      quorums.recovered(replication.awaitFull());
+    } else if (step instanceof Step.Lead lead) {
+      leaders.lead(lead.partition(), lead.node());
+    } else if (step instanceof Step.Check check) {
+      outages.awaitRestarts();
+      List<Integer> partitions = quorums.partitions(outages.inEffect());
+      assertThat(partitions).as("partitions with a quorum at %s", check).isNotEmpty();
+      progress.await(load, partitions, check.outage(), System.nanoTime(), check.large());
+    } else if (step instanceof Step.Settle) {
+      outages.awaitRestarts();
+      load.awaitProgress();
+      replication.awaitFullWithout(Quorums.down(outages.inEffect()));
+      quorums.repaired();
+      load.diskIsFull(false);
+    }
+  }
+
+  private static void hold(Step step) {
+    if (step instanceof Step.Inject inject) {
+      Waits.pace(System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(inject.holdMs()));
+    } else if (step instanceof Step.Wait wait) {
+      Waits.pace(System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(wait.holdMs()));
     }
   }
 
@@ -150,6 +228,7 @@ final class Campaign {
     TopicDescription topic = replication.awaitFull();
     note("recovered", topic);
     moves.startFrom(topic);
+    quorums.recovered(topic);
   }
 
   private void note(String state, TopicDescription topic) {
@@ -170,6 +249,7 @@ final class Campaign {
     replication.requireEqualLogs(topic, admin);
     summary.add("completed " + transfers + " transfers and " + reassignments + " reassignments");
     summary.add("successful requests during outages: " + load.successesDuringFaults());
+    summary.addAll(progress.summary());
     summary.forEach(journal::note);
     requireEnough("completed transfers", transfers, COMPLETED_MOVES_MIN, Fault.Transfer.class);
     requireEnough(
@@ -220,7 +300,7 @@ final class Campaign {
         if (status.state() != NodeStatus.State.STOPPED) {
           cluster.kill(node);
         }
-        Files.move(cluster.dataDir(node), directory.resolve(node + ".data"));
+        Directories.copy(cluster.dataDir(node), directory.resolve(node + ".data"));
       }
     } catch (IOException | RuntimeException e) {
       failure.addSuppressed(e);

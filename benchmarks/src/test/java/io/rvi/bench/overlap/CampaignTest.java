@@ -51,6 +51,9 @@ final class CampaignTest {
 
   private void run(String backend, List<Step> round) throws IOException {
     Campaign.run(
-        ClusterSpec.of(backend, Layout.NODES.size(), Topology.EMBEDDED), List.of(round), directory);
+        ClusterSpec.of(backend, Layout.NODES.size(), Topology.EMBEDDED),
+        List.of(round),
+        List.of(),
+        directory);
   }
 }

@@ -1,5 +1,6 @@
 package io.rvi.bench.overlap;
 
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +12,8 @@ final class Client {
   private int inFlight;
   private long phase;
   private long successesInPhase;
+  private boolean diskIsFull;
+  private OptionalLong lastSuccessSentNs = OptionalLong.empty();
   private @Nullable AssertionError unexpected;
 
   Client(String name, Supplier<CompletableFuture<?>> request) {
@@ -20,7 +23,8 @@ final class Client {
 
   void send() {
     long sentIn = begin();
-    var unused = request.get().whenComplete((result, failure) -> end(sentIn, failure));
+    long sentNs = System.nanoTime();
+    var unused = request.get().whenComplete((result, failure) -> end(sentIn, sentNs, failure));
   }
 
   private synchronized long begin() {
@@ -28,15 +32,31 @@ final class Client {
     return phase;
   }
 
-  private synchronized void end(long sentIn, @Nullable Throwable failure) {
+  private synchronized void end(long sentIn, long sentNs, @Nullable Throwable failure) {
     inFlight--;
     try {
-      if (Requests.succeeded(failure) && sentIn == phase) {
+      if ((diskIsFull && Requests.isStorageError(failure)) || !Requests.succeeded(failure)) {
+        return;
+      }
+      if (sentIn == phase) {
         successesInPhase++;
+      }
+      if (!hasSucceededSince(sentNs)) {
+        lastSuccessSentNs = OptionalLong.of(sentNs);
       }
     } catch (AssertionError e) {
       unexpected = e;
     }
+  }
+
+  /** Only a full disk explains a storage error. */
+  synchronized void diskIsFull(boolean isFull) {
+    diskIsFull = isFull;
+  }
+
+  /** Whether a request that was sent at this {@link System#nanoTime} or later has succeeded. */
+  synchronized boolean hasSucceededSince(long sinceNs) {
+    return lastSuccessSentNs.stream().anyMatch(sentNs -> sentNs - sinceNs >= 0);
   }
 
   synchronized boolean isIdle() {

@@ -13,6 +13,11 @@ sealed interface Fault {
   sealed interface Outage extends Fault {
     /** The nodes and links that no other outage may use at the same time. */
     Set<Set<Party>> resources();
+
+    /** The heading under which the waits for progress during this outage are summarized. */
+    default String kind() {
+      return getClass().getSimpleName();
+    }
   }
 
   /** An outage of one process. */
@@ -29,8 +34,26 @@ sealed interface Fault {
   /** An outage that damages what a node has stored. */
   sealed interface StorageFault extends NodeOutage {}
 
+  /** An outage that needs the node's data on a loop volume. */
+  sealed interface DiskOutage extends NodeOutage {}
+
   /** SIGKILL, healed by a restart. */
   record Kill(NodeId node) implements NodeOutage {}
+
+  /** A graceful stop, healed by a restart. */
+  record Stop(NodeId node) implements NodeOutage {}
+
+  /** SIGKILL, healed by a restart no sooner than {@code seconds} later. */
+  record Absence(NodeId node, int seconds) implements NodeOutage {}
+
+  /** No space is left. Healed as the manual says: space is freed and the node restarted. */
+  record FullDisk(NodeId node) implements DiskOutage {}
+
+  /** Writes and syncs hang. The node must recover without a restart. */
+  record HungDisk(NodeId node) implements DiskOutage {}
+
+  /** SIGKILL and loss of the bytes that were not synced, healed by a restart. */
+  record PowerLoss(NodeId node) implements DiskOutage, StorageFault {}
 
   /** SIGSTOP, healed by SIGCONT. */
   record Pause(NodeId node) implements NodeOutage {}
@@ -53,13 +76,28 @@ sealed interface Fault {
    */
   record BitFlip(NodeId node, long seed) implements StorageFault {}
 
+  /** Limits the bandwidth from every other node to this one. Cuts of its links may overlap it. */
+  record SlowLinks(NodeId node, int bytesPerSecond) implements Outage {
+    @Override
+    public Set<Set<Party>> resources() {
+      return Set.of();
+    }
+  }
+
   /** Cuts every link between two disjoint groups. */
   record Cut(List<Party> from, List<Party> to, Style style) implements Outage {
     /** What the two groups observe. */
     enum Style {
       SILENT,
       ONE_WAY,
-      RESET
+      RESET,
+      /** The first group's connections are refused, but the second can still dial the first. */
+      OUTBOUND_REFUSED
+    }
+
+    @Override
+    public String kind() {
+      return "Cut " + style;
     }
 
     void forEachPair(BiConsumer<Party, Party> action) {

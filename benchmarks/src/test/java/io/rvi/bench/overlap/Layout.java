@@ -16,6 +16,9 @@ final class Layout {
 
   static final int RECORD_BYTES = 128;
 
+  /** Needs new blocks on a full disk, and longer than the failure detection on a slow link. */
+  static final int LARGE_RECORD_BYTES = 512 << 10;
+
   /** One more than the replicas, so that a reassignment has somewhere to go. */
   static final List<NodeId> NODES =
       IntStream.rangeClosed(1, REPLICAS + 1).mapToObj(NodeId::new).toList();

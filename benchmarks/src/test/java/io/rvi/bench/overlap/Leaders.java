@@ -18,11 +18,13 @@ import java.util.concurrent.TimeUnit;
 final class Leaders {
   private final Cluster cluster;
   private final LogClient admin;
+  private final Quorums quorums;
   private final Journal journal;
 
-  Leaders(Cluster cluster, LogClient admin, Journal journal) {
+  Leaders(Cluster cluster, LogClient admin, Quorums quorums, Journal journal) {
     this.cluster = cluster;
     this.admin = admin;
+    this.quorums = quorums;
     this.journal = journal;
   }
 
@@ -43,9 +45,19 @@ final class Leaders {
     return led;
   }
 
-  /** Waits for the outcome, which may be a failure. */
-  void transfer(int partition, NodeId node) {
-    await(
+  /** Repeats a transfer until it succeeds. */
+  void lead(int partition, NodeId node) throws Exception {
+    Polls.until(node + " to lead partition " + partition, () -> transfer(partition, node));
+  }
+
+  /** Repeats a reassignment until it succeeds. The first replica becomes the preferred leader. */
+  void place(int partition, List<NodeId> replicas) throws Exception {
+    Polls.until("partition " + partition + " on " + replicas, () -> reassign(partition, replicas));
+  }
+
+  /** Waits for the outcome, and returns whether it is a success. */
+  boolean transfer(int partition, NodeId node) {
+    return await(
         "transfer of partition " + partition + " to " + node,
         admin.transferLeadership(Layout.TOPIC, partition, node));
   }
@@ -69,18 +81,23 @@ final class Leaders {
     } else if (!partition.replicas().contains(node)) {
       List<NodeId> replicas = new ArrayList<>(partition.replicas());
       replicas.set(0, node);
-      await(
-          "reassignment of partition " + partition.partition() + " to " + replicas,
-          admin.reassign(Layout.TOPIC, partition.partition(), replicas));
+      reassign(partition.partition(), replicas);
     }
   }
 
-  private void await(String move, CompletableFuture<Void> request) {
+  private boolean reassign(int partition, List<NodeId> replicas) {
+    return await(
+        "reassignment of partition " + partition + " to " + replicas,
+        quorums.moving(partition, admin.reassign(Layout.TOPIC, partition, replicas)));
+  }
+
+  private boolean await(String move, CompletableFuture<Void> request) {
     boolean done =
         request
             .handle((result, failure) -> Requests.succeeded(failure))
             .orTimeout(1, TimeUnit.MINUTES)
             .join();
     journal.note((done ? "completed " : "failed ") + move);
+    return done;
   }
 }

@@ -24,8 +24,12 @@ final class Load implements AutoCloseable {
   /** Shorter than the longer outages, so that some appends end with an unknown outcome. */
   private static final Map<String, String> SETTINGS = Map.of("request.deadline", "3s");
 
+  /** Long enough for a large record to cross a slow link, so that it is not sent twice. */
+  private static final Map<String, String> PROBE_SETTINGS = Map.of("request.deadline", "20s");
+
   private final List<PartitionLoad> partitions = new ArrayList<>();
   private final List<Client> clients = new ArrayList<>();
+  private final List<Client> clientsAndProbes = new ArrayList<>();
   private final List<Future<?>> ticks = new ArrayList<>();
   private final Map<String, Long> successesDuringFaults = new TreeMap<>();
   private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
@@ -33,10 +37,13 @@ final class Load implements AutoCloseable {
   Load(Cluster cluster, Path directory) throws IOException, StartException {
     List<LogClient> producers = connect(cluster, Layout.PRODUCERS);
     List<LogClient> readers = connect(cluster, Layout.READERS);
+    LogClient probing = cluster.connect("probe", PROBE_SETTINGS);
     for (int partition = 0; partition < Layout.PARTITIONS; partition++) {
-      PartitionLoad load = new PartitionLoad(partition, directory, producers, readers);
+      PartitionLoad load = new PartitionLoad(partition, directory, producers, readers, probing);
       partitions.add(load);
       clients.addAll(load.clients());
+      clientsAndProbes.addAll(load.clients());
+      clientsAndProbes.addAll(load.probes());
       ticks.add(
           timer.scheduleWithFixedDelay(
               load::tick, partition * TICK_MS / Layout.PARTITIONS, TICK_MS, TimeUnit.MILLISECONDS));
@@ -70,6 +77,15 @@ final class Load implements AutoCloseable {
     return partitions.get(partition).consumed();
   }
 
+  /** See {@link PartitionLoad#probe}. */
+  boolean probe(int partition, long sinceNs, boolean large) {
+    return partitions.get(partition).probe(sinceNs, large);
+  }
+
+  void diskIsFull(boolean isFull) {
+    clientsAndProbes.forEach(client -> client.diskIsFull(isFull));
+  }
+
   /** Waits until a new request of every client has succeeded. */
   void awaitProgress() throws Exception {
     clients.forEach(Client::startPhase);
@@ -84,7 +100,7 @@ final class Load implements AutoCloseable {
   }
 
   private void requireNoUnexpectedFailure() throws Exception {
-    clients.forEach(Client::requireNoUnexpectedFailure);
+    clientsAndProbes.forEach(Client::requireNoUnexpectedFailure);
     for (Future<?> tick : ticks) {
       if (tick.isDone() && !tick.isCancelled()) {
         tick.get(); // Throws what ended the periodic task.
@@ -96,7 +112,7 @@ final class Load implements AutoCloseable {
   void stop() throws Exception {
     timer.shutdown();
     Waits.until("the load to stop", timer::isTerminated);
-    for (Client client : clients) {
+    for (Client client : clientsAndProbes) {
       Waits.until("the last request of " + client.name(), client::isIdle);
     }
     requireNoUnexpectedFailure();

@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 /** Requests leader transfers and reassignments without waiting for them. */
 final class Moves {
   private final LogClient admin;
+  private final Quorums quorums;
   private final Journal journal;
   private final List<CompletableFuture<Boolean>> transfers = new ArrayList<>();
   private final List<CompletableFuture<Boolean>> reassignments = new ArrayList<>();
@@ -22,8 +23,9 @@ final class Moves {
   private List<TopicDescription.Partition> previous = List.of();
   private long moved;
 
-  Moves(LogClient admin, Journal journal) {
+  Moves(LogClient admin, Quorums quorums, Journal journal) {
     this.admin = admin;
+    this.quorums = quorums;
     this.journal = journal;
   }
 
@@ -41,6 +43,11 @@ final class Moves {
       Collections.swap(replicas, 0, replicas.indexOf(partition.leader().orElseThrow()));
       placement.add(replicas);
     }
+  }
+
+  /** Keeps a placement that no fault asked for from counting as completed reassignments. */
+  void forgetPlacement() {
+    previous = List.of();
   }
 
   void transfer(Fault.Transfer fault) {
@@ -61,7 +68,9 @@ final class Moves {
     reassignments.add(
         track(
             fault + " to " + replicas,
-            admin.reassign(Layout.TOPIC, fault.partition(), List.copyOf(replicas))));
+            quorums.moving(
+                fault.partition(),
+                admin.reassign(Layout.TOPIC, fault.partition(), List.copyOf(replicas)))));
   }
 
   private CompletableFuture<Boolean> track(String move, CompletableFuture<Void> request) {

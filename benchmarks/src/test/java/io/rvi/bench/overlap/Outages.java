@@ -5,10 +5,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rvi.api.NodeId;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.Links;
+import io.rvi.bench.lab.LoopVolume;
+import io.rvi.bench.lab.Party;
+import io.rvi.bench.lab.Waits;
+import io.rvi.bench.lab.fault.Harm;
 import io.rvi.bench.lab.link.CutStyle;
+import io.rvi.bench.lab.link.Delay;
+import io.rvi.bench.lab.link.Link;
+import io.rvi.bench.lab.link.LinkShape;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -24,6 +36,9 @@ final class Outages implements AutoCloseable {
   private final BitFlips bitFlips;
   private final ExecutorService starter = Executors.newFixedThreadPool(Layout.NODES.size());
   private final Map<Fault.NodeOutage, Future<?>> restarts = new HashMap<>();
+
+  /** When each active outage had been injected, by {@link System#nanoTime}. */
+  private final Map<Fault.Outage, Long> active = new LinkedHashMap<>();
 
   Outages(Cluster cluster, Journal journal, Leaders leaders, Backups backups, BitFlips bitFlips) {
     this.cluster = cluster;
@@ -48,6 +63,19 @@ final class Outages implements AutoCloseable {
       cluster.pause(pause.node());
     } else if (outage instanceof Fault.Kill kill) {
       kill(kill.node());
+    } else if (outage instanceof Fault.Absence absence) {
+      kill(absence.node());
+    } else if (outage instanceof Fault.Stop stop) {
+      cluster.stop(stop.node());
+    } else if (outage instanceof Fault.PowerLoss loss) {
+      requireAlive(loss.node());
+      Harm.powerLoss(cluster, List.of(loss.node()));
+    } else if (outage instanceof Fault.FullDisk full) {
+      volume(full).fill();
+    } else if (outage instanceof Fault.HungDisk hung) {
+      volume(hung).freeze();
+    } else if (outage instanceof Fault.SlowLinks slow) {
+      shapeLinksTo(slow.node(), new LinkShape(Delay.NONE, slow.bytesPerSecond()));
     } else if (outage instanceof Fault.Wipe wipe) {
       kill(wipe.node());
       Directories.empty(cluster.dataDir(wipe.node()));
@@ -57,6 +85,33 @@ final class Outages implements AutoCloseable {
       bitFlips.inject(flip);
       takeDownForRepair(flip.node());
     }
+    active.put(outage, System.nanoTime());
+  }
+
+  /** The active outages, and the healed ones whose node is still starting. */
+  Set<Fault.Outage> inEffect() {
+    Set<Fault.Outage> outages = new HashSet<>(active.keySet());
+    restarts.forEach(
+        (down, restart) -> {
+          if (!restart.isDone()) {
+            outages.add(down);
+          }
+        });
+    return outages;
+  }
+
+  /** When an active outage had been injected, by {@link System#nanoTime}. */
+  long sinceNs(Fault.Outage outage) {
+    return Objects.requireNonNull(active.get(outage));
+  }
+
+  private LoopVolume volume(Fault.DiskOutage outage) {
+    return cluster.volume(outage.node()).orElseThrow();
+  }
+
+  private void shapeLinksTo(NodeId node, LinkShape shape) {
+    Links links = cluster.links().orElseThrow();
+    cluster.nodes().forEach(peer -> links.shape(Party.node(peer), Party.node(node), shape));
   }
 
   private void rollBack(Fault.Rollback rollback) throws Exception {
@@ -82,12 +137,26 @@ final class Outages implements AutoCloseable {
   }
 
   void heal(Fault.Outage outage) throws Exception {
+    if (outage instanceof Fault.Absence absence) {
+      Waits.pace(sinceNs(absence) + TimeUnit.SECONDS.toNanos(absence.seconds()));
+    }
     journal.note("heal " + outage);
+    active.remove(outage);
     if (outage instanceof Fault.Cut cut) {
       cut.forEachPair(cluster.links().orElseThrow()::heal);
     } else if (outage instanceof Fault.Pause pause) {
       cluster.resume(pause.node());
+    } else if (outage instanceof Fault.HungDisk hung) {
+      volume(hung).thaw();
+    } else if (outage instanceof Fault.SlowLinks slow) {
+      shapeLinksTo(slow.node(), LinkShape.PLAIN);
     } else if (outage instanceof Fault.NodeOutage down) {
+      if (down instanceof Fault.FullDisk full) {
+        journal.note(full.node() + " reports " + cluster.status(full.node()));
+        // The node may have stopped by itself.
+        cluster.kill(full.node());
+        volume(full).unfill();
+      }
       if (down instanceof Fault.Rollback) {
         // Any other node may hold the only copy of a record that the rollback took.
         awaitRestarts();
@@ -118,7 +187,12 @@ final class Outages implements AutoCloseable {
   }
 
   private void kill(NodeId node) {
-    // The restart would hide a crash.
+    requireAlive(node);
+    cluster.kill(node);
+  }
+
+  /** The restart would hide a crash. */
+  private void requireAlive(NodeId node) {
     cluster
         .pid(node)
         .ifPresent(
@@ -126,7 +200,6 @@ final class Outages implements AutoCloseable {
                 assertThat(ProcessHandle.of(pid))
                     .as("process of %s before its kill", node)
                     .isPresent());
-    cluster.kill(node);
   }
 
   private void cut(Fault.Cut cut) {
@@ -138,6 +211,7 @@ final class Outages implements AutoCloseable {
             case SILENT -> links.cut(from, to, CutStyle.SILENCE);
             case ONE_WAY -> links.cutOneWay(from, to);
             case RESET -> links.cut(from, to, CutStyle.RESET);
+            case OUTBOUND_REFUSED -> links.link(from, to).ifPresent(Link::refuse);
           }
         });
   }
@@ -145,5 +219,11 @@ final class Outages implements AutoCloseable {
   @Override
   public void close() {
     starter.shutdownNow();
+    for (Fault.Outage outage : active.keySet()) {
+      if (outage instanceof Fault.HungDisk hung) {
+        // A process that waits for a frozen disk cannot be killed.
+        volume(hung).thaw();
+      }
+    }
   }
 }

@@ -2,7 +2,9 @@ package io.rvi.bench.overlap;
 
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.Lab;
+import io.rvi.bench.lab.LoopVolume;
 import io.rvi.bench.lab.Topology;
+import io.rvi.bench.lab.Volumes;
 import io.rvi.bench.lab.Wiring;
 import io.rvi.spi.Service;
 import java.io.IOException;
@@ -11,13 +13,17 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The campaign on real processes. System properties select the backend, seed and length. */
+/**
+ * The campaign on real processes. System properties select the backend, seed, length and flush
+ * class.
+ */
 final class OverlappingFaultsTest {
   static List<String> backends() {
     return List.of(System.getProperty("campaign.backend", "isr,raft").split(",", -1));
@@ -42,6 +48,7 @@ final class OverlappingFaultsTest {
   private static void assertSurvives(String backend, int defaultFaults) throws IOException {
     int seed = property("campaign.seed", 1);
     int faults = property("campaign.faults", defaultFaults);
+    String flush = System.getProperty("campaign.flush", "group");
     boolean zooKeeper = Lab.backend(backend).services().contains(Service.ZOOKEEPER);
     List<List<Step>> rounds = Schedule.generate(seed, faults, zooKeeper);
     Path directory =
@@ -49,14 +56,24 @@ final class OverlappingFaultsTest {
             Files.createDirectories(Path.of("target", "campaign").toAbsolutePath()),
             backend + "-seed" + seed + "-");
     System.out.printf(
-        "-Dcampaign.backend=%s -Dcampaign.seed=%d -Dcampaign.faults=%d%n", backend, seed, faults);
+        "-Dcampaign.backend=%s -Dcampaign.seed=%d -Dcampaign.faults=%d -Dcampaign.flush=%s%n",
+        backend, seed, faults, flush);
 
-    Campaign.run(cluster(backend), rounds, directory).forEach(System.out::println);
+    Optional<String> noVolumes = LoopVolume.unavailable(directory);
+    List<List<Step>> absences =
+        AbsenceSchedule.generate(seed, rounds.size(), zooKeeper, noVolumes.isEmpty());
+    ClusterSpec spec =
+        cluster(backend, flush)
+            .withVolumes(noVolumes.isEmpty() ? Volumes.LOOP_MOUNTS : Volumes.DIRECTORIES);
+
+    Campaign.run(spec, rounds, absences, directory).forEach(System.out::println);
+    noVolumes.ifPresent(
+        why -> System.out.println("left out full disks, hung disks and power losses: " + why));
   }
 
-  private static ClusterSpec cluster(String backend) {
+  private static ClusterSpec cluster(String backend, String flush) {
     Map<String, String> settings =
-        new HashMap<>(Map.of("flush", "group", "leader.imbalance.check.interval", "10s"));
+        new HashMap<>(Map.of("flush", flush, "leader.imbalance.check.interval", "10s"));
     if (backend.equals("isr")) {
       // With the default of 1, a wipe may destroy the only copy of an acknowledged record.
       settings.put("min.insync.replicas", "2");

@@ -30,26 +30,27 @@ final class PartitionLoad implements AutoCloseable {
   private final List<Client> producers = new ArrayList<>();
   private final List<Client> readers = new ArrayList<>();
   private final List<AtomicLong> positions = new ArrayList<>();
+  private final Client probe;
+  private final Client largeProbe;
 
-  PartitionLoad(int partition, Path directory, List<LogClient> producing, List<LogClient> reading)
+  /** No fault may cut the links of {@code probing}. */
+  PartitionLoad(
+      int partition,
+      Path directory,
+      List<LogClient> producing,
+      List<LogClient> reading,
+      LogClient probing)
       throws IOException {
     String name = Layout.TOPIC + "-" + partition;
     this.partition = partition;
     this.file = directory.resolve(name + ".history");
     // The final replicas are not known yet; Replication compares their disks instead.
     this.history = new HistoryWriter(file, new HistoryEvent.Begun(name, List.of()));
+    // First, because the history is most compact for the record size that was announced last.
+    this.largeProbe = producer(probing, producing.size() + 1, Layout.LARGE_RECORD_BYTES, name);
+    this.probe = producer(probing, producing.size(), Layout.RECORD_BYTES, name);
     for (LogClient client : producing) {
-      RecordedProducer producer =
-          new RecordedProducer(
-              client.open(Layout.TOPIC, partition),
-              producers.size(),
-              Layout.RECORD_BYTES,
-              history,
-              HistoryClock::nowNs);
-      producers.add(
-          new Client(
-              "producer " + producers.size() + " of " + name,
-              () -> producer.append(HistoryClock.nowNs())));
+      producers.add(producer(client, producers.size(), Layout.RECORD_BYTES, name));
     }
     for (LogClient client : reading) {
       RecordedReader reader =
@@ -65,6 +66,36 @@ final class PartitionLoad implements AutoCloseable {
                       .read(next.get(), READ_BYTES, Consistency.LINEARIZABLE)
                       .thenAccept(batch -> next.set(batch.nextOffset()))));
     }
+  }
+
+  private Client producer(LogClient client, int id, int recordBytes, String name) {
+    RecordedProducer producer =
+        new RecordedProducer(
+            client.open(Layout.TOPIC, partition), id, recordBytes, history, HistoryClock::nowNs);
+    return new Client(
+        "producer " + id + " of " + name, () -> producer.append(HistoryClock.nowNs()));
+  }
+
+  /**
+   * Whether an append sent at {@code sinceNs} or later was acknowledged. If not, a probe is sent
+   * unless one is in flight, because the producers may be cut off.
+   */
+  boolean probe(long sinceNs, boolean large) {
+    Client own = large ? largeProbe : probe;
+    // Read first, so that a probe that succeeds during this call is not followed by another.
+    boolean wasIdle = own.isIdle();
+    if (own.hasSucceededSince(sinceNs)
+        || (!large && producers.stream().anyMatch(client -> client.hasSucceededSince(sinceNs)))) {
+      return true;
+    }
+    if (wasIdle) {
+      own.send();
+    }
+    return false;
+  }
+
+  List<Client> probes() {
+    return List.of(probe, largeProbe);
   }
 
   /** Each producer appends twice, so that requests are pipelined, and each idle reader reads. */

@@ -11,13 +11,16 @@ import io.rvi.api.TopicDescription;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.Waits;
 import io.rvi.bench.lab.fault.Health;
+import io.rvi.spi.NodeStatus;
 import io.rvi.spi.OfflineLog;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -47,6 +50,39 @@ final class Replication {
             isFull(partition)
                 && partition.replicaStates().stream()
                     .allMatch(replica -> replica.logEnd() == partition.highWatermark()));
+  }
+
+  /** Waits until all other nodes run, and their replicas are in sync and have caught up. */
+  void awaitFullWithout(Set<NodeId> absent) throws Exception {
+    Map<Integer, Long> goals = new HashMap<>();
+    Polls.until(
+        "all nodes but " + absent + " to run and catch up",
+        () ->
+            cluster.nodes().stream()
+                    .filter(node -> !absent.contains(node))
+                    .allMatch(node -> cluster.status(node).state() == NodeStatus.State.RUNNING)
+                && cluster.describe(Layout.TOPIC).stream()
+                    .anyMatch(
+                        topic ->
+                            topic.partitions().stream()
+                                .allMatch(partition -> isFullWithout(absent, partition, goals))));
+  }
+
+  /** A partition's goal is the first high watermark seen, since the load keeps raising it. */
+  private static boolean isFullWithout(
+      Set<NodeId> absent, TopicDescription.Partition partition, Map<Integer, Long> goals) {
+    if (partition.leader().isEmpty()) {
+      return false;
+    }
+    long goal = goals.computeIfAbsent(partition.partition(), first -> partition.highWatermark());
+    List<NodeId> caughtUp =
+        partition.replicaStates().stream()
+            .filter(replica -> replica.logEnd() >= goal)
+            .map(TopicDescription.ReplicaState::node)
+            .filter(partition.inSync()::contains)
+            .toList();
+    return partition.replicas().stream()
+        .allMatch(node -> absent.contains(node) || caughtUp.contains(node));
   }
 
   private static boolean isFull(TopicDescription.Partition partition) {

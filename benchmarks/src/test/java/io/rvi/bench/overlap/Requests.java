@@ -27,10 +27,18 @@ final class Requests {
     if (failure == null) {
       return true;
     }
-    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    Throwable cause = unwrap(failure);
     if (cause instanceof LogException typed && !UNEXPECTED.contains(typed.code())) {
       return false;
     }
     throw new AssertionError("no injected fault explains " + cause, failure);
+  }
+
+  static boolean isStorageError(@Nullable Throwable failure) {
+    return unwrap(failure) instanceof LogException typed && typed.code() == ErrorCode.STORAGE;
+  }
+
+  private static @Nullable Throwable unwrap(@Nullable Throwable failure) {
+    return failure instanceof CompletionException ? failure.getCause() : failure;
   }
 }

@@ -29,6 +29,9 @@ final class Schedule {
   /** Straddles the default detection time, so that faults also land in the middle of a failover. */
   private static final int HOLD_MAX_MS = 1_200;
 
+  /** A little more than a failover takes at the default detection time. */
+  private static final int BRIEF_MS = 1_000;
+
   private final Random random;
   private final boolean zooKeeper;
   private final Supplier<Fault> anyCut = this::cut;
@@ -50,6 +53,24 @@ final class Schedule {
     }
     Schedule schedule = new Schedule(seed, zooKeeper);
     return IntStream.range(0, faults / FAULTS_PER_ROUND).mapToObj(schedule::round).toList();
+  }
+
+  /**
+   * Whether the outage that a step heals was scheduled to end before a failover could. Waiting for
+   * progress before such a step would remove the race that it is there to provoke.
+   */
+  static boolean isBrief(List<Step> round, int heal) {
+    Fault.Outage outage = ((Step.Heal) round.get(heal)).outage();
+    int heldMs = 0;
+    for (int index = heal - 1; index >= 0; index--) {
+      if (round.get(index) instanceof Step.Inject inject) {
+        heldMs += inject.holdMs();
+        if (inject.fault().equals(outage)) {
+          break;
+        }
+      }
+    }
+    return heldMs < BRIEF_MS;
   }
 
   /** The order lets the first round fill the segments that a bit flip needs. */
@@ -172,7 +193,8 @@ final class Schedule {
   }
 
   private Fault.Cut cut(List<Party> one, List<Party> other) {
-    Fault.Cut.Style style = pick(List.of(Fault.Cut.Style.values()));
+    Fault.Cut.Style style =
+        pick(List.of(Fault.Cut.Style.SILENT, Fault.Cut.Style.ONE_WAY, Fault.Cut.Style.RESET));
     return random.nextBoolean()
         ? new Fault.Cut(one, other, style)
         : new Fault.Cut(other, one, style);

@@ -111,6 +111,21 @@ final class ScheduleTest {
     }
   }
 
+  @Test
+  void shouldCallAnOutageBriefByTheHoldsSinceItsOwnInjection() {
+    Fault.Kill kill = new Fault.Kill(Layout.NODES.get(0));
+    Fault.Pause pause = new Fault.Pause(Layout.NODES.get(1));
+    List<Step> round =
+        List.of(
+            new Step.Inject(kill, 1),
+            new Step.Inject(pause, 999),
+            new Step.Heal(kill),
+            new Step.Heal(pause));
+
+    assertThat(Schedule.isBrief(round, 2)).isFalse();
+    assertThat(Schedule.isBrief(round, 3)).isTrue();
+  }
+
   private static boolean cutsOnlyProducers(Fault.Outage outage) {
     return outage instanceof Fault.Cut cut
         && (cut.from().equals(Layout.PRODUCERS) || cut.to().equals(Layout.PRODUCERS));

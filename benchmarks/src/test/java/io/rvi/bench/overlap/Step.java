@@ -1,6 +1,7 @@
 package io.rvi.bench.overlap;
 
 import io.rvi.api.NodeId;
+import java.util.List;
 
 /** One action of a round. */
 sealed interface Step {
@@ -9,6 +10,26 @@ sealed interface Step {
 
   /** Copies a node's data directory for a later {@link Fault.Rollback}. */
   record Backup(NodeId node) implements Step {}
+
+  /** Gives each partition these replicas. All servers must be reachable. */
+  record Place(List<List<NodeId>> replicas) implements Step {}
+
+  /** Makes a replica the leader. A quorum of the partition must be reachable. */
+  record Lead(int partition, NodeId node) implements Step {}
+
+  /**
+   * Waits for pending restarts, and then for a new append to every partition that has a quorum.
+   *
+   * @param outage the outage that the wait is attributed to
+   * @param large whether the records have {@link Layout#LARGE_RECORD_BYTES}
+   */
+  record Check(Fault.Outage outage, boolean large) implements Step {}
+
+  /** Lets the active outages act for a while. */
+  record Wait(int holdMs) implements Step {}
+
+  /** Waits until every node that no outage holds down has caught up. */
+  record Settle() implements Step {}
 
   /** Ends an outage. */
   record Heal(Fault.Outage outage) implements Step {}
