@@ -279,7 +279,12 @@
                 <module name="MutableException"/>
                 <module name="MissingJavadocPackage"/>
                 <module name="MissingJavadocType"><property name="scope" value="package"/></module>
-                <module name="MissingJavadocMethod"><property name="scope" value="public"/></module>
+                <!-- A record's Javadoc already covers its compact constructor, and a short method may speak for itself. -->
+                <module name="MissingJavadocMethod">
+                  <property name="scope" value="public"/>
+                  <property name="tokens" value="METHOD_DEF,CTOR_DEF,ANNOTATION_FIELD_DEF"/>
+                  <property name="minLineCount" value="2"/>
+                </module>
                 <module name="JavadocStyle"/>
                 <module name="AvoidStarImport"/>
                 <module name="ModifierOrder"/>
