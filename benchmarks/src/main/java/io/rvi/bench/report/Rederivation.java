@@ -16,18 +16,20 @@ import io.rvi.bench.result.FigureId;
 import io.rvi.bench.result.Json;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
 /**
  * Derives a bundle's percentiles once more from every recorded operation, and its decision table
- * and figures from its plan and findings, and compares them with what the bundle holds. Its report
- * may be worded by another version; {@link ReportFiles} words it anew.
+ * and figures from its plan and findings, and compares them with what the bundle holds. A figure or
+ * column that this version derives but the bundle lacks is no failure. Its report may be worded by
+ * another version; {@link ReportFiles} words it anew.
  */
 public final class Rederivation {
   /** Where the report lies in a bundle, as Markdown. */
@@ -99,14 +101,22 @@ public final class Rederivation {
   }
 
   private void compareMeanings(RunReport report, List<String> complaints) throws IOException {
+    Set<FigureId> stored = new HashSet<>();
+    for (String path : FigureFiles.JSON_PATHS) {
+      if (bundle.has(path)) {
+        bundle.figures(path).forEach(figure -> stored.add(figure.id()));
+      }
+    }
     Optional<Qualifiers> qualifiers = MeaningFiles.qualifiers(bundle);
-    if (qualifiers.isPresent() && !qualifiers.get().equals(report.qualifiers())) {
+    if (qualifiers.isPresent() && !qualifiers.get().equals(report.qualifiers(stored::contains))) {
       complaints.add(MeaningFiles.QUALIFIERS + DOES_NOT_FOLLOW);
     }
     if (!bundle.has(MeaningFiles.BASIS) && !bundle.has(MeaningFiles.PROBLEMS)) {
       return;
     }
-    if (!facts(MeaningFiles.bases(bundle)).equals(facts(report.bases()))) {
+    Map<FigureId, Basis> bases = report.bases();
+    bases.keySet().retainAll(stored);
+    if (!facts(MeaningFiles.bases(bundle)).equals(facts(bases))) {
       complaints.add(MeaningFiles.BASIS + DOES_NOT_FOLLOW);
     }
     if (!bundle.has(MeaningFiles.PROBLEMS)
@@ -159,11 +169,14 @@ public final class Rederivation {
 
   private void compare(String json, String csv, List<CitedFigure> derived, List<String> complaints)
       throws BundleException {
-    // The order of figures carries no meaning, and differs between versions.
-    Map<FigureId, Integer> positions = new HashMap<>();
-    bundle.figures(json).forEach(figure -> positions.put(figure.id(), positions.size()));
-    List<CitedFigure> figures = new ArrayList<>(derived);
-    figures.sort(Comparator.comparing(figure -> positions.getOrDefault(figure.id(), -1)));
+    // Versions differ in the order of their figures, and later ones derive more.
+    Map<FigureId, CitedFigure> byId =
+        derived.stream().collect(Collectors.toMap(CitedFigure::id, figure -> figure));
+    List<CitedFigure> figures =
+        bundle.figures(json).stream()
+            .map(stored -> byId.get(stored.id()))
+            .filter(Objects::nonNull)
+            .toList();
     if (!StoredValues.match(
         json, FigureFiles.json(bundle.figures(json)), FigureFiles.json(figures))) {
       complaints.add(json + DOES_NOT_FOLLOW);

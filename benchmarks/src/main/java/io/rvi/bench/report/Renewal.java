@@ -57,7 +57,7 @@ public final class Renewal {
       MeaningFiles.writeBases(writer, run.bases());
     }
     if (bundle.has(MeaningFiles.QUALIFIERS)) {
-      MeaningFiles.writeQualifiers(writer, run.qualifiers());
+      MeaningFiles.writeQualifiers(writer, run.qualifiers(figure -> true));
     }
     // Some tables are read from derived/, so the report that is kept must be rendered after it.
     for (Map.Entry<String, String> file : run.render(derived, standing, meanings).entrySet()) {

@@ -3,10 +3,12 @@ package io.rvi.bench.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.internal.raw.StoredValues;
+import io.rvi.bench.internal.stored.MeaningFiles;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleWriter;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureFiles;
+import io.rvi.bench.result.FigureId;
 import io.rvi.bench.result.Section;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -106,15 +108,44 @@ final class StoredValuesTest {
   }
 
   @Test
-  void shouldIgnoreTheOrderOfFiguresButNotAMissingOne() throws IOException {
+  void shouldIgnoreOnlyTheColumnsThatAreNotStored() {
+    assertThat(StoredValues.match("a.csv", "a,c\r\n1,3\r\n", "a,b,c\r\n1,2,3\r\n")).isTrue();
+    assertThat(StoredValues.match("a.csv", "a,c\r\n1,2\r\n", "a,b,c\r\n1,2,3\r\n")).isFalse();
+    assertThat(StoredValues.match("a.csv", "a,b\r\n1,2\r\n", "a\r\n1\r\n")).isFalse();
+    assertThat(StoredValues.match("a.csv", "a\r\n", "a\r\n1\r\n")).isFalse();
+  }
+
+  @Test
+  void shouldAcceptABundleThatPredatesAFigure() throws IOException {
+    Bundle bundle = SharedRuns.copy(Path.of("../results", SharedRuns.DEFAULT), temp);
+    List<CitedFigure> figures = bundle.figures(FigureFiles.CURVES_JSON_PATH);
+    assertThat(bundle.has(MeaningFiles.BASIS)).isFalse();
+
+    assertThat(verifyWith(bundle.directory(), figures.subList(1, figures.size()))).isEmpty();
+  }
+
+  @Test
+  void shouldRejectAStoredFigureThatIsNotDerived() throws IOException {
+    Bundle bundle = SharedRuns.copy(Path.of("../results", SharedRuns.DEFAULT), temp);
+    List<CitedFigure> figures = new ArrayList<>(bundle.figures(FigureFiles.CURVES_JSON_PATH));
+    figures.add(CitedFigure.of(FigureId.parse("latency/none/invented"), 1, "ms"));
+
+    assertThat(verifyWith(bundle.directory(), figures))
+        .hasSize(2)
+        .allMatch(complaint -> complaint.startsWith("derived/curves."));
+  }
+
+  @Test
+  void shouldIgnoreTheOrderOfFiguresButNotAMissingOneThatHasABasis() throws IOException {
     Bundle bundle = SharedRuns.copy(SharedRuns.of(1).directory(), temp);
     List<CitedFigure> figures = new ArrayList<>(bundle.figures(FigureFiles.CURVES_JSON_PATH));
     Collections.reverse(figures);
 
     assertThat(verifyWith(bundle.directory(), figures)).isEmpty();
     assertThat(verifyWith(bundle.directory(), figures.subList(1, figures.size())))
-        .hasSize(2)
-        .allMatch(complaint -> complaint.startsWith("derived/curves."));
+        .singleElement()
+        .asString()
+        .startsWith(MeaningFiles.BASIS);
   }
 
   private static List<String> verifyWith(Path directory, List<CitedFigure> curves)

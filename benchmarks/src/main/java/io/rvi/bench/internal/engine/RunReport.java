@@ -42,6 +42,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
@@ -104,8 +105,8 @@ public final class RunReport {
     return all;
   }
 
-  /** What the table and the notes say in words, as values. */
-  public Qualifiers qualifiers() throws IOException {
+  /** What the table and the notes of these figures say in words, as values. */
+  public Qualifiers qualifiers(Predicate<FigureId> figures) throws IOException {
     Map<String, List<Mark>> marks = new HashMap<>();
     CellWarnings.of(run.plan(), run.findings())
         .forEach(
@@ -120,7 +121,10 @@ public final class RunReport {
             .map(all -> all.interruptions().size())
             .orElse(0),
         marks,
-        Described.pooled(Stream.concat(headline().stream(), others().stream()).toList()));
+        Described.pooled(
+            Stream.concat(headline().stream(), others().stream())
+                .filter(one -> figures.test(one.figure().id()))
+                .toList()));
   }
 
   private List<Described> headline() {
@@ -170,7 +174,7 @@ public final class RunReport {
         ReportData.of(
             derived,
             meanings,
-            qualifiers(),
+            qualifiers(figure -> true),
             conditions,
             read(RunFiles.PLAN),
             read(Conditions.PARITY_PATH),
@@ -197,7 +201,7 @@ public final class RunReport {
     Map<FigureId, Basis> bases = bases();
     MeaningFiles.writeBases(writer, bases);
     MeaningFiles.writeProblems(writer, problems);
-    MeaningFiles.writeQualifiers(writer, qualifiers());
+    MeaningFiles.writeQualifiers(writer, qualifiers(figure -> true));
     for (Map.Entry<String, String> file :
         render(derived, standing, MeaningFiles.of(bases, problems)).entrySet()) {
       writer.add(io.rvi.bench.result.Section.REPORT, file.getKey(), file.getValue());

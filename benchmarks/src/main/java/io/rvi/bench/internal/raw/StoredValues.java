@@ -3,6 +3,7 @@ package io.rvi.bench.internal.raw;
 import io.rvi.bench.internal.legacy.LegacyQualifiers;
 import io.rvi.bench.result.Json;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,16 +40,25 @@ public final class StoredValues {
 
   private StoredValues() {}
 
-  /** Whether two versions of a JSON or CSV file hold the same values. */
+  /** Whether a stored JSON or CSV file has the derived values. Further CSV columns are ignored. */
   public static boolean match(String path, String stored, String derived) {
     return path.endsWith(".csv")
-        ? match(csv(stored), csv(derived))
+        ? matchColumns(csv(stored), csv(derived))
         : match(Json.parse(stored), Json.parse(derived));
   }
 
   /** Whether two JSON trees hold the same values. */
   public static boolean match(JsonNode stored, JsonNode derived) {
     return values("", stored).equals(values("", derived));
+  }
+
+  private static boolean matchColumns(JsonNode stored, JsonNode derived) {
+    Collection<String> columns = stored.get(0).propertyNames();
+    derived
+        .valueStream()
+        .filter(JsonNode::isObject)
+        .forEach(row -> ((ObjectNode) row).retain(columns));
+    return match(stored, derived);
   }
 
   private static Object values(String field, JsonNode node) {

@@ -90,9 +90,8 @@ public final class Bases {
     if (isCold && has.test(Basis.Trait.SPEED)) {
       caveats.add("cold JVMs");
     }
-    if (javaReleases.size() > 1
-        && run.plan().rules() >= Pairing.RULES
-        && has.test(Basis.Trait.SPEED)) {
+    if (javaReleases.size() > 1 && has.test(Basis.Trait.SPEED)) {
+
       caveats.add("hosts mix Java " + String.join(" and ", javaReleases));
     }
     caveats.addAll(how.caveats);

@@ -49,10 +49,9 @@ final class DurabilityColumns {
         .csv("lost")
         .cite("lost", "records")
         .means("Acknowledged records that the checker found missing or replaced.");
-    if (run.plan().rules() >= 5) {
-      seconds(c, run, "mean", DoubleSummaryStatistics::getAverage).wide();
-      seconds(c, run, "max", DoubleSummaryStatistics::getMax);
-    }
+
+    seconds(c, run, "mean", DoubleSummaryStatistics::getAverage).wide();
+    seconds(c, run, "max", DoubleSummaryStatistics::getMax);
     c.csv("lost_most", Row::lostMost);
     c.csv("losing_trials", Row::losing)
         .cite("losing", "trials")

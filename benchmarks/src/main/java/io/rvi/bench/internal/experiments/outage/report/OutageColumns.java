@@ -128,7 +128,7 @@ public final class OutageColumns {
   }
 
   /** One row per event. */
-  static String trialsCsv(List<OutageFinding> clusters, int rules) {
+  static String trialsCsv(List<OutageFinding> clusters) {
     Csv<TrialRow<OutageFinding, Trial>> csv =
         new Csv<TrialRow<OutageFinding, Trial>>()
             .column("cell", row -> row.cluster().cell())
@@ -151,13 +151,11 @@ public final class OutageColumns {
                 row -> ofGap(gap -> gap.ended() ? msAfter(row.trial(), gap.toNs()) : null).of(row))
             .column("look_every_max_ms", row -> ms(row.trial().times().lookEveryMaxNs()))
             .column("heal_gap_ms", ofGap(gap -> ms(gap.healGapNs())))
-            .column("raw", row -> raw(row.cluster()) + "outage.csv.gz");
-    if (rules >= Overheads.RULES) {
-      csv.column("settle_restarts", ofSetup(Setup::restarts))
-          .column("phase_ms", ofSetup(setup -> ms(setup.phaseNs())))
-          .column("timer", ofSetup(Setup::timer))
-          .column("timer_ms", ofSetup(Setup::timerMs));
-    }
+            .column("raw", row -> raw(row.cluster()) + "outage.csv.gz")
+            .column("settle_restarts", ofSetup(Setup::restarts))
+            .column("phase_ms", ofSetup(setup -> ms(setup.phaseNs())))
+            .column("timer", ofSetup(Setup::timer))
+            .column("timer_ms", ofSetup(Setup::timerMs));
     return csv.text(TrialRow.of(clusters, OutageFinding::trials));
   }
 

@@ -132,7 +132,7 @@ public final class OutageReporter implements ExperimentReport {
     List<OutageFinding> clusters = run.findings().outages();
     if (!clusters.isEmpty()) {
       files.put(DerivedTables.OUTAGES, OutageColumns.events().csvText(rows(run)));
-      files.put(DerivedTables.OUTAGE_TRIALS, OutageColumns.trialsCsv(clusters, run.plan().rules()));
+      files.put(DerivedTables.OUTAGE_TRIALS, OutageColumns.trialsCsv(clusters));
     }
     if (!overheads(run).isEmpty()) {
       files.put(OVERHEADS, OutageColumns.overheads().csvText(overheads(run)));

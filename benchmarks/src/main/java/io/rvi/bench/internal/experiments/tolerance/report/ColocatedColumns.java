@@ -54,7 +54,7 @@ final class ColocatedColumns {
 
   static List<Row> rows(RunData run) {
     return run.plan().cells().stream()
-        .filter(cell -> run.plan().rules() >= 5 && cell.declaration().zooKeeper())
+        .filter(cell -> cell.declaration().zooKeeper())
         .map(
             cell ->
                 new Row(
