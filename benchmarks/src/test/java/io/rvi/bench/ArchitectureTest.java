@@ -15,6 +15,8 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.analysis.Rules;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.Experiments;
 import java.io.IOException;
@@ -215,6 +217,17 @@ final class ArchitectureTest {
           .dependOnClassesThat()
           .haveNameMatching(
               "io.rvi.bench.*[.$](ExperimentKind|(Outage|Slow|Rate|Durability|Crash|Loss|Fault)[A-Z].*)");
+
+  /** The two other classes only copy the number into another plan. */
+  @ArchTest
+  static final ArchRule ONLY_RULES_INTERPRETS_THE_RULES_VERSION =
+      noClasses()
+          .that()
+          .haveNameNotMatching(".*[.](Plan|Rules|CellFilter|RunJson)")
+          .should()
+          .callMethod(Plan.class, "rules")
+          .orShould()
+          .callMethod(Rules.class, "version");
 
   @ArchTest
   static final ArchRule EXPERIMENTS_ARE_INDEPENDENT =

@@ -36,9 +36,6 @@ public final class DecisionTables {
 
   private static final String NOT_MEASURED = "not measured in this preset";
 
-  /** From these rules on, a rate sweep is judged by its own clusters, not by the loads. */
-  private static final int OWN_SWEEPS_RULES = 8;
-
   private final Plan plan;
   private final Findings findings;
   private final Repetitions repetitions;
@@ -99,7 +96,7 @@ public final class DecisionTables {
     RatePlan sweep = plan.rate();
     boolean sweepsTooRarely =
         sweep != null
-            && (plan.rules() >= OWN_SWEEPS_RULES
+            && (Rules.of(plan).judgesSweepsAlone()
                 ? sweep.clusters() < LoadFigures.forksNeeded(plan)
                 : repetitions < Tables.FORKS_FOR_INTERVAL);
     return sweepsTooRarely
@@ -145,7 +142,7 @@ public final class DecisionTables {
     notes.add(
         "W: writes resumed by themselves after so many kills (SIGKILL), in turn or at once by"
             + " repetition. "
-            + (plan.rules() >= 6
+            + (Rules.of(plan).needsStopEvidence()
                 ? "They count as stopped only if the survivors responded promptly for at least "
                 : "They count as stopped if they did not resume within ")
             + shape.resumeMax().toSeconds()
@@ -153,7 +150,9 @@ public final class DecisionTables {
     notes.add(
         "Lost: acked records missing after all replicas were restarted; a crash, not a power"
             + " loss. The total counts records acknowledged "
-            + (plan.rules() >= 5 ? "before the last kill." : "after the last kill too."));
+            + (Rules.of(plan).countsRecordsAtRisk()
+                ? "before the last kill."
+                : "after the last kill too."));
     notes.add(
         repetitions.underLoad() < Pairing.repetitionsNeeded(plan)
             ? repetitions.underLoad()

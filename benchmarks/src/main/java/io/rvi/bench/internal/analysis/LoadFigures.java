@@ -27,9 +27,6 @@ public record LoadFigures(long seed, boolean marksFigures, int forksNeeded) {
   /** The fewest repetitions whose range holds their median with 95% confidence. */
   public static final int FORKS_FOR_RANKS = 6;
 
-  /** From these rules on, a median gets an interval from as few repetitions as a paired ratio. */
-  private static final int STUDENT_RULES = 9;
-
   /** Fewer trials than this carry no interval. */
   private static final int TRIALS_FOR_INTERVAL = 5;
 
@@ -48,10 +45,10 @@ public record LoadFigures(long seed, boolean marksFigures, int forksNeeded) {
 
   /** The fewest repetitions that give a median an interval under a plan's rules. */
   public static int forksNeeded(Plan plan) {
-    if (plan.rules() >= STUDENT_RULES) {
+    if (Rules.of(plan).usesStudentIntervals()) {
       return PairedRatio.REPETITIONS_MIN;
     }
-    return plan.rules() >= Pairing.RULES ? FORKS_FOR_RANKS : Tables.FORKS_FOR_INTERVAL;
+    return Rules.of(plan).pairsLoads() ? FORKS_FOR_RANKS : Tables.FORKS_FOR_INTERVAL;
   }
 
   /** Whether these repetitions are enough for a pooled percentile's interval, or for a verdict. */

@@ -53,7 +53,7 @@ public final class LoadNotes {
     if (Loads.delay(shape).isPresent()) {
       notes.add("Delayed links apply to latency and throughput, not to crash trials.");
     }
-    if (plan.rules() == 1) {
+    if (!Rules.of(plan).adaptsWarmUp()) {
       notes.add(
           "Warm-up: "
               + seconds(shape.warmUp())

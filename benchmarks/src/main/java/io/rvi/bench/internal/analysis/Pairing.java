@@ -11,8 +11,6 @@ import java.util.stream.Stream;
 
 /** What follows from measuring loads in slices, on clusters that are alive together. */
 public final class Pairing {
-  /** The first rules that do so. */
-  public static final int RULES = 7;
 
   private Pairing() {}
 
@@ -20,7 +18,7 @@ public final class Pairing {
    * Whether a plan's grid is loaded that way. A plan without rounds gives each cell its own step.
    */
   public static boolean applies(Plan plan) {
-    return plan.rules() >= RULES && plan.shape().rounds() != null;
+    return Rules.of(plan).pairsLoads() && plan.shape().rounds() != null;
   }
 
   /** The repetitions of the grid's loads that comparing them takes. */

@@ -9,8 +9,6 @@ import io.rvi.bench.experiment.RatePlan;
  * storing each would take megabytes per rate.
  */
 public final class RateGroups {
-  /** The rules from which there are groups. */
-  public static final int RULES = 9;
 
   private static final int SINGLE_RATE_MAX = 10_000;
   private static final int GROUPS_PER_SECOND_MIN = 1_200;
@@ -22,7 +20,7 @@ public final class RateGroups {
     RatePlan rates = plan.rate();
     // Consumers time each record.
     if (rates == null
-        || plan.rules() < RULES
+        || !Rules.of(plan).groupsHighRates()
         || rate <= SINGLE_RATE_MAX
         || Layouts.of(plan.shape()).consumers() > 0) {
       return 1;

@@ -22,15 +22,13 @@ import org.jspecify.annotations.Nullable;
  */
 public record Repetitions(
     int usual, Shape shape, @Nullable LoadScope scope, Set<Flush> crashedOnce) {
-  /** From these rules on, every flush class has crash trials. */
-  private static final int FSYNC_CRASHES_RULES = 8;
 
   /** The repetitions of a plan. */
   public static Repetitions of(Plan plan) {
     // A crash leaves the page cache intact, so further flush classes only confirm the first.
     Set<Flush> further =
         plan.cells().stream()
-            .filter(cell -> plan.rules() >= FSYNC_CRASHES_RULES && cell.crashes())
+            .filter(cell -> Rules.of(plan).crashesEveryFlushClass() && cell.crashes())
             .map(Cell::flush)
             .distinct()
             .skip(1)

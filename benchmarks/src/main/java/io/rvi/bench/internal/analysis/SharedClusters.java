@@ -8,17 +8,6 @@ import java.util.stream.Collectors;
 
 /** Which of a plan's cells are loaded on the same cluster. */
 public record SharedClusters(Plan plan) {
-  /**
-   * From these rules until those of {@link Pairing}, flush classes share JVMs and baselines follow
-   * {@code repetitions}.
-   */
-  public static final int SHARED_JVMS_RULES = 5;
-
-  /** From these rules on, the clusters of all flush classes run together in the same JVMs. */
-  private static final int COMMON_JVMS_RULES = 8;
-
-  /** From these rules on, other experiments may use a latency repetition's JVMs after it. */
-  private static final int SEQUELS_RULES = 9;
 
   /**
    * Equal for cells that can share a cluster or its JVMs. Several partitions cannot: they would
@@ -44,7 +33,7 @@ public record SharedClusters(Plan plan) {
    * for high rates, and links must be direct.
    */
   public boolean hosts(Cell loaded, Cell guest) {
-    return plan.rules() >= SEQUELS_RULES
+    return Rules.of(plan).reusesLatencyJvms()
         && sharesJvms(loaded)
         && !loaded.has(Cell.Trait.NO_PLACEMENT)
         && Layouts.isSingle(plan.shape())
@@ -70,8 +59,7 @@ public record SharedClusters(Plan plan) {
 
   /** Whether flush classes follow each other in the same JVMs. */
   private boolean renewsNodes(Cell cell) {
-    return plan.rules() >= SHARED_JVMS_RULES
-        && plan.rules() < Pairing.RULES
+    return Rules.of(plan).renewsNodes()
         && cell.topology() != Topology.EMBEDDED
         && !cell.has(Cell.Trait.EXTERNAL);
   }
@@ -81,7 +69,7 @@ public record SharedClusters(Plan plan) {
    * nothing.
    */
   public boolean sharesJvms(Cell cell) {
-    return plan.rules() >= COMMON_JVMS_RULES
+    return Rules.of(plan).sharesJvms()
         && cell.topology() == Topology.PROCESSES
         && !Pairing.isInOneJvm(plan)
         && !cell.has(Cell.Trait.NEEDS_OWN_JVM)

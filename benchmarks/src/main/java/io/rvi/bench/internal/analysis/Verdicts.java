@@ -41,7 +41,7 @@ public final class Verdicts {
    * Adds its direction to a claim that was judged by size, unless the plan's rules predate that.
    */
   public static Claim withDirection(Plan plan, Claim bySize, Status direction, String expected) {
-    if (plan.rules() < 4) {
+    if (!Rules.of(plan).separatesDirectionAndSize()) {
       return bySize;
     }
     return new Claim(

@@ -6,6 +6,7 @@ import io.rvi.bench.experiment.Claims.Claim;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Replication;
 import io.rvi.bench.internal.analysis.CellFilter;
+import io.rvi.bench.internal.analysis.Rules;
 import io.rvi.bench.internal.analysis.RunData;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -28,7 +29,7 @@ public final class ClaimJudge {
   /** All claims, sorted by id. */
   public static Claims of(RunData run) {
     List<Claim> claims = new ArrayList<>(UnjudgedClaims.of(run.plan()));
-    claims.addAll(run.plan().rules() < 3 ? pooled(run) : perBackend(run));
+    claims.addAll(Rules.of(run.plan()).judgesClaimsPerBackend() ? perBackend(run) : pooled(run));
     claims.sort(Comparator.comparing(Claim::id));
     return new Claims(claims);
   }

@@ -9,6 +9,7 @@ import io.rvi.bench.internal.analysis.Floors;
 import io.rvi.bench.internal.analysis.Layouts;
 import io.rvi.bench.internal.analysis.Pairing;
 import io.rvi.bench.internal.analysis.Repetitions;
+import io.rvi.bench.internal.analysis.Rules;
 import io.rvi.bench.internal.analysis.SharedClusters;
 import io.rvi.bench.load.floor.FloorSpec;
 import java.util.ArrayList;
@@ -28,17 +29,14 @@ import java.util.function.BiFunction;
  */
 public final class StepOrder {
 
-  /** From these rules on, failures are measured before the loads, whose warm-ups take minutes. */
-  private static final int FAILURES_FIRST_RULES = 6;
-
-  private final int rules;
+  private final Rules rules;
   private final boolean isPaired;
   private final Random random;
   private final Repetitions repetitions;
   private final SharedClusters sharing;
 
   private StepOrder(Plan plan) {
-    this.rules = plan.rules();
+    this.rules = Rules.of(plan);
     this.isPaired = Pairing.applies(plan);
     this.random = new Random(plan.seed());
     this.repetitions = Repetitions.of(plan);
@@ -57,7 +55,7 @@ public final class StepOrder {
       steps.removeIf(Step.FloorStep.class::isInstance);
     }
     steps.addAll(Experiments.collect(experiment -> experiment.steps(plan, order)));
-    if (order.rules >= FAILURES_FIRST_RULES) {
+    if (order.rules.runsFailuresFirst()) {
       steps.sort(Comparator.comparing(step -> !isEarly(plan, step)));
     }
     return steps;
@@ -106,7 +104,7 @@ public final class StepOrder {
         steps.addAll(crashes);
         continue;
       }
-      if (rules >= SharedClusters.SHARED_JVMS_RULES && !repetitions.hasBaselines(fork)) {
+      if (rules.limitsBaselines() && !repetitions.hasBaselines(fork)) {
         floors.clear();
       }
       addFloors(floors, fork, steps);

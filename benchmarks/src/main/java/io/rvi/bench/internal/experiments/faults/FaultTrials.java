@@ -4,6 +4,7 @@ import io.rvi.bench.campaign.FaultFinding;
 import io.rvi.bench.campaign.FaultRecord;
 import io.rvi.bench.campaign.FaultRun;
 import io.rvi.bench.check.Checker;
+import io.rvi.bench.internal.analysis.Rules;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.audit.Audits;
 import io.rvi.bench.report.FaultFiles;
@@ -32,7 +33,7 @@ public final class FaultTrials {
       try {
         boolean ran = found.failure() == null && run.has(history);
         Long atRisk =
-            ran && run.plan().rules() >= 5
+            ran && Rules.of(run.plan()).countsRecordsAtRisk()
                 ? Audits.ackedBeforeLast(run.path(history), found.events())
                 : null;
         findings.add(

@@ -16,6 +16,7 @@ import io.rvi.bench.internal.analysis.CellFilter;
 import io.rvi.bench.internal.analysis.LoadFigures;
 import io.rvi.bench.internal.analysis.Loads;
 import io.rvi.bench.internal.analysis.Pairing;
+import io.rvi.bench.internal.analysis.Rules;
 import io.rvi.bench.load.Outcome;
 import java.util.List;
 import java.util.Objects;
@@ -113,7 +114,7 @@ public final class ResourceTables {
         }
       }
       double committed = load.counts().of(Outcome.COMMITTED);
-      if (plan.rules() >= 5 && conditions != null) {
+      if (Rules.of(plan).correctsCpuForLeadIn() && conditions != null) {
         // CPU time is sampled from within each round's lead-in, whose operations are not counted.
         committed *= (double) conditions.measuredNs() / plan.shape().measured().toNanos();
       }

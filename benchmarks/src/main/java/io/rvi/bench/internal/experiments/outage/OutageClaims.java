@@ -11,6 +11,7 @@ import io.rvi.bench.experiment.OutagePlan;
 import io.rvi.bench.experiment.OutageTable;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Replication;
+import io.rvi.bench.internal.analysis.Rules;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.analysis.Tally;
 import io.rvi.bench.internal.analysis.Verdicts;
@@ -182,7 +183,7 @@ final class OutageClaims {
       return Verdicts.notRun(id, claim, "fewer than " + TRIALS_MIN + " kills for each backend");
     }
     // The detectors are matched by their means, and their distributions differ in skew.
-    boolean byMeans = plan.rules() >= Overheads.RULES;
+    boolean byMeans = Rules.of(plan).recordsTimers();
     Bootstrap bootstrap = new Bootstrap(plan.seed());
     Interval ratio =
         byMeans

@@ -9,6 +9,7 @@ import io.rvi.bench.experiment.OutageFinding.Setup;
 import io.rvi.bench.experiment.OutageFinding.Trial;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.analysis.LoadFigures;
+import io.rvi.bench.internal.analysis.Rules;
 import io.rvi.bench.stats.Bootstrap;
 import io.rvi.bench.stats.Interval;
 import java.util.ArrayList;
@@ -25,8 +26,6 @@ import java.util.stream.Collectors;
  * @param rows by cell, then by event
  */
 public record Overheads(List<Row> rows) {
-  /** The first rules under which trials record their timer. */
-  public static final int RULES = 5;
 
   private static final double NS_PER_MS = 1e6;
 
@@ -48,7 +47,7 @@ public record Overheads(List<Row> rows) {
   /** The rows of a run; none under earlier rules. */
   public static Overheads of(Plan plan, Findings findings) {
     List<Row> rows = new ArrayList<>();
-    List<OutageFinding> all = plan.rules() < RULES ? List.of() : findings.outages();
+    List<OutageFinding> all = Rules.of(plan).recordsTimers() ? findings.outages() : List.of();
     for (String cell : all.stream().map(OutageFinding::cell).distinct().sorted().toList()) {
       List<List<Trial>> clusters =
           all.stream().filter(one -> one.cell().equals(cell)).map(OutageFinding::trials).toList();

@@ -12,7 +12,7 @@ import io.rvi.bench.experiment.RatePlan;
 import io.rvi.bench.experiment.RateTable;
 import io.rvi.bench.experiment.RungVerdict;
 import io.rvi.bench.experiment.Step;
-import io.rvi.bench.internal.analysis.RateGroups;
+import io.rvi.bench.internal.analysis.Rules;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.engine.CellVerdict;
 import io.rvi.bench.internal.engine.Experiment;
@@ -218,7 +218,7 @@ public final class RateExperiment implements Experiment {
       Predicate<LoadFinding> isOverload =
           load ->
               plan != null
-                  && run.plan().rules() >= RateGroups.RULES
+                  && Rules.of(run.plan()).groupsHighRates()
                   && RungVerdict.of(load, plan) != RungVerdict.HELD;
       List<LoadFinding> loads = found.rungs().stream().map(RateFinding.Rung::load).toList();
       cell.addAudits(loads.stream().filter(isOverload.negate()).toList(), "loads");

@@ -12,6 +12,7 @@ import io.rvi.bench.experiment.TrialException;
 import io.rvi.bench.experiment.Workload.Layout;
 import io.rvi.bench.internal.analysis.Layouts;
 import io.rvi.bench.internal.analysis.RateGroups;
+import io.rvi.bench.internal.analysis.Rules;
 import io.rvi.bench.internal.marks.SliceMarks;
 import io.rvi.bench.internal.trial.ClusterWarmUp;
 import io.rvi.bench.internal.trial.LoadTrial;
@@ -128,7 +129,7 @@ final class RateRun {
           warmsFully
               ? topic.warmUp().apply(trial.openLoop())
               : topic.warmUp().applyAnotherRate(trial.openLoop());
-      if (run.rules() >= RateGroups.RULES && plan.clusters() >= SliceMarks.TREND_REPETITIONS_MIN) {
+      if (Rules.of(run).groupsHighRates() && plan.clusters() >= SliceMarks.TREND_REPETITIONS_MIN) {
         trial.keepParts(PARTS);
       }
       LoadedCluster.awaitLevel(cluster, clients.topic(), "before " + rate + "/s");

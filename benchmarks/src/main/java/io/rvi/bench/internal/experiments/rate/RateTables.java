@@ -14,6 +14,7 @@ import io.rvi.bench.experiment.RungVerdict;
 import io.rvi.bench.internal.analysis.CellWarnings;
 import io.rvi.bench.internal.analysis.LoadFigures;
 import io.rvi.bench.internal.analysis.RateGroups;
+import io.rvi.bench.internal.analysis.Rules;
 import io.rvi.bench.internal.marks.ConditionMarks;
 import io.rvi.bench.internal.marks.Warning;
 import io.rvi.bench.lab.Topology;
@@ -184,7 +185,7 @@ public final class RateTables {
 
     /** Each cluster's load that shows that a rate held. Earlier rules took only that very rate. */
     private List<LoadFinding> showing(int rate) {
-      if (run.rules() < RateGroups.RULES) {
+      if (!Rules.of(run).groupsHighRates()) {
         return loadsAt(rate);
       }
       return found.stream()

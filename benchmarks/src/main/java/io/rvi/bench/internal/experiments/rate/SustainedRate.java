@@ -9,7 +9,7 @@ import io.rvi.bench.experiment.RateFinding;
 import io.rvi.bench.experiment.RatePlan;
 import io.rvi.bench.experiment.RungVerdict;
 import io.rvi.bench.internal.analysis.LoadFigures;
-import io.rvi.bench.internal.analysis.RateGroups;
+import io.rvi.bench.internal.analysis.Rules;
 import io.rvi.bench.internal.marks.SliceMarks;
 import io.rvi.bench.load.Percentile;
 import io.rvi.bench.stats.Mark;
@@ -38,7 +38,7 @@ public final class SustainedRate {
   public static Map<String, Figure> medians(Plan run, Findings findings) {
     Map<String, Figure> medians = new LinkedHashMap<>();
     RatePlan plan = run.rate();
-    if (plan != null && run.rules() >= RateGroups.RULES) {
+    if (plan != null && Rules.of(run).groupsHighRates()) {
       for (Cell cell : plan.cells()) {
         List<RateFinding> found =
             findings.rate().stream().filter(one -> one.cell().equals(cell.name())).toList();
@@ -90,7 +90,7 @@ public final class SustainedRate {
    */
   private static List<Mark> marks(Plan run, LoadFinding load) {
     return atLimit(load, load.p50()).stream()
-        .filter(mark -> mark != Mark.SENDER_BUSY || run.rules() < RateGroups.RULES)
+        .filter(mark -> mark != Mark.SENDER_BUSY || !Rules.of(run).groupsHighRates())
         .toList();
   }
 

@@ -13,6 +13,7 @@ import io.rvi.bench.experiment.SlowPlan;
 import io.rvi.bench.experiment.SlowTable;
 import io.rvi.bench.internal.analysis.CellFilter;
 import io.rvi.bench.internal.analysis.LoadFigures;
+import io.rvi.bench.internal.analysis.Rules;
 import io.rvi.bench.internal.analysis.SlowTables;
 import io.rvi.bench.internal.analysis.Verdicts;
 import io.rvi.spi.SettingType;
@@ -221,10 +222,12 @@ final class SlowClaims {
         "only ISR's median grows by more than half of the added round trip");
   }
 
-  /** Rules before version 4 ignored ISR's own keys. */
   private long lagLimitMs() {
     return CellFilter.cells(plan)
-        .filter(cell -> plan.rules() >= 4 && Replication.of(cell) == Replication.IN_SYNC_SET)
+        .filter(
+            cell ->
+                Rules.of(plan).readsNativeLagLimit()
+                    && Replication.of(cell) == Replication.IN_SYNC_SET)
         .flatMap(
             cell ->
                 Stream.of("replica.lag.time.max", "zookeeper.session.timeout")

@@ -12,7 +12,7 @@ import io.rvi.bench.experiment.SlowLevel;
 import io.rvi.bench.experiment.SlowPlan;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.internal.analysis.Floors;
-import io.rvi.bench.internal.analysis.Pairing;
+import io.rvi.bench.internal.analysis.Rules;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.cell.SlowLevels;
 import io.rvi.bench.internal.engine.CellVerdict;
@@ -241,7 +241,7 @@ public final class SlowExperiment implements Experiment {
   @Override
   public List<Step> steps(Plan plan, StepOrder order) {
     SlowPlan own = plan.slow();
-    if (own != null && plan.rules() >= Pairing.RULES) {
+    if (own != null && Rules.of(plan).pairsLoads()) {
       return SlowSteps.paired(own, order);
     }
     return own == null

@@ -5,7 +5,7 @@ import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.SlowLevel;
 import io.rvi.bench.experiment.SlowPlan;
 import io.rvi.bench.experiment.Step;
-import io.rvi.bench.internal.analysis.Pairing;
+import io.rvi.bench.internal.analysis.Rules;
 import io.rvi.bench.internal.cell.SlowLevels;
 import io.rvi.bench.internal.engine.StepOrder;
 import java.util.ArrayList;
@@ -38,7 +38,7 @@ final class SlowSteps {
 
   /** The steps whose clusters take turns with that of {@code own}, itself included. */
   static List<Step.SlowStep> together(Plan plan, Step.SlowStep own) {
-    return plan.rules() < Pairing.RULES || !plan.steps().contains(own)
+    return !Rules.of(plan).pairsLoads() || !plan.steps().contains(own)
         ? List.of(own)
         : plan.steps().stream()
             .filter(one -> one instanceof Step.SlowStep && one.fork() == own.fork())

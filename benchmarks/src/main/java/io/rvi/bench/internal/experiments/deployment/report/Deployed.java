@@ -8,6 +8,7 @@ import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.analysis.LoadFigures;
 import io.rvi.bench.internal.analysis.PairedRatio;
 import io.rvi.bench.internal.analysis.PooledPercentile;
+import io.rvi.bench.internal.analysis.Rules;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.experiments.deployment.DeploymentFinding;
 import io.rvi.bench.internal.experiments.deployment.DeploymentFinding.CrossZoneBytes;
@@ -42,9 +43,6 @@ public final class Deployed {
   private static final double NS_PER_MS = 1e6;
   private static final double P99 = 0.99;
 
-  /** From these rules on, pauses that are too short for a p99 of their own are pooled. */
-  private static final int POOLED_PAUSES_RULES = 8;
-
   private final Cell cell;
   private final DeploymentPlan plan;
   private final LoadFigures figures;
@@ -62,7 +60,7 @@ public final class Deployed {
     this.cell = cell;
     this.plan = plan;
     this.figures = new LoadFigures(run);
-    this.poolsPauses = run.rules() >= POOLED_PAUSES_RULES;
+    this.poolsPauses = Rules.of(run).poolsPauses();
   }
 
   /** The configurations of a run; none if it lacks the experiment. */

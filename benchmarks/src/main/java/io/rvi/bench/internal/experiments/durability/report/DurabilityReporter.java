@@ -6,6 +6,7 @@ import io.rvi.bench.experiment.DurabilityFinding;
 import io.rvi.bench.experiment.DurabilityPlan;
 import io.rvi.bench.experiment.DurabilityTable;
 import io.rvi.bench.experiment.Replication;
+import io.rvi.bench.internal.analysis.Rules;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.document.Section;
 import io.rvi.bench.internal.experiments.durability.AckLedger;
@@ -77,7 +78,7 @@ public final class DurabilityReporter implements ExperimentReport {
     notes.addAll(LEGEND);
     List<DurabilityTable.Row> rows = rows(run);
     DurabilityPlan plan = run.plan().durability();
-    if (run.plan().rules() >= 5) {
+    if (Rules.of(run.plan()).countsRecordsAtRisk()) {
       notes.add(
           "acked: records acknowledged before the fault. s lost: from sending the first lost record to acknowledging the last.");
     }

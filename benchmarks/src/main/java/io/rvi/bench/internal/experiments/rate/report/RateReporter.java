@@ -10,6 +10,7 @@ import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.Workload.Layout;
 import io.rvi.bench.internal.analysis.Layouts;
 import io.rvi.bench.internal.analysis.RateGroups;
+import io.rvi.bench.internal.analysis.Rules;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.analysis.SharedClusters;
 import io.rvi.bench.internal.document.Section;
@@ -183,7 +184,7 @@ public final class RateReporter implements ExperimentReport {
       notes.add(words(one, table));
       one.marks().forEach(mark -> notes.add(one.cell() + ": " + mark));
     }
-    String warmed = run.plan().rules() == 1 ? "warmed at full speed" : "warmed up";
+    String warmed = Rules.of(run.plan()).adaptsWarmUp() ? "warmed up" : "warmed at full speed";
     notes.addAll(List.of("Each trial uses a fresh cluster, " + warmed + METHOD, HELD));
     if (followsLatency(run.plan())) {
       notes.add(SEQUEL);
