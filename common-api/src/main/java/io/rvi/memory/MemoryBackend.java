@@ -20,10 +20,12 @@ import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -107,6 +109,11 @@ public final class MemoryBackend implements LogBackend {
             : "every replica of the in-sync set");
     stated.put(ParityItem.TRANSPORT, "calls within one JVM");
     return stated;
+  }
+
+  @Override
+  public Optional<Duration> meanFailureDetection(Settings settings, int nodes) {
+    return Optional.of(settings.get(CommonSettings.FAILURE_DETECTION));
   }
 
   @Override

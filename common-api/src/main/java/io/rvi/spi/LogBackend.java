@@ -5,6 +5,7 @@ import io.rvi.api.LogClient;
 import io.rvi.api.RequestFailedException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -63,6 +64,24 @@ public interface LogBackend {
   /** Like {@link #effective(Settings)}, for a backend whose items depend on the cluster's size. */
   default Map<ParityItem, String> effective(Settings settings, int nodes) {
     return effective(settings);
+  }
+
+  /**
+   * The mean time from a leader's crash until it is detected, or empty if the backend's timeouts
+   * give no simple mean. Outage trials take their waits from it.
+   *
+   * <p>The default serves backends that were written before this method: it accepts a duration at
+   * the start of their text for {@link ParityItem#FAILURE_DETECTION}.
+   *
+   * @throws SettingException if two settings contradict each other
+   */
+  default Optional<Duration> meanFailureDetection(Settings settings, int nodes) {
+    String stated = effective(settings, nodes).getOrDefault(ParityItem.FAILURE_DETECTION, "");
+    try {
+      return Optional.of(SettingType.DURATION.parse(stated.split(" ", 2)[0]));
+    } catch (IllegalArgumentException noDuration) {
+      return Optional.empty();
+    }
   }
 
   /**

@@ -20,8 +20,10 @@ import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** The ISR backend, {@code isr}. Needs a ZooKeeper. */
@@ -53,6 +55,11 @@ public final class IsrBackend implements LogBackend {
   @Override
   public Map<ParityItem, String> effective(Settings settings) {
     return IsrParity.effective(settings);
+  }
+
+  @Override
+  public Optional<Duration> meanFailureDetection(Settings settings, int nodes) {
+    return Optional.of(IsrParity.meanDetection(settings));
   }
 
   @Override

@@ -43,10 +43,15 @@ final class IsrParity {
   }
 
   /** The mean detection that a session timeout T gives: 5/6 T and half a tick of ZooKeeper. */
-  private static String detection(Settings settings) {
+  static Duration meanDetection(Settings settings) {
     Duration tick = settings.get(IsrSettings.ZOOKEEPER_TICK);
     Duration session = IsrSettings.sessionTimeout(settings);
-    long millis = Math.round(session.toNanos() / 1e6 * 5 / 6 + tick.toNanos() / 1e6 / 2);
+    return Duration.ofMillis(
+        Math.round(session.toNanos() / 1e6 * 5 / 6 + tick.toNanos() / 1e6 / 2));
+  }
+
+  private static String detection(Settings settings) {
+    long millis = meanDetection(settings).toMillis();
     // A shorter lag limit evicts a dead follower before its session expires.
     long lag = settings.get(IsrSettings.LAG_TIME_MAX).toMillis();
     return millis + "ms" + (lag > 0 && lag < millis ? " but " + lag + "ms for followers" : "");

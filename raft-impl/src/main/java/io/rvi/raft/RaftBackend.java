@@ -21,6 +21,7 @@ import io.rvi.spi.Settings;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -68,6 +69,11 @@ public final class RaftBackend implements LogBackend {
   @Override
   public Map<ParityItem, String> effective(Settings settings, int nodes) {
     return RaftParity.effective(settings, nodes);
+  }
+
+  @Override
+  public Optional<Duration> meanFailureDetection(Settings settings, int nodes) {
+    return RaftParity.meanDetection(settings, nodes);
   }
 
   @Override

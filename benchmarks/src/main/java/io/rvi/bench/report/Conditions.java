@@ -18,8 +18,9 @@ import tools.jackson.databind.JsonNode;
  * @param standing the bundle and what it is good for
  * @param facts what the figures depend on: load, topology, machine, disk, versions
  * @param command the command that repeats the run
+ * @param processors of the harness's machine; 0 if unknown
  */
-public record Conditions(Standing standing, List<Fact> facts, String command) {
+public record Conditions(Standing standing, List<Fact> facts, String command, int processors) {
   /** Where a bundle holds its effective configuration. */
   public static final String CONFIG_PATH = "config/resolved.json";
 
@@ -32,6 +33,11 @@ public record Conditions(Standing standing, List<Fact> facts, String command) {
   /** Copies the list. */
   public Conditions {
     facts = List.copyOf(facts);
+  }
+
+  /** Conditions on a machine with an unknown number of processors. */
+  public Conditions(Standing standing, List<Fact> facts, String command) {
+    this(standing, facts, command, 0);
   }
 
   /** What a condition was, such as {@code 600ms}; empty where the bundle does not say. */
@@ -73,13 +79,19 @@ public record Conditions(Standing standing, List<Fact> facts, String command) {
    * One condition.
    *
    * @param name such as {@code disk}
-   * @param text such as {@code ext4}
+   * @param text such as {@code 600ms (preset quick)}
+   * @param value the text without its origin, such as {@code 600ms}
+   * @param fromPreset whether the run's preset set it
    */
-  public record Fact(String name, String text) {
-    /** The text without where it comes from. */
-    String value() {
-      return text.replaceAll(" \\([^()]*\\)$", "");
+  public record Fact(String name, String text, String value, boolean fromPreset) {
+    /** A condition from its text alone, which may end with its origin in parentheses. */
+    public Fact(String name, String text) {
+      this(name, text, text.replaceAll(" \\([^()]*\\)$", ""), false);
     }
+  }
+
+  private static Fact fact(String name, String value) {
+    return new Fact(name, value, value, false);
   }
 
   /**
@@ -94,15 +106,15 @@ public record Conditions(Standing standing, List<Fact> facts, String command) {
     JsonNode keys = Json.parse(config);
     JsonNode env = Json.parse(environment);
     List<Fact> facts = new ArrayList<>();
-    facts.add(new Fact(env.has("hosts") ? "client machine" : "machine", machine(env)));
-    facts.add(new Fact("load average at start", text(env, "machine", "loadAverageAtStart")));
+    facts.add(fact(env.has("hosts") ? "client machine" : "machine", machine(env)));
+    facts.add(fact("load average at start", text(env, "machine", "loadAverageAtStart")));
     if (env.has("hosts")) {
       hosts(env.path("hosts"), facts);
     } else {
-      facts.add(new Fact("disk", disk(env)));
+      facts.add(fact("disk", disk(env)));
     }
-    facts.add(new Fact("jvm", text(env, "jvm", "name") + " " + text(env, "jvm", "version")));
-    facts.add(new Fact("source", source(env.path("source"))));
+    facts.add(fact("jvm", text(env, "jvm", "name") + " " + text(env, "jvm", "version")));
+    facts.add(fact("source", source(env.path("source"))));
     calibration(env.path("calibration"), env.has("hosts"), facts);
     StringBuilder command = new StringBuilder("./rvi run");
     keys.properties()
@@ -112,13 +124,15 @@ public record Conditions(Standing standing, List<Fact> facts, String command) {
               String origin = entry.getValue().path("origin").asString("");
               // A bare "default" beside a key of Ratis or Kafka would read as that product's.
               String source = origin.equals("default") ? "rvi default" : origin;
-              facts.add(new Fact(entry.getKey(), value + " (" + source + ")"));
-              if (!origin.equals("default") && !origin.startsWith("preset")) {
+              boolean fromPreset = origin.startsWith("preset");
+              facts.add(new Fact(entry.getKey(), value + " (" + source + ")", value, fromPreset));
+              if (!origin.equals("default") && !fromPreset) {
                 command.append(" -P '").append(entry.getKey()).append('=');
                 command.append(value.replace("'", "'\\''")).append('\'');
               }
             });
-    return new Conditions(standing, facts, command.toString());
+    return new Conditions(
+        standing, facts, command.toString(), env.at("/machine/processors").asInt(0));
   }
 
   private static void hosts(JsonNode hosts, List<Fact> facts) {
@@ -135,11 +149,11 @@ public record Conditions(Standing standing, List<Fact> facts, String command) {
                         .collect(Collectors.joining(", ", " (", " share a kernel)")))
             .collect(Collectors.joining());
     facts.add(
-        new Fact("placement", Figures.count(count, "host", "hosts") + sharing + ", one per node"));
+        fact("placement", Figures.count(count, "host", "hosts") + sharing + ", one per node"));
     for (JsonNode host : hosts.path("machines")) {
       JsonNode env = host.path("environment");
       facts.add(
-          new Fact(
+          fact(
               host.path("name").asString(""),
               String.join(
                   "; ",
@@ -151,7 +165,7 @@ public record Conditions(Standing standing, List<Fact> facts, String command) {
     }
     for (JsonNode trip : hosts.path("roundTrips")) {
       String pair = trip.path("from").asString("") + " to " + trip.path("to").asString("");
-      facts.add(new Fact("round trip, " + pair, median(trip.path("times"))));
+      facts.add(fact("round trip, " + pair, median(trip.path("times"))));
     }
   }
 
@@ -179,12 +193,12 @@ public record Conditions(Standing standing, List<Fact> facts, String command) {
       }
       long count = sample.path("count").asLong(0);
       String name = onHosts && part.equals("loopback") ? "round trip between hosts" : part;
-      facts.add(new Fact("calibration: " + name, String.join(", ", words) + "; of " + count));
+      facts.add(fact("calibration: " + name, String.join(", ", words) + "; of " + count));
     }
-    facts.add(new Fact("calibration: timer grain", found.path("timerGrainNs").asLong(0) + " ns"));
+    facts.add(fact("calibration: timer grain", found.path("timerGrainNs").asLong(0) + " ns"));
     JsonNode noise = found.path("noise");
     facts.add(
-        new Fact(
+        fact(
             "calibration: harness on the in-memory backend",
             noise.isObject()
                 ? String.format(

@@ -10,6 +10,7 @@ import io.rvi.spi.SettingType;
 import io.rvi.spi.Settings;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.apache.ratis.conf.RaftProperties;
 
@@ -102,20 +103,39 @@ public final class RaftParity {
         + ". Settings marked \"rvi default\" may differ from Ratis's defaults";
   }
 
-  /** As the common setting has it, unless native timeouts say otherwise. */
-  private static String detection(Settings settings, int nodes) {
+  /**
+   * The common setting, unless Ratis's own timeouts change it; empty if they give no simple mean.
+   */
+  public static Optional<Duration> meanDetection(Settings settings, int nodes) {
     Duration asked = settings.get(CommonSettings.FAILURE_DETECTION);
-    ElectionTimeouts derived = ElectionTimeouts.forDetection(asked, nodes);
-    Duration min = RatisProperties.orDerived(settings, RaftSettings.TIMEOUT_MIN, derived.min());
-    Duration max = RatisProperties.orDerived(settings, RaftSettings.TIMEOUT_MAX, derived.max());
-    if (min.equals(derived.min()) && max.equals(derived.max())) {
-      return CommonSettings.FAILURE_DETECTION.type().writer().apply(asked);
+    ElectionTimeouts timeouts = timeouts(settings, nodes);
+    if (timeouts.equals(ElectionTimeouts.forDetection(asked, nodes))) {
+      return Optional.of(asked);
     }
-    if (!max.equals(min.multipliedBy(2))) {
-      return "election timeouts of " + min.toMillis() + " to " + max.toMillis() + " ms";
-    }
-    Duration found = Duration.ofMillis(Math.round(min.toMillis() * ElectionTimeouts.factor(nodes)));
-    return CommonSettings.FAILURE_DETECTION.type().writer().apply(found);
+    long meanMs = Math.round(timeouts.min().toMillis() * ElectionTimeouts.factor(nodes));
+    return timeouts.max().equals(timeouts.min().multipliedBy(2))
+        ? Optional.of(Duration.ofMillis(meanMs))
+        : Optional.empty();
+  }
+
+  private static ElectionTimeouts timeouts(Settings settings, int nodes) {
+    ElectionTimeouts derived =
+        ElectionTimeouts.forDetection(settings.get(CommonSettings.FAILURE_DETECTION), nodes);
+    return new ElectionTimeouts(
+        RatisProperties.orDerived(settings, RaftSettings.TIMEOUT_MIN, derived.min()),
+        RatisProperties.orDerived(settings, RaftSettings.TIMEOUT_MAX, derived.max()));
+  }
+
+  private static String detection(Settings settings, int nodes) {
+    ElectionTimeouts timeouts = timeouts(settings, nodes);
+    return meanDetection(settings, nodes)
+        .map(CommonSettings.FAILURE_DETECTION.type().writer())
+        .orElse(
+            "election timeouts of "
+                + timeouts.min().toMillis()
+                + " to "
+                + timeouts.max().toMillis()
+                + " ms");
   }
 
   /** Reads the derived keys back from the properties that Ratis is given. */

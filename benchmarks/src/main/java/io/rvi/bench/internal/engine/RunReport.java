@@ -168,7 +168,7 @@ public final class RunReport {
         Conditions.of(standing, read(Conditions.CONFIG_PATH), read(Conditions.ENV_PATH));
     if (run.has("config/" + RunInputs.COMMAND)) {
       String command = read("config/" + RunInputs.COMMAND).strip();
-      conditions = new Conditions(standing, conditions.facts(), command);
+      conditions = new Conditions(standing, conditions.facts(), command, conditions.processors());
     }
     ReportData data =
         ReportData.of(

@@ -110,7 +110,7 @@ public record ReportData(
         meanings,
         qualifiers,
         differences,
-        new Conditions(conditions.standing(), facts, conditions.command()),
+        new Conditions(conditions.standing(), facts, conditions.command(), conditions.processors()),
         parity,
         predictions,
         claims,

@@ -162,9 +162,9 @@ public final class ReportDocument {
   /** The stored command leaves out the backends that a preset selects. */
   private String presetsBackends() {
     return data.conditions().facts().stream()
-        .filter(fact -> fact.name().equals("backend") && fact.text().contains("(preset"))
+        .filter(fact -> fact.name().equals("backend") && fact.fromPreset())
         .findAny()
-        .flatMap(fact -> data.conditions().value("backend"))
+        .map(Conditions.Fact::value)
         .filter(names -> names.matches("[a-z0-9, ]+") && !names.equals("isr, raft"))
         .map(names -> " -P backend=" + names.replace(" ", ""))
         .orElse("");

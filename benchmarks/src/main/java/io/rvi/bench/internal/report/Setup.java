@@ -112,15 +112,8 @@ public record Setup(ReportData data) {
   }
 
   private String oneHost() {
-    String cpus =
-        data.conditions()
-            .value("machine")
-            .filter(text -> text.matches("\\d+ .*"))
-            .map(
-                text ->
-                    " with "
-                        + Figures.count(Integer.parseInt(text.split(" ", 2)[0]), "CPU", "CPUs"))
-            .orElse("");
+    int processors = data.conditions().processors();
+    String cpus = processors == 0 ? "" : " with " + Figures.count(processors, "CPU", "CPUs");
     String disk = data.conditions().value("disk").orElse("");
     return join("one host" + cpus, "loopback", disk);
   }

@@ -22,6 +22,7 @@ import io.rvi.spi.server.ServerId;
 import io.rvi.spi.server.ServerLaunch;
 import io.rvi.spi.server.ServerSite;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -120,6 +121,12 @@ public final class EtcdBackend extends KvBackend {
             + " compare-and-set transaction, so producers of one partition compete; snapshot-count is"
             + " 10000 and pre-vote is on, whatever the version's defaults");
     return stated;
+  }
+
+  @Override
+  public Optional<Duration> meanFailureDetection(Settings settings, int nodes) {
+    var unused = heartbeatMs(settings, nodes);
+    return Optional.of(settings.get(CommonSettings.FAILURE_DETECTION));
   }
 
   /**

@@ -16,8 +16,10 @@ import io.rvi.spi.server.Installation;
 import io.rvi.spi.server.ServerBackend;
 import io.rvi.spi.server.ServerLaunch;
 import io.rvi.spi.server.ServerSite;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.TreeMap;
@@ -78,6 +80,11 @@ public final class KafkaBackend implements ServerBackend {
   @Override
   public Map<ParityItem, String> effective(Settings settings) {
     return KafkaParity.effective(settings);
+  }
+
+  @Override
+  public Optional<Duration> meanFailureDetection(Settings settings, int nodes) {
+    return Optional.of(KafkaParity.meanDetection(settings));
   }
 
   /** Needs Kafka's jars only if there are native keys to check. */

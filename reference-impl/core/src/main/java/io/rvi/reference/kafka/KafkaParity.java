@@ -4,6 +4,7 @@ import io.rvi.api.Flush;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.ParityItem;
 import io.rvi.spi.Settings;
+import java.time.Duration;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -65,11 +66,15 @@ final class KafkaParity {
     return stated;
   }
 
-  private static String detection(Settings settings) {
+  static Duration meanDetection(Settings settings) {
     long asked = settings.get(CommonSettings.FAILURE_DETECTION).toMillis();
     long found = KafkaSettings.detectionMs(settings);
     // Timers are whole milliseconds, so a derived session may miss by one.
-    long mean = Math.abs(found - asked) <= 1 ? asked : found;
+    return Duration.ofMillis(Math.abs(found - asked) <= 1 ? asked : found);
+  }
+
+  private static String detection(Settings settings) {
+    long mean = meanDetection(settings).toMillis();
     // The leader checks twice per lag limit, and may evict a follower before it is fenced.
     long evicted = settings.get(KafkaSettings.LAG).toMillis() * 5 / 4;
     return mean

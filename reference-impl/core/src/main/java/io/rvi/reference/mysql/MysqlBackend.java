@@ -147,6 +147,11 @@ public final class MysqlBackend extends KvBackend {
   }
 
   @Override
+  public Optional<Duration> meanFailureDetection(Settings settings, int nodes) {
+    return Optional.of(DETECTION);
+  }
+
+  @Override
   public Installation install(Settings settings) throws StartException {
     Path executable = executable(settings);
     String version = version(executable);

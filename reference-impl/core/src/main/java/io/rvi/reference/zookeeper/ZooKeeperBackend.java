@@ -23,6 +23,7 @@ import java.io.File;
 import java.lang.management.ManagementFactory;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -107,6 +108,11 @@ public final class ZooKeeperBackend extends KvBackend {
             + RETENTION.key()
             + ", and opens a new session instead of waiting up to 2 s for a reconnection");
     return stated;
+  }
+
+  @Override
+  public Optional<Duration> meanFailureDetection(Settings settings, int nodes) {
+    return Optional.of(Duration.ofMillis((long) tickMs(settings) * SYNC_LIMIT_TICKS));
   }
 
   private static void requireReadable(Settings settings) {

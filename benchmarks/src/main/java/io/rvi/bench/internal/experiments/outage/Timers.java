@@ -8,7 +8,6 @@ import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.model.Detection;
 import io.rvi.spi.LogBackend;
-import io.rvi.spi.ParityItem;
 import io.rvi.spi.SettingType;
 import io.rvi.spi.Settings;
 import java.time.Duration;
@@ -41,10 +40,12 @@ public record Timers(Timer leader, Timer killed, Timer follower, Duration cycle,
     LogBackend backend = Lab.backend(cell.backend());
     Settings settings = Settings.resolve(backend.settings(), spec.settings());
     Map<String, String> derived = backend.derivedSettings(settings, cell.replicas());
-    String stated =
-        backend.effective(settings, cell.replicas()).getOrDefault(ParityItem.FAILURE_DETECTION, "");
-    // A backend states its mean first, unless its timeouts do not give a simple one.
-    Double meanMs = millis(stated.split(" ", 2)[0]).or(() -> ratis(derived, cell)).orElse(null);
+    Double meanMs =
+        backend
+            .meanFailureDetection(settings, cell.replicas())
+            .map(mean -> mean.toNanos() / 1e6)
+            .or(() -> ratis(derived, cell))
+            .orElse(null);
     Optional<Double> sessionMs = millis(derived.get("zookeeper.session.timeout"));
     boolean hasControllers = cell.has(Cell.Trait.CONTROLLERS);
     Timer leader =

@@ -5,12 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rvi.api.Flush;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.OutageEvent;
+import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
+import io.rvi.spi.LogBackend;
+import io.rvi.spi.Settings;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The timers that the real backends derive from their settings. */
 final class TimersTest {
@@ -61,5 +67,25 @@ final class TimersTest {
 
     assertThat(timers.cycle()).isEqualTo(Duration.ofMillis(660));
     assertThat(timers.quiet()).isEqualTo(Duration.ofMillis(860));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"isr", "raft", "memory", "kafka", "etcd", "zookeeper", "mysql"})
+  void shouldGiveTheSameTimeAsABackendThatStatesOnlyText(String name) {
+    LogBackend backend = Lab.backend(name);
+    Settings settings = Settings.resolve(backend.settings(), Map.of("failureDetection", "1234ms"));
+    LogBackend released =
+        (LogBackend)
+            Proxy.newProxyInstance(
+                LogBackend.class.getClassLoader(),
+                new Class<?>[] {LogBackend.class},
+                (proxy, method, args) ->
+                    method.getName().equals("meanFailureDetection")
+                        ? InvocationHandler.invokeDefault(proxy, method, args)
+                        : method.invoke(backend, args));
+
+    assertThat(backend.meanFailureDetection(settings, 3))
+        .isPresent()
+        .isEqualTo(released.meanFailureDetection(settings, 3));
   }
 }
