@@ -34,7 +34,7 @@ final class BundleSchemas {
           Map.entry("config/servers-N.json", "servers-1"),
           Map.entry("env/environment.json", "environment-1"),
           Map.entry("env/interruptions.json", "interruptions-1"),
-          Map.entry("derived/basis.json", "basis-1"),
+          Map.entry("derived/basis.json", "basis"),
           Map.entry("derived/problems.json", "problems-1"),
           Map.entry("derived/qualifiers.json", "qualifiers-1"),
           Map.entry("raw/findings.json", "findings-1"),

@@ -46,10 +46,7 @@ final class CitationText {
                     + (figure.atLeast() ? " " : " = ")
                 : oneLine(meaning).replaceFirst("\\.?$", ": "))
             + shown
-                .shortText()
-                .replace(
-                    "crashes",
-                    figure.id().metric().startsWith("permanent-loss") ? "disk losses" : "crashes")
+                .shortText(basis.unit(figure))
                 .replaceFirst("^(1 (crash|(disk )?loss|record|trial|replica|change))e?s$", "$1");
     String sample = basis.sample(figure);
     String interval = figure.low() == null ? "no interval" : "95% CI " + shown.shortInterval();

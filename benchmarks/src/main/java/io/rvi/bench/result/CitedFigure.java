@@ -97,7 +97,11 @@ public record CitedFigure(
 
   /** The value with three significant digits, such as {@code >= 10000 ms} or {@code 1.23 ms}. */
   public String shortText() {
-    return format(CitedFigure::threeDigits, unit);
+    return shortText(unit);
+  }
+
+  String shortText(String shownUnit) {
+    return format(CitedFigure::threeDigits, shownUnit);
   }
 
   /** The value with three significant digits and no unit. */

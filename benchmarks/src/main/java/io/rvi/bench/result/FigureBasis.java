@@ -1,5 +1,6 @@
 package io.rvi.bench.result;
 
+import io.rvi.bench.internal.legacy.LegacyBases;
 import io.rvi.bench.internal.meaning.Basis;
 import io.rvi.bench.internal.meaning.Implementations;
 import io.rvi.bench.internal.meaning.Meanings;
@@ -7,6 +8,7 @@ import io.rvi.bench.internal.meaning.Sample;
 import io.rvi.bench.internal.stored.MeaningFiles;
 import io.rvi.spi.ParityItem;
 import java.util.List;
+import java.util.Objects;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -30,6 +32,11 @@ public final class FigureBasis {
   /** What the figure is, in one sentence; empty in bundles that store none. */
   public String meaning(CitedFigure figure) {
     return meanings.basis(figure).meaning();
+  }
+
+  String unit(CitedFigure figure) {
+    return Objects.requireNonNullElseGet(
+        meanings.basis(figure).unit(), () -> LegacyBases.unit(figure));
   }
 
   /** Such as {@code 30 trials on 5 clusters}. Trials on one cluster are not independent. */

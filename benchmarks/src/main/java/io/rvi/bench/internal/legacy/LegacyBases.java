@@ -76,6 +76,7 @@ public final class LegacyBases {
     caveats.removeIf(String::isEmpty);
     return new Basis(
         "",
+        null,
         sample(figure),
         cell(id),
         isMeasured(figure) ? load(id) : "",
@@ -359,5 +360,12 @@ public final class LegacyBases {
 
   private static String perSecond(JsonNode rate) {
     return BigDecimal.valueOf(rate.asDouble()).stripTrailingZeros().toPlainString() + " appends/s";
+  }
+
+  /** The unit of a figure whose basis has none. Disk losses are stored with the unit of crashes. */
+  public static String unit(CitedFigure figure) {
+    return figure.unit().equals("crashes") && figure.id().metric().startsWith("permanent-loss")
+        ? "disk losses"
+        : figure.unit();
   }
 }

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
  * What a figure is, and how it was measured.
  *
  * @param meaning one sentence; empty in bundles that store none
+ * @param unit in words for a citation; null in bundles that store none
  * @param sample null if there is no value, or the value is theory or a setting
  * @param cell in words; empty if the plan has no such cell
  * @param load such as {@code 500 appends/s}; empty if none applies
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Basis(
     String meaning,
+    @Nullable String unit,
     @Nullable Sample sample,
     String cell,
     String load,

@@ -99,6 +99,7 @@ public final class Bases {
     String load = isMeasured ? how.load.apply(run) : "";
     return new Basis(
         described.meaning(),
+        Objects.requireNonNullElse(how.counted, described.figure().unit()),
         hasValue && isMeasured ? sample(how, described.size()) : null,
         cell == null ? "" : words(cell),
         load,

@@ -44,6 +44,9 @@ public final class Measurement {
   /** Whether a sample says how many of the trials made entered a figure. */
   boolean showsShare;
 
+  /** What its figures count, in words; null if their unit says so. */
+  @Nullable String counted;
+
   /** Null for the plan's cell of that name. */
   @Nullable Cell cell;
 
@@ -102,6 +105,12 @@ public final class Measurement {
   public Measurement asBaseline() {
     cells.clear();
     return onClusters(0);
+  }
+
+  /** Citations name these instead of its figures' unit. */
+  public Measurement counting(String things) {
+    counted = things;
+    return this;
   }
 
   /** Its load, in words. */

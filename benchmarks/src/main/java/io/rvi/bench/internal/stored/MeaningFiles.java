@@ -37,7 +37,8 @@ public final class MeaningFiles {
   /** The path of the qualifiers in a bundle. */
   public static final String QUALIFIERS = "derived/qualifiers.json";
 
-  private static final int VERSION = 1;
+  private static final int BASIS_VERSION = 2;
+  private static final int PROBLEMS_VERSION = 1;
 
   /** The contents of {@link #BASIS}. */
   record StoredBases(int version, List<Group> groups) {}
@@ -59,14 +60,18 @@ public final class MeaningFiles {
     List<Group> groups =
         ids.entrySet().stream().map(one -> new Group(one.getKey(), one.getValue())).toList();
     writer.add(
-        Section.DERIVED, "basis.json", RunFiles.writeCompact(new StoredBases(VERSION, groups)));
+        Section.DERIVED,
+        "basis.json",
+        RunFiles.writeCompact(new StoredBases(BASIS_VERSION, groups)));
   }
 
   /** Writes {@link #PROBLEMS}. */
   public static void writeProblems(BundleWriter writer, List<Problem> problems)
       throws BundleException {
     writer.add(
-        Section.DERIVED, "problems.json", RunFiles.write(new StoredProblems(VERSION, problems)));
+        Section.DERIVED,
+        "problems.json",
+        RunFiles.write(new StoredProblems(PROBLEMS_VERSION, problems)));
   }
 
   /** Writes {@link #QUALIFIERS}. */

@@ -106,6 +106,7 @@ public final class ToleranceFigures {
 
   private static Measurement losses(Row row, Tolerance of) {
     return Measurement.ofTrials(NAME, row.cell(), of.trials())
+        .counting("disk losses")
         .under(Measurement.Condition.FAILURE_DETECTION);
   }
 
