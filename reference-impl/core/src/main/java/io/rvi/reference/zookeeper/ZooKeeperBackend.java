@@ -112,7 +112,7 @@ public final class ZooKeeperBackend extends KvBackend {
 
   @Override
   public Optional<Duration> meanFailureDetection(Settings settings, int nodes) {
-    return Optional.of(Duration.ofMillis((long) tickMs(settings) * SYNC_LIMIT_TICKS));
+    return Optional.of(Duration.ofMillis(tickMs(settings) * SYNC_LIMIT_TICKS));
   }
 
   private static void requireReadable(Settings settings) {
