@@ -1,6 +1,7 @@
 package io.rvi.bench.campaign;
 
 import io.rvi.bench.internal.audit.Audits;
+import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.LabException;
 import io.rvi.spi.StartException;
@@ -10,7 +11,7 @@ import java.nio.file.Path;
 /** Runs the fault trials of a run, one after the other, each on a cluster of its own. */
 public final class FaultRun {
   /** The file of a trial's history. */
-  public static final String HISTORY = "faults.history";
+  public static final String HISTORY = RunFiles.FAULT_HISTORY;
 
   private final Lab lab;
 

@@ -6,6 +6,7 @@ import io.rvi.bench.cli.Checkup.Result;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.internal.fleet.Fleet;
 import io.rvi.bench.internal.fleet.RemoteHost;
+import io.rvi.bench.internal.report.Bases;
 import io.rvi.bench.internal.ssh.HostSpec;
 import io.rvi.bench.internal.survey.FleetRecord;
 import io.rvi.bench.internal.survey.Survey;
@@ -51,7 +52,7 @@ record HostChecks(RunConfig config, Fleet fleet, MemoryCheck memory) {
   }
 
   static Optional<Result> mixedJava(List<JsonNode> environments) {
-    List<String> releases = FleetRecord.javaReleases(environments);
+    List<String> releases = Bases.javaReleases(environments);
     String text =
         "hosts mix Java "
             + String.join(" and ", releases)

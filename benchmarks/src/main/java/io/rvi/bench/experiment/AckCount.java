@@ -1,6 +1,6 @@
 package io.rvi.bench.experiment;
 
-import io.rvi.bench.internal.experiments.durability.AckLedger;
+import io.rvi.bench.internal.experiments.durability.AckFile;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -15,6 +15,6 @@ public final class AckCount {
 
   /** The number of acknowledged records that were lost. */
   public static long lostOf(Path file) throws IOException {
-    return AckLedger.lostOf(file);
+    return AckFile.lostOf(file);
   }
 }

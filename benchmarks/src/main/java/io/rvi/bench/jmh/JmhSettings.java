@@ -15,7 +15,7 @@ import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.internal.engine.Planner;
 import io.rvi.bench.internal.engine.RunInputs;
 import io.rvi.bench.internal.experiments.jmh.Combination;
-import io.rvi.bench.internal.experiments.jmh.JmhExperiment;
+import io.rvi.bench.internal.experiments.jmh.JmhAnalysis;
 import io.rvi.bench.internal.experiments.jmh.JmhPlan;
 import io.rvi.bench.internal.input.Deviation;
 import io.rvi.bench.internal.stored.RunFiles;
@@ -174,8 +174,7 @@ final class JmhSettings {
   }
 
   private static Stream<Plan.Extra> forks(Cell cell, int count) {
-    return IntStream.range(0, count)
-        .mapToObj(fork -> new Plan.Extra(JmhExperiment.NAME, cell, fork));
+    return IntStream.range(0, count).mapToObj(fork -> new Plan.Extra(JmhAnalysis.NAME, cell, fork));
   }
 
   /** Lists JMH's parameters in place of the keys of a run, which had no effect. */

@@ -8,7 +8,7 @@ import io.rvi.bench.experiment.OutageEvent;
 import io.rvi.bench.internal.cell.Support;
 import io.rvi.bench.internal.engine.HostRoles;
 import io.rvi.bench.internal.experiments.jmh.Combination;
-import io.rvi.bench.internal.experiments.outage.OutageExperiment;
+import io.rvi.bench.internal.experiments.outage.OutageAnalysis;
 import io.rvi.bench.internal.fleet.Fleet;
 import io.rvi.bench.internal.input.KeyChecks;
 import io.rvi.bench.internal.input.Problems;
@@ -223,7 +223,7 @@ final class Preflight {
         Cell cell =
             new Cell(
                 backend, replicas, Flush.NONE, Cell.RECORD_BYTES_MIN, topology, Map.of(), false);
-        if (!OutageExperiment.appliesTo(OutageEvent.valueOf(event), cell)) {
+        if (!OutageAnalysis.appliesTo(OutageEvent.valueOf(event), cell)) {
           String cluster = "backend=" + backend + ", replicas=" + replicas + ", topology=" + name;
           impossible("-p event: " + event + " cannot happen with " + cluster + "; change one");
         }

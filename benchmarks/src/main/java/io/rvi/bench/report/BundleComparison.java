@@ -1,9 +1,9 @@
 package io.rvi.bench.report;
 
 import io.rvi.bench.internal.analysis.FewRepetitions;
+import io.rvi.bench.internal.analysis.Layouts;
 import io.rvi.bench.internal.engine.RunReport;
 import io.rvi.bench.internal.experiments.latency.report.ForkLatencies;
-import io.rvi.bench.internal.input.WorkloadKeys;
 import io.rvi.bench.internal.report.FigureBook;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
@@ -127,7 +127,7 @@ public record BundleComparison(List<String> differences, List<Row> rows) {
   private static Map<String, String> conditions(Bundle bundle) throws BundleException {
     Map<String, String> conditions = new TreeMap<>();
     // Bundles that predate these keys had their defaults.
-    WorkloadKeys.LAYOUT.forEach(key -> conditions.put(key.key(), key.defaultText()));
+    conditions.putAll(Layouts.DEFAULTS);
     RunReport.parse(bundle, Conditions.CONFIG_PATH, Json::parse)
         .properties()
         .forEach(

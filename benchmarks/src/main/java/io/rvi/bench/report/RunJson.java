@@ -4,7 +4,7 @@ import io.rvi.bench.experiment.Claims;
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.internal.engine.Experiments;
+import io.rvi.bench.internal.engine.Analyses;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.result.Json;
 import java.util.List;
@@ -72,7 +72,7 @@ public final class RunJson {
     Plan plan = stored.withRules(stored.rules());
     return Json.parse(text).path("predictions").isArray()
         ? plan
-        : plan.withPredictions(Experiments.predictions(plan));
+        : plan.withPredictions(Analyses.predictions(plan));
   }
 
   /**

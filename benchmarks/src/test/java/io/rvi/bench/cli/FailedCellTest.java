@@ -13,6 +13,7 @@ import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.internal.analysis.DecisionTables;
 import io.rvi.bench.internal.analysis.RunData;
+import io.rvi.bench.internal.engine.BundleCloser;
 import io.rvi.bench.internal.engine.Verdict;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.report.DecisionText;
@@ -50,7 +51,7 @@ final class FailedCellTest {
     DecisionTable table = DecisionTables.of(plan, RunJson.findings(RunJson.write(findings)));
     RunConfig config = config("flush=none");
 
-    Verdict verdict = Verdict.of(new RunData(plan, findings, null), config, false);
+    Verdict verdict = BundleCloser.judge(new RunData(plan, findings, null), config, false);
 
     assertThat(verdict.validity()).isEqualTo(Validity.INVALID);
     assertThat(ExitCode.of(verdict)).isEqualTo(ExitCode.RUN_INVALID);
@@ -70,12 +71,17 @@ final class FailedCellTest {
 
     String reason = "node data lies in memory, where fsync costs nothing";
 
-    assertThat(Verdict.of(new RunData(plan, findings, null), config("flush=group"), true).reasons())
+    assertThat(
+            BundleCloser.judge(new RunData(plan, findings, null), config("flush=group"), true)
+                .reasons())
         .contains(reason);
     assertThat(
-            Verdict.of(new RunData(plan, findings, null), config("flush=group"), false).reasons())
+            BundleCloser.judge(new RunData(plan, findings, null), config("flush=group"), false)
+                .reasons())
         .doesNotContain(reason);
-    assertThat(Verdict.of(new RunData(plan, findings, null), config("flush=none"), true).reasons())
+    assertThat(
+            BundleCloser.judge(new RunData(plan, findings, null), config("flush=none"), true)
+                .reasons())
         .doesNotContain(reason);
   }
 

@@ -9,7 +9,7 @@ import io.rvi.bench.experiment.RateFinding;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.engine.Verdict;
-import io.rvi.bench.internal.experiments.rate.RateExperiment;
+import io.rvi.bench.internal.experiments.rate.RateAnalysis;
 import io.rvi.bench.report.Export;
 import io.rvi.bench.report.Rederivation;
 import io.rvi.bench.result.Bundle;
@@ -161,7 +161,7 @@ final class RateRunTest {
     Findings found =
         new Findings(List.of(), List.of(), List.of(), List.of(), List.of(), sweeps, true);
     Verdict verdict = new Verdict();
-    new RateExperiment().judge(new RunData(plan, found, null), verdict);
+    new RateAnalysis().judge(new RunData(plan, found, null), verdict);
     return verdict;
   }
 }

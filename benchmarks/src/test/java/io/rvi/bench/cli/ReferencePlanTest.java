@@ -11,12 +11,12 @@ import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.SlowLevel;
 import io.rvi.bench.experiment.Step;
+import io.rvi.bench.internal.analysis.Groups;
 import io.rvi.bench.internal.analysis.SharedClusters;
 import io.rvi.bench.internal.cell.Support;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.internal.trial.CellSettings;
-import io.rvi.bench.internal.trial.Room;
 import io.rvi.bench.jmh.JmhCommand;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
@@ -131,7 +131,7 @@ final class ReferencePlanTest {
     Plan plan = planned("backend=kafka,etcd", "replicas=1,3", "experiment=latency");
 
     assertThat(
-            Room.group(
+            Groups.by(
                 ((Step.LoadStep) plan.steps().get(plan.steps().size() - 1)).cells(),
                 new SharedClusters(plan)::clusterOf))
         .map(cells -> cells.stream().map(Cell::name).toList())

@@ -10,6 +10,7 @@ import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.SampleLoads;
 import io.rvi.bench.internal.analysis.RunData;
+import io.rvi.bench.internal.engine.BundleCloser;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.RunReport;
 import io.rvi.bench.internal.engine.Trial;
@@ -55,7 +56,9 @@ final class RunOutputTest {
     List<String> summary =
         new RunReport(new RunData(plan, findings, null)).summary(RunProgress.width(terminal));
     summary.forEach(terminal::print);
-    Verdict.of(new RunData(plan, findings, null), config(), false).lines().forEach(terminal::say);
+    BundleCloser.judge(new RunData(plan, findings, null), config(), false)
+        .lines()
+        .forEach(terminal::say);
 
     // The session adds the step count, a line per extra trial, an empty line and the path of the
     // report.
@@ -122,7 +125,8 @@ final class RunOutputTest {
   private Validity validity(LoadFinding load) {
     RunConfig config = config("-P", "repetitions=10");
     Plan plan = PlanDraft.plan(config).plan();
-    return Verdict.of(new RunData(plan, findings(plan, load), null), config, false).validity();
+    return BundleCloser.judge(new RunData(plan, findings(plan, load), null), config, false)
+        .validity();
   }
 
   private static Findings findings(Plan plan, LoadFinding load) {

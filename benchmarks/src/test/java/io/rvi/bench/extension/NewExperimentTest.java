@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.extension.firstappend.FirstAppendExperiment;
 import io.rvi.bench.internal.engine.Experiment;
+import io.rvi.bench.internal.engine.ExperimentAnalysis;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.ResultId;
 import java.nio.file.Path;
@@ -28,7 +29,10 @@ final class NewExperimentTest {
   @Test
   void shouldAppearInPlanReportVerifyAndCite() throws Exception {
     Path jar = Rvi.jar(temp.resolve("new.jar"), Experiment.class, FirstAppendExperiment.class);
-    Rvi rvi = new Rvi(temp, List.of(jar));
+    Path analysis =
+        Rvi.jar(
+            temp.resolve("analysis.jar"), ExperimentAnalysis.class, FirstAppendExperiment.class);
+    Rvi rvi = new Rvi(temp, List.of(jar, analysis));
 
     assertThat(rvi.run(0, "plan" + OPTIONS))
         .contains(

@@ -5,6 +5,7 @@ import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Workload.Layout;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Setting;
+import java.util.Map;
 
 /** What follows from the partitions and clients of a load. */
 public final class Layouts {
@@ -17,6 +18,10 @@ public final class Layouts {
 
   /** At 1,000 appends a second, this many still drain within the default request deadline. */
   private static final int IN_FLIGHT_MAX = 8_192;
+
+  /** The configuration keys of a layout, with the values that stand for {@code SINGLE}. */
+  public static final Map<String, String> DEFAULTS =
+      Map.of("partitions", "1", "producers", "1", "consumers", "0");
 
   private Layouts() {}
 
@@ -57,5 +62,10 @@ public final class Layouts {
     long max = Math.min(IN_FLIGHT_MAX, buffer / 2 / cell.recordBytes());
     long wanted = (long) depth * layout.partitions() * layout.producers();
     return (int) Math.max(depth, Math.min(wanted, max));
+  }
+
+  /** The ensemble that fits on some machines: the largest odd size, and at most five. */
+  public static int zooKeeperServers(int machines) {
+    return Math.min(5, machines % 2 == 1 ? machines : machines - 1);
   }
 }

@@ -1,14 +1,11 @@
 package io.rvi.bench.internal.audit;
 
-import io.rvi.api.Consistency;
 import io.rvi.bench.check.AppendOutcome;
 import io.rvi.bench.check.Checker;
 import io.rvi.bench.check.HistoryEvent;
 import io.rvi.bench.check.HistoryReader;
 import io.rvi.bench.experiment.AckAudit;
-import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.fault.FaultOutcome;
-import io.rvi.spi.Capability;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -74,12 +71,5 @@ public final class Audits {
         }
       }
     }
-  }
-
-  /** The strongest read level that a cluster's backend offers. */
-  public static Consistency strongestRead(Cluster cluster) {
-    return cluster.backend().capabilities().contains(Capability.LINEARIZABLE_READS)
-        ? Consistency.LINEARIZABLE
-        : Consistency.COMMITTED;
   }
 }

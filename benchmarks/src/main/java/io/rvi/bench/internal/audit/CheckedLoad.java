@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.audit;
 
+import io.rvi.api.Consistency;
 import io.rvi.api.LogException;
 import io.rvi.api.NodeId;
 import io.rvi.api.ReplicatedLog;
@@ -17,6 +18,7 @@ import io.rvi.bench.load.LoadResult;
 import io.rvi.bench.load.OpenLoop;
 import io.rvi.bench.load.OpenLoopPlan;
 import io.rvi.bench.load.RunningLoad;
+import io.rvi.spi.Capability;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Setting;
 import java.io.IOException;
@@ -186,7 +188,7 @@ public final class CheckedLoad implements AutoCloseable {
     follower =
         FollowingReader.start(
             new RecordedReader(log, 0, partitions.get(0).history(), HistoryClock::nowNs),
-            Audits.strongestRead(cluster));
+            strongestRead(cluster));
   }
 
   /** Sends nothing until {@link #release}, and stops the load's clock meanwhile. */
@@ -253,7 +255,7 @@ public final class CheckedLoad implements AutoCloseable {
     partition.producers().forEach(RecordedProducer::close);
     LogScan scan = new LogScan(partition.history(), HistoryClock::nowNs);
     // A scan that stops early is in the history, and what it lacks counts as unavailable.
-    String unused = scan.live(reader, name, Audits.strongestRead(cluster), READ_BACK_MAX);
+    String unused = scan.live(reader, name, strongestRead(cluster), READ_BACK_MAX);
     return scan;
   }
 
@@ -284,5 +286,12 @@ public final class CheckedLoad implements AutoCloseable {
       partition.producers().forEach(RecordedProducer::close);
       partition.history().close();
     }
+  }
+
+  /** The strongest read level that a cluster's backend offers. */
+  public static Consistency strongestRead(Cluster cluster) {
+    return cluster.backend().capabilities().contains(Capability.LINEARIZABLE_READS)
+        ? Consistency.LINEARIZABLE
+        : Consistency.COMMITTED;
   }
 }

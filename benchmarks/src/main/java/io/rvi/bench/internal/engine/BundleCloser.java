@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.engine;
 
+import io.rvi.api.Flush;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.meaning.Severity;
@@ -26,11 +27,17 @@ public final class BundleCloser {
   public static Verdict judge(RunData run, RunConfig config, @Nullable FleetRecord hosts)
       throws IOException {
     if (hosts == null) {
-      return Verdict.of(run, config, Environment.isInMemory(config.work()));
+      return judge(run, config, Environment.isInMemory(config.work()));
     }
-    Verdict verdict = Verdict.of(run, config, hosts.hasDiskInMemory());
+    Verdict verdict = judge(run, config, hosts.hasDiskInMemory());
     verdict.addIf(!hosts.sharedKernels().isEmpty(), Severity.DEGRADED, "hosts share a kernel");
     return verdict;
+  }
+
+  /** Judges a run whose nodes may have kept their data in memory. */
+  public static Verdict judge(RunData run, RunConfig config, boolean isDiskInMemory) {
+    boolean syncs = config.grid().flushes().stream().anyMatch(flush -> flush != Flush.NONE);
+    return Verdict.of(run, config.preset().label(), isDiskInMemory && syncs);
   }
 
   /** Stores the findings and returns the digest. Call it first: judging may throw. */

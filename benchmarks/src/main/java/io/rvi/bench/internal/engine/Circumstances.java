@@ -44,8 +44,8 @@ public final class Circumstances {
   }
 
   private static boolean hasWorkloadExtras(Plan plan) {
-    return Experiments.all().stream()
-        .filter(Experiment::usesWorkloadKeys)
+    return Analyses.all().stream()
+        .filter(ExperimentAnalysis::usesWorkloadKeys)
         .anyMatch(
             one -> plan.extras().stream().anyMatch(trial -> trial.experiment().equals(one.name())));
   }

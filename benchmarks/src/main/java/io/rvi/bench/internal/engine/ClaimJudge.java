@@ -62,7 +62,7 @@ public final class ClaimJudge {
   }
 
   private static List<Claim> pooled(RunData run) {
-    return Experiments.collect(experiment -> experiment.claims(run));
+    return Analyses.collect(experiment -> experiment.claims(run));
   }
 
   private static Claim renamed(Claim c, String id) {

@@ -2,12 +2,8 @@ package io.rvi.bench.internal.engine;
 
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.experiment.Claims.Claim;
 import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.experiment.Prediction;
 import io.rvi.bench.experiment.Step;
-import io.rvi.bench.internal.analysis.RunData;
-import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.trial.Room;
 import io.rvi.bench.internal.trial.Sequel;
 import io.rvi.bench.lab.ClusterSpec;
@@ -19,8 +15,9 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * One kind of measurement, from its keys to its report. Implementations are stateless and are
- * listed in {@code META-INF/services}.
+ * One kind of measurement, from its keys to its trials. The {@link ExperimentAnalysis} of the same
+ * name reads what they store. Implementations are stateless and are listed in {@code
+ * META-INF/services}.
  *
  * <p>Only {@link #plan} depends on the selection. Every other method is called for every run, and
  * returns nothing if the experiment was not part of it.
@@ -35,11 +32,6 @@ public interface Experiment {
   /** False if its own keys turn it on instead; {@link #plan} is then always called. */
   default boolean isSelectable() {
     return true;
-  }
-
-  /** Whether its load follows {@code WorkloadKeys}; if not, the plan says so when they are set. */
-  default boolean usesWorkloadKeys() {
-    return false;
   }
 
   /** Whether its load runs over links delayed by key {@code linkDelay}. */
@@ -96,16 +88,6 @@ public interface Experiment {
   /** Adds its trials. A new experiment calls {@link PlanDraft#trial}. */
   void plan(PlanDraft draft);
 
-  /** What theory expects; the plan holds only backends that declare a protocol. */
-  default List<Prediction> predictions(Plan plan) {
-    return List.of();
-  }
-
-  /** Its steps in order, if it has its own field in {@link Plan}. */
-  default List<Step> steps(Plan plan, StepOrder order) {
-    return List.of();
-  }
-
   /** Its share of a step; empty if it has none. */
   default Optional<Task> task(Plan plan, Step step) {
     return Optional.empty();
@@ -114,24 +96,5 @@ public interface Experiment {
   /** Its work that runs at the end of a latency repetition, instead of as a task. */
   default List<Sequel> sequels(Plan plan, Step.LoadStep step) {
     return List.of();
-  }
-
-  /**
-   * Judges its claims, which are frozen: a new experiment has none. The run holds at most one
-   * backend per protocol, and no undeclared one.
-   */
-  default List<Claim> claims(RunData run) {
-    return List.of();
-  }
-
-  /** Records what limits the run's validity or decides its exit code. */
-  default void judge(RunData run, Verdict verdict) {}
-
-  /** Its figures, tables, charts and raw checks. */
-  ExperimentReport report();
-
-  /** Whether a step is its own and needs no warm-up, so that it runs before the loads. */
-  default boolean isEarly(Plan plan, Step step) {
-    return false;
   }
 }

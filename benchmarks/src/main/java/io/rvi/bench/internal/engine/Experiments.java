@@ -1,22 +1,20 @@
 package io.rvi.bench.internal.engine;
 
-import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.experiment.Prediction;
-import io.rvi.bench.internal.analysis.CellFilter;
 import io.rvi.bench.internal.input.KeyChecks;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingType;
+import java.util.Comparator;
 import java.util.List;
 import java.util.ServiceLoader;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The registered experiments. Their order decides step seeds, so new ones go last. */
+/** The registered experiments, in the order of their {@link Analyses}. */
 public final class Experiments {
   private static final List<Experiment> ALL =
       ServiceLoader.load(Experiment.class, Experiment.class.getClassLoader()).stream()
           .map(ServiceLoader.Provider::get)
+          .sorted(Comparator.comparing(one -> Analyses.all().indexOf(Analyses.named(one.name()))))
           .toList();
 
   /** The key that selects experiments; the first two are the default. */
@@ -32,12 +30,6 @@ public final class Experiments {
   /** What all of them contribute, in registration order. */
   public static <T> List<T> collect(Function<Experiment, List<T>> part) {
     return ALL.stream().map(part).flatMap(List::stream).toList();
-  }
-
-  /** What theory expects of the backends that declare a protocol. */
-  public static List<Prediction> predictions(Plan plan) {
-    Plan declared = CellFilter.plan(plan, Cell::declaresProtocol);
-    return collect(experiment -> experiment.predictions(declared));
   }
 
   private static Setting<List<String>> key() {

@@ -61,7 +61,8 @@ public final class PlanDraft {
         draft.experiment = one.name();
         int before = draft.extras.size();
         one.plan(draft);
-        if (!one.usesWorkloadKeys() && (one.isSelectable() || draft.extras.size() > before)) {
+        if (!Analyses.named(one.name()).usesWorkloadKeys()
+            && (one.isSelectable() || draft.extras.size() > before)) {
           single.add(one.name());
         }
       }
@@ -259,7 +260,7 @@ public final class PlanDraft {
     }
     return new PlannedRun(
         config,
-        plan.withPredictions(Experiments.predictions(plan)),
+        plan.withPredictions(Analyses.predictions(plan)),
         inOrder(plan),
         files,
         notes,

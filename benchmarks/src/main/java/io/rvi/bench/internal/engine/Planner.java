@@ -36,6 +36,6 @@ public final class Planner {
     Plan unordered = withSteps.apply(List.of());
     return withSteps
         .apply(StepOrder.of(unordered))
-        .withPredictions(Experiments.predictions(unordered));
+        .withPredictions(Analyses.predictions(unordered));
   }
 }

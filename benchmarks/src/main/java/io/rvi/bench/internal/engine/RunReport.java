@@ -80,7 +80,7 @@ public final class RunReport {
 
   /** The part of every registered experiment, in their order. */
   public static List<ExperimentReport> reports() {
-    return Experiments.all().stream().map(Experiment::report).toList();
+    return Analyses.all().stream().map(ExperimentAnalysis::report).toList();
   }
 
   /** The findings that do not follow from the raw files, each naming its file. */

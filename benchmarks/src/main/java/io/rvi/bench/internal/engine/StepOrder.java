@@ -54,7 +54,7 @@ public final class StepOrder {
       // The baseline replicates one log for one sender.
       steps.removeIf(Step.FloorStep.class::isInstance);
     }
-    steps.addAll(Experiments.collect(experiment -> experiment.steps(plan, order)));
+    steps.addAll(Analyses.collect(experiment -> experiment.steps(plan, order)));
     if (order.rules.runsFailuresFirst()) {
       steps.sort(Comparator.comparing(step -> !isEarly(plan, step)));
     }
@@ -63,7 +63,7 @@ public final class StepOrder {
 
   /** Whether a step only counts failures or times their stalls. */
   private static boolean isEarly(Plan plan, Step step) {
-    return Experiments.all().stream().anyMatch(experiment -> experiment.isEarly(plan, step));
+    return Analyses.all().stream().anyMatch(experiment -> experiment.isEarly(plan, step));
   }
 
   /** The steps of each item in each repetition; every repetition shuffles the items again. */

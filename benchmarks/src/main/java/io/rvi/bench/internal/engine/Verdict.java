@@ -1,7 +1,5 @@
 package io.rvi.bench.internal.engine;
 
-import io.rvi.api.Flush;
-import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.analysis.CellWarnings;
@@ -27,15 +25,15 @@ public final class Verdict {
 
   private final Set<Problem> problems = new LinkedHashSet<>();
 
-  /** Judges a run; {@code isDiskInMemory} says that fsync cost nothing. */
-  public static Verdict of(RunData run, RunConfig config, boolean isDiskInMemory) {
+  /** Judges a run; {@code isFsyncFree} says that it waited for fsync on an in-memory disk. */
+  public static Verdict of(RunData run, String preset, boolean isFsyncFree) {
     Verdict verdict = new Verdict();
     DecisionTable table = run.table();
     verdict.addIf(!run.findings().complete(), Severity.INVALID, "not every step was run");
     if (DecisionTables.isPreview(run.plan()) || !run.plan().differences().isEmpty()) {
       // Too few repetitions limit only the loads; unequal backends limit everything.
       boolean isEqual = run.plan().differences().isEmpty();
-      String text = table.stamp() + ", preset " + config.preset().label();
+      String text = table.stamp() + ", preset " + preset;
       verdict.add(
           new Problem(
               Severity.DEGRADED,
@@ -45,9 +43,7 @@ public final class Verdict {
               text));
     }
     verdict.addIf(
-        isDiskInMemory && config.grid().flushes().stream().anyMatch(f -> f != Flush.NONE),
-        Severity.DEGRADED,
-        "node data lies in memory, where fsync costs nothing");
+        isFsyncFree, Severity.DEGRADED, "node data lies in memory, where fsync costs nothing");
     Map<String, List<Warning>> warnings = CellWarnings.of(run.plan(), run.findings());
     for (DecisionTable.Row row : table.rows()) {
       for (Warning warning : warnings.getOrDefault(row.cell(), List.of())) {
@@ -66,7 +62,7 @@ public final class Verdict {
                 warning);
       }
     }
-    Experiments.all().forEach(experiment -> experiment.judge(run, verdict));
+    Analyses.all().forEach(experiment -> experiment.judge(run, verdict));
     return verdict;
   }
 

@@ -11,7 +11,6 @@ import io.rvi.bench.internal.meaning.Basis;
 import io.rvi.bench.internal.meaning.Sample;
 import io.rvi.bench.internal.report.Measurement.Condition;
 import io.rvi.bench.internal.stored.Deviations;
-import io.rvi.bench.internal.survey.FleetRecord;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.report.Conditions;
 import io.rvi.bench.result.Json;
@@ -55,8 +54,7 @@ public final class Bases {
         read(Conditions.CONFIG_PATH).at("/optimizingCompiler/value").asString("").equals("false");
     sharesKernel = !read(Conditions.ENV_PATH).at("/hosts/sharedKernels").isEmpty();
     javaReleases =
-        FleetRecord.javaReleases(
-            read(Conditions.ENV_PATH).at("/hosts/machines").findValues("environment"));
+        javaReleases(read(Conditions.ENV_PATH).at("/hosts/machines").findValues("environment"));
   }
 
   private JsonNode read(String path) {
@@ -185,5 +183,14 @@ public final class Bases {
     return others.size() > SETTINGS_MAX
         ? List.of(others.size() + " custom settings")
         : others.entrySet().stream().map(one -> one.getKey() + "=" + one.getValue()).toList();
+  }
+
+  /** The Java releases, such as 17, in the environments of some hosts. */
+  public static List<String> javaReleases(List<JsonNode> environments) {
+    return environments.stream()
+        .map(one -> one.at("/jvm/version").asString("").replaceFirst("\\D.*", ""))
+        .distinct()
+        .sorted()
+        .toList();
   }
 }

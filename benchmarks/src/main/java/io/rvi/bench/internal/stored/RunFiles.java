@@ -20,6 +20,9 @@ public final class RunFiles {
   /** The table of all cells. */
   public static final String TABLE = "derived/decision-table.json";
 
+  /** The history of a fault trial, in its repetition's directory. */
+  public static final String FAULT_HISTORY = "faults.history";
+
   private static final JsonMapper MAPPER = JsonMapper.builder().build();
 
   private static final DefaultPrettyPrinter LINE_PER_ENTRY =

@@ -138,15 +138,6 @@ public record FleetRecord(
     return sorted.get(sorted.size() / 2);
   }
 
-  /** The Java releases, such as 17, in the environments of some hosts. */
-  public static List<String> javaReleases(List<JsonNode> environments) {
-    return environments.stream()
-        .map(one -> one.at("/jvm/version").asString("").replaceFirst("\\D.*", ""))
-        .distinct()
-        .sorted()
-        .toList();
-  }
-
   /** Whether fsync costs nothing on some host. */
   public boolean hasDiskInMemory() {
     return machines.stream()

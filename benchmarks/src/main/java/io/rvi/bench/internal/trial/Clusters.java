@@ -30,11 +30,6 @@ public final class Clusters {
     }
   }
 
-  /** The ensemble that fits on some machines: the largest odd size, and at most five. */
-  public static int zooKeeperServers(int machines) {
-    return Math.min(5, machines % 2 == 1 ? machines : machines - 1);
-  }
-
   /** The leader, then its followers in random order. */
   public static List<NodeId> leaderFirst(Cluster cluster, String topic, Random random)
       throws TrialException {

@@ -6,7 +6,7 @@ import io.rvi.api.LogRecord;
 import io.rvi.api.ReplicatedLog;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.TrialException;
-import io.rvi.bench.internal.audit.Audits;
+import io.rvi.bench.internal.audit.CheckedLoad;
 import io.rvi.bench.internal.fleet.Fleet;
 import io.rvi.bench.internal.trial.Acks.Ack;
 import io.rvi.bench.lab.Cluster;
@@ -142,7 +142,7 @@ final class ReadBack {
   /** Without linearizable reads, only all replicas together can rule a record out. */
   private boolean endsBefore(ReplicatedLog log, long offset)
       throws TrialException, InterruptedException {
-    if (Audits.strongestRead(cluster) == Consistency.LINEARIZABLE) {
+    if (CheckedLoad.strongestRead(cluster) == Consistency.LINEARIZABLE) {
       return Waiting.result(
               log.highWatermark(Consistency.LINEARIZABLE), patience, "asking for the log's end")
           <= offset;

@@ -1,6 +1,7 @@
 package io.rvi.bench.internal.trial;
 
 import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.internal.analysis.Groups;
 import io.rvi.bench.internal.fleet.Fleet;
 import io.rvi.bench.internal.host.Host;
 import io.rvi.bench.internal.host.LocalHost;
@@ -9,9 +10,7 @@ import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
 import io.rvi.spi.Settings;
 import io.rvi.spi.server.ServerBackend;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -104,17 +103,9 @@ public record Room(List<Host.Kernel> kernels, long ownHeapBytes) {
     if (partings.isEmpty()) {
       return items.stream().map(List::of).toList();
     }
-    return group(items, partings.get(0)).stream()
+    return Groups.by(items, partings.get(0)).stream()
         .flatMap(part -> parts(part, need, partings.subList(1, partings.size())).stream())
         .toList();
-  }
-
-  /** Items with equal keys, in order of first appearance. */
-  public static <T> List<List<T>> group(List<T> items, Function<T, ?> key) {
-    Map<Object, List<T>> groups = new LinkedHashMap<>();
-    items.forEach(
-        item -> groups.computeIfAbsent(key.apply(item), absent -> new ArrayList<>()).add(item));
-    return List.copyOf(groups.values());
   }
 
   /** Whether these can be alive together. */

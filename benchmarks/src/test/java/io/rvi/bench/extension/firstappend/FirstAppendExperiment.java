@@ -10,6 +10,7 @@ import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.document.Section;
 import io.rvi.bench.internal.document.Table;
 import io.rvi.bench.internal.engine.Experiment;
+import io.rvi.bench.internal.engine.ExperimentAnalysis;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.internal.engine.Verdict;
@@ -31,7 +32,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /** Measures how many records a fresh topic holds after its first appends. */
-public final class FirstAppendExperiment implements Experiment, ExperimentReport {
+public final class FirstAppendExperiment
+    implements Experiment, ExperimentAnalysis, ExperimentReport {
   private static final Setting<Integer> APPENDS =
       KeyChecks.range("firstAppends", 1, 1, 100, "Appends to a fresh topic.");
 

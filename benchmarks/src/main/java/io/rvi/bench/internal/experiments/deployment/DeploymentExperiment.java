@@ -8,24 +8,18 @@ import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.internal.analysis.Layouts;
 import io.rvi.bench.internal.analysis.Loads;
-import io.rvi.bench.internal.analysis.RunData;
-import io.rvi.bench.internal.engine.CellVerdict;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.internal.engine.Trial;
-import io.rvi.bench.internal.engine.Verdict;
 import io.rvi.bench.internal.experiments.deployment.DeploymentPlan.Event;
-import io.rvi.bench.internal.experiments.deployment.report.Deployed;
-import io.rvi.bench.internal.experiments.deployment.report.DeploymentReporter;
 import io.rvi.bench.internal.input.KeyChecks;
 import io.rvi.bench.internal.input.WorkloadKeys;
-import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.trial.CellSettings;
-import io.rvi.bench.internal.trial.Clusters;
 import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.bench.internal.trial.Room;
 import io.rvi.bench.internal.trial.TrialContext;
@@ -108,11 +102,6 @@ public final class DeploymentExperiment implements Experiment {
   @Override
   public Set<String> borrowedKeys() {
     return Set.of("linkDelay");
-  }
-
-  @Override
-  public boolean usesWorkloadKeys() {
-    return true;
   }
 
   @Override
@@ -255,7 +244,7 @@ public final class DeploymentExperiment implements Experiment {
   private static double seconds(Cell cell, Shape shape, DeploymentPlan plan) {
     double watched =
         Disturbances.DETECTIONS_WATCHED * Estimates.seconds(CellSettings.failureDetection(cell));
-    return Estimates.start(cell, Clusters.zooKeeperServers(cell.replicas()))
+    return Estimates.start(cell, Layouts.zooKeeperServers(cell.replicas()))
         + Estimates.warmUp(shape, cell)
         + Estimates.furtherWarmUp(shape)
         + (plan.pauseMs() > 0 ? 2 : 1) * Estimates.seconds(shape.measured())
@@ -292,31 +281,5 @@ public final class DeploymentExperiment implements Experiment {
         found.audits().stream().mapToLong(AckAudit::lost).sum(),
         found.audits().stream().mapToLong(AckAudit::atRisk).sum(),
         found.trials().size());
-  }
-
-  @Override
-  public void judge(RunData run, Verdict verdict) {
-    for (DeploymentFinding found : run.stored(name(), DeploymentFinding.class)) {
-      CellVerdict cell = verdict.cell(name(), found.cell(), name() + ", " + found.cell());
-      cell.addTrial(found.failure(), null);
-      cell.addConsumers(found.load());
-      cell.addAudits(Stream.ofNullable(found.load()).toList(), "loads");
-      found.audits().forEach(audit -> cell.addTrial(null, audit));
-    }
-    for (Deployed row : Deployed.of(run)) {
-      verdict.addIfPreview(name(), run.plan());
-      String cell = row.cell().name();
-      verdict
-          .cell(name(), cell, name() + ", " + cell)
-          .addMarks(row.latency(LoadFinding::p50).marks());
-      verdict
-          .cell(name(), cell, name() + ", " + cell)
-          .addIfApart(Deployed.of(run).stream().anyMatch(row::wasApartFrom));
-    }
-  }
-
-  @Override
-  public ExperimentReport report() {
-    return new DeploymentReporter();
   }
 }

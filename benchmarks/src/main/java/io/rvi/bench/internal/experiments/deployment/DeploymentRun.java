@@ -19,7 +19,6 @@ import io.rvi.bench.internal.experiments.deployment.DeploymentFinding.CrossZoneB
 import io.rvi.bench.internal.experiments.deployment.DeploymentPlan.Event;
 import io.rvi.bench.internal.trial.CellSettings;
 import io.rvi.bench.internal.trial.ClusterWarmUp;
-import io.rvi.bench.internal.trial.Clusters;
 import io.rvi.bench.internal.trial.Held;
 import io.rvi.bench.internal.trial.LoadTrial;
 import io.rvi.bench.internal.trial.LoadedCluster;
@@ -122,7 +121,7 @@ final class DeploymentRun implements Together.Member {
   /** A cell's own cluster, as this experiment needs it. */
   static ClusterSpec spec(ClusterSpec own) {
     return own.withWiring(Wiring.PROXIED)
-        .withServices(own.services().withServers(Clusters.zooKeeperServers(own.nodes())));
+        .withServices(own.services().withServers(Layouts.zooKeeperServers(own.nodes())));
   }
 
   private Started started() {

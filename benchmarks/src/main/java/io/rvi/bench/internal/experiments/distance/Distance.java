@@ -10,6 +10,9 @@ public record Distance(long roundTripMicros) {
   /** The experiment's name in keys, files and result ids. */
   public static final String NAME = "distance";
 
+  /** The configuration key of the round trips. */
+  public static final String KEY = "roundTrips";
+
   /** Of the logarithm of a one-way delay: one in twenty is over 1.6 times the median. */
   private static final double SIGMA = 0.3;
 

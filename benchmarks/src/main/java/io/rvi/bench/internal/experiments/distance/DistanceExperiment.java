@@ -5,20 +5,13 @@ import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
-import io.rvi.bench.internal.analysis.Floors;
-import io.rvi.bench.internal.analysis.RunData;
-import io.rvi.bench.internal.engine.CellVerdict;
+import io.rvi.bench.internal.analysis.Groups;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.internal.engine.Trial;
-import io.rvi.bench.internal.engine.Verdict;
-import io.rvi.bench.internal.experiments.distance.report.AtDistance;
-import io.rvi.bench.internal.experiments.distance.report.DistanceReporter;
 import io.rvi.bench.internal.input.KeyChecks;
-import io.rvi.bench.internal.meaning.Severity;
-import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.bench.internal.trial.Room;
 import io.rvi.bench.internal.trial.Slicing;
@@ -42,7 +35,7 @@ public final class DistanceExperiment implements Experiment {
   /** The key of the distances. */
   public static final Setting<List<Duration>> ROUND_TRIPS =
       new Setting<>(
-          "roundTrips",
+          Distance.KEY,
           KeyChecks.listOf(SettingType.DURATION),
           "0.5ms, 2ms, 20ms",
           "Median round trips, with jitter, that the distance experiment adds between nodes.",
@@ -117,7 +110,7 @@ public final class DistanceExperiment implements Experiment {
         shapes(config.value(ROUND_TRIPS), draft.shape(config.load().duration()));
     Random order = new Random(config.seed());
     for (int fork = 0; fork < config.repetitions(); fork++) {
-      for (List<Cell> group : Room.group(cells, cell -> List.of(cell.replicas(), cell.flush()))) {
+      for (List<Cell> group : Groups.by(cells, cell -> List.of(cell.replicas(), cell.flush()))) {
         Collections.shuffle(group, order);
         draft.trial(group, fork, places -> task(new DistanceRun(places, shapes)));
       }
@@ -172,36 +165,5 @@ public final class DistanceExperiment implements Experiment {
             ROUND_TRIPS.parse(ROUND_TRIPS.defaultText()).size(),
             Room.Need.ofBaseline(trial.cells().get(0).replicas())));
     return List.of(needs);
-  }
-
-  @Override
-  public void judge(RunData run, Verdict verdict) {
-    for (DistanceFinding found : run.stored(name(), DistanceFinding.class)) {
-      CellVerdict cell = verdict.cell(name(), found.cell(), name() + ", " + found.cell());
-      cell.addTrial(found.failure(), null);
-      cell.addAudits(found.loads().stream().map(DistanceFinding.Load::found).toList(), "loads");
-    }
-    List<AtDistance> rows = AtDistance.of(run);
-    for (AtDistance row : rows) {
-      verdict.addIfPreview(name(), run.plan());
-      String label = row.distance().label();
-      CellVerdict cell =
-          verdict
-              .cell(name(), row.cell().name(), name() + ", " + row.cell().name() + ", " + label)
-              .part(label);
-      cell.addMarks(row.p50().marks());
-      cell.addIfApart(rows.stream().anyMatch(row::wasApartFrom));
-      Floors.rules(row.cell()).stream()
-          .flatMap(rule -> row.baseline(rule).stream())
-          .forEach(
-              found ->
-                  cell.addIf(
-                      found.failure() != null, Severity.DEGRADED, "no baseline", found.failure()));
-    }
-  }
-
-  @Override
-  public ExperimentReport report() {
-    return new DistanceReporter();
   }
 }

@@ -4,10 +4,8 @@ import io.rvi.api.Batch;
 import io.rvi.api.Consistency;
 import io.rvi.api.LogRecord;
 import io.rvi.api.ReplicatedLog;
-import io.rvi.bench.check.AppendOutcome;
 import io.rvi.bench.check.Payload;
 import io.rvi.bench.experiment.TrialException;
-import io.rvi.bench.internal.audit.Audits;
 import io.rvi.bench.internal.trial.Waiting;
 import io.rvi.spi.OfflineLog;
 import java.io.IOException;
@@ -16,9 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.LongSummaryStatistics;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -29,8 +25,6 @@ import java.util.concurrent.ConcurrentSkipListSet;
  * sequence in each payload, less what was found. Of one producer.
  */
 public final class AckLedger {
-  /** The header of its file. */
-  private static final String HEADER = "sequence,served,on_disk";
 
   private static final int READ_BYTES = 1 << 18;
 
@@ -101,62 +95,11 @@ public final class AckLedger {
 
   /** Writes a line for each acknowledged record. */
   void write(Path file) throws IOException {
-    List<String> lines = new ArrayList<>(List.of(HEADER));
+    List<String> lines = new ArrayList<>(List.of(AckFile.HEADER));
     for (long sequence : acked) {
       String inLog = isServedToTheEnd ? String.valueOf(served.contains(sequence)) : "";
       lines.add(sequence + "," + inLog + "," + onDisks.contains(sequence));
     }
     Files.write(file, lines, StandardCharsets.US_ASCII);
-  }
-
-  /**
-   * Counts again from a file that {@link #write} made.
-   *
-   * @return the acknowledged records that are lost
-   * @throws IOException when it cannot be read, or is no such file
-   */
-  public static long lostOf(Path file) throws IOException {
-    return lostSequences(file).size();
-  }
-
-  /**
-   * The seconds of writes lost: from sending the first lost record to acknowledging the last.
-   *
-   * @param file that {@link #write} made
-   * @param history of the same trial
-   */
-  public static double lostSeconds(Path file, Path history) throws IOException {
-    Set<String> lost = lostSequences(file);
-    LongSummaryStatistics timesNs = new LongSummaryStatistics();
-    Audits.forEachAppend(
-        history,
-        append -> {
-          if (append.outcome() == AppendOutcome.COMMITTED
-              && lost.contains(Long.toString(append.sequence()))) {
-            timesNs.accept(append.sentNs());
-            timesNs.accept(append.endedNs());
-          }
-        });
-    return timesNs.getCount() == 0 ? 0 : (timesNs.getMax() - timesNs.getMin()) / 1e9;
-  }
-
-  private static Set<String> lostSequences(Path file) throws IOException {
-    List<String> lines = Files.readAllLines(file, StandardCharsets.US_ASCII);
-    if (lines.isEmpty() || !lines.get(0).equals(HEADER)) {
-      throw new IOException("does not begin with " + HEADER);
-    }
-    Set<String> lost = new HashSet<>();
-    Set<String> seen = new HashSet<>();
-    for (String line : lines.subList(1, lines.size())) {
-      String[] fields = line.split(",", -1);
-      if (fields.length != 3 || !seen.add(fields[0])) {
-        throw new IOException("a line of another form: " + line);
-      }
-      boolean found = Boolean.parseBoolean(fields[1].isEmpty() ? fields[2] : fields[1]);
-      if (!found) {
-        lost.add(fields[0]);
-      }
-    }
-    return lost;
   }
 }

@@ -4,35 +4,24 @@ import io.rvi.api.Flush;
 import io.rvi.bench.config.ExperimentChoice;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.experiment.Claims.Claim;
 import io.rvi.bench.experiment.DurabilityEvent;
 import io.rvi.bench.experiment.DurabilityFinding;
 import io.rvi.bench.experiment.DurabilityPlan;
 import io.rvi.bench.experiment.DurabilityPlan.WriteBack;
-import io.rvi.bench.experiment.DurabilityTable;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Replication;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
-import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.cell.Support;
-import io.rvi.bench.internal.engine.CellVerdict;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.internal.engine.PlanDraft;
-import io.rvi.bench.internal.engine.StepOrder;
 import io.rvi.bench.internal.engine.Task;
-import io.rvi.bench.internal.engine.Verdict;
-import io.rvi.bench.internal.experiments.durability.report.DurabilityReporter;
 import io.rvi.bench.internal.input.KeyChecks;
-import io.rvi.bench.internal.marks.Warning;
-import io.rvi.bench.internal.meaning.Severity;
-import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.trial.CellSettings;
 import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.bench.lab.LoopVolume;
 import io.rvi.bench.result.BundleWriter;
-import io.rvi.bench.stats.Mark;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingType;
 import java.time.Duration;
@@ -102,7 +91,7 @@ public final class DurabilityExperiment implements Experiment {
 
   @Override
   public String name() {
-    return "durability";
+    return DurabilityAnalysis.NAME;
   }
 
   @Override
@@ -209,24 +198,6 @@ public final class DurabilityExperiment implements Experiment {
   }
 
   @Override
-  public List<Step> steps(Plan plan, StepOrder order) {
-    DurabilityPlan own = plan.durability();
-    List<Step> steps = new ArrayList<>();
-    for (int fork = 0; own != null && fork < own.trials(); fork++) {
-      List<Step> round = new ArrayList<>();
-      for (Cell cell : own.cells()) {
-        for (DurabilityEvent event : own.events()) {
-          if (event.appliesTo(cell)) {
-            round.add(new Step.DurabilityStep(cell, event, fork));
-          }
-        }
-      }
-      steps.addAll(order.shuffled(round));
-    }
-    return steps;
-  }
-
-  @Override
   public Optional<Task> task(Plan plan, Step step) {
     if (!(step instanceof Step.DurabilityStep own)) {
       return Optional.empty();
@@ -248,7 +219,8 @@ public final class DurabilityExperiment implements Experiment {
     double writing =
         Estimates.seconds(WriteBacks.untilFirst(writeBack))
             + Estimates.seconds(writeBack.period()) / 2;
-    return Optional.of(new Task(WriteBacks.words(writeBack), seconds + writing, work));
+    return Optional.of(
+        new Task(DurabilityTables.writeBackInWords(writeBack), seconds + writing, work));
   }
 
   private static double seconds(Shape shape, Cell cell, DurabilityEvent event) {
@@ -286,42 +258,5 @@ public final class DurabilityExperiment implements Experiment {
             trial.outageMs() == null
                 ? "no append acknowledged afterwards"
                 : "appends again after " + trial.outageMs() + " ms");
-  }
-
-  @Override
-  public List<Claim> claims(RunData run) {
-    return new DurabilityClaims(run.plan(), run.findings()).judge();
-  }
-
-  @Override
-  public void judge(RunData run, Verdict verdict) {
-    for (DurabilityFinding found : run.findings().durability()) {
-      verdict
-          .cell(name(), found.cell(), found.directory())
-          .part(found.event().label())
-          .addIf(found.failure() != null, Severity.DEGRADED, "void trial", found.failure());
-    }
-    for (DurabilityTable.Row row : DurabilityTables.of(run.plan(), run.findings()).rows()) {
-      String event = row.event().label();
-      CellVerdict cell = verdict.cell(name(), row.cell(), row.cell() + ": " + event).part(event);
-      cell.addIf(
-          row.trials() == 0,
-          Severity.INVALID,
-          new Warning(Mark.FAILED, "no trial was carried through"));
-      if (row.broken() > 0) {
-        String label = Mark.PROMISE_BROKEN.label();
-        cell.add(
-            Severity.UNSAFE,
-            Mark.PROMISE_BROKEN,
-            label,
-            label + " in " + row.broken() + " of " + row.trials() + " trials");
-      }
-      cell.addIf(!row.countsAgree(), Severity.DEGRADED, "the two counts of lost records differ");
-    }
-  }
-
-  @Override
-  public ExperimentReport report() {
-    return new DurabilityReporter();
   }
 }

@@ -149,7 +149,7 @@ final class DurabilityTrial {
         said == null ? null : (Long) said.least(),
         said == null ? null : (Long) said.most(),
         remarks,
-        event.takesPower() ? (Double) AckLedger.lostSeconds(ledger, file) : null);
+        event.takesPower() ? (Double) AckFile.lostSeconds(ledger, file) : null);
   }
 
   /** What was seen until all replicas had come back. */

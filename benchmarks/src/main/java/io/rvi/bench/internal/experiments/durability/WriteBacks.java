@@ -5,7 +5,6 @@ import io.rvi.bench.experiment.DurabilityEvent;
 import io.rvi.bench.experiment.DurabilityPlan.WriteBack;
 import io.rvi.bench.experiment.TrialException;
 import io.rvi.bench.internal.host.Linux;
-import io.rvi.bench.internal.report.Figures;
 import io.rvi.bench.internal.trial.StepWork;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.spi.StartException;
@@ -107,13 +106,5 @@ public final class WriteBacks {
   static Duration appendInterval(Duration period, int recordBytes) {
     Duration fitting = period.multipliedBy(2L * recordBytes).dividedBy(BYTES_MAX);
     return fitting.compareTo(APPEND_INTERVAL_MIN) > 0 ? fitting : APPEND_INTERVAL_MIN;
-  }
-
-  /** Such as {@code kernel write-back within 35 s}. */
-  public static String words(WriteBack writeBack) {
-    String seconds = Figures.plain(writeBack.period().toMillis() / 1e3) + " s";
-    return writeBack.simulated()
-        ? "simulated write-back after " + seconds
-        : "kernel write-back within " + seconds;
   }
 }

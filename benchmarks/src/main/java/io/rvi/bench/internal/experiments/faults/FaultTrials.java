@@ -2,11 +2,11 @@ package io.rvi.bench.internal.experiments.faults;
 
 import io.rvi.bench.campaign.FaultFinding;
 import io.rvi.bench.campaign.FaultRecord;
-import io.rvi.bench.campaign.FaultRun;
 import io.rvi.bench.check.Checker;
 import io.rvi.bench.internal.analysis.Rules;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.audit.Audits;
+import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.report.FaultFiles;
 import io.rvi.bench.result.Json;
 import java.io.IOException;
@@ -29,7 +29,7 @@ public final class FaultTrials {
       FaultRecord found =
           run.read(place + "faults.json", FaultRecord.class)
               .orElseThrow(() -> new IllegalArgumentException(place + "faults.json: missing"));
-      String history = place + FaultRun.HISTORY;
+      String history = place + RunFiles.FAULT_HISTORY;
       try {
         boolean ran = found.failure() == null && run.has(history);
         Long atRisk =

@@ -9,17 +9,11 @@ import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellCluster;
 import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.internal.analysis.RunData;
-import io.rvi.bench.internal.engine.CellVerdict;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.internal.engine.Task;
-import io.rvi.bench.internal.engine.Verdict;
-import io.rvi.bench.internal.experiments.faults.report.FaultsReporter;
 import io.rvi.bench.internal.input.KeyChecks;
-import io.rvi.bench.internal.meaning.Severity;
-import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.lab.ClusterSpec;
@@ -27,7 +21,6 @@ import io.rvi.bench.lab.Volumes;
 import io.rvi.bench.lab.Wiring;
 import io.rvi.bench.lab.fault.FaultSchedule;
 import io.rvi.bench.report.FaultFiles;
-import io.rvi.bench.stats.Mark;
 import io.rvi.spi.Feature;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingType;
@@ -48,7 +41,7 @@ public final class FaultsExperiment implements Experiment {
 
   @Override
   public String name() {
-    return "faults";
+    return FaultsAnalysis.NAME;
   }
 
   @Override
@@ -145,24 +138,5 @@ public final class FaultsExperiment implements Experiment {
     FaultFinding found = new FaultRun(trial.lab()).run(step, trial.file(extra, FaultRun.HISTORY));
     trial.store(extra, found.trial());
     return found.trial().events().size() + " faults, " + found.lines().get(0);
-  }
-
-  @Override
-  public void judge(RunData run, Verdict verdict) {
-    for (FaultFinding found : FaultTrials.judged(run)) {
-      String name = found.trial().cell();
-      CellVerdict cell = verdict.cell(name(), name, name + ": faults");
-      if (found.violated()) {
-        cell.add(Severity.UNSAFE, Mark.PROMISE_BROKEN, "VIOLATED", found.lines().get(0));
-      }
-      if (!found.conclusive()) {
-        cell.add(Severity.INVALID, Mark.FAILED, found.word(), found.lines().get(0));
-      }
-    }
-  }
-
-  @Override
-  public ExperimentReport report() {
-    return new FaultsReporter();
   }
 }

@@ -1,11 +1,11 @@
 package io.rvi.bench.internal.experiments.jmh;
 
+import io.rvi.bench.internal.analysis.Layouts;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.document.Block;
 import io.rvi.bench.internal.document.Section;
 import io.rvi.bench.internal.document.Sentence;
 import io.rvi.bench.internal.document.Table;
-import io.rvi.bench.internal.input.WorkloadKeys;
 import io.rvi.bench.internal.meaning.Basis;
 import io.rvi.bench.internal.report.Described;
 import io.rvi.bench.internal.report.ExperimentReport;
@@ -48,7 +48,7 @@ final class JmhReporter implements ExperimentReport {
     String rate = combination.params().get("ratePerSecond");
     Measurement how =
         Measurement.ofTrials(
-                JmhExperiment.NAME, score.cell().name(), Math.max(1, score.figure().forks()))
+                JmhAnalysis.NAME, score.cell().name(), Math.max(1, score.figure().forks()))
             .onClusters(Math.min(score.entry().forks(), Math.max(1, score.figure().forks())))
             .on(score.cell())
             .part(score.entry().name())
@@ -70,8 +70,7 @@ final class JmhReporter implements ExperimentReport {
   }
 
   private static boolean isDefaultLayout(String name, String value) {
-    return WorkloadKeys.LAYOUT.stream()
-        .anyMatch(key -> key.key().equals(name) && key.defaultText().equals(value));
+    return value.equals(Layouts.DEFAULTS.get(name));
   }
 
   @Override

@@ -10,6 +10,7 @@ import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.TrialException;
+import io.rvi.bench.internal.analysis.Groups;
 import io.rvi.bench.internal.analysis.Layouts;
 import io.rvi.bench.internal.analysis.Loads;
 import io.rvi.bench.internal.analysis.Pairing;
@@ -140,7 +141,7 @@ final class ClusterContender implements Contender, Sequel.WarmJvms {
   @Override
   public void start(int set) throws StartException, TrialException, InterruptedException {
     List<LoadTrial> primed = new ArrayList<>();
-    for (List<Cell> flushClass : Room.group(cells, Cell::flush)) {
+    for (List<Cell> flushClass : Groups.by(cells, Cell::flush)) {
       List<CellTopic> own = startFlushClass(flushClass);
       // With a common leader, the widest topic alone exercises every node in its role.
       boolean hasCommonLeader =

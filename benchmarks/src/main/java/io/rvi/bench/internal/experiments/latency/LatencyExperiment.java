@@ -5,40 +5,26 @@ import io.rvi.bench.config.ExperimentKind;
 import io.rvi.bench.config.Grid;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.experiment.CellFinding;
-import io.rvi.bench.experiment.Claims.Claim;
 import io.rvi.bench.experiment.FloorFinding;
-import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.LoadScope;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.Workload;
-import io.rvi.bench.internal.analysis.CellFilter;
-import io.rvi.bench.internal.analysis.CellWarnings;
-import io.rvi.bench.internal.analysis.DecisionTables;
 import io.rvi.bench.internal.analysis.Layouts;
 import io.rvi.bench.internal.analysis.Loads;
 import io.rvi.bench.internal.analysis.Pairing;
 import io.rvi.bench.internal.analysis.Repetitions;
-import io.rvi.bench.internal.analysis.RunData;
-import io.rvi.bench.internal.analysis.Verdicts;
 import io.rvi.bench.internal.cell.Support;
-import io.rvi.bench.internal.engine.CellVerdict;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.StepOrder;
 import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.internal.engine.Trial;
-import io.rvi.bench.internal.engine.Verdict;
-import io.rvi.bench.internal.experiments.latency.report.LatencyReporter;
-import io.rvi.bench.internal.experiments.latency.report.LatencyVerdicts;
 import io.rvi.bench.internal.input.KeyChecks;
 import io.rvi.bench.internal.input.OneJvm;
 import io.rvi.bench.internal.input.WorkloadKeys;
-import io.rvi.bench.internal.meaning.Severity;
-import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.trial.Baselines;
 import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.bench.internal.trial.Room;
@@ -52,7 +38,6 @@ import io.rvi.spi.Feature;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingType;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -124,7 +109,7 @@ public final class LatencyExperiment implements Experiment {
 
   @Override
   public String name() {
-    return "latency";
+    return LatencyAnalysis.NAME;
   }
 
   @Override
@@ -134,11 +119,6 @@ public final class LatencyExperiment implements Experiment {
 
   @Override
   public boolean delaysLinks() {
-    return true;
-  }
-
-  @Override
-  public boolean usesWorkloadKeys() {
     return true;
   }
 
@@ -319,43 +299,5 @@ public final class LatencyExperiment implements Experiment {
             "p50 %.3f ms back to back, %.3f ms at the rate",
             finding.closedP50Ns() / 1e6,
             finding.pacedP50Ns() / 1e6);
-  }
-
-  @Override
-  public List<Claim> claims(RunData run) {
-    List<Claim> claims = new ArrayList<>(new LinkClaims(run.plan(), run.findings()).judge());
-    claims.add(new ThroughputClaim(run.plan(), run.findings()).judge());
-    claims.add(new ShareClaim(run.plan(), run.findings()).judge());
-    if (!Layouts.isSingle(run.plan().shape())) {
-      claims.replaceAll(
-          claim -> Verdicts.notRun(claim.id(), claim.claim(), "it " + Layouts.SINGLE_ONLY));
-    }
-    return claims;
-  }
-
-  @Override
-  public void judge(RunData run, Verdict verdict) {
-    run.derived(LatencyVerdicts.class, LatencyVerdicts::new).problems().forEach(verdict::add);
-    for (CellFinding found : run.findings().cells()) {
-      verdict.cell(name(), found.cell(), found.cell()).addConsumers(found.load());
-    }
-    for (Cell cell : run.plan().cells()) {
-      List<LoadFinding> loads = CellFilter.found(run.findings(), cell, CellFinding::load);
-      CellVerdict own = verdict.cell(name(), cell.name(), cell.name());
-      own.addAudits(loads, "repetitions");
-      own.addIfApart(Pairing.wasApart(run.plan(), run.findings(), cell));
-      // A preview cannot be cited anyway.
-      own.addIf(
-          !loads.isEmpty()
-              && Pairing.isInOneJvm(run.plan())
-              && !DecisionTables.isPreview(run.plan()),
-          Severity.DEGRADED,
-          CellWarnings.ONE_JVM);
-    }
-  }
-
-  @Override
-  public ExperimentReport report() {
-    return new LatencyReporter();
   }
 }

@@ -4,6 +4,7 @@ import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
+import io.rvi.bench.internal.analysis.Groups;
 import io.rvi.bench.internal.analysis.Layouts;
 import io.rvi.bench.internal.analysis.Loads;
 import io.rvi.bench.internal.analysis.Pairing;
@@ -70,7 +71,7 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
   /** The cells of each set of JVMs, the widest first. The sets take turns at being warmed first. */
   List<List<Cell>> clusters() {
     SharedClusters sharing = new SharedClusters(plan);
-    List<List<Cell>> clusters = new ArrayList<>(Room.group(step.cells(), sharing::clusterOf));
+    List<List<Cell>> clusters = new ArrayList<>(Groups.by(step.cells(), sharing::clusterOf));
     clusters.sort(Comparator.comparing(cells -> cells.get(0).name()));
     Collections.rotate(clusters, Math.floorMod(plan.seed() + step.fork(), clusters.size()));
     return clusters;
@@ -104,7 +105,7 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
   /** Idle partitions take CPU time, so with several only backends are paired. */
   private <T> List<List<T>> wanted(List<T> all, Function<T, ?> replicasAndFlush) {
     return Layouts.of(plan.shape()).partitions() > 1
-        ? Room.group(all, replicasAndFlush)
+        ? Groups.by(all, replicasAndFlush)
         : List.of(all);
   }
 

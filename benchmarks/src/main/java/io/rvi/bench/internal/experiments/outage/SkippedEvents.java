@@ -20,22 +20,14 @@ final class SkippedEvents {
           OutageEvent.ZOOKEEPER_QUORUM_LOST,
           OutageEvent.QUORUM_AND_FOLLOWER_LOST);
 
-  private static final Set<OutageEvent> BESIDES_KILLS =
-      Set.of(OutageEvent.LEADER_PAUSED, OutageEvent.LEADER_STOP, OutageEvent.ROLLING_RESTART);
-
   private SkippedEvents() {}
-
-  /** Such trials would be long, and their results could not be compared with any other. */
-  static boolean isUntimed(OutageEvent event, Cell cell) {
-    return cell.has(Cell.Trait.FIXED_DETECTION) && BESIDES_KILLS.contains(event);
-  }
 
   static void note(PlanDraft draft, Cell cell, List<OutageEvent> wanted) {
     String cuts = labels(wanted, CUTS);
     if (!cuts.isEmpty() && cell.replicas() > 1) {
       draft.skips(cell.backend(), cuts, Feature.LINK_FAULTS);
     }
-    String untimed = labels(wanted, BESIDES_KILLS);
+    String untimed = labels(wanted, OutageAnalysis.BESIDES_KILLS);
     if (!untimed.isEmpty() && cell.has(Cell.Trait.FIXED_DETECTION)) {
       draft.note(
           cell.backend()

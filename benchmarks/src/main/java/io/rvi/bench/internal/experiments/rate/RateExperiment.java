@@ -5,24 +5,15 @@ import io.rvi.bench.config.ExperimentChoice;
 import io.rvi.bench.config.ExperimentKind;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.experiment.Figure;
-import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.RateFinding;
 import io.rvi.bench.experiment.RatePlan;
-import io.rvi.bench.experiment.RateTable;
 import io.rvi.bench.experiment.RungVerdict;
 import io.rvi.bench.experiment.Step;
-import io.rvi.bench.internal.analysis.Rules;
-import io.rvi.bench.internal.analysis.RunData;
-import io.rvi.bench.internal.engine.CellVerdict;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.PlanDraft;
-import io.rvi.bench.internal.engine.StepOrder;
 import io.rvi.bench.internal.engine.Task;
-import io.rvi.bench.internal.engine.Verdict;
-import io.rvi.bench.internal.experiments.rate.report.RateReporter;
 import io.rvi.bench.internal.input.KeyChecks;
-import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.bench.internal.trial.Sequel;
 import io.rvi.spi.Setting;
@@ -35,7 +26,6 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 
 /** Raises the offered rate until the cluster no longer sustains it. */
 public final class RateExperiment implements Experiment {
@@ -83,17 +73,12 @@ public final class RateExperiment implements Experiment {
 
   @Override
   public String name() {
-    return "rate";
+    return RateAnalysis.NAME;
   }
 
   @Override
   public String summary() {
     return "rate sweep";
-  }
-
-  @Override
-  public boolean usesWorkloadKeys() {
-    return true;
   }
 
   @Override
@@ -159,15 +144,6 @@ public final class RateExperiment implements Experiment {
   }
 
   @Override
-  public List<Step> steps(Plan plan, StepOrder order) {
-    RatePlan own = plan.rate();
-    return own == null
-        ? List.of()
-        : order.repeated(
-            own.clusters(), own.cells(), (cell, fork) -> List.of(new Step.RateStep(cell, fork)));
-  }
-
-  @Override
   public Optional<Task> task(Plan plan, Step step) {
     if (!(step instanceof Step.RateStep own)) {
       return Optional.empty();
@@ -205,35 +181,5 @@ public final class RateExperiment implements Experiment {
         held == null ? "none held" : held + "/s held",
         Figure.of(plan.latencyMax().toNanos() / 1e6, "ms", 1).text(),
         finding.failure() == null ? "" : "; FAILED: " + finding.failure());
-  }
-
-  @Override
-  public void judge(RunData run, Verdict verdict) {
-    for (RateFinding found : run.findings().rate()) {
-      CellVerdict cell =
-          verdict.cell(
-              name(), found.cell(), "rate, " + found.cell() + ", cluster " + (found.fork() + 1));
-      cell.addTrial(found.failure(), null);
-      RatePlan plan = run.plan().rate();
-      Predicate<LoadFinding> isOverload =
-          load ->
-              plan != null
-                  && Rules.of(run.plan()).groupsHighRates()
-                  && RungVerdict.of(load, plan) != RungVerdict.HELD;
-      List<LoadFinding> loads = found.rungs().stream().map(RateFinding.Rung::load).toList();
-      cell.addAudits(loads.stream().filter(isOverload.negate()).toList(), "loads");
-      cell.addAuditsOfOverloads(loads.stream().filter(isOverload).toList());
-    }
-    for (RateTable.Sustained one : RateTables.of(run.plan(), run.findings()).sustained()) {
-      verdict.cell(name(), one.cell(), "rate, " + one.cell()).addMarks(one.rate().marks());
-    }
-    SustainedRate.medians(run.plan(), run.findings())
-        .forEach(
-            (cell, median) -> verdict.cell(name(), cell, "rate, " + cell).addMarks(median.marks()));
-  }
-
-  @Override
-  public ExperimentReport report() {
-    return new RateReporter();
   }
 }

@@ -4,7 +4,6 @@ import io.rvi.bench.config.ExperimentChoice;
 import io.rvi.bench.config.ExperimentKind;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.experiment.Claims.Claim;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.SlowFinding;
@@ -12,28 +11,19 @@ import io.rvi.bench.experiment.SlowLevel;
 import io.rvi.bench.experiment.SlowPlan;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.internal.analysis.Floors;
-import io.rvi.bench.internal.analysis.Rules;
-import io.rvi.bench.internal.analysis.RunData;
+import io.rvi.bench.internal.analysis.Groups;
 import io.rvi.bench.internal.cell.SlowLevels;
-import io.rvi.bench.internal.engine.CellVerdict;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.PlanDraft;
-import io.rvi.bench.internal.engine.StepOrder;
 import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.internal.engine.Trial;
-import io.rvi.bench.internal.engine.Verdict;
-import io.rvi.bench.internal.experiments.slow.report.SlowRatios;
-import io.rvi.bench.internal.experiments.slow.report.SlowReporter;
 import io.rvi.bench.internal.input.KeyChecks;
-import io.rvi.bench.internal.meaning.Severity;
-import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.trial.Baselines;
 import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.bench.internal.trial.LoadedCluster;
 import io.rvi.bench.internal.trial.Room;
 import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.lab.ClusterSpec;
-import io.rvi.bench.stats.Mark;
 import io.rvi.spi.Feature;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingType;
@@ -103,7 +93,7 @@ public final class SlowExperiment implements Experiment {
 
   @Override
   public String name() {
-    return "slow";
+    return SlowAnalysis.NAME;
   }
 
   @Override
@@ -239,27 +229,6 @@ public final class SlowExperiment implements Experiment {
   }
 
   @Override
-  public List<Step> steps(Plan plan, StepOrder order) {
-    SlowPlan own = plan.slow();
-    if (own != null && Rules.of(plan).pairsLoads()) {
-      return SlowSteps.paired(own, order);
-    }
-    return own == null
-        ? List.of()
-        : order.repeated(
-            own.clusters(),
-            own.cells(),
-            (cell, fork) -> {
-              List<SlowLevel> levels =
-                  order.shuffled(
-                      own.levels().stream()
-                          .filter(one -> SlowLevels.appliesTo(one, cell))
-                          .toList());
-              return levels.isEmpty() ? List.of() : List.of(new Step.SlowStep(cell, fork, levels));
-            });
-  }
-
-  @Override
   public List<List<Room.Need>> pairedSets(
       Plan plan, Trial trial, Function<Cell, ClusterSpec> specs) {
     List<Cell> cells =
@@ -327,7 +296,7 @@ public final class SlowExperiment implements Experiment {
             Room.here(),
             new Random(trial.seed()));
     trial.found().slow.addAll(found);
-    for (List<Step.SlowStep> alike : Room.group(steps, one -> Floors.under(one.cell()))) {
+    for (List<Step.SlowStep> alike : Groups.by(steps, one -> Floors.under(one.cell()))) {
       // Cells with one rule share its baseline, which needs the levels of them all.
       Step.SlowStep step =
           Collections.max(
@@ -349,51 +318,5 @@ public final class SlowExperiment implements Experiment {
     long voids = found.levels().stream().filter(level -> level.voidBecause() != null).count();
     return LoadedCluster.progress(
         found.levels().size() + " levels", voids, found.audit(), found.failure());
-  }
-
-  @Override
-  public List<Claim> claims(RunData run) {
-    return new SlowClaims(run.plan(), run.findings()).judge();
-  }
-
-  @Override
-  public void judge(RunData run, Verdict verdict) {
-    for (SlowFinding found : run.findings().slow()) {
-      CellVerdict cell =
-          verdict.cell(
-              name(), found.cell(), "slow, " + found.cell() + ", cluster " + (found.fork() + 1));
-      cell.addTrial(found.failure(), found.audit());
-      List<List<Mark>> marks =
-          run.findings().slow().stream()
-              .filter(other -> other.cell().equals(found.cell()))
-              .map(SlowFinding::marks)
-              .toList();
-      cell.addMarks(found.marks().stream().filter(Mark.ofMedian(marks)::contains).toList());
-      for (SlowFinding.Level level : found.levels()) {
-        String label = level.level().label();
-        cell.part(label)
-            .addIf(
-                level.voidBecause() != null,
-                Severity.DEGRADED,
-                label + " void",
-                level.voidBecause());
-      }
-    }
-    SlowPlan plan = run.plan().slow();
-    for (Cell cell : plan == null ? List.<Cell>of() : plan.cells()) {
-      verdict
-          .cell(name(), cell.name(), "slow, " + cell.name())
-          .addIfApart(SlowRatios.wasApart(run, cell));
-    }
-    // These trials only explain the others, so a mark or a void level stays with their figures.
-    for (SlowFinding found : SlowReporter.matched(run)) {
-      String where = "slow, " + found.cell() + ", matched windows, cluster " + (found.fork() + 1);
-      verdict.cell(name(), found.cell(), where).addTrial(found.failure(), found.audit());
-    }
-  }
-
-  @Override
-  public ExperimentReport report() {
-    return new SlowReporter();
   }
 }

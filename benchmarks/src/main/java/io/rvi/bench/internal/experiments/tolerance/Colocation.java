@@ -5,9 +5,9 @@ import io.rvi.bench.experiment.CrashFinding;
 import io.rvi.bench.experiment.DecisionTable.Tolerance;
 import io.rvi.bench.experiment.Replication;
 import io.rvi.bench.internal.analysis.CrashCounts;
+import io.rvi.bench.internal.analysis.Layouts;
 import io.rvi.bench.internal.analysis.Predictions;
 import io.rvi.bench.internal.analysis.RunData;
-import io.rvi.bench.internal.trial.Clusters;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +30,7 @@ public final class Colocation {
 
   /** The largest odd ensemble that fits: an even one tolerates no more failures. */
   public static int servers(int machines) {
-    return Clusters.zooKeeperServers(machines);
+    return Layouts.zooKeeperServers(machines);
   }
 
   /**

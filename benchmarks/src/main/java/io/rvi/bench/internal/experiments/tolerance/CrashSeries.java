@@ -42,20 +42,6 @@ public final class CrashSeries {
     this.trials = new RepeatedCrashes(Machines.theory(step.cell(), isColocated));
   }
 
-  /** The base name of the raw files of a finding's trial, by its index in {@code allTrials}. */
-  public static String baseName(boolean isColocated, CrashFinding finding, int trial) {
-    boolean isLast = trial == finding.allTrials().size() - 1;
-    return isLast ? baseName(isColocated) : trialName(isColocated, trial + 1);
-  }
-
-  private static String baseName(boolean isColocated) {
-    return isColocated ? "colocated" : "crash";
-  }
-
-  private static String trialName(boolean isColocated, int number) {
-    return baseName(isColocated) + "-trial" + number;
-  }
-
   /** Runs trials until the count is settled or undecided. */
   void run(ClusterSpec spec, Sequel sequel)
       throws StartException, TrialException, IOException, InterruptedException {
@@ -70,7 +56,7 @@ public final class CrashSeries {
 
   private void runOnFreshCluster(ClusterSpec spec, Sequel sequel)
       throws StartException, TrialException, IOException, InterruptedException {
-    String name = trialName(isColocated, trials.size() + 1);
+    String name = CrashFiles.trialName(isColocated, trials.size() + 1);
     try (Cluster cluster = context.lab().start(spec)) {
       try {
         runTrial(cluster, name);
@@ -89,13 +75,14 @@ public final class CrashSeries {
 
   /** Readers of a bundle expect the finding's own files under these names. */
   private void giveLastTrialTheBaseName() throws IOException {
-    String prefix = trialName(isColocated, trials.size()) + ".";
+    String prefix = CrashFiles.trialName(isColocated, trials.size()) + ".";
     try (Stream<Path> files =
         Files.list(Objects.requireNonNull(file(prefix + "history").getParent()))) {
       for (Path file : files.toList()) {
         String name = file.getFileName().toString();
         if (name.startsWith(prefix)) {
-          Files.move(file, file(baseName(isColocated) + "." + name.substring(prefix.length())));
+          Files.move(
+              file, file(CrashFiles.baseName(isColocated) + "." + name.substring(prefix.length())));
         }
       }
     }

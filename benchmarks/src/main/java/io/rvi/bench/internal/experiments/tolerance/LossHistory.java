@@ -11,7 +11,7 @@ import io.rvi.bench.check.LogScan;
 import io.rvi.bench.check.RecordedProducer;
 import io.rvi.bench.check.Verdict;
 import io.rvi.bench.experiment.TrialException;
-import io.rvi.bench.internal.audit.Audits;
+import io.rvi.bench.internal.audit.CheckedLoad;
 import io.rvi.bench.internal.trial.OfflineData;
 import io.rvi.bench.internal.trial.Waiting;
 import io.rvi.bench.lab.Cluster;
@@ -105,7 +105,7 @@ record LossHistory(Cluster cluster, String topic, Path directory) {
       // What stopped it is in the history, and in the verdict's remarks.
       String unused =
           new LogScan(history, HistoryClock::nowNs)
-              .live(client.open(topic, 0), "reader", Audits.strongestRead(cluster), patience);
+              .live(client.open(topic, 0), "reader", CheckedLoad.strongestRead(cluster), patience);
     }
     return Checker.check(file);
   }

@@ -12,7 +12,7 @@ import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.TrialException;
 import io.rvi.bench.internal.analysis.Loads;
 import io.rvi.bench.internal.analysis.Predictions;
-import io.rvi.bench.internal.audit.Audits;
+import io.rvi.bench.internal.audit.CheckedLoad;
 import io.rvi.bench.internal.trial.CellSettings;
 import io.rvi.bench.internal.trial.Clusters;
 import io.rvi.bench.internal.trial.LoadedCluster;
@@ -193,7 +193,7 @@ public final class LossTrial {
     Verdict verdict;
     try (LogClient reader = patientClient(name)) {
       ReplicatedLog log = reader.open(LEAST, 0);
-      Retried end = new Retried(() -> log.highWatermark(Audits.strongestRead(cluster)));
+      Retried end = new Retried(() -> log.highWatermark(CheckedLoad.strongestRead(cluster)));
       // An in-sync set needs a replica that acknowledged, and a quorum needs a majority.
       boolean isLeftBehind = losses == 0 && replicas.size() < cell.replicas();
       boolean mayStop =

@@ -4,45 +4,30 @@ import io.rvi.bench.config.ExperimentChoice;
 import io.rvi.bench.config.Grid;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.experiment.Claims.Claim;
-import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.LossVariant;
 import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.experiment.Prediction;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
-import io.rvi.bench.experiment.ToleranceTable;
 import io.rvi.bench.internal.analysis.Loads;
 import io.rvi.bench.internal.analysis.Pairing;
 import io.rvi.bench.internal.analysis.Predictions;
 import io.rvi.bench.internal.analysis.Repetitions;
-import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.cell.Support;
-import io.rvi.bench.internal.engine.CellVerdict;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.internal.engine.Trial;
-import io.rvi.bench.internal.engine.Verdict;
-import io.rvi.bench.internal.experiments.tolerance.report.ToleranceFigures;
-import io.rvi.bench.internal.experiments.tolerance.report.ToleranceReporter;
 import io.rvi.bench.internal.input.KeyChecks;
 import io.rvi.bench.internal.input.OneJvm;
-import io.rvi.bench.internal.marks.Warning;
-import io.rvi.bench.internal.meaning.Severity;
-import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.trial.CellSettings;
 import io.rvi.bench.internal.trial.Estimates;
-import io.rvi.bench.stats.Mark;
 import io.rvi.spi.Feature;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingType;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** Counts the crashes and disk losses that each cell of the grid tolerates. */
 public final class ToleranceExperiment implements Experiment {
@@ -98,7 +83,7 @@ public final class ToleranceExperiment implements Experiment {
 
   @Override
   public String name() {
-    return "tolerance";
+    return ToleranceAnalysis.NAME;
   }
 
   @Override
@@ -227,29 +212,6 @@ public final class ToleranceExperiment implements Experiment {
   }
 
   @Override
-  public List<Prediction> predictions(Plan plan) {
-    List<Prediction> predictions = new ArrayList<>();
-    for (Cell cell : plan.cells()) {
-      predictions.addAll(Predictions.of(cell));
-      int theory = Colocation.theory(cell);
-      if (cell.crashes()
-          && cell.declaration().zooKeeper()
-          && theory != DecisionTable.Tolerance.NO_THEORY) {
-        String basis =
-            "min(n - m, floor(z/2)), m = " + cell.minInSync() + ", " + Colocation.machines(cell);
-        predictions.add(new Prediction(cell.name(), "W_colocated", theory, "crashes", basis));
-      }
-    }
-    return predictions;
-  }
-
-  @Override
-  public boolean isEarly(Plan plan, Step step) {
-    // Otherwise the step has a load too.
-    return step instanceof Step.CellStep && Repetitions.of(plan).sharesClusters();
-  }
-
-  @Override
   public Optional<Task> task(Plan plan, Step step) {
     if (!(step instanceof Step.CellStep planned)) {
       return Optional.empty();
@@ -301,52 +263,5 @@ public final class ToleranceExperiment implements Experiment {
         + (starts
             ? Estimates.SERVER_S * cell.replicas() + Estimates.seconds(shape.resumeMax()) / 2
             : 0);
-  }
-
-  @Override
-  public List<Claim> claims(RunData run) {
-    return new ToleranceClaims(run.plan(), run.findings()).judge();
-  }
-
-  @Override
-  public void judge(RunData run, Verdict verdict) {
-    for (ToleranceTable.Row row : ToleranceTables.of(run.plan(), run.findings()).rows()) {
-      CellVerdict cell = verdict.cell(name(), row.cell(), row.cell());
-      cell.addIf(row.lost() > 0, Severity.UNSAFE, new Warning(Mark.PROMISE_BROKEN));
-      cell.addIf(
-          Stream.of(row.writesResume(), row.permanentLoss(), row.permanentLossFull())
-              .anyMatch(DecisionTable.Tolerance::contradicted),
-          Severity.CONTRADICTED,
-          "the failures tolerated contradict the declared protocol");
-      addUndecided(cell.part(ToleranceFigures.CRASHES), "crashes", row.writesResume());
-    }
-    for (Colocation.Finding found : Colocation.findings(run)) {
-      CellVerdict cell = verdict.cell(name(), found.cell(), found.cell() + ": co-located");
-      cell.addTrial(found.failure(), null);
-      if (found.crash() != null) {
-        found.crash().allTrials().forEach(trial -> cell.addTrial(null, trial.audit()));
-      }
-    }
-    for (Cell planned : run.plan().cells()) {
-      DecisionTable.Tolerance seen = Colocation.tolerance(run, planned);
-      CellVerdict cell =
-          verdict.cell(name(), planned.name(), planned.name()).part(ToleranceFigures.MACHINES);
-      cell.addIf(
-          seen.contradicted(),
-          Severity.CONTRADICTED,
-          "the machine failures tolerated contradict theory");
-      addUndecided(cell, "machine failures", seen);
-    }
-  }
-
-  private static void addUndecided(CellVerdict cell, String what, DecisionTable.Tolerance seen) {
-    if (seen.undecided()) {
-      cell.add(Severity.DEGRADED, null, what + " undecided", what + " tolerated: " + seen.remark());
-    }
-  }
-
-  @Override
-  public ExperimentReport report() {
-    return new ToleranceReporter();
   }
 }

@@ -265,10 +265,10 @@ class DurabilityTest {
     count.write(file);
 
     assertThat(count.lost()).isEqualTo(2);
-    assertThat(AckLedger.lostOf(file)).isEqualTo(2);
+    assertThat(AckFile.lostOf(file)).isEqualTo(2);
     Files.writeString(file, "sequence,served,on_disk\n0,true,false\n1,,true\n2,false,true\n");
-    assertThat(AckLedger.lostOf(file)).isEqualTo(1);
+    assertThat(AckFile.lostOf(file)).isEqualTo(1);
     Files.writeString(file, "sequence,served,on_disk\n0,true,false\n0,true,false\n");
-    assertThatThrownBy(() -> AckLedger.lostOf(file)).hasMessageContaining("another form");
+    assertThatThrownBy(() -> AckFile.lostOf(file)).hasMessageContaining("another form");
   }
 }

@@ -61,8 +61,8 @@ class WriteBacksTest {
     Path ledger = directory.resolve("acked.csv");
 
     Files.writeString(ledger, "sequence,served,on_disk\n0,,true\n1,,false\n2,,false\n3,,true\n");
-    assertThat(AckLedger.lostSeconds(ledger, history)).isEqualTo(1.25);
+    assertThat(AckFile.lostSeconds(ledger, history)).isEqualTo(1.25);
     Files.writeString(ledger, "sequence,served,on_disk\n0,true,true\n");
-    assertThat(AckLedger.lostSeconds(ledger, history)).isZero();
+    assertThat(AckFile.lostSeconds(ledger, history)).isZero();
   }
 }

@@ -161,7 +161,7 @@ final class JmhResultsTest {
     Shape shape = new Shape(1, Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ZERO, 0);
     Plan plan = Plan.of("jmh", 1, 1, shape, List.of(), null);
     Verdict verdict = new Verdict();
-    new JmhExperiment()
+    new JmhAnalysis()
         .judge(
             new RunData(plan, new Findings(List.of(), List.of(), List.of(), true), bundle),
             verdict);

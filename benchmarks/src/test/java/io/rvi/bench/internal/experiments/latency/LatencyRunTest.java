@@ -184,7 +184,7 @@ final class LatencyRunTest {
     }
     Verdict verdict = new Verdict();
 
-    new LatencyExperiment().judge(new RunData(plan, found.snapshot(true), null), verdict);
+    new LatencyAnalysis().judge(new RunData(plan, found.snapshot(true), null), verdict);
 
     assertThat(found.cells).hasSize(2).extracting(one -> slices(one).set()).doesNotHaveDuplicates();
     assertThat(verdict.problems())

@@ -139,7 +139,7 @@ final class SustainedRateTest {
   private static Verdict afterOneRate(boolean isMissed, LoadFinding.Audit audit) {
     LoadFinding load = SampleLoads.with(isMissed ? MISSED : HELD, Map.of("audit", audit));
     Verdict verdict = new Verdict();
-    new RateExperiment()
+    new RateAnalysis()
         .judge(
             new RunData(RUN, findings(List.of(cluster(0, new Rung(2_000, false, load)))), null),
             verdict);

@@ -116,7 +116,7 @@ final class MatchedWindowsTest {
     RunData run = run(cell, SlowFindings.delay(100, 1), 469, failed);
     Verdict verdict = new Verdict();
 
-    new SlowExperiment().judge(run, verdict);
+    new SlowAnalysis().judge(run, verdict);
 
     assertThat(verdict.validity()).isEqualTo(Validity.INVALID);
     assertThat(verdict.sentence()).contains("matched windows, cluster 1: FAILED: no leader");

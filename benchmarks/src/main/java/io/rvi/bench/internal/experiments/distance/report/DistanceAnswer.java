@@ -8,7 +8,6 @@ import io.rvi.bench.internal.document.LinePlot;
 import io.rvi.bench.internal.document.Plot.Point;
 import io.rvi.bench.internal.document.Sentence;
 import io.rvi.bench.internal.experiments.distance.Distance;
-import io.rvi.bench.internal.experiments.distance.DistanceExperiment;
 import io.rvi.bench.internal.report.Figures;
 import io.rvi.bench.internal.report.Outline;
 import io.rvi.bench.internal.report.Outline.Cause;
@@ -16,11 +15,13 @@ import io.rvi.bench.internal.report.Outline.Topic;
 import io.rvi.bench.internal.report.Readings;
 import io.rvi.bench.internal.report.ReportData;
 import io.rvi.bench.internal.report.Setup;
+import io.rvi.spi.SettingType;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Charts latency against distance, and concludes what waiting for all replicas costs. */
 record DistanceAnswer(ReportData data, Outline outline) {
@@ -28,8 +29,9 @@ record DistanceAnswer(ReportData data, Outline outline) {
 
   void add() {
     List<Distance> distances =
-        data.conditions().value(DistanceExperiment.ROUND_TRIPS.key()).stream()
-            .flatMap(text -> DistanceExperiment.ROUND_TRIPS.parse(text).stream())
+        data.conditions().value(Distance.KEY).stream()
+            .flatMap(text -> Stream.of(text.split(",", -1)))
+            .map(SettingType.DURATION::parse)
             .sorted()
             .map(Distance::of)
             .filter(one -> !medians(one).isEmpty())

@@ -5,6 +5,7 @@ import io.rvi.bench.experiment.FloorFinding;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Workload;
 import io.rvi.bench.internal.analysis.Floors;
+import io.rvi.bench.internal.analysis.Groups;
 import io.rvi.bench.internal.analysis.LoadFigures;
 import io.rvi.bench.internal.analysis.PairedRatio.Series;
 import io.rvi.bench.internal.analysis.PooledPercentile;
@@ -23,7 +24,6 @@ import io.rvi.bench.internal.report.Measurement;
 import io.rvi.bench.internal.report.Outline;
 import io.rvi.bench.internal.report.RatioTable;
 import io.rvi.bench.internal.report.ReportData;
-import io.rvi.bench.internal.trial.Room;
 import io.rvi.bench.load.floor.FloorSpec;
 import io.rvi.bench.result.FigureId;
 import io.rvi.bench.stats.Mark;
@@ -121,7 +121,7 @@ public final class DistanceReporter implements ExperimentReport {
    * The one or two rules of each replica count, flush class and distance, waiting for all first.
    */
   private static List<List<Rule>> rules(RunData run) {
-    return Room.group(AtDistance.of(run), row -> List.of(Floors.rules(row.cell()), row.distance()))
+    return Groups.by(AtDistance.of(run), row -> List.of(Floors.rules(row.cell()), row.distance()))
         .stream()
         .map(rows -> rows.get(0))
         .map(row -> Floors.rules(row.cell()).stream().map(spec -> new Rule(spec, row)).toList())

@@ -9,7 +9,7 @@ import io.rvi.bench.experiment.DurabilityTable.Row;
 import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.csv.Csv;
-import io.rvi.bench.internal.experiments.durability.WriteBacks;
+import io.rvi.bench.internal.experiments.durability.DurabilityTables;
 import io.rvi.bench.internal.raw.RawCheck;
 import io.rvi.bench.internal.report.Column;
 import io.rvi.bench.internal.report.Columns;
@@ -131,7 +131,7 @@ final class DurabilityColumns {
     WriteBack writeBack = Objects.requireNonNull(run.plan().durability()).writeBack();
     String remark =
         writeBack != null && row.promise() == Promise.MAY_BE_LOST
-            ? WriteBacks.words(writeBack)
+            ? DurabilityTables.writeBackInWords(writeBack)
             : "";
     return lost.getCount() == 0
         ? null

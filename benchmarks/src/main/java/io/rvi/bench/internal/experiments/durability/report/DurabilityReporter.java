@@ -9,9 +9,8 @@ import io.rvi.bench.experiment.Replication;
 import io.rvi.bench.internal.analysis.Rules;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.document.Section;
-import io.rvi.bench.internal.experiments.durability.AckLedger;
+import io.rvi.bench.internal.experiments.durability.AckFile;
 import io.rvi.bench.internal.experiments.durability.DurabilityTables;
-import io.rvi.bench.internal.experiments.durability.WriteBacks;
 import io.rvi.bench.internal.raw.RawCheck;
 import io.rvi.bench.internal.report.Described;
 import io.rvi.bench.internal.report.ExperimentReport;
@@ -85,7 +84,7 @@ public final class DurabilityReporter implements ExperimentReport {
     if (plan != null && plan.writeBack() != null) {
       notes.add(
           "Where a power loss may lose records, it came within the period after the first write-back ("
-              + WriteBacks.words(plan.writeBack())
+              + DurabilityTables.writeBackInWords(plan.writeBack())
               + ").");
     }
     if (rows.stream()
@@ -150,7 +149,7 @@ public final class DurabilityReporter implements ExperimentReport {
         String raw = RawCheck.directory(finding.directory(), finding.fork());
         check.audit(raw + "durability.history", trial.audit());
         check.file(
-            raw + "acked.csv", file -> RawCheck.lost(AckLedger.lostOf(file), trial.countedLost()));
+            raw + "acked.csv", file -> RawCheck.lost(AckFile.lostOf(file), trial.countedLost()));
         Double seconds = trial.lostSeconds();
         if (seconds != null) {
           Path history = run.path(raw + "durability.history");
@@ -158,7 +157,7 @@ public final class DurabilityReporter implements ExperimentReport {
               raw + "acked.csv",
               file ->
                   RawCheck.expect(
-                      AckLedger.lostSeconds(file, history) == seconds,
+                      AckFile.lostSeconds(file, history) == seconds,
                       "does not show " + seconds + " s of writes lost"));
         }
       }

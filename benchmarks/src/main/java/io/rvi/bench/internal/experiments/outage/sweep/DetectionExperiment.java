@@ -4,19 +4,14 @@ import io.rvi.bench.config.Grid;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellCluster;
-import io.rvi.bench.experiment.Claims.Claim;
 import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.Task;
-import io.rvi.bench.internal.engine.Verdict;
 import io.rvi.bench.internal.experiments.outage.OutageCluster;
 import io.rvi.bench.internal.experiments.outage.OutageExperiment;
 import io.rvi.bench.internal.experiments.outage.Timers;
 import io.rvi.bench.internal.input.KeyChecks;
-import io.rvi.bench.internal.meaning.Severity;
-import io.rvi.bench.internal.report.ExperimentReport;
 import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.lab.Topology;
@@ -34,7 +29,6 @@ import java.util.stream.Collectors;
 
 /** Sweeps {@code failureDetection}: a shorter time shortens outages, but mistakes more pauses. */
 public final class DetectionExperiment implements Experiment {
-  static final String NAME = "detection";
 
   static final Setting<List<Duration>> TIMES =
       new Setting<>(
@@ -46,7 +40,7 @@ public final class DetectionExperiment implements Experiment {
 
   static final Setting<Duration> PAUSE =
       new Setting<>(
-          "detectionPause",
+          DetectionAnalysis.PAUSE_KEY,
           SettingType.DURATION,
           "300ms",
           "How long the detection experiment pauses a healthy node.",
@@ -54,7 +48,11 @@ public final class DetectionExperiment implements Experiment {
 
   static final Setting<Integer> PAUSES =
       KeyChecks.range(
-          "detectionPauses", 15, 1, 1_000, "Pauses of the leader, and of a follower, per cluster.");
+          DetectionAnalysis.PAUSES_KEY,
+          15,
+          1,
+          1_000,
+          "Pauses of the leader, and of a follower, per cluster.");
 
   static final Setting<Integer> KILLS =
       KeyChecks.range(
@@ -79,7 +77,7 @@ public final class DetectionExperiment implements Experiment {
 
   @Override
   public String name() {
-    return NAME;
+    return DetectionAnalysis.NAME;
   }
 
   @Override
@@ -118,7 +116,8 @@ public final class DetectionExperiment implements Experiment {
     }
     List<Integer> counts = config.value(OutageExperiment.REPLICAS);
     if (counts.contains(1)) {
-      throw config.refusal(OutageExperiment.REPLICAS, "must be 2 or more for experiment " + NAME);
+      throw config.refusal(
+          OutageExperiment.REPLICAS, "must be 2 or more for experiment " + DetectionAnalysis.NAME);
     }
     SweepRun.Spec spec =
         new SweepRun.Spec(
@@ -217,31 +216,5 @@ public final class DetectionExperiment implements Experiment {
         + level.detectionMs()
         + " ms"
         + (level.failure() == null ? "" : " (FAILED: " + level.failure() + ")");
-  }
-
-  @Override
-  public List<Claim> claims(RunData run) {
-    return List.of(LagLimitClaim.judge(run.plan(), run.stored(NAME, SweepFinding.class)));
-  }
-
-  @Override
-  public void judge(RunData run, Verdict verdict) {
-    for (SweepFinding found : run.stored(NAME, SweepFinding.class)) {
-      for (SweepFinding.Level level : found.levels()) {
-        String where = "detection " + level.detectionMs() + " ms of " + found.cell();
-        verdict
-            .cell(NAME, found.cell(), where + ", cluster " + (found.fork() + 1))
-            .addTrial(level.failure(), level.audit());
-        long voids = level.kills().stream().filter(kill -> kill.gap() == null).count();
-        verdict
-            .cell(NAME, found.cell(), where)
-            .addIf(voids > 0, Severity.DEGRADED, voids + " kills are void");
-      }
-    }
-  }
-
-  @Override
-  public ExperimentReport report() {
-    return new SweepReporter();
   }
 }

@@ -1,6 +1,6 @@
 package io.rvi.bench.internal.experiments.outage.sweep;
 
-import static io.rvi.bench.internal.experiments.outage.sweep.DetectionExperiment.NAME;
+import static io.rvi.bench.internal.experiments.outage.sweep.DetectionAnalysis.NAME;
 
 import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.internal.document.BarPlot;
@@ -137,7 +137,7 @@ record SweepAnswers(ReportData data, Outline outline) {
 
   private String pauses() {
     return data.conditions()
-        .value(DetectionExperiment.PAUSE.key())
+        .value(DetectionAnalysis.PAUSE_KEY)
         .map(length -> "pauses of " + length)
         .orElse("");
   }
@@ -145,7 +145,7 @@ record SweepAnswers(ReportData data, Outline outline) {
   private String conditions() {
     String count =
         data.conditions()
-            .value(DetectionExperiment.PAUSES.key())
+            .value(DetectionAnalysis.PAUSES_KEY)
             .map(pauses -> pauses + " " + pauses() + " per role and cluster")
             .orElse("");
     return Setup.join(count, new Setup(data).rate("outageRatePerSecond"), "cold JVMs");

@@ -64,6 +64,6 @@ public record SweepFinding(String cell, int fork, long seed, long pauseMs, List<
 
   /** What the names of a level's raw files start with. */
   static String files(long detectionMs) {
-    return DetectionExperiment.NAME + "." + detectionMs + "ms";
+    return DetectionAnalysis.NAME + "." + detectionMs + "ms";
   }
 }

@@ -1,13 +1,12 @@
 package io.rvi.bench.internal.experiments.outage.sweep;
 
-import static io.rvi.bench.internal.experiments.outage.sweep.DetectionExperiment.NAME;
+import static io.rvi.bench.internal.experiments.outage.sweep.DetectionAnalysis.NAME;
 
 import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.experiment.OutageFinding;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.csv.Csv;
 import io.rvi.bench.internal.document.Section;
-import io.rvi.bench.internal.experiments.outage.OutageExperiment;
 import io.rvi.bench.internal.experiments.outage.report.OutageReporter;
 import io.rvi.bench.internal.experiments.outage.sweep.SweepFinding.Level;
 import io.rvi.bench.internal.experiments.outage.sweep.SweepFinding.Pause;
@@ -165,9 +164,7 @@ final class SweepReporter implements ExperimentReport {
 
   private static String load(RunData run) {
     return run.read(Conditions.CONFIG_PATH, JsonNode.class)
-        .map(
-            keys ->
-                keys.path(OutageExperiment.RATE.key()).path("value").asString("") + " appends/s")
+        .map(keys -> keys.path("outageRatePerSecond").path("value").asString("") + " appends/s")
         .orElse("");
   }
 

@@ -6,7 +6,7 @@ import io.rvi.bench.experiment.DecisionTable.Tolerance;
 import io.rvi.bench.experiment.LossFinding;
 import io.rvi.bench.experiment.ToleranceTable.Row;
 import io.rvi.bench.internal.csv.Csv;
-import io.rvi.bench.internal.experiments.tolerance.CrashSeries;
+import io.rvi.bench.internal.experiments.tolerance.CrashFiles;
 import io.rvi.bench.internal.raw.RawCheck;
 import io.rvi.bench.internal.report.TrialRow;
 import java.util.List;
@@ -96,7 +96,7 @@ final class ToleranceColumns {
       return "loss-*.history";
     }
     CrashFinding found = Objects.requireNonNull(row.cluster().crash());
-    return CrashSeries.baseName(false, found, found.allTrials().indexOf(trial)) + ".history";
+    return CrashFiles.baseName(false, found, found.allTrials().indexOf(trial)) + ".history";
   }
 
   private static List<Object> trials(CellFinding finding) {

@@ -10,7 +10,7 @@ import io.rvi.bench.experiment.ToleranceTable;
 import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.document.Section;
 import io.rvi.bench.internal.experiments.tolerance.Colocation;
-import io.rvi.bench.internal.experiments.tolerance.CrashSeries;
+import io.rvi.bench.internal.experiments.tolerance.CrashFiles;
 import io.rvi.bench.internal.experiments.tolerance.ToleranceTables;
 import io.rvi.bench.internal.raw.RawCheck;
 import io.rvi.bench.internal.report.Columns;
@@ -174,7 +174,7 @@ public final class ToleranceReporter implements ExperimentReport {
     List<CrashFinding> trials = found.allTrials();
     for (int i = 0; i < trials.size(); i++) {
       check.audit(
-          raw + CrashSeries.baseName(isColocated, found, i) + ".history", trials.get(i).audit());
+          raw + CrashFiles.baseName(isColocated, found, i) + ".history", trials.get(i).audit());
     }
   }
 
