@@ -13,7 +13,6 @@ import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.internal.backend.BackendPath;
 import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.internal.engine.Planner;
-import io.rvi.bench.internal.engine.RunInputs;
 import io.rvi.bench.internal.experiments.jmh.Combination;
 import io.rvi.bench.internal.experiments.jmh.JmhAnalysis;
 import io.rvi.bench.internal.experiments.jmh.JmhPlan;
@@ -168,7 +167,7 @@ final class JmhSettings {
         Map.of(
             JmhPlan.FILE,
             RunFiles.write(new JmhPlan(JmhPlan.VERSION, combinations)),
-            RunInputs.COMMAND,
+            RunFiles.COMMAND,
             command() + "\n");
     return new PlannedRun(config, plan, List.of(), files, Set.of(), Set.of());
   }

@@ -1,16 +1,11 @@
 package io.rvi.bench.result;
 
+import io.rvi.bench.internal.host.Digests;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 
 /** SHA-256 as lower-case hex. */
 public final class Sha256 {
-  private static final int BUFFER_BYTES = 1 << 16;
 
   private Sha256() {}
 
@@ -20,7 +15,7 @@ public final class Sha256 {
    * @param bytes all of them
    */
   public static String of(byte[] bytes) {
-    return HexFormat.of().formatHex(digest().digest(bytes));
+    return Digests.sha256(bytes);
   }
 
   /**
@@ -30,21 +25,6 @@ public final class Sha256 {
    * @throws IOException when it cannot be read
    */
   public static String of(Path file) throws IOException {
-    MessageDigest digest = digest();
-    try (InputStream in = Files.newInputStream(file)) {
-      byte[] buffer = new byte[BUFFER_BYTES];
-      for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
-        digest.update(buffer, 0, read);
-      }
-    }
-    return HexFormat.of().formatHex(digest.digest());
-  }
-
-  private static MessageDigest digest() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java platform has SHA-256", e);
-    }
+    return Digests.sha256(file);
   }
 }

@@ -34,8 +34,6 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Writes a run's configuration and environment to its bundle. */
 public final class RunInputs {
-  /** The file in {@code config/} with the command that repeats a run other than {@code rvi run}. */
-  public static final String COMMAND = "command.txt";
 
   private RunInputs() {}
 

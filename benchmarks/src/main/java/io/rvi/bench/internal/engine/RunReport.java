@@ -166,8 +166,8 @@ public final class RunReport {
       Derived derived, Conditions.Standing standing, Meanings meanings) throws IOException {
     Conditions conditions =
         Conditions.of(standing, read(Conditions.CONFIG_PATH), read(Conditions.ENV_PATH));
-    if (run.has("config/" + RunInputs.COMMAND)) {
-      String command = read("config/" + RunInputs.COMMAND).strip();
+    if (run.has("config/" + RunFiles.COMMAND)) {
+      String command = read("config/" + RunFiles.COMMAND).strip();
       conditions = new Conditions(standing, conditions.facts(), command, conditions.processors());
     }
     ReportData data =

@@ -1,6 +1,6 @@
 package io.rvi.bench.internal.ssh;
 
-import io.rvi.bench.result.Sha256;
+import io.rvi.bench.internal.host.Digests;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.nio.file.FileVisitOption;
@@ -26,7 +26,8 @@ public record Upload(Path file, String name) {
     Upload known = KNOWN.get(entry);
     if (known == null) {
       Path file = Files.isDirectory(entry) ? pack(entry) : entry;
-      known = new Upload(file, Sha256.of(file) + (file.toString().endsWith(".jar") ? ".jar" : ""));
+      known =
+          new Upload(file, Digests.sha256(file) + (file.toString().endsWith(".jar") ? ".jar" : ""));
       KNOWN.put(entry, known);
     }
     return known;

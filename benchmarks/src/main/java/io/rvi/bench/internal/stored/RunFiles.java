@@ -20,6 +20,9 @@ public final class RunFiles {
   /** The table of all cells. */
   public static final String TABLE = "derived/decision-table.json";
 
+  /** The file in {@code config/} with the command that repeats a run other than {@code rvi run}. */
+  public static final String COMMAND = "command.txt";
+
   /** The history of a fault trial, in its repetition's directory. */
   public static final String FAULT_HISTORY = "faults.history";
 
