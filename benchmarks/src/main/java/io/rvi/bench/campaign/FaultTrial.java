@@ -6,7 +6,7 @@ import io.rvi.api.ReplicatedLog;
 import io.rvi.api.RequestFailedException;
 import io.rvi.bench.check.Checker;
 import io.rvi.bench.check.LogScan;
-import io.rvi.bench.internal.audit.CheckedLoad;
+import io.rvi.bench.internal.trial.audit.CheckedLoad;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.LabException;

@@ -2,7 +2,7 @@ package io.rvi.bench.cli;
 
 import io.rvi.bench.config.Preset;
 import io.rvi.bench.config.RunKeys;
-import io.rvi.bench.internal.input.KeyNames;
+import io.rvi.bench.config.internal.KeyNames;
 import io.rvi.spi.CommonSettings;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.internal.stored.MeaningFiles;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.ResultId;
+import io.rvi.bench.result.internal.stored.MeaningFiles;
 import java.util.List;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;

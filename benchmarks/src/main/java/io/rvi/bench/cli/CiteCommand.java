@@ -1,6 +1,6 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.internal.engine.StoredReport;
+import io.rvi.bench.analysis.internal.engine.StoredReport;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.Citation;
 import io.rvi.bench.result.CitedFigure;

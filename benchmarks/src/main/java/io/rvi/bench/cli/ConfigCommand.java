@@ -2,8 +2,8 @@ package io.rvi.bench.cli;
 
 import io.rvi.bench.config.Assignment;
 import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.config.internal.EffectiveSettings;
 import io.rvi.bench.internal.engine.ConfigJson;
-import io.rvi.bench.internal.input.EffectiveSettings;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -5,7 +5,7 @@ import io.rvi.bench.config.ConfigFile;
 import io.rvi.bench.config.ConfigSources;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.config.RunConfigReader;
-import io.rvi.bench.internal.resume.Journal;
+import io.rvi.bench.internal.engine.resume.Journal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;

@@ -1,7 +1,7 @@
 package io.rvi.bench.cli;
 
 import io.rvi.bench.config.RunConfig;
-import io.rvi.bench.internal.fleet.Fleet;
+import io.rvi.bench.lab.internal.fleet.Fleet;
 import io.rvi.bench.result.Json;
 import java.util.List;
 import java.util.concurrent.Callable;

@@ -1,7 +1,7 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.internal.engine.Verdict;
-import io.rvi.bench.internal.meaning.Severity;
+import io.rvi.bench.analysis.internal.engine.Verdict;
+import io.rvi.bench.result.internal.meaning.Severity;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.rvi.bench.cli;
 
 import io.rvi.bench.config.ConfigException;
-import io.rvi.bench.internal.input.Problems;
+import io.rvi.bench.config.internal.Problems;
 import io.rvi.bench.lab.LabException;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.NoSuchBundleException;

@@ -1,7 +1,7 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.internal.model.Forecast;
-import io.rvi.bench.internal.model.Quorums;
+import io.rvi.bench.model.internal.Forecast;
+import io.rvi.bench.model.internal.Quorums;
 import io.rvi.bench.report.TextTable;
 import java.util.ArrayList;
 import java.util.List;

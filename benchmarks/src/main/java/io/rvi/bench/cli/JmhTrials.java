@@ -1,16 +1,16 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.analysis.internal.Layouts;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
-import io.rvi.bench.internal.analysis.Layouts;
 import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.internal.engine.Trial;
-import io.rvi.bench.internal.fleet.Fleet;
 import io.rvi.bench.internal.trial.LostRecordsException;
 import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.jmh.JmhCell;
+import io.rvi.bench.lab.internal.fleet.Fleet;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.internal.host.Linux;
-import io.rvi.bench.internal.host.NativeLibraries;
 import io.rvi.bench.lab.Lab;
+import io.rvi.bench.lab.internal.host.Linux;
+import io.rvi.bench.lab.internal.host.NativeLibraries;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.logging.Level;

@@ -1,16 +1,16 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.analysis.internal.CellFilter;
 import io.rvi.bench.cli.Checkup.Grade;
 import io.rvi.bench.cli.Checkup.Result;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellCluster;
-import io.rvi.bench.internal.analysis.CellFilter;
 import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.internal.engine.PlannedRun;
-import io.rvi.bench.internal.host.Host;
 import io.rvi.bench.internal.trial.Room;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.Topology;
+import io.rvi.bench.lab.internal.host.Host;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.rvi.bench.cli;
 
 import io.rvi.bench.config.ConfigException;
-import io.rvi.bench.internal.input.ServerSpecs;
-import io.rvi.bench.internal.input.UserPaths;
+import io.rvi.bench.config.internal.ServerSpecs;
+import io.rvi.bench.config.internal.UserPaths;
 import io.rvi.bench.lab.ServerProcess;
 import io.rvi.spi.StartException;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package io.rvi.bench.cli;
 
 import io.rvi.bench.config.ScenarioFile;
-import io.rvi.bench.internal.model.Forecast;
-import io.rvi.bench.internal.model.QuorumKeys;
 import io.rvi.bench.model.Outlook;
 import io.rvi.bench.model.Protocol;
+import io.rvi.bench.model.internal.Forecast;
+import io.rvi.bench.model.internal.QuorumKeys;
 import io.rvi.bench.report.RunJson;
 import java.nio.file.Path;
 import java.util.ArrayList;

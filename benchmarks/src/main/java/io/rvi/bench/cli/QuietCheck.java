@@ -3,7 +3,7 @@ package io.rvi.bench.cli;
 import com.sun.management.OperatingSystemMXBean;
 import io.rvi.bench.cli.Checkup.Grade;
 import io.rvi.bench.cli.Checkup.Result;
-import io.rvi.bench.internal.host.CpuTicks;
+import io.rvi.bench.lab.internal.host.CpuTicks;
 import java.io.IOException;
 import java.util.Locale;
 import java.util.OptionalDouble;

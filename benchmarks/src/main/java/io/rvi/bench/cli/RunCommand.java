@@ -1,8 +1,8 @@
 package io.rvi.bench.cli;
 
 import io.rvi.bench.config.RunConfig;
-import io.rvi.bench.internal.fleet.Fleet;
-import io.rvi.bench.internal.resume.Journal;
+import io.rvi.bench.internal.engine.resume.Journal;
+import io.rvi.bench.lab.internal.fleet.Fleet;
 import io.rvi.bench.result.NoSuchBundleException;
 import io.rvi.spi.StartException;
 import java.io.IOException;

@@ -1,13 +1,13 @@
 package io.rvi.bench.cli;
 
 import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.config.internal.HostKeys;
+import io.rvi.bench.config.internal.UserPaths;
 import io.rvi.bench.internal.engine.HostRoles;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.PlannedRun;
-import io.rvi.bench.internal.fleet.Fleet;
-import io.rvi.bench.internal.input.HostKeys;
-import io.rvi.bench.internal.input.UserPaths;
-import io.rvi.bench.internal.ssh.HostSpec;
+import io.rvi.bench.lab.internal.fleet.Fleet;
+import io.rvi.bench.lab.internal.ssh.HostSpec;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,14 +1,14 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.analysis.internal.DecisionTables;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.config.internal.OneJvm;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.Figure;
-import io.rvi.bench.internal.analysis.DecisionTables;
 import io.rvi.bench.internal.engine.PlanDraft;
-import io.rvi.bench.internal.fleet.Fleet;
-import io.rvi.bench.internal.input.OneJvm;
+import io.rvi.bench.lab.internal.fleet.Fleet;
 import io.rvi.bench.report.RunJson;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;

@@ -1,15 +1,15 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.internal.document.Block;
-import io.rvi.bench.internal.document.Block.Paragraph;
-import io.rvi.bench.internal.document.TextRenderer;
-import io.rvi.bench.internal.engine.RunReport;
-import io.rvi.bench.internal.engine.StoredReport;
-import io.rvi.bench.internal.report.DecisionView;
-import io.rvi.bench.internal.report.ReportData;
-import io.rvi.bench.internal.report.ReportDocument;
+import io.rvi.bench.analysis.internal.engine.RunReport;
+import io.rvi.bench.analysis.internal.engine.StoredReport;
 import io.rvi.bench.report.Provenance;
 import io.rvi.bench.report.RunJson;
+import io.rvi.bench.report.internal.DecisionView;
+import io.rvi.bench.report.internal.ReportData;
+import io.rvi.bench.report.internal.ReportDocument;
+import io.rvi.bench.report.internal.document.Block;
+import io.rvi.bench.report.internal.document.Block.Paragraph;
+import io.rvi.bench.report.internal.document.TextRenderer;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.BundleShelf;

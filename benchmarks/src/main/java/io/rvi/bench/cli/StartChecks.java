@@ -2,11 +2,11 @@ package io.rvi.bench.cli;
 
 import io.rvi.bench.cli.Checkup.Grade;
 import io.rvi.bench.cli.Checkup.Result;
-import io.rvi.bench.internal.host.Linux;
-import io.rvi.bench.internal.host.LocalHost;
-import io.rvi.bench.internal.host.NativeLibraries;
-import io.rvi.bench.internal.host.PortPool;
-import io.rvi.bench.internal.host.TemporaryDirectory;
+import io.rvi.bench.lab.internal.host.Linux;
+import io.rvi.bench.lab.internal.host.LocalHost;
+import io.rvi.bench.lab.internal.host.NativeLibraries;
+import io.rvi.bench.lab.internal.host.PortPool;
+import io.rvi.bench.lab.internal.host.TemporaryDirectory;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.nio.file.Files;

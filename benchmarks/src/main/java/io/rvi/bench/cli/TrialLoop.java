@@ -1,14 +1,14 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.analysis.internal.RunData;
+import io.rvi.bench.analysis.internal.engine.RunReport;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.internal.analysis.RunData;
-import io.rvi.bench.internal.engine.RunReport;
 import io.rvi.bench.internal.engine.Trial;
 import io.rvi.bench.internal.engine.TrialRunner;
-import io.rvi.bench.internal.fleet.Fleet;
-import io.rvi.bench.internal.resume.Journal;
+import io.rvi.bench.internal.engine.resume.Journal;
 import io.rvi.bench.internal.trial.FindingsLog;
+import io.rvi.bench.lab.internal.fleet.Fleet;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;

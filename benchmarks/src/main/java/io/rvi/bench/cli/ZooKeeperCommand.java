@@ -1,6 +1,6 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.internal.input.ServerSpecs;
+import io.rvi.bench.config.internal.ServerSpecs;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

@@ -1,11 +1,11 @@
 package io.rvi.bench.config;
 
-import io.rvi.bench.internal.input.Deviation;
-import io.rvi.bench.internal.input.HostKeys;
-import io.rvi.bench.internal.input.Problems;
-import io.rvi.bench.internal.input.WorkloadKeys;
-import io.rvi.bench.internal.ssh.HostSpec;
-import io.rvi.bench.internal.stored.Deviations;
+import io.rvi.bench.config.internal.Deviation;
+import io.rvi.bench.config.internal.HostKeys;
+import io.rvi.bench.config.internal.Problems;
+import io.rvi.bench.config.internal.WorkloadKeys;
+import io.rvi.bench.lab.internal.ssh.HostSpec;
+import io.rvi.bench.result.internal.stored.Deviations;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingType;

@@ -1,14 +1,14 @@
 package io.rvi.bench.config;
 
 import io.rvi.api.Flush;
+import io.rvi.bench.config.internal.EffectiveSettings;
 import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.internal.backend.BackendPath;
-import io.rvi.bench.internal.backend.SyncLimit;
-import io.rvi.bench.internal.cell.LabZooKeeper;
-import io.rvi.bench.internal.cell.Support;
-import io.rvi.bench.internal.input.EffectiveSettings;
+import io.rvi.bench.experiment.internal.cell.LabZooKeeper;
+import io.rvi.bench.experiment.internal.cell.Support;
 import io.rvi.bench.lab.JvmSpec;
 import io.rvi.bench.lab.Topology;
+import io.rvi.bench.lab.internal.backend.BackendPath;
+import io.rvi.bench.lab.internal.backend.SyncLimit;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Feature;
 import io.rvi.spi.LogBackend;

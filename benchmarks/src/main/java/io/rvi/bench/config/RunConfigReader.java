@@ -1,17 +1,17 @@
 package io.rvi.bench.config;
 
-import io.rvi.bench.internal.backend.BackendPath;
-import io.rvi.bench.internal.cell.Support;
+import io.rvi.bench.config.internal.Deviation;
+import io.rvi.bench.config.internal.HostKeys;
+import io.rvi.bench.config.internal.KeyChecks;
+import io.rvi.bench.config.internal.Problems;
+import io.rvi.bench.config.internal.WorkloadKeys;
+import io.rvi.bench.experiment.internal.cell.Support;
 import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.internal.engine.HostLimits;
-import io.rvi.bench.internal.input.Deviation;
-import io.rvi.bench.internal.input.HostKeys;
-import io.rvi.bench.internal.input.KeyChecks;
-import io.rvi.bench.internal.input.Problems;
-import io.rvi.bench.internal.input.WorkloadKeys;
-import io.rvi.bench.internal.stored.Deviations;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.lab.fault.FaultSchedule;
+import io.rvi.bench.lab.internal.backend.BackendPath;
+import io.rvi.bench.result.internal.stored.Deviations;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.Setting;

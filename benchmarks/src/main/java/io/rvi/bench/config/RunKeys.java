@@ -1,11 +1,11 @@
 package io.rvi.bench.config;
 
 import io.rvi.api.Flush;
+import io.rvi.bench.config.internal.HostKeys;
+import io.rvi.bench.config.internal.KeyChecks;
+import io.rvi.bench.config.internal.UserPaths;
+import io.rvi.bench.config.internal.WorkloadKeys;
 import io.rvi.bench.internal.engine.Experiments;
-import io.rvi.bench.internal.input.HostKeys;
-import io.rvi.bench.internal.input.KeyChecks;
-import io.rvi.bench.internal.input.UserPaths;
-import io.rvi.bench.internal.input.WorkloadKeys;
 import io.rvi.bench.lab.Topology;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Endpoint;

@@ -1,13 +1,13 @@
 package io.rvi.bench.config;
 
-import io.rvi.bench.internal.input.GivenValues;
-import io.rvi.bench.internal.input.Input;
-import io.rvi.bench.internal.input.KeyChecks;
-import io.rvi.bench.internal.input.KeyNames;
-import io.rvi.bench.internal.input.Problems;
-import io.rvi.bench.internal.model.QuorumKeys;
+import io.rvi.bench.config.internal.GivenValues;
+import io.rvi.bench.config.internal.Input;
+import io.rvi.bench.config.internal.KeyChecks;
+import io.rvi.bench.config.internal.KeyNames;
+import io.rvi.bench.config.internal.Problems;
 import io.rvi.bench.model.Delay;
 import io.rvi.bench.model.Scenario;
+import io.rvi.bench.model.internal.QuorumKeys;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingException;
 import io.rvi.spi.SettingType;

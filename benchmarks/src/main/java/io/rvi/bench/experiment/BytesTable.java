@@ -1,6 +1,6 @@
 package io.rvi.bench.experiment;
 
-import io.rvi.bench.internal.experiments.latency.ResourceTables;
+import io.rvi.bench.internal.experiments.latency.analysis.ResourceTables;
 import java.util.List;
 
 /**

@@ -2,7 +2,7 @@ package io.rvi.bench.experiment;
 
 import io.rvi.api.Flush;
 import io.rvi.bench.check.Payload;
-import io.rvi.bench.internal.cell.Support;
+import io.rvi.bench.experiment.internal.cell.Support;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
 import io.rvi.spi.CommonSettings;

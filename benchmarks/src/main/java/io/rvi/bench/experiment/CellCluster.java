@@ -1,6 +1,6 @@
 package io.rvi.bench.experiment;
 
-import io.rvi.bench.internal.cell.LabZooKeeper;
+import io.rvi.bench.experiment.internal.cell.LabZooKeeper;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.spi.CommonSettings;
 import java.util.Map;

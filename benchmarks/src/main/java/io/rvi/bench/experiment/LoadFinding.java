@@ -1,8 +1,8 @@
 package io.rvi.bench.experiment;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.rvi.bench.internal.marks.AuditMarks;
-import io.rvi.bench.internal.marks.ConditionMarks;
+import io.rvi.bench.experiment.internal.marks.AuditMarks;
+import io.rvi.bench.experiment.internal.marks.ConditionMarks;
 import io.rvi.bench.load.OutcomeCounts;
 import io.rvi.bench.load.Percentile;
 import io.rvi.bench.load.SlowestTimes;

@@ -1,6 +1,6 @@
 package io.rvi.bench.experiment;
 
-import io.rvi.bench.internal.marks.ConditionMarks;
+import io.rvi.bench.experiment.internal.marks.ConditionMarks;
 import io.rvi.bench.load.OutcomeCounts;
 import io.rvi.bench.load.warmup.WarmUpCurve;
 import io.rvi.bench.stats.Mark;

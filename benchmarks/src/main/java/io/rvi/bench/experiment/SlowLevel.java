@@ -1,6 +1,6 @@
 package io.rvi.bench.experiment;
 
-import io.rvi.bench.internal.cell.SlowLevels;
+import io.rvi.bench.experiment.internal.cell.SlowLevels;
 
 /**
  * What is wrong with a cluster for a while though no server is down.

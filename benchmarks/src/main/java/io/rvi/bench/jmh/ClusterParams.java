@@ -2,10 +2,10 @@ package io.rvi.bench.jmh;
 
 import io.rvi.api.Flush;
 import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.internal.fleet.Fleet;
-import io.rvi.bench.internal.ssh.HostSpec;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
+import io.rvi.bench.lab.internal.fleet.Fleet;
+import io.rvi.bench.lab.internal.ssh.HostSpec;
 import io.rvi.spi.SettingType;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,12 +1,12 @@
 package io.rvi.bench.jmh;
 
+import io.rvi.bench.analysis.internal.CrashCounts;
 import io.rvi.bench.experiment.AckAudit;
 import io.rvi.bench.experiment.CellFinding;
 import io.rvi.bench.experiment.CrashFinding;
 import io.rvi.bench.experiment.LossFinding;
 import io.rvi.bench.experiment.Shape;
-import io.rvi.bench.internal.analysis.CrashCounts;
-import io.rvi.bench.internal.experiments.jmh.Labels;
+import io.rvi.bench.internal.experiments.jmh.analysis.Labels;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;

@@ -1,7 +1,7 @@
 package io.rvi.bench.jmh;
 
-import io.rvi.bench.internal.analysis.RunData;
-import io.rvi.bench.internal.experiments.jmh.Combination;
+import io.rvi.bench.analysis.internal.RunData;
+import io.rvi.bench.internal.experiments.jmh.analysis.Combination;
 import io.rvi.bench.lab.Lab;
 import io.rvi.spi.StartException;
 import java.io.IOException;

@@ -2,10 +2,10 @@ package io.rvi.bench.jmh;
 
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Workload.Layout;
-import io.rvi.bench.internal.fleet.Fleet;
-import io.rvi.bench.internal.fleet.RemoteHost;
-import io.rvi.bench.internal.ssh.HostSpec;
 import io.rvi.bench.lab.Topology;
+import io.rvi.bench.lab.internal.fleet.Fleet;
+import io.rvi.bench.lab.internal.fleet.RemoteHost;
+import io.rvi.bench.lab.internal.ssh.HostSpec;
 import io.rvi.bench.stats.Mark;
 import io.rvi.spi.CommonSettings;
 import java.nio.file.Path;

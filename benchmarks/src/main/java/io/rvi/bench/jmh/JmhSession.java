@@ -2,11 +2,11 @@ package io.rvi.bench.jmh;
 
 import io.rvi.bench.config.ConfigFile;
 import io.rvi.bench.config.ParitySheet;
-import io.rvi.bench.internal.experiments.jmh.Combination;
-import io.rvi.bench.internal.experiments.jmh.JmhResults;
-import io.rvi.bench.internal.fleet.Fleet;
-import io.rvi.bench.internal.input.Deviation;
+import io.rvi.bench.config.internal.Deviation;
+import io.rvi.bench.internal.experiments.jmh.analysis.Combination;
+import io.rvi.bench.internal.experiments.jmh.analysis.JmhResults;
 import io.rvi.bench.lab.Lab;
+import io.rvi.bench.lab.internal.fleet.Fleet;
 import io.rvi.bench.result.Json;
 import io.rvi.bench.stats.Mark;
 import io.rvi.spi.StartException;

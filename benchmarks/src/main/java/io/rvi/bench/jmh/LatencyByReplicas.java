@@ -1,5 +1,9 @@
 package io.rvi.bench.jmh;
 
+import io.rvi.bench.analysis.internal.DecisionTables;
+import io.rvi.bench.analysis.internal.PairedRatio;
+import io.rvi.bench.analysis.internal.Pairing;
+import io.rvi.bench.analysis.internal.engine.Planner;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.Figure;
@@ -7,12 +11,8 @@ import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.LoadScope;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
-import io.rvi.bench.internal.analysis.DecisionTables;
-import io.rvi.bench.internal.analysis.PairedRatio;
-import io.rvi.bench.internal.analysis.Pairing;
-import io.rvi.bench.internal.engine.Planner;
-import io.rvi.bench.internal.experiments.jmh.Combination;
-import io.rvi.bench.internal.experiments.jmh.Labels;
+import io.rvi.bench.internal.experiments.jmh.analysis.Combination;
+import io.rvi.bench.internal.experiments.jmh.analysis.Labels;
 import io.rvi.bench.internal.trial.Slicing;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.warmup.WarmUpLimits;

@@ -6,7 +6,7 @@ import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellCluster;
 import io.rvi.bench.experiment.TrialException;
 import io.rvi.bench.experiment.Workload.Layout;
-import io.rvi.bench.internal.trial.CellSettings;
+import io.rvi.bench.experiment.internal.cell.CellSettings;
 import io.rvi.bench.internal.trial.ClusterWarmUp;
 import io.rvi.bench.internal.trial.LoadAudit;
 import io.rvi.bench.internal.trial.StepWork;

@@ -2,11 +2,11 @@ package io.rvi.bench.jmh;
 
 import io.rvi.api.Consistency;
 import io.rvi.api.Flush;
+import io.rvi.bench.config.internal.UserPaths;
+import io.rvi.bench.config.internal.WorkloadKeys;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.OutageEvent;
 import io.rvi.bench.experiment.Workload;
-import io.rvi.bench.internal.input.UserPaths;
-import io.rvi.bench.internal.input.WorkloadKeys;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;

@@ -1,10 +1,10 @@
 package io.rvi.bench.jmh;
 
+import io.rvi.bench.analysis.internal.CrashCounts;
+import io.rvi.bench.config.internal.WorkloadKeys;
 import io.rvi.bench.experiment.Figure;
-import io.rvi.bench.internal.analysis.CrashCounts;
-import io.rvi.bench.internal.input.WorkloadKeys;
-import io.rvi.bench.internal.report.EndToEnd;
 import io.rvi.bench.report.TextTable;
+import io.rvi.bench.report.internal.EndToEnd;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

@@ -1,6 +1,6 @@
 package io.rvi.bench.lab;
 
-import io.rvi.bench.internal.host.ChildJvm;
+import io.rvi.bench.lab.internal.host.ChildJvm;
 import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;

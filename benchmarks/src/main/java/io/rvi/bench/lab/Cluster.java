@@ -3,7 +3,7 @@ package io.rvi.bench.lab;
 import io.rvi.api.LogClient;
 import io.rvi.api.NodeId;
 import io.rvi.api.TopicDescription;
-import io.rvi.bench.internal.host.Place;
+import io.rvi.bench.lab.internal.host.Place;
 import io.rvi.spi.ClientSpec;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Endpoint;

@@ -1,15 +1,15 @@
 package io.rvi.bench.lab;
 
-import io.rvi.bench.internal.host.Firewall;
-import io.rvi.bench.internal.host.Host;
-import io.rvi.bench.internal.host.LocalHost;
-import io.rvi.bench.internal.host.NativeLibraries;
-import io.rvi.bench.internal.rpc.Callee;
-import io.rvi.bench.internal.rpc.Wire;
-import io.rvi.bench.internal.ssh.SshSession;
-import io.rvi.bench.internal.ssh.Stage;
-import io.rvi.bench.internal.survey.LocalSurvey;
-import io.rvi.bench.internal.survey.Survey;
+import io.rvi.bench.internal.trial.survey.LocalSurvey;
+import io.rvi.bench.internal.trial.survey.Survey;
+import io.rvi.bench.lab.internal.host.Firewall;
+import io.rvi.bench.lab.internal.host.Host;
+import io.rvi.bench.lab.internal.host.LocalHost;
+import io.rvi.bench.lab.internal.host.NativeLibraries;
+import io.rvi.bench.lab.internal.rpc.Callee;
+import io.rvi.bench.lab.internal.rpc.Wire;
+import io.rvi.bench.lab.internal.ssh.SshSession;
+import io.rvi.bench.lab.internal.ssh.Stage;
 import io.rvi.spi.StartException;
 import java.io.BufferedOutputStream;
 import java.io.BufferedReader;

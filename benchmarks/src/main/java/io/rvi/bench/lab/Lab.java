@@ -1,7 +1,7 @@
 package io.rvi.bench.lab;
 
-import io.rvi.bench.internal.backend.BackendPath;
-import io.rvi.bench.internal.host.LocalHost;
+import io.rvi.bench.lab.internal.backend.BackendPath;
+import io.rvi.bench.lab.internal.host.LocalHost;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.SettingException;
 import io.rvi.spi.Settings;

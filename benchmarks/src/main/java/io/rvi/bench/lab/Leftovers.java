@@ -1,6 +1,6 @@
 package io.rvi.bench.lab;
 
-import io.rvi.bench.internal.host.DataFiles;
+import io.rvi.bench.lab.internal.host.DataFiles;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;

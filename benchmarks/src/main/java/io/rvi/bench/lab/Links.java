@@ -1,9 +1,9 @@
 package io.rvi.bench.lab;
 
-import io.rvi.bench.internal.host.LocalRelays;
-import io.rvi.bench.internal.host.Place;
-import io.rvi.bench.internal.host.Relay;
-import io.rvi.bench.internal.host.Relays;
+import io.rvi.bench.lab.internal.host.LocalRelays;
+import io.rvi.bench.lab.internal.host.Place;
+import io.rvi.bench.lab.internal.host.Relay;
+import io.rvi.bench.lab.internal.host.Relays;
 import io.rvi.bench.lab.link.CutStyle;
 import io.rvi.bench.lab.link.Direction;
 import io.rvi.bench.lab.link.Link;

@@ -1,7 +1,7 @@
 package io.rvi.bench.lab;
 
-import io.rvi.bench.internal.host.Commands;
-import io.rvi.bench.internal.host.Linux;
+import io.rvi.bench.lab.internal.host.Commands;
+import io.rvi.bench.lab.internal.host.Linux;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

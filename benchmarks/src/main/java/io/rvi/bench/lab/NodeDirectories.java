@@ -1,8 +1,8 @@
 package io.rvi.bench.lab;
 
 import io.rvi.api.NodeId;
-import io.rvi.bench.internal.host.LocalHost;
-import io.rvi.bench.internal.host.Place;
+import io.rvi.bench.lab.internal.host.LocalHost;
+import io.rvi.bench.lab.internal.host.Place;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.Settings;
 import io.rvi.spi.StartException;

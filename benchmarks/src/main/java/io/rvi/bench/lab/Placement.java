@@ -1,9 +1,9 @@
 package io.rvi.bench.lab;
 
 import io.rvi.api.NodeId;
-import io.rvi.bench.internal.fleet.Fleet;
-import io.rvi.bench.internal.fleet.RemoteHost;
-import io.rvi.bench.internal.host.Place;
+import io.rvi.bench.lab.internal.fleet.Fleet;
+import io.rvi.bench.lab.internal.fleet.RemoteHost;
+import io.rvi.bench.lab.internal.host.Place;
 import io.rvi.spi.StartException;
 import java.nio.file.Path;
 import java.util.List;

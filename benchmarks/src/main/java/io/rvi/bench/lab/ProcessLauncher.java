@@ -1,7 +1,7 @@
 package io.rvi.bench.lab;
 
-import io.rvi.bench.internal.host.ChildJvm;
-import io.rvi.bench.internal.host.Watchdog;
+import io.rvi.bench.lab.internal.host.ChildJvm;
+import io.rvi.bench.lab.internal.host.Watchdog;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.NodeSpec;
 import io.rvi.spi.StartException;

@@ -1,6 +1,6 @@
 package io.rvi.bench.lab;
 
-import io.rvi.bench.internal.host.Posix;
+import io.rvi.bench.lab.internal.host.Posix;
 import io.rvi.spi.Endpoint;
 import io.rvi.spi.NodeStatus;
 import io.rvi.spi.StartException;

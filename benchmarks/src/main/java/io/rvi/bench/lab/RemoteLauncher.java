@@ -1,7 +1,7 @@
 package io.rvi.bench.lab;
 
-import io.rvi.bench.internal.fleet.Fleet;
-import io.rvi.bench.internal.fleet.RemoteHost;
+import io.rvi.bench.lab.internal.fleet.Fleet;
+import io.rvi.bench.lab.internal.fleet.RemoteHost;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.NodeSpec;
 import io.rvi.spi.StartException;

@@ -1,6 +1,6 @@
 package io.rvi.bench.lab;
 
-import io.rvi.bench.internal.host.Remote;
+import io.rvi.bench.lab.internal.host.Remote;
 import io.rvi.spi.NodeStatus;
 import java.util.Optional;
 import java.util.OptionalLong;

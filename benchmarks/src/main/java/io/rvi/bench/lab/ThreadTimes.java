@@ -2,7 +2,7 @@ package io.rvi.bench.lab;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import io.rvi.bench.internal.host.Linux;
+import io.rvi.bench.lab.internal.host.Linux;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package io.rvi.bench.lab;
 
 import io.rvi.api.NodeId;
-import io.rvi.bench.internal.backend.SyncLimit;
+import io.rvi.bench.lab.internal.backend.SyncLimit;
 import io.rvi.spi.Settings;
 import io.rvi.spi.StartException;
 import java.util.ArrayList;

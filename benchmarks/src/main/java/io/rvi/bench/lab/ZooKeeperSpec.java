@@ -1,6 +1,6 @@
 package io.rvi.bench.lab;
 
-import io.rvi.bench.internal.backend.SyncLimit;
+import io.rvi.bench.lab.internal.backend.SyncLimit;
 import io.rvi.spi.Endpoint;
 import io.rvi.spi.StartException;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.rvi.bench.model;
 
-import io.rvi.bench.internal.model.MarkovChain;
+import io.rvi.bench.model.internal.MarkovChain;
 import java.util.Arrays;
 import org.apache.commons.math3.util.CombinatoricsUtils;
 

@@ -1,10 +1,10 @@
 package io.rvi.bench.model;
 
-import io.rvi.bench.internal.model.AppendLatency;
 import io.rvi.bench.model.Scenario.Delays;
 import io.rvi.bench.model.Scenario.Failures;
 import io.rvi.bench.model.Scenario.Load;
 import io.rvi.bench.model.Scenario.Persistence;
+import io.rvi.bench.model.internal.AppendLatency;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,10 +1,10 @@
 package io.rvi.bench.report;
 
-import io.rvi.bench.internal.analysis.FewRepetitions;
-import io.rvi.bench.internal.analysis.Layouts;
-import io.rvi.bench.internal.engine.RunReport;
-import io.rvi.bench.internal.experiments.latency.report.ForkLatencies;
-import io.rvi.bench.internal.report.FigureBook;
+import io.rvi.bench.analysis.internal.FewRepetitions;
+import io.rvi.bench.analysis.internal.Layouts;
+import io.rvi.bench.analysis.internal.engine.RunReport;
+import io.rvi.bench.internal.experiments.latency.analysis.ForkLatencies;
+import io.rvi.bench.report.internal.FigureBook;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.CitedFigure;

@@ -1,10 +1,10 @@
 package io.rvi.bench.report;
 
-import io.rvi.bench.internal.legacy.LegacyProblems;
-import io.rvi.bench.internal.report.Figures;
+import io.rvi.bench.report.internal.Figures;
 import io.rvi.bench.result.Json;
 import io.rvi.bench.result.ResultId;
 import io.rvi.bench.result.Validity;
+import io.rvi.bench.result.internal.legacy.LegacyProblems;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

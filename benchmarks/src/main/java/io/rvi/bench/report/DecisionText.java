@@ -1,10 +1,10 @@
 package io.rvi.bench.report;
 
+import io.rvi.bench.analysis.internal.engine.RunReport;
 import io.rvi.bench.experiment.DecisionTable;
-import io.rvi.bench.internal.document.TextRenderer;
-import io.rvi.bench.internal.engine.RunReport;
-import io.rvi.bench.internal.legacy.LegacyQualifiers;
-import io.rvi.bench.internal.report.DecisionView;
+import io.rvi.bench.report.internal.DecisionView;
+import io.rvi.bench.report.internal.document.TextRenderer;
+import io.rvi.bench.result.internal.legacy.LegacyQualifiers;
 import java.util.List;
 
 /** The decision table as lines of a terminal. */

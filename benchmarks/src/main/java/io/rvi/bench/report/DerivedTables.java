@@ -1,9 +1,9 @@
 package io.rvi.bench.report;
 
+import io.rvi.bench.analysis.internal.RunData;
+import io.rvi.bench.analysis.internal.engine.RunReport;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.internal.analysis.RunData;
-import io.rvi.bench.internal.engine.RunReport;
 import java.util.Map;
 
 /**

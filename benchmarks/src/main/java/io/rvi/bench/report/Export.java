@@ -1,12 +1,12 @@
 package io.rvi.bench.report;
 
+import io.rvi.bench.analysis.internal.CellFilter;
+import io.rvi.bench.analysis.internal.Layouts;
+import io.rvi.bench.analysis.internal.engine.RunReport;
+import io.rvi.bench.analysis.internal.raw.OperationLines;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.internal.analysis.CellFilter;
-import io.rvi.bench.internal.analysis.Layouts;
-import io.rvi.bench.internal.engine.RunReport;
-import io.rvi.bench.internal.raw.OperationLines;
-import io.rvi.bench.internal.report.ExportedLoad;
+import io.rvi.bench.report.internal.ExportedLoad;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.CitedFigure;

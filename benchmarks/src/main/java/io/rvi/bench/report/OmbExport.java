@@ -1,7 +1,7 @@
 package io.rvi.bench.report;
 
+import io.rvi.bench.analysis.internal.raw.OperationLines;
 import io.rvi.bench.experiment.Workload.Layout;
-import io.rvi.bench.internal.raw.OperationLines;
 import io.rvi.bench.result.Json;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.rvi.bench.report;
 
-import io.rvi.bench.internal.document.TextRenderer;
+import io.rvi.bench.report.internal.document.TextRenderer;
 import java.util.ArrayList;
 import java.util.List;
 

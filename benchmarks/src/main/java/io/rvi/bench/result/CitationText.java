@@ -1,8 +1,8 @@
 package io.rvi.bench.result;
 
-import io.rvi.bench.internal.meaning.Problem;
-import io.rvi.bench.internal.meaning.Severity;
-import io.rvi.bench.internal.stored.MeaningFiles;
+import io.rvi.bench.result.internal.meaning.Problem;
+import io.rvi.bench.result.internal.meaning.Severity;
+import io.rvi.bench.result.internal.stored.MeaningFiles;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;

@@ -1,10 +1,10 @@
 package io.rvi.bench.result;
 
 import com.sun.management.OperatingSystemMXBean;
-import io.rvi.bench.internal.host.CpuModel;
-import io.rvi.bench.internal.host.CpuQuota;
-import io.rvi.bench.internal.host.NativeLibraries;
-import io.rvi.bench.internal.host.PortPool;
+import io.rvi.bench.lab.internal.host.CpuModel;
+import io.rvi.bench.lab.internal.host.CpuQuota;
+import io.rvi.bench.lab.internal.host.NativeLibraries;
+import io.rvi.bench.lab.internal.host.PortPool;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.RuntimeMXBean;

@@ -1,11 +1,11 @@
 package io.rvi.bench.result;
 
-import io.rvi.bench.internal.legacy.LegacyBases;
-import io.rvi.bench.internal.meaning.Basis;
-import io.rvi.bench.internal.meaning.Implementations;
-import io.rvi.bench.internal.meaning.Meanings;
-import io.rvi.bench.internal.meaning.Sample;
-import io.rvi.bench.internal.stored.MeaningFiles;
+import io.rvi.bench.result.internal.legacy.LegacyBases;
+import io.rvi.bench.result.internal.meaning.Basis;
+import io.rvi.bench.result.internal.meaning.Implementations;
+import io.rvi.bench.result.internal.meaning.Meanings;
+import io.rvi.bench.result.internal.meaning.Sample;
+import io.rvi.bench.result.internal.stored.MeaningFiles;
 import io.rvi.spi.ParityItem;
 import java.util.List;
 import java.util.Objects;

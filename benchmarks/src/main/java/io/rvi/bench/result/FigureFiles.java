@@ -1,6 +1,6 @@
 package io.rvi.bench.result;
 
-import io.rvi.bench.internal.csv.Csv;
+import io.rvi.bench.result.internal.csv.Csv;
 import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,6 +1,6 @@
 package io.rvi.bench.result;
 
-import io.rvi.bench.internal.host.Digests;
+import io.rvi.bench.lab.internal.host.Digests;
 import java.io.IOException;
 import java.nio.file.Path;
 

@@ -2,9 +2,9 @@ package io.rvi.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rvi.bench.analysis.internal.RunData;
 import io.rvi.bench.experiment.LoadFinding;
-import io.rvi.bench.internal.analysis.RunData;
-import io.rvi.bench.internal.experiments.distance.report.AtDistance;
+import io.rvi.bench.internal.experiments.distance.analysis.AtDistance;
 import io.rvi.bench.report.RunJson;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleShelf;

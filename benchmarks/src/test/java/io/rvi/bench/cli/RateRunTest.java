@@ -3,13 +3,13 @@ package io.rvi.bench.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rvi.bench.analysis.internal.RunData;
+import io.rvi.bench.analysis.internal.engine.Verdict;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.RateFinding;
 import io.rvi.bench.experiment.Shape;
-import io.rvi.bench.internal.analysis.RunData;
-import io.rvi.bench.internal.engine.Verdict;
-import io.rvi.bench.internal.experiments.rate.RateAnalysis;
+import io.rvi.bench.internal.experiments.rate.analysis.RateAnalysis;
 import io.rvi.bench.report.Export;
 import io.rvi.bench.report.Rederivation;
 import io.rvi.bench.result.Bundle;

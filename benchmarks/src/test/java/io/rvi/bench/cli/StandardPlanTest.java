@@ -2,15 +2,15 @@ package io.rvi.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rvi.bench.analysis.internal.DecisionTables;
+import io.rvi.bench.analysis.internal.LoadFigures;
+import io.rvi.bench.analysis.internal.SharedClusters;
 import io.rvi.bench.config.ConfigSources;
 import io.rvi.bench.config.RunConfigReader;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.OutageEvent;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Step;
-import io.rvi.bench.internal.analysis.DecisionTables;
-import io.rvi.bench.internal.analysis.LoadFigures;
-import io.rvi.bench.internal.analysis.SharedClusters;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.internal.engine.Trial;

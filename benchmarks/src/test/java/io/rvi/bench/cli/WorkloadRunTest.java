@@ -2,6 +2,9 @@ package io.rvi.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rvi.bench.analysis.internal.RunData;
+import io.rvi.bench.analysis.internal.SharedClusters;
+import io.rvi.bench.analysis.internal.engine.RunReport;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Claims;
 import io.rvi.bench.experiment.Findings;
@@ -9,9 +12,6 @@ import io.rvi.bench.experiment.FlawedBackends;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Step;
-import io.rvi.bench.internal.analysis.RunData;
-import io.rvi.bench.internal.analysis.SharedClusters;
-import io.rvi.bench.internal.engine.RunReport;
 import io.rvi.bench.report.Export;
 import io.rvi.bench.report.RunJson;
 import io.rvi.bench.result.Bundle;

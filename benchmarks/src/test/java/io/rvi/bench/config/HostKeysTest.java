@@ -3,9 +3,9 @@ package io.rvi.bench.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rvi.bench.config.internal.HostKeys;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.engine.PlanDraft;
-import io.rvi.bench.internal.input.HostKeys;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.report.RunJson;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rvi.api.Flush;
 import io.rvi.bench.config.Grid.Point;
-import io.rvi.bench.internal.input.OneJvm;
+import io.rvi.bench.config.internal.OneJvm;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingType;

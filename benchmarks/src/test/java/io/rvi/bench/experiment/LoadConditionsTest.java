@@ -2,8 +2,8 @@ package io.rvi.bench.experiment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.internal.marks.ConditionMarks;
-import io.rvi.bench.internal.marks.Warning;
+import io.rvi.bench.experiment.internal.marks.ConditionMarks;
+import io.rvi.bench.experiment.internal.marks.Warning;
 import io.rvi.bench.load.OutcomeCounts;
 import io.rvi.bench.load.Percentile;
 import java.util.List;

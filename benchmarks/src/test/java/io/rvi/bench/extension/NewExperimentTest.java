@@ -2,9 +2,9 @@ package io.rvi.bench.extension;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rvi.bench.analysis.internal.engine.ExperimentAnalysis;
 import io.rvi.bench.extension.firstappend.FirstAppendExperiment;
 import io.rvi.bench.internal.engine.Experiment;
-import io.rvi.bench.internal.engine.ExperimentAnalysis;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.ResultId;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package io.rvi.bench.footprint;
 
 import io.rvi.api.LogClient;
 import io.rvi.api.ReplicatedLog;
-import io.rvi.bench.internal.payload.Payloads;
+import io.rvi.bench.check.internal.Payloads;
 import io.rvi.bench.internal.trial.Topics;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.JvmSpec;

@@ -3,13 +3,13 @@ package io.rvi.bench.jmh;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rvi.bench.analysis.internal.Pairing;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.internal.analysis.Pairing;
 import io.rvi.bench.internal.engine.PlannedRun;
-import io.rvi.bench.internal.experiments.jmh.Combination;
-import io.rvi.bench.internal.ssh.HostSpec;
+import io.rvi.bench.internal.experiments.jmh.analysis.Combination;
+import io.rvi.bench.lab.internal.ssh.HostSpec;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.rvi.bench.lab;
 
-import io.rvi.bench.internal.host.Commands;
+import io.rvi.bench.lab.internal.host.Commands;
 import java.io.IOException;
 import java.nio.file.Path;
 

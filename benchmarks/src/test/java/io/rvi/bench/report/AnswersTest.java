@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.DecisionTable.Row;
-import io.rvi.bench.internal.report.ReportData;
 import io.rvi.bench.report.Conditions.Standing;
+import io.rvi.bench.report.internal.ReportData;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
 import io.rvi.bench.result.Validity;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.DecisionTable.Row;
-import io.rvi.bench.internal.report.ReportData;
+import io.rvi.bench.report.internal.ReportData;
 import io.rvi.spi.ReplicationProtocol;
 import java.io.IOException;
 import java.util.List;

@@ -2,13 +2,7 @@ package io.rvi.bench.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.internal.engine.RunReport;
-import io.rvi.bench.internal.meaning.Basis;
-import io.rvi.bench.internal.meaning.Meanings;
-import io.rvi.bench.internal.meaning.Problem;
-import io.rvi.bench.internal.meaning.Sample;
-import io.rvi.bench.internal.meaning.Severity;
-import io.rvi.bench.internal.stored.MeaningFiles;
+import io.rvi.bench.analysis.internal.engine.RunReport;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleWriter;
 import io.rvi.bench.result.CitedFigure;
@@ -16,6 +10,12 @@ import io.rvi.bench.result.FigureBasis;
 import io.rvi.bench.result.FigureId;
 import io.rvi.bench.result.Section;
 import io.rvi.bench.result.Validity;
+import io.rvi.bench.result.internal.meaning.Basis;
+import io.rvi.bench.result.internal.meaning.Meanings;
+import io.rvi.bench.result.internal.meaning.Problem;
+import io.rvi.bench.result.internal.meaning.Sample;
+import io.rvi.bench.result.internal.meaning.Severity;
+import io.rvi.bench.result.internal.stored.MeaningFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,12 +3,12 @@ package io.rvi.bench.report;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rvi.bench.analysis.internal.RunData;
+import io.rvi.bench.analysis.internal.engine.RunReport;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Prediction;
 import io.rvi.bench.experiment.RateFinding;
-import io.rvi.bench.internal.analysis.RunData;
-import io.rvi.bench.internal.engine.RunReport;
 import io.rvi.bench.result.Bundle;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package io.rvi.bench.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.internal.report.FigureBook;
+import io.rvi.bench.report.internal.FigureBook;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.Json;

@@ -2,18 +2,18 @@ package io.rvi.bench.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rvi.bench.analysis.internal.engine.RunReport;
+import io.rvi.bench.analysis.internal.engine.StoredReport;
+import io.rvi.bench.analysis.internal.raw.StoredValues;
 import io.rvi.bench.experiment.DecisionTable;
-import io.rvi.bench.internal.engine.RunReport;
-import io.rvi.bench.internal.engine.StoredReport;
-import io.rvi.bench.internal.legacy.LegacyQualifiers;
-import io.rvi.bench.internal.meaning.Problem;
-import io.rvi.bench.internal.meaning.Qualifiers;
-import io.rvi.bench.internal.raw.StoredValues;
-import io.rvi.bench.internal.stored.MeaningFiles;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleWriter;
 import io.rvi.bench.result.Json;
 import io.rvi.bench.result.Section;
+import io.rvi.bench.result.internal.legacy.LegacyQualifiers;
+import io.rvi.bench.result.internal.meaning.Problem;
+import io.rvi.bench.result.internal.meaning.Qualifiers;
+import io.rvi.bench.result.internal.stored.MeaningFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;

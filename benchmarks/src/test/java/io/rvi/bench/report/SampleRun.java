@@ -2,12 +2,12 @@ package io.rvi.bench.report;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.rvi.bench.analysis.internal.raw.OperationTimes;
 import io.rvi.bench.check.AppendOutcome;
 import io.rvi.bench.check.HistoryEvent;
 import io.rvi.bench.check.HistoryWriter;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.internal.raw.OperationTimes;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleIndex;
 import io.rvi.bench.result.BundleWriter;

@@ -1,5 +1,6 @@
 package io.rvi.bench.report;
 
+import io.rvi.bench.analysis.internal.engine.StoredReport;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.DecisionTable.Faults;
@@ -7,13 +8,12 @@ import io.rvi.bench.experiment.DecisionTable.Load;
 import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.experiment.DecisionTable.Tolerance;
 import io.rvi.bench.experiment.Figure;
-import io.rvi.bench.internal.engine.StoredReport;
-import io.rvi.bench.internal.meaning.Qualifiers;
-import io.rvi.bench.internal.report.FigureBook;
-import io.rvi.bench.internal.report.ReportData;
-import io.rvi.bench.internal.stored.MeaningFiles;
+import io.rvi.bench.report.internal.FigureBook;
+import io.rvi.bench.report.internal.ReportData;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.Validity;
+import io.rvi.bench.result.internal.meaning.Qualifiers;
+import io.rvi.bench.result.internal.stored.MeaningFiles;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

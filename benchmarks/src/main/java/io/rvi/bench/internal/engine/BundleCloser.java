@@ -1,17 +1,19 @@
 package io.rvi.bench.internal.engine;
 
 import io.rvi.api.Flush;
+import io.rvi.bench.analysis.internal.RunData;
+import io.rvi.bench.analysis.internal.engine.RunReport;
+import io.rvi.bench.analysis.internal.engine.Verdict;
 import io.rvi.bench.config.RunConfig;
-import io.rvi.bench.internal.analysis.RunData;
-import io.rvi.bench.internal.meaning.Severity;
-import io.rvi.bench.internal.stored.RunFiles;
-import io.rvi.bench.internal.survey.FleetRecord;
+import io.rvi.bench.internal.trial.survey.FleetRecord;
 import io.rvi.bench.report.Conditions;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.BundleIndex;
 import io.rvi.bench.result.BundleWriter;
 import io.rvi.bench.result.Environment;
 import io.rvi.bench.result.Section;
+import io.rvi.bench.result.internal.meaning.Severity;
+import io.rvi.bench.result.internal.stored.RunFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.rvi.bench.internal.engine;
 import io.rvi.bench.config.Assignment;
 import io.rvi.bench.config.Origin;
 import io.rvi.bench.config.RunKeys;
-import io.rvi.bench.internal.backend.BackendPath;
+import io.rvi.bench.lab.internal.backend.BackendPath;
 import io.rvi.bench.result.Json;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.engine;
 
+import io.rvi.bench.analysis.internal.engine.ExperimentAnalysis;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;

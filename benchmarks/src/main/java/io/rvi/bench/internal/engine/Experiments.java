@@ -1,6 +1,7 @@
 package io.rvi.bench.internal.engine;
 
-import io.rvi.bench.internal.input.KeyChecks;
+import io.rvi.bench.analysis.internal.engine.Analyses;
+import io.rvi.bench.config.internal.KeyChecks;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingType;
 import java.util.Comparator;

@@ -1,10 +1,10 @@
 package io.rvi.bench.internal.engine;
 
+import io.rvi.bench.analysis.internal.CellFilter;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.internal.analysis.CellFilter;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -1,9 +1,9 @@
 package io.rvi.bench.internal.engine;
 
+import io.rvi.bench.analysis.internal.CellFilter;
 import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.internal.analysis.CellFilter;
-import io.rvi.bench.internal.fleet.Fleet;
 import io.rvi.bench.lab.Lab;
+import io.rvi.bench.lab.internal.fleet.Fleet;
 import io.rvi.spi.Service;
 import io.rvi.spi.server.ServerBackend;
 import java.util.ArrayList;

@@ -1,17 +1,19 @@
 package io.rvi.bench.internal.engine;
 
 import io.rvi.api.Flush;
+import io.rvi.bench.analysis.internal.engine.Analyses;
+import io.rvi.bench.analysis.internal.engine.Planner;
 import io.rvi.bench.config.Grid;
 import io.rvi.bench.config.LoadShape;
 import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.config.internal.WorkloadKeys;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.LoadScope;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Workload;
-import io.rvi.bench.internal.cell.LabZooKeeper;
-import io.rvi.bench.internal.cell.Support;
-import io.rvi.bench.internal.input.WorkloadKeys;
+import io.rvi.bench.experiment.internal.cell.LabZooKeeper;
+import io.rvi.bench.experiment.internal.cell.Support;
 import io.rvi.bench.lab.Lab;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Feature;

@@ -1,16 +1,16 @@
 package io.rvi.bench.internal.engine;
 
+import io.rvi.bench.analysis.internal.CellFilter;
 import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.config.internal.Deviation;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.internal.analysis.CellFilter;
-import io.rvi.bench.internal.input.Deviation;
-import io.rvi.bench.internal.stored.Deviations;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.JvmSpec;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.ServiceSpec;
 import io.rvi.bench.result.Json;
+import io.rvi.bench.result.internal.stored.Deviations;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Settings;
 import io.rvi.spi.StartException;

@@ -1,9 +1,10 @@
 package io.rvi.bench.internal.engine;
 
+import io.rvi.bench.analysis.internal.CellFilter;
+import io.rvi.bench.analysis.internal.engine.Analyses;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Step;
-import io.rvi.bench.internal.analysis.CellFilter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

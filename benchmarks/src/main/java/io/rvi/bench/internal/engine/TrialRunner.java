@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.engine;
 
+import io.rvi.bench.analysis.internal.engine.Planner;
 import io.rvi.bench.experiment.CellFinding;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;

@@ -1,6 +1,6 @@
 /**
- * Plans and runs the registered experiments and evaluates their results, without depending on any
- * specific experiment.
+ * Plans and runs the trials of the registered experiments, without depending on any specific
+ * experiment.
  */
 @NullMarked
 package io.rvi.bench.internal.engine;

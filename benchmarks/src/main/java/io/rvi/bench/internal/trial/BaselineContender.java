@@ -1,9 +1,9 @@
 package io.rvi.bench.internal.trial;
 
 import io.rvi.api.Flush;
+import io.rvi.bench.analysis.internal.Floors;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Shape;
-import io.rvi.bench.internal.analysis.Floors;
 import io.rvi.bench.load.floor.FloorSpec;
 import java.io.IOException;
 import java.nio.file.Path;

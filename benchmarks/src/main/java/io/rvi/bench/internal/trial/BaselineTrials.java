@@ -8,6 +8,7 @@ import io.rvi.bench.experiment.FloorTrial;
 import io.rvi.bench.experiment.SaturationTrial;
 import io.rvi.bench.experiment.TrialException;
 import io.rvi.bench.experiment.Workload.Layout;
+import io.rvi.bench.experiment.internal.cell.CellSettings;
 import io.rvi.bench.internal.trial.LoadAudit.Extent;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.Lab;

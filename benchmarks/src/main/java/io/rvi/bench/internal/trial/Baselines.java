@@ -1,18 +1,18 @@
 package io.rvi.bench.internal.trial;
 
+import io.rvi.bench.analysis.internal.Floors;
+import io.rvi.bench.analysis.internal.Loads;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.FloorFinding;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.SlowLevel;
 import io.rvi.bench.experiment.SlowPlan;
 import io.rvi.bench.experiment.Step;
-import io.rvi.bench.internal.analysis.Floors;
-import io.rvi.bench.internal.analysis.Loads;
-import io.rvi.bench.internal.cell.SlowLevels;
-import io.rvi.bench.internal.fleet.Fleet;
-import io.rvi.bench.internal.host.Child;
-import io.rvi.bench.internal.host.LocalHost;
+import io.rvi.bench.experiment.internal.cell.SlowLevels;
 import io.rvi.bench.lab.LabException;
+import io.rvi.bench.lab.internal.fleet.Fleet;
+import io.rvi.bench.lab.internal.host.Child;
+import io.rvi.bench.lab.internal.host.LocalHost;
 import io.rvi.bench.lab.link.Delay;
 import io.rvi.bench.load.Arrivals;
 import io.rvi.bench.load.LoadResult;

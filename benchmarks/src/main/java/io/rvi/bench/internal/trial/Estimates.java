@@ -3,6 +3,7 @@ package io.rvi.bench.internal.trial;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Replication;
 import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.experiment.internal.cell.CellSettings;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.warmup.WarmUpLimits;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package io.rvi.bench.internal.trial;
 
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Slices;
-import io.rvi.bench.internal.marks.SliceMarks;
+import io.rvi.bench.experiment.internal.marks.SliceMarks;
 import io.rvi.bench.load.LoadResult;
 import io.rvi.bench.load.OpenLoopPlan;
 import io.rvi.bench.load.OperationsFile;

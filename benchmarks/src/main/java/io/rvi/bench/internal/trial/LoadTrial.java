@@ -1,5 +1,8 @@
 package io.rvi.bench.internal.trial;
 
+import io.rvi.bench.analysis.internal.Layouts;
+import io.rvi.bench.analysis.internal.LoadFigures;
+import io.rvi.bench.analysis.internal.Loads;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.LoadBytes;
 import io.rvi.bench.experiment.LoadConditions;
@@ -8,9 +11,7 @@ import io.rvi.bench.experiment.RawFiles;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.TrialException;
-import io.rvi.bench.internal.analysis.Layouts;
-import io.rvi.bench.internal.analysis.LoadFigures;
-import io.rvi.bench.internal.analysis.Loads;
+import io.rvi.bench.experiment.internal.cell.CellSettings;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.load.Arrivals;
 import io.rvi.bench.load.ClosedLoop;

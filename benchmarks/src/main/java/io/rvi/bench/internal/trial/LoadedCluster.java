@@ -6,7 +6,7 @@ import io.rvi.bench.check.RecordedProducer;
 import io.rvi.bench.experiment.AckAudit;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.TrialException;
-import io.rvi.bench.internal.audit.CheckedLoad;
+import io.rvi.bench.internal.trial.audit.CheckedLoad;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.fault.Scene;
 import io.rvi.bench.load.LoadResult;

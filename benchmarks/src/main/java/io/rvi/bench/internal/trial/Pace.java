@@ -1,6 +1,7 @@
 package io.rvi.bench.internal.trial;
 
 import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.internal.cell.CellSettings;
 import io.rvi.bench.load.OperationLog;
 import java.time.Duration;
 import java.util.Arrays;

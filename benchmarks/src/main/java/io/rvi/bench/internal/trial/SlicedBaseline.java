@@ -1,11 +1,11 @@
 package io.rvi.bench.internal.trial;
 
+import io.rvi.bench.analysis.internal.Floors;
+import io.rvi.bench.analysis.internal.Loads;
 import io.rvi.bench.experiment.FloorFinding;
 import io.rvi.bench.experiment.Shape;
-import io.rvi.bench.internal.analysis.Floors;
-import io.rvi.bench.internal.analysis.Loads;
-import io.rvi.bench.internal.fleet.Fleet;
-import io.rvi.bench.internal.host.LocalHost;
+import io.rvi.bench.lab.internal.fleet.Fleet;
+import io.rvi.bench.lab.internal.host.LocalHost;
 import io.rvi.bench.lab.link.Delay;
 import io.rvi.bench.load.LoadResult;
 import io.rvi.bench.load.OpenLoopPlan;

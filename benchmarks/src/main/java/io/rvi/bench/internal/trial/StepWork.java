@@ -1,8 +1,8 @@
 package io.rvi.bench.internal.trial;
 
 import io.rvi.bench.experiment.TrialException;
-import io.rvi.bench.internal.fleet.Fleet;
 import io.rvi.bench.lab.LabException;
+import io.rvi.bench.lab.internal.fleet.Fleet;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;

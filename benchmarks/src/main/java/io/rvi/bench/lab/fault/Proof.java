@@ -1,6 +1,6 @@
 package io.rvi.bench.lab.fault;
 
-import io.rvi.bench.internal.fleet.Fleet;
+import io.rvi.bench.lab.internal.fleet.Fleet;
 
 /**
  * Whether a fault landed, and how that is known.

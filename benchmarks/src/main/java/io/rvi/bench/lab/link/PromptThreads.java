@@ -1,7 +1,7 @@
 package io.rvi.bench.lab.link;
 
 import io.netty.util.concurrent.DefaultThreadFactory;
-import io.rvi.bench.internal.host.Linux;
+import io.rvi.bench.lab.internal.host.Linux;
 import java.util.concurrent.ThreadFactory;
 
 /**

@@ -1,7 +1,7 @@
 package io.rvi.bench.load.floor;
 
-import io.rvi.bench.internal.fleet.Fleet;
-import io.rvi.bench.internal.host.LocalHost;
+import io.rvi.bench.lab.internal.fleet.Fleet;
+import io.rvi.bench.lab.internal.host.LocalHost;
 import io.rvi.bench.load.Arrivals;
 import io.rvi.bench.load.LoadResult;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package io.rvi.bench.load.floor;
 
 import io.rvi.api.Flush;
-import io.rvi.bench.internal.host.Child;
-import io.rvi.bench.internal.host.Place;
-import io.rvi.bench.internal.payload.Payloads;
+import io.rvi.bench.check.internal.Payloads;
+import io.rvi.bench.lab.internal.host.Child;
+import io.rvi.bench.lab.internal.host.Place;
 import io.rvi.spi.Endpoint;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,8 +1,8 @@
 package io.rvi.bench.load.floor;
 
-import io.rvi.bench.internal.host.Child;
-import io.rvi.bench.internal.host.Host;
-import io.rvi.bench.internal.host.Place;
+import io.rvi.bench.lab.internal.host.Child;
+import io.rvi.bench.lab.internal.host.Host;
+import io.rvi.bench.lab.internal.host.Place;
 import io.rvi.bench.load.Arrivals;
 import io.rvi.bench.load.LoadResult;
 import io.rvi.bench.load.OpenLoopPlan;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.rvi.api.Flush;
-import io.rvi.bench.internal.host.LocalHost;
+import io.rvi.bench.lab.internal.host.LocalHost;
 import io.rvi.bench.load.Outcome;
 import java.nio.file.Path;
 import java.time.Duration;

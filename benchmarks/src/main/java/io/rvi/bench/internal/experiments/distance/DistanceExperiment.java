@@ -1,17 +1,18 @@
 package io.rvi.bench.internal.experiments.distance;
 
+import io.rvi.bench.analysis.internal.Groups;
 import io.rvi.bench.config.Grid;
 import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.config.internal.KeyChecks;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
-import io.rvi.bench.internal.analysis.Groups;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.internal.engine.Trial;
-import io.rvi.bench.internal.input.KeyChecks;
+import io.rvi.bench.internal.experiments.distance.analysis.Distance;
 import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.bench.internal.trial.Room;
 import io.rvi.bench.internal.trial.Slicing;

@@ -1,10 +1,11 @@
 package io.rvi.bench.internal.experiments.distance;
 
+import io.rvi.bench.analysis.internal.Floors;
+import io.rvi.bench.analysis.internal.Loads;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
-import io.rvi.bench.internal.analysis.Floors;
-import io.rvi.bench.internal.analysis.Loads;
+import io.rvi.bench.internal.experiments.distance.analysis.Distance;
 import io.rvi.bench.internal.trial.BaselineContender;
 import io.rvi.bench.internal.trial.Contender;
 import io.rvi.bench.internal.trial.Estimates;

@@ -6,6 +6,7 @@ import io.rvi.api.LogRecord;
 import io.rvi.api.ReplicatedLog;
 import io.rvi.bench.check.Payload;
 import io.rvi.bench.experiment.TrialException;
+import io.rvi.bench.internal.experiments.durability.analysis.AckFile;
 import io.rvi.bench.internal.trial.Waiting;
 import io.rvi.spi.OfflineLog;
 import java.io.IOException;

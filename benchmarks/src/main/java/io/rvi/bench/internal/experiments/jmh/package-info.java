@@ -1,4 +1,4 @@
-/** Derives citable figures, tables and a file of scores from JMH's JSON results. */
+/** Registers the JMH benchmarks as an experiment. */
 @NullMarked
 package io.rvi.bench.internal.experiments.jmh;
 

@@ -1,14 +1,14 @@
 package io.rvi.bench.internal.experiments.latency;
 
+import io.rvi.bench.analysis.internal.Groups;
+import io.rvi.bench.analysis.internal.Layouts;
+import io.rvi.bench.analysis.internal.Loads;
+import io.rvi.bench.analysis.internal.Pairing;
+import io.rvi.bench.analysis.internal.SharedClusters;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
-import io.rvi.bench.internal.analysis.Groups;
-import io.rvi.bench.internal.analysis.Layouts;
-import io.rvi.bench.internal.analysis.Loads;
-import io.rvi.bench.internal.analysis.Pairing;
-import io.rvi.bench.internal.analysis.SharedClusters;
 import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.internal.trial.BaselineContender;
 import io.rvi.bench.internal.trial.Contender;

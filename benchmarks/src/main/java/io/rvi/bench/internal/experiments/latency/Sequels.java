@@ -1,7 +1,7 @@
 package io.rvi.bench.internal.experiments.latency;
 
+import io.rvi.bench.analysis.internal.SharedClusters;
 import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.internal.analysis.SharedClusters;
 import io.rvi.bench.internal.trial.Contender;
 import io.rvi.bench.internal.trial.Sequel;
 import io.rvi.bench.internal.trial.TrialContext;

@@ -1,8 +1,8 @@
 package io.rvi.bench.internal.experiments.outage;
 
+import io.rvi.bench.analysis.internal.Predictions;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.OutageEvent;
-import io.rvi.bench.internal.analysis.Predictions;
 
 /** Which events stop writes until they are undone, by a cell's declared protocol. */
 final class ExpectedStops {

@@ -1,8 +1,10 @@
 package io.rvi.bench.internal.experiments.outage;
 
+import io.rvi.bench.analysis.internal.LoadFigures;
 import io.rvi.bench.config.ExperimentChoice;
 import io.rvi.bench.config.Grid;
 import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.config.internal.KeyChecks;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.OutageEvent;
 import io.rvi.bench.experiment.OutageFinding;
@@ -11,12 +13,11 @@ import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Replication;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
-import io.rvi.bench.internal.analysis.LoadFigures;
+import io.rvi.bench.experiment.internal.cell.CellSettings;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.Task;
-import io.rvi.bench.internal.input.KeyChecks;
-import io.rvi.bench.internal.trial.CellSettings;
+import io.rvi.bench.internal.experiments.outage.analysis.OutageAnalysis;
 import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.bench.internal.trial.LoadedCluster;
 import io.rvi.bench.internal.trial.TrialContext;

@@ -6,7 +6,7 @@ import io.rvi.bench.experiment.OutageFinding;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.TrialException;
-import io.rvi.bench.internal.trial.CellSettings;
+import io.rvi.bench.experiment.internal.cell.CellSettings;
 import io.rvi.bench.internal.trial.LoadedCluster;
 import io.rvi.bench.internal.trial.StepWork;
 import io.rvi.bench.internal.trial.TrialContext;

@@ -3,6 +3,7 @@ package io.rvi.bench.internal.experiments.outage;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.OutageEvent;
 import io.rvi.bench.internal.engine.PlanDraft;
+import io.rvi.bench.internal.experiments.outage.analysis.OutageAnalysis;
 import io.rvi.spi.Feature;
 import java.util.List;
 import java.util.Set;

@@ -3,7 +3,7 @@ package io.rvi.bench.internal.experiments.outage;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellCluster;
 import io.rvi.bench.experiment.OutageEvent;
-import io.rvi.bench.internal.trial.CellSettings;
+import io.rvi.bench.experiment.internal.cell.CellSettings;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.model.Detection;

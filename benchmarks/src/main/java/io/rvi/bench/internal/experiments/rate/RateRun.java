@@ -1,6 +1,9 @@
 package io.rvi.bench.internal.experiments.rate;
 
 import io.rvi.api.LogClient;
+import io.rvi.bench.analysis.internal.Layouts;
+import io.rvi.bench.analysis.internal.RateGroups;
+import io.rvi.bench.analysis.internal.Rules;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.RateFinding;
@@ -10,10 +13,8 @@ import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.TrialException;
 import io.rvi.bench.experiment.Workload.Layout;
-import io.rvi.bench.internal.analysis.Layouts;
-import io.rvi.bench.internal.analysis.RateGroups;
-import io.rvi.bench.internal.analysis.Rules;
-import io.rvi.bench.internal.marks.SliceMarks;
+import io.rvi.bench.experiment.internal.marks.SliceMarks;
+import io.rvi.bench.internal.experiments.rate.analysis.RateClimb;
 import io.rvi.bench.internal.trial.ClusterWarmUp;
 import io.rvi.bench.internal.trial.LoadTrial;
 import io.rvi.bench.internal.trial.LoadedCluster;

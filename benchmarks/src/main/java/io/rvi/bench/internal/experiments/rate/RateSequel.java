@@ -1,11 +1,11 @@
 package io.rvi.bench.internal.experiments.rate;
 
+import io.rvi.bench.analysis.internal.SharedClusters;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.RateFinding;
 import io.rvi.bench.experiment.RatePlan;
 import io.rvi.bench.experiment.Step;
-import io.rvi.bench.internal.analysis.SharedClusters;
 import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.bench.internal.trial.Sequel;
 import io.rvi.bench.internal.trial.TrialContext;

@@ -3,7 +3,7 @@ package io.rvi.bench.internal.experiments.slow;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.SlowLevel;
 import io.rvi.bench.experiment.SlowPlan;
-import io.rvi.bench.internal.cell.SlowLevels;
+import io.rvi.bench.experiment.internal.cell.SlowLevels;
 import io.rvi.bench.lab.Lab;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.LogBackend;

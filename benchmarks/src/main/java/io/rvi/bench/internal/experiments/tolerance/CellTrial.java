@@ -1,12 +1,12 @@
 package io.rvi.bench.internal.experiments.tolerance;
 
+import io.rvi.bench.analysis.internal.Loads;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellFinding;
 import io.rvi.bench.experiment.LossFinding;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.TrialException;
-import io.rvi.bench.internal.analysis.Loads;
 import io.rvi.bench.internal.trial.StepWork;
 import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.lab.Cluster;

@@ -1,13 +1,13 @@
 package io.rvi.bench.internal.experiments.tolerance;
 
 import io.rvi.api.NodeId;
+import io.rvi.bench.analysis.internal.Predictions;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CrashFinding;
 import io.rvi.bench.experiment.CrashVariant;
 import io.rvi.bench.experiment.DecisionTable.Tolerance;
 import io.rvi.bench.experiment.TrialException;
-import io.rvi.bench.internal.analysis.Predictions;
-import io.rvi.bench.internal.trial.CellSettings;
+import io.rvi.bench.experiment.internal.cell.CellSettings;
 import io.rvi.bench.load.OperationLog;
 import io.rvi.spi.StartException;
 import java.util.List;

@@ -1,9 +1,10 @@
 package io.rvi.bench.internal.experiments.tolerance;
 
+import io.rvi.bench.analysis.internal.CrashCounts;
 import io.rvi.bench.experiment.CellFinding;
 import io.rvi.bench.experiment.CrashFinding;
 import io.rvi.bench.experiment.LossFinding;
-import io.rvi.bench.internal.analysis.CrashCounts;
+import io.rvi.bench.internal.experiments.tolerance.analysis.Colocation;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -18,6 +18,8 @@ import io.rvi.bench.experiment.DurabilityTable;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.internal.experiments.durability.analysis.AckFile;
+import io.rvi.bench.internal.experiments.durability.analysis.DurabilityTables;
 import io.rvi.bench.lab.Topology;
 import io.rvi.spi.TruncatedRecords;
 import java.io.IOException;

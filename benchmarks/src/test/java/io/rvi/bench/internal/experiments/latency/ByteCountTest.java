@@ -2,7 +2,7 @@ package io.rvi.bench.internal.experiments.latency;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.internal.host.LocalHost;
+import io.rvi.bench.lab.internal.host.LocalHost;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

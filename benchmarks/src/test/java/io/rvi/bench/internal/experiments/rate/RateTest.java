@@ -19,6 +19,8 @@ import io.rvi.bench.experiment.RungVerdict;
 import io.rvi.bench.experiment.SampleLoads;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
+import io.rvi.bench.internal.experiments.rate.analysis.RateClimb;
+import io.rvi.bench.internal.experiments.rate.analysis.RateTables;
 import io.rvi.bench.internal.trial.StepWork;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.Arrivals;

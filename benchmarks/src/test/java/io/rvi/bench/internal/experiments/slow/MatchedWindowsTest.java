@@ -2,6 +2,8 @@ package io.rvi.bench.internal.experiments.slow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rvi.bench.analysis.internal.RunData;
+import io.rvi.bench.analysis.internal.engine.Verdict;
 import io.rvi.bench.config.ConfigSources;
 import io.rvi.bench.config.RunConfigReader;
 import io.rvi.bench.experiment.Cell;
@@ -10,13 +12,12 @@ import io.rvi.bench.experiment.SlowFinding;
 import io.rvi.bench.experiment.SlowFinding.Roles;
 import io.rvi.bench.experiment.SlowFindings;
 import io.rvi.bench.experiment.SlowLevel;
-import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.engine.PlanDraft;
-import io.rvi.bench.internal.engine.Verdict;
-import io.rvi.bench.internal.experiments.slow.report.SlowReporter;
-import io.rvi.bench.internal.report.Described;
+import io.rvi.bench.internal.experiments.slow.analysis.SlowAnalysis;
+import io.rvi.bench.internal.experiments.slow.analysis.SlowReporter;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.report.RunJson;
+import io.rvi.bench.report.internal.Described;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.Validity;
 import java.io.IOException;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.api.NodeId;
 import io.rvi.api.TopicDescription;
+import io.rvi.bench.analysis.internal.SlowTables;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.PlannedTime;
@@ -14,7 +15,6 @@ import io.rvi.bench.experiment.SlowFindings;
 import io.rvi.bench.experiment.SlowLevel;
 import io.rvi.bench.experiment.SlowTable;
 import io.rvi.bench.experiment.Step;
-import io.rvi.bench.internal.analysis.SlowTables;
 import io.rvi.bench.load.Arrivals;
 import io.rvi.bench.load.OpenLoop;
 import io.rvi.bench.load.OpenLoopPlan;

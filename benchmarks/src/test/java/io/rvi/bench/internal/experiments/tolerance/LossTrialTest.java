@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rvi.api.Flush;
+import io.rvi.bench.analysis.internal.Predictions;
 import io.rvi.bench.check.Checker;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellCluster;
@@ -12,7 +13,6 @@ import io.rvi.bench.experiment.LossFinding;
 import io.rvi.bench.experiment.LossVariant;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.TrialException;
-import io.rvi.bench.internal.analysis.Predictions;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;

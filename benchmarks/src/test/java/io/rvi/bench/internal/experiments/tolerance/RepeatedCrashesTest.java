@@ -3,10 +3,10 @@ package io.rvi.bench.internal.experiments.tolerance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.api.NodeId;
+import io.rvi.bench.analysis.internal.CrashCounts;
 import io.rvi.bench.experiment.AckAudit;
 import io.rvi.bench.experiment.CrashFinding;
 import io.rvi.bench.experiment.DecisionTable.Tolerance;
-import io.rvi.bench.internal.analysis.CrashCounts;
 import io.rvi.bench.load.OutcomeCounts;
 import java.util.Arrays;
 import java.util.List;

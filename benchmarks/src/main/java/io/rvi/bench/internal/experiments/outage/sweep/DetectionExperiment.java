@@ -2,6 +2,7 @@ package io.rvi.bench.internal.experiments.outage.sweep;
 
 import io.rvi.bench.config.Grid;
 import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.config.internal.KeyChecks;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellCluster;
 import io.rvi.bench.experiment.Plan;
@@ -11,7 +12,8 @@ import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.internal.experiments.outage.OutageCluster;
 import io.rvi.bench.internal.experiments.outage.OutageExperiment;
 import io.rvi.bench.internal.experiments.outage.Timers;
-import io.rvi.bench.internal.input.KeyChecks;
+import io.rvi.bench.internal.experiments.outage.sweep.analysis.DetectionAnalysis;
+import io.rvi.bench.internal.experiments.outage.sweep.analysis.SweepFinding;
 import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.lab.Topology;

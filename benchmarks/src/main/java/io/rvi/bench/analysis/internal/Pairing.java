@@ -1,0 +1,68 @@
+package io.rvi.bench.analysis.internal;
+
+import io.rvi.bench.analysis.internal.PairedRatio.Series;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Findings;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Tables;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/** What follows from measuring loads in slices, on clusters that are alive together. */
+public final class Pairing {
+
+  private Pairing() {}
+
+  /**
+   * Whether a plan's grid is loaded that way. A plan without rounds gives each cell its own step.
+   */
+  public static boolean applies(Plan plan) {
+    return Rules.of(plan).pairsLoads() && plan.shape().rounds() != null;
+  }
+
+  /** The repetitions of the grid's loads that comparing them takes. */
+  public static int repetitionsNeeded(Plan plan) {
+    return applies(plan) ? LoadFigures.forksNeeded(plan) : Tables.FORKS_FOR_INTERVAL;
+  }
+
+  /** Whether the grid's nodes run in the client's JVM while under load, whatever their topology. */
+  public static boolean isInOneJvm(Plan plan) {
+    return plan.load() != null && Objects.equals(plan.load().oneJvm(), true);
+  }
+
+  /** Whether some repetition had a cell and another backend's counterpart in different sets. */
+  public static boolean wasApart(Plan plan, Findings findings, Cell cell) {
+    return plan.cells().stream()
+        .filter(other -> areCounterparts(cell, other))
+        .anyMatch(
+            other -> PairedRatio.wereApart(medians(findings, cell), medians(findings, other)));
+  }
+
+  /**
+   * Whether two cells have the same replica count, flush class and record size, but not the same
+   * backend.
+   */
+  public static boolean areCounterparts(Cell one, Cell other) {
+    return !one.backend().equals(other.backend())
+        && one.replicas() == other.replicas()
+        && one.flush() == other.flush()
+        && one.recordBytes() == other.recordBytes();
+  }
+
+  /** The medians of a cell's slices, by repetition. */
+  public static List<Series> medians(Findings findings, Cell cell) {
+    return medians(findings, cell.name());
+  }
+
+  /** The same by the cell's name. */
+  public static List<Series> medians(Findings findings, String cell) {
+    return findings.cells().stream()
+        .filter(found -> found.cell().equals(cell))
+        .flatMap(
+            found ->
+                Stream.ofNullable(found.load())
+                    .flatMap(load -> Series.of(found.fork(), load.slices())))
+        .toList();
+  }
+}

@@ -1,0 +1,50 @@
+package io.rvi.bench.analysis.internal.engine;
+
+import io.rvi.bench.analysis.internal.CellFilter;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Prediction;
+import java.util.List;
+import java.util.ServiceLoader;
+import java.util.function.Function;
+
+/** The registered analyses. Their order decides step seeds, so new ones go last. */
+public final class Analyses {
+  private static final List<ExperimentAnalysis> ALL =
+      ServiceLoader.load(ExperimentAnalysis.class, ExperimentAnalysis.class.getClassLoader())
+          .stream()
+          .map(ServiceLoader.Provider::get)
+          .toList();
+
+  private Analyses() {}
+
+  /** All of them, in registration order. */
+  public static List<ExperimentAnalysis> all() {
+    return ALL;
+  }
+
+  /** What all of them contribute, in registration order. */
+  public static <T> List<T> collect(Function<ExperimentAnalysis, List<T>> part) {
+    return ALL.stream().map(part).flatMap(List::stream).toList();
+  }
+
+  /** The analysis of an experiment, which every experiment must have. */
+  public static ExperimentAnalysis named(String name) {
+    return ALL.stream()
+        .filter(one -> one.name().equals(name))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new IllegalStateException(
+                    "experiment "
+                        + name
+                        + " has no analysis; list one in META-INF/services/"
+                        + ExperimentAnalysis.class.getName()));
+  }
+
+  /** What theory expects of the backends that declare a protocol. */
+  public static List<Prediction> predictions(Plan plan) {
+    Plan declared = CellFilter.plan(plan, Cell::declaresProtocol);
+    return collect(experiment -> experiment.predictions(declared));
+  }
+}

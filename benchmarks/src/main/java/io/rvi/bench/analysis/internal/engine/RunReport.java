@@ -1,0 +1,234 @@
+package io.rvi.bench.analysis.internal.engine;
+
+import io.rvi.bench.analysis.internal.CellWarnings;
+import io.rvi.bench.analysis.internal.DecisionTables;
+import io.rvi.bench.analysis.internal.RunData;
+import io.rvi.bench.analysis.internal.raw.RawCheck;
+import io.rvi.bench.experiment.Findings;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.internal.marks.Warning;
+import io.rvi.bench.report.Conditions;
+import io.rvi.bench.report.Derived;
+import io.rvi.bench.report.DerivedTables;
+import io.rvi.bench.report.internal.Bases;
+import io.rvi.bench.report.internal.DecisionView;
+import io.rvi.bench.report.internal.Described;
+import io.rvi.bench.report.internal.ExperimentReport;
+import io.rvi.bench.report.internal.ReportData;
+import io.rvi.bench.report.internal.ReportDocument;
+import io.rvi.bench.report.internal.document.Block;
+import io.rvi.bench.report.internal.document.Section;
+import io.rvi.bench.report.internal.document.TextRenderer;
+import io.rvi.bench.result.Bundle;
+import io.rvi.bench.result.BundleException;
+import io.rvi.bench.result.BundleWriter;
+import io.rvi.bench.result.FigureId;
+import io.rvi.bench.result.Json;
+import io.rvi.bench.result.internal.meaning.Basis;
+import io.rvi.bench.result.internal.meaning.Meanings;
+import io.rvi.bench.result.internal.meaning.Problem;
+import io.rvi.bench.result.internal.meaning.Qualifiers;
+import io.rvi.bench.result.internal.stored.Deviations;
+import io.rvi.bench.result.internal.stored.Interruptions;
+import io.rvi.bench.result.internal.stored.MeaningFiles;
+import io.rvi.bench.result.internal.stored.RunFiles;
+import io.rvi.bench.stats.Mark;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Everything that the registered experiments derive from a run. */
+public final class RunReport {
+  private final List<ExperimentReport> reports = reports();
+  private final RunData run;
+  private @Nullable List<Described> headline;
+  private @Nullable List<Described> others;
+  private @Nullable ReportDocument document;
+
+  /** The report of a finished run. */
+  public RunReport(RunData run) {
+    this.run = run;
+  }
+
+  /** The report of a bundle that has findings. */
+  public static RunReport of(Bundle bundle) throws BundleException {
+    Plan plan = RunFiles.plan(bundle.read(RunFiles.PLAN));
+    Findings findings = RunFiles.read(bundle.read(RunFiles.FINDINGS), Findings.class);
+    return new RunReport(new RunData(plan, findings, bundle.directory()));
+  }
+
+  /** Parses a file of a bundle. Malformed content counts as damage. */
+  public static <T> T parse(Bundle bundle, String path, Function<String, T> parser)
+      throws BundleException {
+    try {
+      return parser.apply(bundle.read(path));
+    } catch (IllegalArgumentException e) {
+      throw BundleException.damaged(
+          "bundle " + bundle.id() + ": " + path + ": " + e.getMessage(), e);
+    }
+  }
+
+  /** The part of every registered experiment, in their order. */
+  public static List<ExperimentReport> reports() {
+    return Analyses.all().stream().map(ExperimentAnalysis::report).toList();
+  }
+
+  /** The findings that do not follow from the raw files, each naming its file. */
+  public List<String> check() {
+    RawCheck check = new RawCheck(run);
+    reports.forEach(report -> report.check(run, check));
+    return check.complaints();
+  }
+
+  /** The figures and tables of {@code derived/}. */
+  public Derived derive() throws IOException {
+    return new Derived(
+        run.table(), Described.figures(headline()), Described.figures(others()), files());
+  }
+
+  /** The basis of every figure. */
+  public Map<FigureId, Basis> bases() throws IOException {
+    Bases bases = new Bases(run);
+    Map<FigureId, Basis> all = new LinkedHashMap<>();
+    Stream.concat(headline().stream(), others().stream())
+        .forEach(one -> all.put(one.figure().id(), bases.of(one)));
+    return all;
+  }
+
+  /** What the table and the notes of these figures say in words, as values. */
+  public Qualifiers qualifiers(Predicate<FigureId> figures) throws IOException {
+    Map<String, List<Mark>> marks = new HashMap<>();
+    CellWarnings.of(run.plan(), run.findings())
+        .forEach(
+            (cell, warnings) ->
+                marks.put(cell, warnings.stream().map(Warning::mark).distinct().toList()));
+    marks.values().removeIf(List::isEmpty);
+    return new Qualifiers(
+        Qualifiers.VERSION,
+        DecisionTables.isPreview(run.plan()),
+        new Bases(run).isCold(),
+        run.read(Interruptions.PATH, Interruptions.class)
+            .map(all -> all.interruptions().size())
+            .orElse(0),
+        marks,
+        Described.pooled(
+            Stream.concat(headline().stream(), others().stream())
+                .filter(one -> figures.test(one.figure().id()))
+                .toList()));
+  }
+
+  private List<Described> headline() {
+    if (headline == null) {
+      headline = reports.stream().flatMap(report -> report.headlineFigures(run).stream()).toList();
+    }
+    return headline;
+  }
+
+  private List<Described> others() throws IOException {
+    if (others == null) {
+      List<Described> all = new ArrayList<>();
+      for (ExperimentReport report : reports) {
+        all.addAll(report.figures(run));
+      }
+      others = all;
+    }
+    return others;
+  }
+
+  /** The derived tables and the verdicts on claims, by file name. */
+  public Map<String, String> files() {
+    Map<String, String> files = new TreeMap<>();
+    reports.forEach(report -> files.putAll(report.files(run)));
+    files.put(DerivedTables.CLAIMS, RunFiles.write(ClaimJudge.of(run)));
+    return files;
+  }
+
+  /** The experiments' own sections, the supporting ones last. */
+  public List<Section> tables() {
+    List<Section> tables = new ArrayList<>();
+    reports.forEach(report -> tables.addAll(report.tables(run)));
+    reports.forEach(report -> tables.addAll(report.supportingTables(run)));
+    return tables;
+  }
+
+  /** The contents of {@code report/}, by path. */
+  public Map<String, String> render(
+      Derived derived, Conditions.Standing standing, Meanings meanings) throws IOException {
+    Conditions conditions =
+        Conditions.of(standing, read(Conditions.CONFIG_PATH), read(Conditions.ENV_PATH));
+    if (run.has("config/" + RunFiles.COMMAND)) {
+      String command = read("config/" + RunFiles.COMMAND).strip();
+      conditions = new Conditions(standing, conditions.facts(), command, conditions.processors());
+    }
+    ReportData data =
+        ReportData.of(
+            derived,
+            meanings,
+            qualifiers(figure -> true),
+            conditions,
+            read(RunFiles.PLAN),
+            read(Conditions.PARITY_PATH),
+            tables());
+    if (run.has(ReportData.BACKENDS_PATH)) {
+      data = data.withBackends(read(ReportData.BACKENDS_PATH));
+    }
+    if (run.has(Deviations.PATH)) {
+      data = data.withDeviations(read(Deviations.PATH));
+    }
+    document = new ReportDocument(reports, data);
+    return document.files();
+  }
+
+  private String read(String path) throws IOException {
+    return Files.readString(run.path(path));
+  }
+
+  /** Writes {@code derived/} and {@code report/} into the run's sealed bundle. */
+  public void write(BundleWriter writer, Conditions.Standing standing, List<Problem> problems)
+      throws IOException {
+    Derived derived = derive();
+    derived.write(writer);
+    Map<FigureId, Basis> bases = bases();
+    MeaningFiles.writeBases(writer, bases);
+    MeaningFiles.writeProblems(writer, problems);
+    MeaningFiles.writeQualifiers(writer, qualifiers(figure -> true));
+    for (Map.Entry<String, String> file :
+        render(derived, standing, MeaningFiles.of(bases, problems)).entrySet()) {
+      writer.add(io.rvi.bench.result.Section.REPORT, file.getKey(), file.getValue());
+    }
+  }
+
+  /** The lines that a run prints once its failure trials are over; it needs no bundle yet. */
+  public List<String> early(int width) {
+    List<Block> blocks = new ArrayList<>();
+    reports.forEach(report -> blocks.addAll(report.earlyTables(run)));
+    return TextRenderer.render(blocks, width);
+  }
+
+  /** The lines that a run prints after {@link #write}. */
+  public List<String> summary(int width) {
+    List<Block> blocks = new ArrayList<>(DecisionView.summary(reports, run));
+    if (document != null) {
+      blocks.add(new Block.Paragraph(""));
+      blocks.addAll(document.decision());
+    }
+    return TextRenderer.render(blocks, width);
+  }
+
+  /** What {@code run --json} prints after {@link #write}. */
+  public String json() {
+    ObjectNode root = (ObjectNode) Json.parse(RunFiles.write(run.table()));
+    reports.forEach(report -> report.addJson(run, root));
+    return Json.text(root);
+  }
+}

@@ -1,0 +1,182 @@
+package io.rvi.bench.analysis.internal.engine;
+
+import io.rvi.api.Flush;
+import io.rvi.bench.analysis.internal.Floors;
+import io.rvi.bench.analysis.internal.Layouts;
+import io.rvi.bench.analysis.internal.Pairing;
+import io.rvi.bench.analysis.internal.Repetitions;
+import io.rvi.bench.analysis.internal.Rules;
+import io.rvi.bench.analysis.internal.SharedClusters;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Replication;
+import io.rvi.bench.experiment.Step;
+import io.rvi.bench.load.floor.FloorSpec;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.function.BiFunction;
+
+/**
+ * Puts cells and floors in an order drawn from a seed: floors, cells, floors for each group of
+ * cells that share them, so that a drift of the machine meets both.
+ */
+public final class StepOrder {
+
+  private final Rules rules;
+  private final boolean isPaired;
+  private final Random random;
+  private final Repetitions repetitions;
+  private final SharedClusters sharing;
+
+  private StepOrder(Plan plan) {
+    this.rules = Rules.of(plan);
+    this.isPaired = Pairing.applies(plan);
+    this.random = new Random(plan.seed());
+    this.repetitions = Repetitions.of(plan);
+    this.sharing = new SharedClusters(plan);
+  }
+
+  /** The grid's steps, then each experiment's. A seed must keep giving the same order. */
+  public static List<Step> of(Plan plan) {
+    StepOrder order = new StepOrder(plan);
+    List<Step> steps =
+        order.repetitions.sharesClusters()
+            ? order.onSharedClusters(plan.cells())
+            : order.onOwnClusters(plan.cells());
+    if (!Layouts.isSingle(plan.shape())) {
+      // The baseline replicates one log for one sender.
+      steps.removeIf(Step.FloorStep.class::isInstance);
+    }
+    steps.addAll(Analyses.collect(experiment -> experiment.steps(plan, order)));
+    if (order.rules.runsFailuresFirst()) {
+      steps.sort(Comparator.comparing(step -> !isEarly(plan, step)));
+    }
+    return steps;
+  }
+
+  /** Whether a step only counts failures or times their stalls. */
+  private static boolean isEarly(Plan plan, Step step) {
+    return Analyses.all().stream().anyMatch(experiment -> experiment.isEarly(plan, step));
+  }
+
+  /** The steps of each item in each repetition; every repetition shuffles the items again. */
+  public <T> List<Step> repeated(
+      int forks, List<T> items, BiFunction<T, Integer, List<Step>> each) {
+    List<Step> steps = new ArrayList<>();
+    for (int fork = 0; fork < forks; fork++) {
+      for (T item : shuffled(items)) {
+        steps.addAll(each.apply(item, fork));
+      }
+    }
+    return steps;
+  }
+
+  /** Each repetition: baselines, loads, the baselines again, then crashes. */
+  private List<Step> onSharedClusters(List<Cell> cells) {
+    List<Step> steps = new ArrayList<>();
+    for (int fork = 0; fork < repetitions.most(); fork++) {
+      Map<Cell, List<Cell>> clusters = new LinkedHashMap<>();
+      List<FloorSpec> floors = new ArrayList<>();
+      List<Step> crashes = new ArrayList<>();
+      for (Cell cell : shuffled(cells)) {
+        if (repetitions.loads(cell, fork)) {
+          clusters.computeIfAbsent(sharing.clusterOf(cell), absent -> new ArrayList<>()).add(cell);
+          Arrays.stream(Replication.values()).map(Group.of(cell)::floor).forEach(floors::add);
+        }
+        if (repetitions.crashes(cell, fork)) {
+          crashes.add(new Step.CellStep(cell, fork));
+        }
+      }
+      if (isPaired) {
+        // One step has all clusters, and runs the baselines among them.
+        List<Cell> all = clusters.values().stream().flatMap(List::stream).toList();
+        if (!all.isEmpty()) {
+          addFloors(floors, fork, steps);
+          steps.add(loadStep(all, fork));
+        }
+        steps.addAll(crashes);
+        continue;
+      }
+      if (rules.limitsBaselines() && !repetitions.hasBaselines(fork)) {
+        floors.clear();
+      }
+      addFloors(floors, fork, steps);
+      for (List<Cell> together : clusters.values()) {
+        steps.add(loadStep(together, fork));
+      }
+      addFloors(floors, fork, steps);
+      steps.addAll(crashes);
+    }
+    return steps;
+  }
+
+  /** The order of plans without rounds. {@code RunJson.plan} relies on it. */
+  private List<Step> onOwnClusters(List<Cell> cells) {
+    Map<Group, List<Cell>> groups = new LinkedHashMap<>();
+    for (Cell cell : cells) {
+      groups.computeIfAbsent(Group.of(cell), absent -> new ArrayList<>()).add(cell);
+    }
+    List<Step> steps = new ArrayList<>();
+    for (int fork = 0; fork < repetitions.most(); fork++) {
+      int repetition = fork;
+      for (Group group : shuffled(groups.keySet())) {
+        List<Cell> own =
+            groups.getOrDefault(group, List.of()).stream()
+                .filter(cell -> repetitions.has(cell, repetition))
+                .toList();
+        List<FloorSpec> floors =
+            own.stream().anyMatch(cell -> repetitions.loads(cell, repetition))
+                ? shuffled(Arrays.stream(Replication.values()).map(group::floor).toList())
+                : List.of();
+        addFloors(floors, fork, steps);
+        for (Cell cell : shuffled(own)) {
+          steps.add(new Step.CellStep(cell, fork));
+        }
+        addFloors(floors, fork, steps);
+      }
+    }
+    return steps;
+  }
+
+  /** Each different floor once, on this side of the cells: a drift of the machine meets both. */
+  private static void addFloors(List<FloorSpec> floors, int fork, List<Step> steps) {
+    floors.stream().distinct().forEach(floor -> steps.add(new Step.FloorStep(floor, fork)));
+  }
+
+  /** A copy in the next order that the seed gives. */
+  public <T> List<T> shuffled(Collection<T> items) {
+    List<T> copy = new ArrayList<>(items);
+    Collections.shuffle(copy, random);
+    return copy;
+  }
+
+  /** What cells share that share their floors. */
+  private record Group(int replicas, Flush flush, int recordBytes) {
+    static Group of(Cell cell) {
+      return new Group(cell.replicas(), cell.flush(), cell.recordBytes());
+    }
+
+    FloorSpec floor(Replication replication) {
+      return Floors.of(replication, replicas, flush, recordBytes);
+    }
+  }
+
+  /** The step for cells that are loaded together. */
+  public static Step.LoadStep loadStep(List<Cell> cells, int fork) {
+    // ABBA: balanced, and not aligned with the comparison of odd and even repetitions.
+    Comparator<Cell> flush = Comparator.comparing(Cell::flush);
+    Comparator<Cell> order =
+        Comparator.comparingInt(Cell::replicas)
+            .reversed()
+            .thenComparing((fork + 1) / 2 % 2 == 0 ? flush : flush.reversed());
+    List<Cell> sorted = cells.stream().sorted(order).toList();
+    return new Step.LoadStep(sorted.get(0), fork, sorted);
+  }
+}

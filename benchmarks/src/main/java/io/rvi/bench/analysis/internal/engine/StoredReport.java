@@ -1,0 +1,93 @@
+package io.rvi.bench.analysis.internal.engine;
+
+import io.rvi.bench.experiment.DecisionTable;
+import io.rvi.bench.report.Conditions;
+import io.rvi.bench.report.Derived;
+import io.rvi.bench.report.DerivedTables;
+import io.rvi.bench.report.internal.ReportData;
+import io.rvi.bench.report.internal.document.Section;
+import io.rvi.bench.result.Bundle;
+import io.rvi.bench.result.BundleException;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.FigureBasis;
+import io.rvi.bench.result.internal.legacy.LegacyQualifiers;
+import io.rvi.bench.result.internal.meaning.Basis;
+import io.rvi.bench.result.internal.meaning.Qualifiers;
+import io.rvi.bench.result.internal.stored.Deviations;
+import io.rvi.bench.result.internal.stored.MeaningFiles;
+import io.rvi.bench.result.internal.stored.RunFiles;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Reads what a report is made of from a complete bundle. */
+public final class StoredReport {
+  private static final String CLAIMS_PATH = "derived/" + DerivedTables.CLAIMS;
+
+  private StoredReport() {}
+
+  /** The data of a bundle that has a table of its cells. */
+  public static ReportData data(Bundle bundle) throws BundleException {
+    DecisionTable table = RunFiles.read(bundle.read(RunFiles.TABLE), DecisionTable.class);
+    Map<String, String> claims =
+        bundle.has(CLAIMS_PATH) ? Map.of(DerivedTables.CLAIMS, bundle.read(CLAIMS_PATH)) : Map.of();
+    Conditions conditions =
+        Conditions.of(
+            standing(bundle),
+            bundle.read(Conditions.CONFIG_PATH),
+            bundle.read(Conditions.ENV_PATH));
+    List<CitedFigure> figures = bundle.figures();
+    ReportData data =
+        ReportData.of(
+            new Derived(table, figures, List.of(), claims),
+            MeaningFiles.of(bundle),
+            MeaningFiles.qualifiers(bundle).orElseGet(() -> inferred(table, figures, conditions)),
+            conditions,
+            bundle.read(RunFiles.PLAN),
+            bundle.read(Conditions.PARITY_PATH),
+            sections(bundle));
+    if (bundle.has(ReportData.BACKENDS_PATH)) {
+      data = RunReport.parse(bundle, ReportData.BACKENDS_PATH, data::withBackends);
+    }
+    return bundle.has(Deviations.PATH)
+        ? RunReport.parse(bundle, Deviations.PATH, data::withDeviations)
+        : data;
+  }
+
+  /** For results that come without qualifiers. */
+  public static Qualifiers inferred(
+      DecisionTable table, List<CitedFigure> figures, Conditions conditions) {
+    return LegacyQualifiers.of(
+        table, figures, conditions.value("optimizingCompiler").equals(Optional.of("false")));
+  }
+
+  /** What a bundle says of its validity. */
+  public static Conditions.Standing standing(Bundle bundle) throws BundleException {
+    return new Conditions.Standing(
+        bundle.id(), bundle.digest().orElse(""), bundle.validity(), bundle.reasons());
+  }
+
+  /** The experiments' own sections. */
+  public static List<Section> sections(Bundle bundle) throws BundleException {
+    return bundle.has(RunFiles.FINDINGS) ? RunReport.of(bundle).tables() : List.of();
+  }
+
+  /**
+   * What a figure is, in one sentence; empty if that is unknown. For a bundle that stores no
+   * meanings, the experiments describe its figures again.
+   */
+  public static String meaning(Bundle bundle, CitedFigure figure) throws BundleException {
+    String stored = new FigureBasis(bundle).meaning(figure);
+    if (!stored.isEmpty() || !bundle.has(RunFiles.FINDINGS)) {
+      return stored;
+    }
+
+    try {
+      Basis basis = RunReport.of(bundle).bases().get(figure.id());
+      return basis == null ? "" : basis.meaning();
+    } catch (IOException e) {
+      throw new BundleException("bundle " + bundle.id() + ": " + e.getMessage(), e);
+    }
+  }
+}

@@ -1,0 +1,8 @@
+/**
+ * Calls every experiment's analysis to order a plan, judge a run and derive its report, without
+ * depending on any specific experiment.
+ */
+@NullMarked
+package io.rvi.bench.analysis.internal.engine;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,133 @@
+package io.rvi.bench.config.internal;
+
+import io.rvi.api.Flush;
+import io.rvi.bench.config.Assignment;
+import io.rvi.bench.config.ExperimentChoice;
+import io.rvi.bench.config.ExperimentKind;
+import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.experiment.internal.cell.LabZooKeeper;
+import io.rvi.bench.experiment.internal.cell.Support;
+import io.rvi.bench.lab.Lab;
+import io.rvi.spi.CommonSettings;
+import io.rvi.spi.LogBackend;
+import io.rvi.spi.Setting;
+import io.rvi.spi.SettingException;
+import io.rvi.spi.SettingType;
+import io.rvi.spi.Settings;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The values that a run's nodes really get, including those that backends derive. */
+public final class EffectiveSettings {
+
+  private EffectiveSettings() {}
+
+  /** The run's assignments with derived values filled in. Their origins are unchanged. */
+  public static List<Assignment> of(RunConfig config) {
+    Map<String, String> derived = new HashMap<>();
+    Lab.backends().stream()
+        .filter(backend -> config.grid().backends().contains(backend.name()))
+        .forEach(backend -> derived.putAll(derived(config, backend)));
+    return config.assignments().stream()
+        .map(
+            a ->
+                new Assignment(
+                    a.key(), derived.getOrDefault(a.key(), a.text()), a.origin(), a.meaning()))
+        .toList();
+  }
+
+  /** The sizes that the run's clusters can have, ascending. */
+  public static List<Integer> nodeCounts(RunConfig config) {
+    ExperimentChoice chosen = config.experiments();
+    Set<Integer> counts = new TreeSet<>();
+    counts.addAll(chosen.has(ExperimentKind.SLOW) ? chosen.slow().replicas() : List.of());
+    counts.addAll(chosen.has(ExperimentKind.RATE) ? chosen.rate().replicas() : List.of());
+    counts.addAll(
+        chosen.has(ExperimentKind.DURABILITY) ? chosen.durability().replicas() : List.of());
+    if (counts.isEmpty()
+        || !config.faults().length().isZero()
+        || Stream.of(ExperimentKind.LATENCY, ExperimentKind.TOLERANCE, ExperimentKind.OUTAGE)
+            .anyMatch(chosen::has)) {
+      counts.addAll(config.grid().replicas());
+    }
+    return List.copyOf(counts);
+  }
+
+  /**
+   * One backend's derived values, by run key.
+   *
+   * @throws SettingException if its nodes could not start with these settings
+   */
+  public static Map<String, String> derived(RunConfig config, LogBackend backend) {
+    Set<Flush> flushes = new TreeSet<>(config.grid().flushes());
+    if (config.experiments().has(ExperimentKind.DURABILITY)) {
+      flushes.addAll(config.experiments().durability().flushes());
+    }
+    Map<String, List<Value>> values = new HashMap<>();
+    for (Flush flush : new Support(backend).among(flushes)) {
+      Settings settings = config.settingsOf(backend.name()).with(CommonSettings.FLUSH, flush);
+      for (int nodes : nodeCounts(config)) {
+        Map<String, String> derived = backend.derivedSettings(settings, nodes);
+        if (config.ownsZooKeeper()) {
+          checkTick(backend, settings, derived);
+        }
+        derived.forEach(
+            (key, text) ->
+                values
+                    .computeIfAbsent(backend.name() + "." + key, any -> new ArrayList<>())
+                    .add(new Value(text, nodes, flush)));
+      }
+    }
+    return values.keySet().stream()
+        .collect(Collectors.toMap(key -> key, key -> text(values.getOrDefault(key, List.of()))));
+  }
+
+  /** The lab's ZooKeeper grants no session shorter than its tick. */
+  private static void checkTick(
+      LogBackend backend, Settings settings, Map<String, String> derived) {
+    String session = derived.get("zookeeper.session.timeout");
+    for (Setting<?> key : backend.settings()) {
+      if (session != null
+          && key.key().equals(LabZooKeeper.TICK)
+          && settings.get(key) instanceof Duration tick
+          && (!LabZooKeeper.isLabTick(tick.toMillis())
+              || tick.compareTo(SettingType.DURATION.parse(session)) > 0)) {
+        throw new SettingException(
+            LabZooKeeper.TICK,
+            "must be 10ms to 10s and at most the session timeout, "
+                + session
+                + "; change it or raise failureDetection");
+      }
+    }
+  }
+
+  /** Such as {@code 306ms}, or {@code 306ms at nodes=3; 351ms at nodes=5}. */
+  private static String text(List<Value> all) {
+    boolean byNodes = variesWithin(all, Value::flush);
+    boolean byFlush = variesWithin(all, Value::nodes);
+    return all.stream()
+        .map(
+            value ->
+                value.text
+                    + (byNodes ? " at nodes=" + value.nodes : "")
+                    + (byFlush ? " at flush=" + value.flush.name().toLowerCase(Locale.ROOT) : ""))
+        .distinct()
+        .collect(Collectors.joining("; "));
+  }
+
+  private static boolean variesWithin(List<Value> all, Function<Value, Object> axis) {
+    return all.stream().map(value -> List.of(axis.apply(value), value.text)).distinct().count()
+        > all.stream().map(axis).distinct().count();
+  }
+
+  private record Value(String text, int nodes, Flush flush) {}
+}

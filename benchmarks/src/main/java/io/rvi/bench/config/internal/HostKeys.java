@@ -1,0 +1,171 @@
+package io.rvi.bench.config.internal;
+
+import io.rvi.bench.config.ConfigException;
+import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.lab.Topology;
+import io.rvi.bench.lab.internal.ssh.HostSpec;
+import io.rvi.bench.lab.internal.ssh.Inventory;
+import io.rvi.spi.Setting;
+import io.rvi.spi.SettingType;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** The keys of topology {@code hosts}. */
+public final class HostKeys {
+  private static final String NONE = "none";
+  private static final HostSpec PLAIN =
+      new HostSpec("host", new HostSpec.Login("", "", ""), "", "~", "java", false);
+
+  public static final Setting<List<String>> HOSTS =
+      new Setting<>(
+          "hosts",
+          KeyChecks.listOf(SettingType.TEXT),
+          NONE,
+          "SSH destinations for topology hosts, each as host, user@host or host=data-address.",
+          entries -> complaint(() -> entries.forEach(PLAIN::at)));
+
+  public static final Setting<String> INVENTORY =
+      UserPaths.file("inventory", NONE, "Ansible inventory to take the hosts from instead.");
+
+  public static final Setting<String> GROUP =
+      Setting.of(
+          "inventoryGroup",
+          SettingType.TEXT,
+          NONE,
+          "The inventory's group to use. Needed if it has several and none is named rvi.");
+
+  public static final Setting<String> SSH_CONFIG =
+      UserPaths.file("sshConfig", NONE, "SSH configuration file to use in place of ~/.ssh/config.");
+
+  public static final Setting<String> WORK =
+      remotePath(
+          "hostWork",
+          PLAIN.work(),
+          "Directory on each host, in which rvi uses only rvi-work. Put it on the disk you want to measure.");
+
+  public static final Setting<String> JAVA =
+      remotePath(
+          "hostJava",
+          PLAIN.java(),
+          "The java command on each host, 17 or later. The default tries $JAVA_HOME/bin/java first.");
+
+  public static final Setting<Boolean> SUDO =
+      Setting.of(
+          "hostSudo",
+          SettingType.BOOLEAN,
+          "false",
+          "Whether link cuts may drop packets with nftables, through sudo on each host.");
+
+  /** All of them. They describe the user's machines, so a bundle holds none. */
+  public static final List<Setting<?>> ALL =
+      List.of(HOSTS, INVENTORY, GROUP, SSH_CONFIG, WORK, JAVA, SUDO);
+
+  private HostKeys() {}
+
+  /** The values of a configuration. */
+  public interface Values {
+    /** The effective value of a key. */
+    <T> T value(Setting<T> key);
+
+    /** How a message names a key and where its value came from. */
+    String at(Setting<?> key);
+
+    /** A local path without its leading {@code ~}. */
+    String expand(String path);
+  }
+
+  private static Setting<String> remotePath(String key, String standard, String meaning) {
+    return new Setting<>(
+        key,
+        SettingType.TEXT,
+        standard,
+        meaning,
+        path ->
+            complaint(
+                () -> {
+                  var unused = new HostSpec("host", PLAIN.login(), "", path, path, false);
+                }));
+  }
+
+  private static String complaint(Runnable check) {
+    try {
+      check.run();
+      return "";
+    } catch (IllegalArgumentException e) {
+      return String.valueOf(e.getMessage());
+    }
+  }
+
+  /** The hosts of a checked configuration; empty in other topologies. */
+  public static List<HostSpec> hosts(RunConfig config, String home) {
+    return config.topology() != Topology.HOSTS
+        ? List.of()
+        : hosts(
+            new Values() {
+              @Override
+              public <T> T value(Setting<T> key) {
+                return config.value(key);
+              }
+
+              @Override
+              public String at(Setting<?> key) {
+                return Problems.at(key.key(), config.origin(key));
+              }
+
+              @Override
+              public String expand(String path) {
+                return UserPaths.expand(path, home);
+              }
+            },
+            // Reading the configuration has reported these.
+            note -> {});
+  }
+
+  /** Reads the list or the inventory, or throws a {@link ConfigException}. */
+  public static List<HostSpec> hosts(Values values, Consumer<String> notes) {
+    List<String> listed = values.value(HOSTS);
+    String inventory = values.value(INVENTORY);
+    if (listed.equals(List.of(NONE)) == inventory.equals(NONE)) {
+      throw new ConfigException(
+          values.at(HOSTS) + "topology hosts needs either hosts or inventory, as in hosts=a,b,c");
+    }
+    String group = values.value(GROUP).equals(NONE) ? "" : values.value(GROUP);
+    if (!group.isEmpty() && inventory.equals(NONE)) {
+      throw new ConfigException(values.at(GROUP) + "applies only to an inventory; unset it");
+    }
+    String config =
+        values.value(SSH_CONFIG).equals(NONE) ? "" : values.expand(values.value(SSH_CONFIG));
+    if (!config.isEmpty() && !Files.isRegularFile(Path.of(config))) {
+      throw new ConfigException(values.at(SSH_CONFIG) + "no file " + config + "; check the path");
+    }
+    HostSpec defaults =
+        new HostSpec(
+            "host",
+            new HostSpec.Login(config, "", ""),
+            "",
+            values.value(WORK),
+            values.value(JAVA),
+            values.value(SUDO));
+    try {
+      List<HostSpec> hosts =
+          inventory.equals(NONE)
+              ? listed.stream().map(defaults::at).toList()
+              : Inventory.read(
+                  Path.of(values.expand(inventory)), group, defaults, Path.of("."), notes);
+      Set<List<String>> seen = new HashSet<>();
+      for (HostSpec host : hosts) {
+        if (!seen.add(List.of(host.destination(), host.login().port()))) {
+          throw new IllegalArgumentException(host.destination() + " is listed twice; list it once");
+        }
+      }
+      return hosts;
+    } catch (IllegalArgumentException e) {
+      throw new ConfigException(
+          values.at(inventory.equals(NONE) ? HOSTS : INVENTORY) + e.getMessage());
+    }
+  }
+}

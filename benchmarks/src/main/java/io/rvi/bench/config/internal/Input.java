@@ -1,0 +1,65 @@
+package io.rvi.bench.config.internal;
+
+import io.rvi.bench.config.ConfigException;
+import io.rvi.bench.config.ConfigFile;
+import io.rvi.bench.config.Origin;
+import io.rvi.spi.Setting;
+import io.rvi.spi.SettingException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** One key and its value, both as typed. */
+public record Input(String key, YamlNode value, Origin origin) {
+  /** Far more than there are settings. */
+  private static final int KEYS_MAX = 10_000;
+
+  /** A value that was typed outside a file. */
+  public Input(String key, String text, Origin origin) {
+    this(key, new YamlNode.Scalar(text), origin);
+  }
+
+  /** The keys of a file; those of nested blocks are joined with dots. */
+  public static List<Input> of(ConfigFile file) {
+    List<Input> inputs = new ArrayList<>();
+    flatten(file, "", YamlReader.entries(file), inputs);
+    return inputs;
+  }
+
+  private static void flatten(
+      ConfigFile file, String prefix, List<YamlNode.Entry> entries, List<Input> inputs) {
+    for (YamlNode.Entry entry : entries) {
+      if (entry.value() instanceof YamlNode.Mapping block) {
+        flatten(file, prefix + entry.key() + ".", block.entries(), inputs);
+      } else if (inputs.size() < KEYS_MAX) {
+        Origin origin = new Origin(Origin.Kind.FILE, file.path().toString(), entry.line());
+        inputs.add(new Input(prefix + entry.key(), entry.value(), origin));
+      } else {
+        throw new ConfigException(
+            "file " + file.path() + ": has more than " + KEYS_MAX + " keys; is it the right file?");
+      }
+    }
+  }
+
+  /** The same value under another key. */
+  public Input withKey(String other) {
+    return new Input(other, value, origin);
+  }
+
+  /** A list's items are joined with commas, unless the setting's default is itself a YAML list. */
+  String textFor(Setting<?> setting) {
+    if (value instanceof YamlNode.Sequence list) {
+      return setting.defaultText().startsWith("[")
+          ? list.toJson().toString()
+          : list.items().stream().map(this::scalar).collect(Collectors.joining(", "));
+    }
+    return scalar(value);
+  }
+
+  private String scalar(YamlNode node) {
+    if (node instanceof YamlNode.Scalar scalar) {
+      return scalar.text();
+    }
+    throw new SettingException(key, "needs a value or a list of values");
+  }
+}

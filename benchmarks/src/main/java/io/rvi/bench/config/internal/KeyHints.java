@@ -1,0 +1,88 @@
+package io.rvi.bench.config.internal;
+
+import io.rvi.spi.Setting;
+import io.rvi.spi.Settings;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Says what to write instead of an unknown key. */
+final class KeyHints {
+  /**
+   * The nearest keys of Kafka and the OpenMessaging Benchmark, folded. They are not accepted,
+   * because they do not mean quite the same: {@code batch.size}, for one, counts record headers.
+   */
+  private static final Map<String, String> OTHER_TOOLS =
+      Map.of(
+          "(message|record)size", "recordBytes",
+          "producerrate|throughput", "ratePerSecond",
+          "(default)?replicationfactor", "replicas",
+          "testdurationminutes", "duration",
+          "warmupdurationminutes", "warmup",
+          "batchsize", "batchBytes",
+          "buffermemory", "pendingBytes",
+          "maxinflightrequestsperconnection", "inFlight",
+          "deliverytimeoutms", "request.deadline",
+          "(log)?flush(interval)?(messages|ms)", "flush");
+
+  private static final Pattern RATIS =
+      Pattern.compile("(?:raft\\.)?(raft\\.(?:server|client|grpc|netty|rpc)\\.(?:.*\\.)?)(.*)");
+
+  private static final String MEANT = "; did you mean ";
+
+  private KeyHints() {}
+
+  static String complaint(String typed, KeyNames names, String otherwise) {
+    Set<String> keys = names.all().keySet();
+    List<String> rivals = names.candidates(typed).stream().map(KeyNames.Match::key).toList();
+    if (!rivals.isEmpty()) {
+      return "is ambiguous; write " + String.join(" or ", rivals);
+    }
+    Matcher ratis = RATIS.matcher(typed);
+    if (ratis.matches()) {
+      // Ratis's keys share long prefixes, so a small edit distance between whole keys means little.
+      String parent = "raft." + ratis.group(1);
+      List<String> siblings =
+          keys.stream()
+              .filter(key -> key.startsWith(parent))
+              .map(key -> key.substring(parent.length()))
+              .toList();
+      return "this Ratis key is not offered"
+          + near(ratis.group(2), siblings)
+              .map(hint -> hint.replace(MEANT, MEANT + parent))
+              .orElse(typed.contains("flush") ? "; see flush" : "; " + otherwise);
+    }
+    return "no such key" + hint(typed, names).orElse("; " + otherwise);
+  }
+
+  /** The key that was probably meant, as the end of a message. */
+  static Optional<String> hint(String typed, KeyNames names) {
+    UnaryOperator<String> shown =
+        typed.startsWith(KeyNames.VARIABLE_PREFIX) ? KeyNames::variable : key -> key;
+    List<String> known = names.all().keySet().stream().map(shown).toList();
+    return OTHER_TOOLS.entrySet().stream()
+        .filter(other -> KeyNames.fold(typed).matches("(isr|raft)?(" + other.getKey() + ")"))
+        .map(Map.Entry::getValue)
+        .filter(key -> !names.candidates(key).isEmpty())
+        .map(key -> MEANT + shown.apply(key) + "?")
+        .findFirst()
+        .or(() -> near(typed, known))
+        .or(() -> completion(typed, known))
+        .or(() -> near(typed, names.all().values().stream().map(Setting::key).toList()));
+  }
+
+  private static Optional<String> near(String typed, List<String> keys) {
+    return Optional.of(Settings.suggestion(typed, keys)).filter(hint -> hint.startsWith(MEANT));
+  }
+
+  private static Optional<String> completion(String typed, List<String> keys) {
+    return keys.stream()
+        .filter(key -> key.startsWith(typed))
+        .findFirst()
+        .map(key -> MEANT + key + "?");
+  }
+}

@@ -1,0 +1,149 @@
+package io.rvi.bench.config.internal;
+
+import io.rvi.spi.CommonSettings;
+import io.rvi.spi.LogBackend;
+import io.rvi.spi.Setting;
+import io.rvi.spi.SettingException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Finds the setting that a typed key means. Letter case and separators do not matter, a backend's
+ * prefix may be left out, and a duration's key may end in a unit, as Kafka's do. A spelling that
+ * fits several settings means none. A key that passes through needs its prefix and exact spelling.
+ */
+public final class KeyNames {
+  /** What the name of an environment variable starts with. */
+  public static final String VARIABLE_PREFIX = "RVI_";
+
+  private static final List<String> UNITS = List.of("ms", "seconds", "minutes", "hours");
+
+  private final Map<String, Setting<?>> byKey = new LinkedHashMap<>();
+  private final Map<String, Match> byVariable = new HashMap<>();
+  private final Map<String, List<Match>> byFullName = new HashMap<>();
+  private final Map<String, List<Match>> byShortName = new HashMap<>();
+  private final Map<String, Setting<?>> passThroughByPrefix = new HashMap<>();
+
+  /** A setting, its full key, and the unit that the typed key adds; empty if it adds none. */
+  public record Match(String key, Setting<?> setting, String unit) {
+    /** The standard spelling of a value, or a {@link SettingException}. */
+    public String normalize(String text) {
+      if (unit.isEmpty() || !text.strip().matches("(?!-).*[\\d.]")) {
+        return setting.normalize(text);
+      }
+      boolean common = CommonSettings.all().contains(setting);
+      if (text.strip().matches("[+0.]+") && setting.defaultText().equals("0ms") && !common) {
+        // A backend's zero default stands for "derived" or "no limit"; Kafka's 0 does not.
+        throw new SettingException(key, "0 is ambiguous; give a positive number or remove the key");
+      }
+      return setting.normalize(text.strip() + unit);
+    }
+  }
+
+  /** The keys of one backend, with or without its prefix. */
+  public static KeyNames of(LogBackend backend) {
+    return new KeyNames().add(backend.name() + ".", backend.settings());
+  }
+
+  /** Adds settings whose full keys start with a prefix, which may be empty. */
+  public KeyNames add(String prefix, List<Setting<?>> settings) {
+    return add(prefix, settings, false);
+  }
+
+  /** As {@link #add}, but leaves the spellings without a prefix to settings added earlier. */
+  public KeyNames addYielding(String prefix, List<Setting<?>> settings) {
+    return add(prefix, settings, true);
+  }
+
+  private KeyNames add(String prefix, List<Setting<?>> settings, boolean yields) {
+    for (Setting<?> setting : settings) {
+      if (setting.isPassThrough()) {
+        passThroughByPrefix.put(prefix, setting);
+        continue;
+      }
+      String key = prefix + setting.key();
+      Match match = new Match(key, setting, "");
+      byKey.put(key, setting);
+      Match rival = byVariable.put(variable(key), match);
+      if (rival != null) {
+        throw new IllegalStateException(
+            "keys " + rival.key() + " and " + key + " share the variable " + variable(key));
+      }
+      index(prefix, setting.key(), match, yields);
+      if (setting.type().parse(setting.defaultText()) instanceof Duration) {
+        String stem = setting.key().replaceFirst("\\.ms$", "") + ".";
+        UNITS.stream()
+            .filter(unit -> !setting.key().equals(stem + unit))
+            .forEach(unit -> index(prefix, stem + unit, new Match(key, setting, unit), yields));
+      }
+    }
+    return this;
+  }
+
+  private void index(String prefix, String name, Match match, boolean yields) {
+    byFullName.computeIfAbsent(fold(prefix + name), any -> new ArrayList<>()).add(match);
+    if (!yields || !byShortName.containsKey(fold(name))) {
+      byShortName.computeIfAbsent(fold(name), any -> new ArrayList<>()).add(match);
+    }
+  }
+
+  /** Every setting by its full key, in the order added. */
+  public Map<String, Setting<?>> all() {
+    return byKey;
+  }
+
+  /** The setting that a key or an environment variable means. */
+  public Optional<Match> find(String typed) {
+    Match exact = byVariable.get(byKey.containsKey(typed) ? variable(typed) : typed);
+    List<Match> matches = exact == null ? candidates(typed) : List.of(exact);
+    if (matches.isEmpty()) {
+      return passedThrough(typed);
+    }
+    return matches.size() == 1 ? Optional.of(matches.get(0)) : Optional.empty();
+  }
+
+  /** Whether a key is found only because its backend takes keys that it does not list. */
+  public boolean passesThrough(String typed) {
+    return find(typed).filter(match -> !byKey.containsKey(match.key())).isPresent();
+  }
+
+  private Optional<Match> passedThrough(String typed) {
+    String key =
+        typed.startsWith(VARIABLE_PREFIX)
+            ? typed.substring(VARIABLE_PREFIX.length()).replace('_', '.').toLowerCase(Locale.ROOT)
+            : typed;
+    String prefix = key.substring(0, key.indexOf('.') + 1);
+    return Optional.ofNullable(passThroughByPrefix.get(prefix))
+        .flatMap(any -> any.passing(key.substring(prefix.length())))
+        // A run sets this one as an axis; it must not reach a backend by the back door.
+        .filter(setting -> !setting.key().equals(CommonSettings.FLUSH.key()))
+        .map(setting -> new Match(key, setting, ""));
+  }
+
+  List<Match> candidates(String typed) {
+    return byFullName.getOrDefault(fold(typed), byShortName.getOrDefault(fold(typed), List.of()));
+  }
+
+  /** Why a key is not found, and what to write instead; {@code otherwise} if nothing is near. */
+  public String complaint(String typed, String otherwise) {
+    return KeyHints.complaint(typed, this, otherwise);
+  }
+
+  /** The variable that sets a key: {@code recordBytes} is {@code RVI_RECORD_BYTES}. */
+  static String variable(String key) {
+    return VARIABLE_PREFIX
+        + key.replaceAll("([a-z0-9])([A-Z])", "$1_$2")
+            .replaceAll("[^A-Za-z0-9]", "_")
+            .toUpperCase(Locale.ROOT);
+  }
+
+  static String fold(String key) {
+    return key.replaceAll("^" + VARIABLE_PREFIX + "|[-_. ]", "").toLowerCase(Locale.ROOT);
+  }
+}

@@ -1,0 +1,67 @@
+package io.rvi.bench.config.internal;
+
+import io.rvi.bench.config.ConfigException;
+import io.rvi.bench.config.Origin;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Collects what is wrong with an input, so that one attempt shows all of it. */
+public final class Problems {
+  private static final int COUNT_MAX = 30;
+  private static final int LENGTH_MAX = 1_000;
+
+  private final Set<String> lines = new LinkedHashSet<>();
+
+  /** How a message names a key and where its value came from. */
+  public static String at(String key, Origin origin) {
+    if (origin.kind() == Origin.Kind.DEFAULT) {
+      return key + ": ";
+    }
+    return key + " (" + origin + (origin.line() > 0 ? ", line " + origin.line() : "") + "): ";
+  }
+
+  /** A message that quotes input, cut in the middle if long, with invisible characters shown. */
+  public static String oneLine(String message) {
+    int kept = LENGTH_MAX / 4;
+    String cut =
+        message.length() > LENGTH_MAX
+            ? message.substring(0, kept) + "..." + message.substring(message.length() - kept)
+            : message;
+    return Pattern.compile("[\\p{Cc}\\p{Cf}\\xA0]")
+        .matcher(cut)
+        .replaceAll(found -> String.format(Locale.ROOT, "<U+%04X>", found.group().codePointAt(0)));
+  }
+
+  /** Adds a problem with a key. */
+  public void add(String key, Origin origin, String complaint) {
+    add(at(key, origin) + complaint);
+  }
+
+  /** Adds a problem, and throws if there are too many to go on. */
+  public void add(String problem) {
+    if (lines.size() >= COUNT_MAX) {
+      lines.add("stopped after " + COUNT_MAX + " errors");
+      throwIfAny();
+    }
+    lines.add(oneLine(problem));
+  }
+
+  /** Runs a check and adds the problems of the {@link ConfigException} that it throws, if any. */
+  public void check(Runnable check) {
+    try {
+      check.run();
+    } catch (ConfigException e) {
+      e.problems().forEach(this::add);
+    }
+  }
+
+  /** Throws a {@link ConfigException} with every problem so far. */
+  public void throwIfAny() {
+    if (!lines.isEmpty()) {
+      throw ConfigException.of(List.copyOf(lines));
+    }
+  }
+}

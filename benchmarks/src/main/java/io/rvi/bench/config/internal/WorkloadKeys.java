@@ -1,0 +1,68 @@
+package io.rvi.bench.config.internal;
+
+import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.experiment.Workload.Layout;
+import io.rvi.spi.Setting;
+import java.util.List;
+
+/** The keys that spread a load over partitions and clients. */
+public final class WorkloadKeys {
+  /** The value of {@link #FILE} that names no file. */
+  public static final String NO_FILE = "none";
+
+  public static final int PARTITIONS_MAX = 1_000;
+
+  /** The limit on producers, and on consumers. */
+  public static final int CLIENTS_MAX = 100;
+
+  public static final Setting<String> FILE =
+      UserPaths.file(
+          "workload",
+          NO_FILE,
+          "OpenMessaging Benchmark workload file. It overrides the preset; explicit keys override it.");
+
+  public static final Setting<Integer> PARTITIONS =
+      KeyChecks.range(
+          "partitions",
+          1,
+          1,
+          PARTITIONS_MAX,
+          "Partitions of the topic under load, with spread leaders.");
+
+  public static final Setting<Integer> PRODUCERS =
+      KeyChecks.range(
+          "producers",
+          1,
+          1,
+          CLIENTS_MAX,
+          "Producers that share ratePerSecond, each with its own client.");
+
+  public static final Setting<Integer> CONSUMERS =
+      KeyChecks.range(
+          "consumers",
+          0,
+          0,
+          CLIENTS_MAX,
+          "Consumers in one group that shares the partitions. They add end-to-end latency.");
+
+  /** The keys of a {@link Layout}. */
+  public static final List<Setting<Integer>> LAYOUT = List.of(PARTITIONS, PRODUCERS, CONSUMERS);
+
+  private WorkloadKeys() {}
+
+  /** A run's layout, or a {@code ConfigException}. */
+  public static Layout layout(RunConfig config) {
+    int partitions = config.value(PARTITIONS);
+    int consumers = config.value(CONSUMERS);
+    if (consumers > partitions) {
+      throw config.refusal(CONSUMERS, tooManyConsumers(consumers, partitions));
+    }
+    return new Layout(partitions, config.value(PRODUCERS), consumers);
+  }
+
+  /** The complaint about more consumers than partitions. */
+  public static String tooManyConsumers(int consumers, int partitions) {
+    return (consumers + " exceeds partitions, " + partitions)
+        + ", so some would have nothing to read; lower consumers or raise partitions";
+  }
+}

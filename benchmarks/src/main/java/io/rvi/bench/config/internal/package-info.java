@@ -1,0 +1,5 @@
+/** Parses user input: YAML, shared keys, paths, and the settings that follow from them. */
+@NullMarked
+package io.rvi.bench.config.internal;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,75 @@
+package io.rvi.bench.experiment.internal.audit;
+
+import io.rvi.bench.check.AppendOutcome;
+import io.rvi.bench.check.Checker;
+import io.rvi.bench.check.HistoryEvent;
+import io.rvi.bench.check.HistoryReader;
+import io.rvi.bench.experiment.AckAudit;
+import io.rvi.bench.lab.fault.FaultOutcome;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+
+/**
+ * Audits histories. Every acknowledged record is checked, but only those acknowledged before the
+ * last fault are evidence: otherwise a longer outage, with its larger backlog, would look safer.
+ */
+public final class Audits {
+  /** The time of the last fault in a history without any: no record was at risk. */
+  public static final long NO_FAULT_NS = Long.MIN_VALUE;
+
+  private Audits() {}
+
+  /** Audits a history whose last fault began at this time on the history's clock. */
+  public static AckAudit of(Path history, long lastFaultNs) throws IOException {
+    AckAudit all = AckAudit.of(Checker.check(history));
+    return new AckAudit(
+        all.acked(),
+        all.lost(),
+        all.unavailable(),
+        all.duplicated(),
+        all.unknownFound(),
+        all.violations(),
+        all.lines(),
+        new AckAudit.LastFault(lastFaultNs, ackedBefore(history, lastFaultNs)));
+  }
+
+  /** The records acknowledged before a time on the history's clock. */
+  public static long ackedBefore(Path history, long timeNs) throws IOException {
+    AtomicLong count = new AtomicLong();
+    forEachAppend(
+        history,
+        append -> {
+          if (append.outcome() == AppendOutcome.COMMITTED && append.endedNs() < timeNs) {
+            count.incrementAndGet();
+          }
+        });
+    return count.get();
+  }
+
+  /** The same for a fault schedule, whose times count from when the first append was due. */
+  public static long ackedBeforeLast(Path history, List<FaultOutcome.Event> faults)
+      throws IOException {
+    if (faults.isEmpty()) {
+      return 0;
+    }
+    AtomicLong startNs = new AtomicLong(Long.MAX_VALUE);
+    forEachAppend(history, append -> startNs.accumulateAndGet(append.intendedNs(), Math::min));
+    return ackedBefore(history, startNs.get() + faults.get(faults.size() - 1).injectedNs());
+  }
+
+  /** Visits the appends of a history in the order in which they ended. */
+  public static void forEachAppend(Path history, Consumer<HistoryEvent.Append> visitor)
+      throws IOException {
+    try (HistoryReader reader = new HistoryReader(history)) {
+      for (Optional<HistoryEvent> next = reader.next(); next.isPresent(); next = reader.next()) {
+        if (next.get() instanceof HistoryEvent.Append append) {
+          visitor.accept(append);
+        }
+      }
+    }
+  }
+}

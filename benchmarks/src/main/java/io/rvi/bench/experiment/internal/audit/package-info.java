@@ -1,0 +1,8 @@
+/**
+ * Checks a trial's history for lost records, and counts the records that were at risk because they
+ * were acknowledged before the last fault.
+ */
+@NullMarked
+package io.rvi.bench.experiment.internal.audit;
+
+import org.jspecify.annotations.NullMarked;

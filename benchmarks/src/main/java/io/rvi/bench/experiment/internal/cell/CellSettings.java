@@ -1,0 +1,49 @@
+package io.rvi.bench.experiment.internal.cell;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.lab.Lab;
+import io.rvi.spi.CommonSettings;
+import io.rvi.spi.Setting;
+import java.time.Duration;
+import java.util.Optional;
+
+/** The backend settings that trials depend on. */
+public final class CellSettings {
+
+  private CellSettings() {}
+
+  /** Within which an operation of a cell's client ends. */
+  public static Duration deadline(Cell cell) {
+    return get(cell, CommonSettings.REQUEST_DEADLINE);
+  }
+
+  /** The mean time from a crash to its detection that a cell's backend is set to. */
+  public static Duration failureDetection(Cell cell) {
+    return get(cell, CommonSettings.FAILURE_DETECTION);
+  }
+
+  /** How long a cell's client waits for company for an append. */
+  public static Duration linger(Cell cell) {
+    return get(cell, CommonSettings.LINGER);
+  }
+
+  /** Does not load the backend, which may be absent when a bundle is read. */
+  public static <T> T get(Cell cell, Setting<T> setting) {
+    return setting.parse(cell.settings().getOrDefault(setting.key(), setting.defaultText()));
+  }
+
+  /** How long a restarted replica waits for absent peers; zero for most backends. */
+  public static Duration recoveryWait(Cell cell) {
+    return duration(cell, "replica.recovery.wait.max").orElse(Duration.ZERO);
+  }
+
+  /** The value of a backend's own key; empty if it has no such key. */
+  private static Optional<Duration> duration(Cell cell, String key) {
+    return Lab.backends().stream()
+        .filter(backend -> backend.name().equals(cell.backend()))
+        .flatMap(backend -> backend.settings().stream())
+        .filter(setting -> setting.key().equals(key))
+        .map(setting -> (Duration) get(cell, setting))
+        .findAny();
+  }
+}

@@ -1,0 +1,27 @@
+package io.rvi.bench.experiment.internal.cell;
+
+import io.rvi.bench.lab.ServiceSpec;
+import io.rvi.spi.SettingType;
+import java.util.Map;
+import java.util.Optional;
+
+/** The ZooKeeper that the lab starts for a cell. */
+public final class LabZooKeeper {
+  /** The key under which a backend takes the tickTime of its ZooKeeper. */
+  public static final String TICK = "zookeeper.tick";
+
+  private LabZooKeeper() {}
+
+  /** The lab's ZooKeeper, with the tick from which a backend derives its session timeout. */
+  public static ServiceSpec services(Map<String, String> settings) {
+    String tick = settings.get(TICK);
+    // Only an external ensemble, which the lab does not start, has a tick outside the range.
+    long ms = tick == null ? 0 : SettingType.DURATION.parse(tick).toMillis();
+    return isLabTick(ms) ? new ServiceSpec(1, (int) ms, Optional.empty()) : ServiceSpec.DEFAULT;
+  }
+
+  /** Whether the lab can run ZooKeeper with this tick. */
+  public static boolean isLabTick(long ms) {
+    return ms >= 10 && ms <= 10_000;
+  }
+}

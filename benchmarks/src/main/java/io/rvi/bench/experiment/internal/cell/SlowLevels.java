@@ -1,0 +1,42 @@
+package io.rvi.bench.experiment.internal.cell;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.SlowLevel;
+import io.rvi.bench.experiment.SlowLevel.Kind;
+import io.rvi.bench.experiment.SlowPlan;
+import io.rvi.bench.lab.Topology;
+import java.time.Duration;
+
+/** The timing of slow-follower levels, shared by their trials and baselines. */
+public final class SlowLevels {
+  /** From the begin of a pause to that of the next. */
+  public static final long PAUSE_EVERY_NS = 1_000_000_000;
+
+  /** A cut link leaves both of its ends a way to somebody else. */
+  private static final int CUT_REPLICAS_MIN = 3;
+
+  private SlowLevels() {}
+
+  /** Milliseconds that a round trip between a slow follower and another node gets longer by. */
+  public static long addedRoundTripMs(SlowLevel level) {
+    return level.kind() == Kind.DELAY ? 2 * level.millis() : 0;
+  }
+
+  /** Whether it can happen to a cell's cluster. */
+  public static boolean appliesTo(SlowLevel level, Cell cell) {
+    return cell.replicas() > level.followers()
+        && (level.kind() == Kind.PAUSES || !cell.has(Cell.Trait.NO_LINK_FAULTS))
+        && (level.kind() != Kind.PAUSES || cell.topology() != Topology.EMBEDDED)
+        && (level.kind() != Kind.LINK_CUT || cell.replicas() >= CUT_REPLICAS_MIN);
+  }
+
+  /** How long a level lasts. */
+  public static Duration length(SlowPlan plan, SlowLevel level) {
+    return level.kind() == Kind.LINK_CUT ? Duration.ofMillis(level.millis()) : plan.length();
+  }
+
+  /** How long the cluster is watched before a level. */
+  public static Duration before(SlowPlan plan) {
+    return plan.length().dividedBy(2);
+  }
+}

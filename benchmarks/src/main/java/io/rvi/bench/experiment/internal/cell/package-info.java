@@ -1,0 +1,5 @@
+/** What a cell's backend supports, which services it needs, and how it can be slowed. */
+@NullMarked
+package io.rvi.bench.experiment.internal.cell;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,72 @@
+package io.rvi.bench.experiment.internal.marks;
+
+import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.stats.Mark;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** What the audits of a load leave on its figures. A load that was not audited has no marks. */
+public final class AuditMarks {
+  private AuditMarks() {}
+
+  /** The warnings of a finding's latency and throughput loads. */
+  public static List<Warning> warnings(LoadFinding load) {
+    return Stream.concat(
+            warnings(load.audit(), "the latency load").stream(),
+            warnings(load.throughputAudit(), "the throughput load").stream())
+        .toList();
+  }
+
+  /** The warnings of one audit; {@code load} names what was audited. */
+  public static List<Warning> warnings(LoadFinding.@Nullable Audit audit, String load) {
+    if (audit == null) {
+      return List.of();
+    }
+    List<Warning> warnings = new ArrayList<>();
+    LoadFinding.Records records = audit.records();
+    if (records.lost() > 0) {
+      warnings.add(new Warning(Mark.PROMISE_BROKEN, count(records.lost(), records, "lost", load)));
+    }
+    if (records.unread() > 0) {
+      warnings.add(
+          new Warning(Mark.NOT_READ_BACK, count(records.unread(), records, "unreadable", load)));
+    }
+    if (records.expired() > 0 && records.intact() + records.lost() == 0) {
+      warnings.add(
+          new Warning(Mark.NOT_READ_BACK, "the log had already deleted every record of " + load));
+    }
+    if (!audit.dropouts().isEmpty()) {
+      warnings.add(
+          new Warning(
+              Mark.REPLICA_DROPPED, String.join(", ", audit.dropouts()) + " during " + load));
+    }
+    return warnings;
+  }
+
+  /** The marks on the figures of the audited load. A broken promise marks its whole cell. */
+  public static List<Mark> ofFigures(LoadFinding.@Nullable Audit audit) {
+    return warnings(audit, "").stream()
+        .map(Warning::mark)
+        .filter(mark -> mark != Mark.PROMISE_BROKEN)
+        .toList();
+  }
+
+  /** Whether an acknowledged record of either load is missing or different. */
+  public static boolean hasLoss(LoadFinding load) {
+    return warnings(load).stream().anyMatch(warning -> warning.mark() == Mark.PROMISE_BROKEN);
+  }
+
+  private static String count(long some, LoadFinding.Records of, String state, String load) {
+    return String.format(
+        Locale.ROOT,
+        "%d of %d acknowledged records checked after %s are %s (%s)",
+        some,
+        of.intact() + of.lost() + of.unread(),
+        load,
+        state,
+        of.detail());
+  }
+}

@@ -1,0 +1,288 @@
+package io.rvi.bench.experiment.internal.marks;
+
+import io.rvi.bench.experiment.JvmPauses;
+import io.rvi.bench.experiment.LoadConditions;
+import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.experiment.ProcessorUse;
+import io.rvi.bench.load.LoadResult;
+import io.rvi.bench.load.Percentile;
+import io.rvi.bench.load.SenderCost;
+import io.rvi.bench.load.warmup.WarmUpCurve;
+import io.rvi.bench.stats.Mark;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Explains the marks of a group of loads: one warning per mark, with a count and an example. */
+public final class ConditionMarks {
+  /** Above this share of CPU time, steal time shows in a median. */
+  public static final double STOLEN_MAX = 0.05;
+
+  /**
+   * The same as a share of the time that the CPUs had work, which does not fade with their number.
+   */
+  private static final double STOLEN_OF_BUSY_MAX = 0.20;
+
+  /** The kernel counts in ticks of 10 ms, so fewer say little. */
+  private static final long STOLEN_TICKS_MIN = 5;
+
+  private static final double PERCENT = 100;
+
+  /** Above this CPU utilization, queueing for a CPU dominates latency. */
+  private static final double UTILIZATION_MAX = 0.75;
+
+  /** Mean runnable threads waiting per CPU; this also catches CPUs taken by other programs. */
+  private static final double WAITING_MAX = 1;
+
+  /** Pauses below this share of the time affect only the tail. */
+  private static final double MEDIAN_PAUSES_MAX = 0.10;
+
+  private static final double NS_PER_MS = 1e6;
+
+  private ConditionMarks() {}
+
+  /** The marks that a warm-up leaves on what follows it. */
+  public static List<Mark> ofWarmUp(@Nullable WarmUpCurve curve) {
+    return curve == null || curve.steady() ? List.of() : List.of(Mark.NOT_STEADY);
+  }
+
+  /**
+   * The warnings of some loads.
+   *
+   * @param what the loads are, in the plural
+   * @param marksFigures {@code Plan.marksFigures}; if false, the caller reports drift
+   */
+  public static List<Warning> of(List<LoadFinding> loads, String what, boolean marksFigures) {
+    return of(loads, what, marksFigures, true);
+  }
+
+  /** The same; a common trend means something only if the loads are repetitions that kept up. */
+  public static List<Warning> of(
+      List<LoadFinding> loads, String what, boolean marksFigures, boolean judgesTrend) {
+    Map<Mark, List<String>> details = new LinkedHashMap<>();
+    for (LoadFinding load : loads) {
+      List<Warning> warnings = new ArrayList<>(marksFigures ? ofFigures(load) : ofWholeLoad(load));
+      if (load.conditions() != null) {
+        warnings.addAll(warnings(load.conditions()));
+      }
+      warnings.addAll(AuditMarks.warnings(load));
+      Map<Mark, String> joined = new LinkedHashMap<>();
+      warnings.forEach(one -> joined.merge(one.mark(), one.detail(), (a, b) -> a + "; " + b));
+      joined.forEach(
+          (mark, detail) -> details.computeIfAbsent(mark, key -> new ArrayList<>()).add(detail));
+    }
+    List<Warning> warnings = new ArrayList<>();
+    SliceMarks.ofTrend(judgesTrend ? loads : List.of())
+        .forEach(
+            mark -> warnings.add(new Warning(mark, "latency had the same trend across " + what)));
+    details.forEach(
+        (mark, all) -> {
+          String example = all.get(0);
+          String count = "in " + all.size() + " of " + loads.size() + " " + what + ", such as ";
+          warnings.add(
+              new Warning(
+                  mark, example.isEmpty() || loads.size() == 1 ? example : count + example));
+        });
+    return warnings;
+  }
+
+  private static List<Warning> ofFigures(LoadFinding load) {
+    List<Warning> warnings = new ArrayList<>();
+    ofWarmUp(load.warmUp())
+        .forEach(mark -> warnings.add(new Warning(mark, "latency warm-up too short")));
+    if (drifted(load) && !load.saturated()) {
+      warnings.add(new Warning(Mark.NOT_STEADY, "latency drift during the measurement"));
+    }
+    ofWarmUp(load.throughputWarmUp())
+        .forEach(mark -> warnings.add(new Warning(mark, "throughput warm-up too short")));
+    addLateness("p50", load.p50(), warnings);
+    addLateness("p99", load.p99(), warnings);
+    addLateness("p99.9", load.p999(), warnings);
+    return warnings;
+  }
+
+  /**
+   * One sliced load cannot tell drift from the host's noise; {@link SliceMarks} asks all
+   * repetitions.
+   */
+  private static boolean drifted(LoadFinding load) {
+    return load.unsteady() && load.slices() == null;
+  }
+
+  private static void addLateness(String name, Percentile percentile, List<Warning> warnings) {
+    Long serviceNs = percentile.serviceNs();
+    if (serviceNs != null && percentile.senderLate()) {
+      String detail =
+          String.format(
+              Locale.ROOT,
+              "%s %s, %.3f ms without lateness",
+              name,
+              percentile.text(),
+              serviceNs / NS_PER_MS);
+      warnings.add(new Warning(Mark.SENDER_LATE, detail));
+    }
+  }
+
+  /** Rules version 1 compared the p99 of the lateness with the median response. */
+  private static List<Warning> ofWholeLoad(LoadFinding load) {
+    if (!load.senderLate()) {
+      return List.of();
+    }
+    String detail =
+        String.format(
+            Locale.ROOT,
+            "by %.3f ms at p99; %.3f ms are %.0f %% of p50",
+            load.latenessP99Ns() / NS_PER_MS,
+            LoadResult.LATE_ABOVE * load.p50().valueNs() / NS_PER_MS,
+            100 * LoadResult.LATE_ABOVE);
+    return List.of(new Warning(Mark.SENDER_LATE, load.conditions() == null ? "" : detail));
+  }
+
+  /** The conditions that exceeded their limits. */
+  public static List<Warning> warnings(LoadConditions seen) {
+    List<Warning> warnings = new ArrayList<>();
+    starvation(seen).or(() -> steal(seen.steal())).ifPresent(warnings::add);
+    if (seen.senderCores() != null && seen.senderCores() > SenderCost.CORES_MAX) {
+      String detail =
+          String.format(
+              Locale.ROOT,
+              "its thread took %.1f %% of a core; %.0f %% are allowed",
+              PERCENT * seen.senderCores(),
+              PERCENT * SenderCost.CORES_MAX);
+      warnings.add(new Warning(Mark.SENDER_BUSY, detail));
+    }
+    if (seen.leaderMoves() == null) {
+      warnings.add(
+          new Warning(
+              Mark.LEADER_NOT_SEEN, "the cluster did not say who led before and after the load"));
+    } else if (seen.leaderMoves() != 0) {
+      warnings.add(
+          new Warning(
+              Mark.LEADER_MOVED, "the epoch grew by " + seen.leaderMoves() + " during the load"));
+    }
+    seen.jvms().stream()
+        .filter(jvm -> jvm.stoppedNs() > JvmPauses.SHARE_MAX * seen.measuredNs())
+        .forEach(jvm -> warnings.add(new Warning(Mark.JVM_PAUSES, pauses(seen, jvm))));
+    return warnings;
+  }
+
+  /** The marks of those conditions that affect the latency at a quantile. */
+  private static List<Mark> marks(LoadConditions seen, double quantile) {
+    boolean pausesShow =
+        quantile > 0.5
+            || seen.jvms().stream()
+                .anyMatch(jvm -> jvm.stoppedNs() > MEDIAN_PAUSES_MAX * seen.measuredNs());
+    return warnings(seen).stream()
+        .map(Warning::mark)
+        .filter(mark -> mark != Mark.JVM_PAUSES || pausesShow)
+        .toList();
+  }
+
+  private static Optional<Warning> steal(LoadConditions.@Nullable Steal steal) {
+    if (steal == null) {
+      return Optional.empty();
+    }
+    Optional<Warning> withheld =
+        Optional.ofNullable(steal.ticks()).flatMap(ConditionMarks::withheld);
+    if (withheld.isPresent() || steal.share() <= STOLEN_MAX) {
+      return withheld;
+    }
+    String detail =
+        String.format(
+            Locale.ROOT, "the hypervisor took %.0f %% of the CPU time", PERCENT * steal.share());
+    return Optional.of(new Warning(Mark.CPU_STARVED, detail));
+  }
+
+  private static Optional<Warning> withheld(LoadConditions.Ticks ticks) {
+    if (ticks.throttledPeriods() > 0) {
+      return Optional.of(
+          new Warning(
+              Mark.CPU_STARVED,
+              "a cgroup's CPU quota ran out in " + ticks.throttledPeriods() + " periods"));
+    }
+    double share = (double) ticks.stolen() / Math.max(1, ticks.stolen() + ticks.busy());
+    String detail =
+        String.format(
+            Locale.ROOT,
+            "the hypervisor took %.0f %% of the time in which the CPUs had work",
+            PERCENT * share);
+    return ticks.stolen() >= STOLEN_TICKS_MIN && share > STOLEN_OF_BUSY_MAX
+        ? Optional.of(new Warning(Mark.CPU_STARVED, detail))
+        : Optional.empty();
+  }
+
+  private static Optional<Warning> starvation(LoadConditions seen) {
+    if (seen.processors() == null || seen.cores() == null) {
+      return Optional.empty();
+    }
+    List<ProcessorUse> all = seen.processors();
+    if (seen.machines() == null) {
+      return starvation(all, seen.cores(), seen.measuredNs());
+    }
+    return seen.machines().stream()
+        .flatMap(
+            machine ->
+                starvation(
+                    all.stream()
+                        .filter(use -> machine.processes().contains(use.process()))
+                        .toList(),
+                    machine.cores(),
+                    seen.measuredNs())
+                    .stream())
+        .findFirst();
+  }
+
+  private static Optional<Warning> starvation(List<ProcessorUse> uses, int cores, long measuredNs) {
+    double running = uses.stream().mapToDouble(ProcessorUse::ranNs).sum() / measuredNs;
+    double waiting = uses.stream().mapToDouble(ProcessorUse::waitedNs).sum() / measuredNs;
+    String detail =
+        String.format(
+            Locale.ROOT,
+            "%.2f of %d CPUs busy and %.1f threads waiting on average",
+            running,
+            cores,
+            waiting);
+    return running > UTILIZATION_MAX * cores || waiting > WAITING_MAX * cores
+        ? Optional.of(new Warning(Mark.CPU_STARVED, detail))
+        : Optional.empty();
+  }
+
+  private static String pauses(LoadConditions seen, JvmPauses jvm) {
+    return String.format(
+        Locale.ROOT,
+        "%s stood still for %.1f %% of the time, %.1f ms of it for its collector",
+        jvm.process(),
+        PERCENT * jvm.stoppedNs() / seen.measuredNs(),
+        jvm.collectorNs() / NS_PER_MS);
+  }
+
+  /** The marks of one of a load's percentiles. */
+  public static List<Mark> ofPercentile(LoadFinding load, Percentile percentile) {
+    List<Mark> marks = new ArrayList<>();
+    if (load.saturated()) {
+      marks.add(Mark.SATURATED);
+    } else if (drifted(load)) {
+      marks.add(Mark.NOT_STEADY);
+    }
+    if (percentile.senderLate()) {
+      marks.add(Mark.SENDER_LATE);
+    }
+    if (percentile.carried()
+        && SliceMarks.isFromFewSlices(
+            SliceMarks.of(List.of(load)), percentile.quantile(), percentile.valueNs())) {
+      marks.add(Mark.FEW_SLICES);
+    }
+    return Mark.union(marks, ofConditions(load, percentile.quantile()));
+  }
+
+  /** The marks that a load's warm-up, audit and conditions leave on any latency at a quantile. */
+  public static List<Mark> ofConditions(LoadFinding load, double quantile) {
+    return Mark.union(
+        Mark.union(ofWarmUp(load.warmUp()), AuditMarks.ofFigures(load.audit())),
+        load.conditions() == null ? List.of() : marks(load.conditions(), quantile));
+  }
+}

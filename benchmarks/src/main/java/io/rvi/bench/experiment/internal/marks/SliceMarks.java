@@ -1,0 +1,164 @@
+package io.rvi.bench.experiment.internal.marks;
+
+import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.experiment.Slices;
+import io.rvi.bench.experiment.Slices.Slice;
+import io.rvi.bench.load.LoadResult;
+import io.rvi.bench.load.OperationLog;
+import io.rvi.bench.load.Outcome;
+import io.rvi.bench.stats.Mark;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.commons.math3.distribution.TDistribution;
+import org.apache.commons.math3.stat.StatUtils;
+
+/** Summarizes the slices of a load, and finds the marks that follow from them. */
+public final class SliceMarks {
+  /** Two repetitions agree in sign half of the time. */
+  public static final int TREND_REPETITIONS_MIN = 3;
+
+  /** One-sided, so noise alone passes for a trend in at most 2% of the loads. */
+  private static final double TREND_CONFIDENCE = 0.99;
+
+  private static final double SAME_SIGN_SHARE = 0.8;
+
+  /** A smaller change from the first slice to the last is within what comparisons call equal. */
+  private static final double TREND_FACTOR = 1.1;
+
+  private static final int FEW = 2;
+
+  /** Among fewer slices, two are no exception. */
+  private static final int SLICES_MIN = 6;
+
+  /** How far a percentile must fall without its worst slices. */
+  private static final double TAIL_FACTOR = 1.5;
+
+  private SliceMarks() {}
+
+  /** Summarizes response times, with {@link Long#MAX_VALUE} for a failed operation. */
+  public static Slice slice(long[] responsesNs) {
+    long[] sorted = responsesNs.clone();
+    Arrays.sort(sorted);
+    List<Long> slowest = new ArrayList<>();
+    for (long rank = 1; rank <= sorted.length; rank = nextRank(rank)) {
+      slowest.add(sorted[(int) (sorted.length - rank)]);
+    }
+    return new Slice(
+        sorted.length, sorted.length == 0 ? 0 : sorted[(sorted.length - 1) / 2], slowest);
+  }
+
+  /** Summarizes the counted part of one round. */
+  public static Slice slice(LoadResult round) {
+    return parts(round, 1).get(0);
+  }
+
+  /** Summarizes the counted part of one round as consecutive slices of equal size. */
+  public static List<Slice> parts(LoadResult round, int count) {
+    OperationLog log = round.operations();
+    long[] all =
+        IntStream.range(log.size() - (int) round.intended(), log.size())
+            .mapToLong(
+                i -> log.outcome(i) == Outcome.COMMITTED ? log.responseNs(i) : Long.MAX_VALUE)
+            .toArray();
+    return IntStream.range(0, count)
+        .mapToObj(
+            i ->
+                slice(
+                    Arrays.copyOfRange(all, all.length * i / count, all.length * (i + 1) / count)))
+        .toList();
+  }
+
+  private static long nextRank(long rank) {
+    return rank + Math.max(1, rank / 2);
+  }
+
+  /** The slices of each load that has them. */
+  public static List<Slices> of(List<LoadFinding> loads) {
+    return loads.stream().flatMap(load -> Stream.ofNullable(load.slices())).toList();
+  }
+
+  /** {@code NOT STEADY} if these repetitions of one load share a trend. */
+  public static List<Mark> ofTrend(List<LoadFinding> loads) {
+    return shareTrend(of(loads)) ? List.of(Mark.NOT_STEADY) : List.of();
+  }
+
+  /**
+   * Whether latency moved in the same direction across repetitions. A warm-up that is unfinished
+   * does that, whereas a host's noise takes either direction.
+   */
+  public static boolean shareTrend(List<Slices> repetitions) {
+    double[] changes =
+        repetitions.stream().mapToDouble(SliceMarks::logChange).filter(Double::isFinite).toArray();
+    int count = changes.length;
+    if (count < TREND_REPETITIONS_MIN) {
+      return false;
+    }
+    double mean = StatUtils.mean(changes);
+    double margin =
+        new TDistribution(null, count - 1.0).inverseCumulativeProbability(TREND_CONFIDENCE)
+            * Math.sqrt(StatUtils.variance(changes) / count);
+    return Math.abs(mean) > Math.max(margin, Math.log(TREND_FACTOR))
+        && Arrays.stream(changes).filter(change -> change * mean > 0).count()
+            >= SAME_SIGN_SHARE * count;
+  }
+
+  /**
+   * From the first slice to the last, by the median of all pairs' slopes, which stalls do not move.
+   */
+  private static double logChange(Slices slices) {
+    double[] logs =
+        slices.each().stream()
+            .mapToLong(Slice::p50Ns)
+            .filter(ns -> ns > 0)
+            .mapToDouble(ns -> Math.log((double) ns))
+            .toArray();
+    DoubleStream.Builder slopes = DoubleStream.builder();
+    for (int later = 1; later < logs.length; later++) {
+      for (int earlier = 0; earlier < later; earlier++) {
+        slopes.add((logs[later] - logs[earlier]) / (later - earlier));
+      }
+    }
+    return StatUtils.percentile(slopes.build().toArray(), 50) * (logs.length - 1);
+  }
+
+  /**
+   * Whether a percentile of these slices' operations comes from one or two of them: they hold most
+   * of the operations beyond it, and it would be a third lower without them.
+   */
+  public static boolean isFromFewSlices(List<Slices> loads, double quantile, long valueNs) {
+    List<Slice> worstFirst =
+        loads.stream()
+            .flatMap(load -> load.each().stream())
+            .sorted(Comparator.comparingLong((Slice slice) -> -reaching(slice, valueNs)))
+            .toList();
+    if (quantile <= 0.5 || worstFirst.size() < SLICES_MIN) {
+      return false;
+    }
+    List<Slice> rest = worstFirst.subList(FEW, worstFirst.size());
+    if (reaching(worstFirst.subList(0, FEW), valueNs) <= reaching(rest, valueNs)) {
+      return false;
+    }
+    return reaching(rest, (long) (valueNs / TAIL_FACTOR))
+        < (1 - quantile) * rest.stream().mapToLong(Slice::operations).sum();
+  }
+
+  private static long reaching(List<Slice> slices, long timeNs) {
+    return slices.stream().mapToLong(slice -> reaching(slice, timeNs)).sum();
+  }
+
+  /** The operations that took at least this long, as far as the stored ranks show. */
+  private static long reaching(Slice slice, long timeNs) {
+    long count = 0;
+    for (long slowNs : slice.slowestNs()) {
+      if (slowNs >= timeNs) {
+        count = nextRank(count);
+      }
+    }
+    return count;
+  }
+}

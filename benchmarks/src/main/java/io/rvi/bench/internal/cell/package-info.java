@@ -1,5 +1,0 @@
-/** What a cell's backend supports, which services it needs, and how it can be slowed. */
-@NullMarked
-package io.rvi.bench.internal.cell;
-
-import org.jspecify.annotations.NullMarked;

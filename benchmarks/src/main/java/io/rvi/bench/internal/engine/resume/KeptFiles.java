@@ -1,0 +1,90 @@
+package io.rvi.bench.internal.engine.resume;
+
+import io.rvi.bench.result.Bundle;
+import io.rvi.bench.result.BundleException;
+import io.rvi.bench.result.Section;
+import io.rvi.bench.result.Sha256;
+import io.rvi.bench.result.internal.stored.Interruptions;
+import io.rvi.bench.result.internal.stored.RunFiles;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** The files of a bundle that finished work has written, with their hashes. */
+final class KeptFiles {
+  /** Written anew by each process, so they belong to no trial. */
+  private static final Set<String> REWRITTEN = Set.of(RunFiles.FINDINGS, Interruptions.PATH);
+
+  private final Map<String, String> hashes = new TreeMap<>();
+
+  void addAll(Map<String, String> recorded) {
+    hashes.putAll(recorded);
+  }
+
+  /** Makes the files that are new since the last call durable, and returns their hashes. */
+  Map<String, String> keepNew(Path bundle) throws IOException {
+    Map<String, String> added = new TreeMap<>();
+    for (String path : list(bundle)) {
+      if (!hashes.containsKey(path) && !REWRITTEN.contains(path)) {
+        try (FileChannel file = FileChannel.open(bundle.resolve(path), StandardOpenOption.WRITE)) {
+          file.force(true);
+        }
+        added.put(path, Sha256.of(bundle.resolve(path)));
+      }
+    }
+    hashes.putAll(added);
+    return added;
+  }
+
+  /** Throws if a kept file is missing or has changed. */
+  void check(Path bundle) throws IOException {
+    Set<String> present = list(bundle);
+    for (Map.Entry<String, String> kept : hashes.entrySet()) {
+      if (!present.contains(kept.getKey())
+          || !Sha256.of(bundle.resolve(kept.getKey())).equals(kept.getValue())) {
+        throw BundleException.damaged(
+            "cannot resume "
+                + bundle
+                + ": "
+                + kept.getKey()
+                + " is missing or has changed; restore it, or start a new run",
+            null);
+      }
+    }
+  }
+
+  /** Removes what an unfinished trial or report left behind. */
+  void removeOthers(Path bundle, Set<String> spared) throws IOException {
+    for (String path : list(bundle)) {
+      if (!hashes.containsKey(path) && !spared.contains(path)) {
+        Files.delete(bundle.resolve(path));
+      }
+    }
+  }
+
+  void copy(Path from, Path to) throws IOException {
+    for (String path : hashes.keySet()) {
+      Path target = to.resolve(path);
+      Files.createDirectories(target.getParent());
+      Files.copy(from.resolve(path), target, StandardCopyOption.REPLACE_EXISTING);
+    }
+  }
+
+  private static Set<String> list(Path bundle) throws IOException {
+    Bundle opened = Bundle.open(bundle);
+    Set<String> paths = new TreeSet<>(opened.files(RunFiles.PLAN));
+    for (Section section : Section.values()) {
+      paths.addAll(opened.files(section.directory() + "/"));
+    }
+    paths.removeAll(opened.desktopFiles());
+    paths.removeIf(path -> !opened.has(path));
+    return paths;
+  }
+}

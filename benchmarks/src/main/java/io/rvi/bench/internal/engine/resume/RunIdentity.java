@@ -1,0 +1,142 @@
+package io.rvi.bench.internal.engine.resume;
+
+import io.rvi.bench.config.Assignment;
+import io.rvi.bench.config.Origin;
+import io.rvi.bench.config.RunKeys;
+import io.rvi.bench.internal.engine.PlannedRun;
+import io.rvi.bench.internal.engine.RunInputs;
+import io.rvi.bench.internal.trial.survey.Survey;
+import io.rvi.bench.lab.internal.fleet.Fleet;
+import io.rvi.bench.lab.internal.fleet.RemoteHost;
+import io.rvi.bench.lab.internal.host.Linux;
+import io.rvi.bench.lab.internal.ssh.HostSpec;
+import io.rvi.bench.result.Environment;
+import io.rvi.bench.result.Json;
+import io.rvi.bench.result.Sha256;
+import io.rvi.spi.StartException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * What must be unchanged for the trials of two processes to belong to one run. It holds no path or
+ * host name, because output directories are shared.
+ *
+ * @param parts in the order in which differences are reported
+ * @param options the keys to set again when resuming, as {@code key=value}
+ */
+public record RunIdentity(List<Part> parts, List<String> options) {
+  /** What a part describes. */
+  public enum Kind {
+    BUILD,
+    CONFIGURATION,
+    MACHINE
+  }
+
+  /** One property of a run; a hidden value is stored as its hash. */
+  public record Part(Kind kind, String name, String value, boolean isHidden) {
+    static Part hidden(Kind kind, String name, String value) {
+      return new Part(
+          kind, name, Sha256.of(("rvi " + value).getBytes(StandardCharsets.UTF_8)), true);
+    }
+  }
+
+  /** The identity of this process's run. Its work directory exists and its hosts are connected. */
+  public static RunIdentity of(PlannedRun run) throws IOException, StartException {
+    List<Part> parts = new ArrayList<>();
+    List<String> options = new ArrayList<>();
+    parts.add(Part.hidden(Kind.BUILD, "the build of rvi", ClassPathDigest.get()));
+    for (Assignment given : run.config().assignments()) {
+      // The bundle's directory takes the place of this key.
+      if (given.key().equals("output")) {
+        continue;
+      }
+      String json = Json.object().stringNode(given.text()).toString();
+      if (RunKeys.isPath(given.key()) || !run.withoutDirectories(json).equals(json)) {
+        parts.add(Part.hidden(Kind.CONFIGURATION, given.key(), given.text()));
+        continue;
+      }
+      parts.add(new Part(Kind.CONFIGURATION, given.key(), given.text(), false));
+      if (given.origin().isUsers() && given.origin().kind() != Origin.Kind.FILE) {
+        options.add(given.key() + "=" + given.text());
+      }
+    }
+    parts.add(
+        Part.hidden(Kind.BUILD, "the build of a backend", RunInputs.backends(run).toString()));
+    addMachine("", Environment.ofMachine(run.config().work()), parts);
+    Optional<Path> id = Linux.file("/etc/machine-id");
+    parts.add(
+        Part.hidden(
+            Kind.MACHINE, "the machine id", id.isEmpty() ? "" : Files.readString(id.get())));
+    for (RemoteHost host : Fleet.current().hosts()) {
+      // Two machines of one type differ in their distance from the others.
+      HostSpec spec = host.spec();
+      String place =
+          String.join("\n", spec.destination(), spec.login().port(), spec.address(), spec.work());
+      parts.add(Part.hidden(Kind.MACHINE, "the address or directory of " + host.name(), place));
+      addMachine(" of " + host.name(), host.root(Survey.class).describe(), parts);
+    }
+    return new RunIdentity(parts, options);
+  }
+
+  private static void addMachine(String owner, JsonNode environment, List<Part> parts) {
+    BiConsumer<String, String> add =
+        (name, value) -> parts.add(new Part(Kind.MACHINE, name + owner, value, false));
+    add.accept("the number of processors", environment.at("/machine/processors").asString(""));
+    add.accept("the CPU quota", environment.at("/machine/cpuQuota").asString("none"));
+    add.accept("the processor", environment.at("/machine/processorModel").asString(""));
+    // The memory that a kernel reserves varies from boot to boot.
+    add.accept(
+        "the memory",
+        Math.round(environment.at("/machine/memoryBytes").asDouble(0) / (1 << 30)) + " GiB");
+    add.accept("the operating system", words(environment.path("system")));
+    add.accept("the JVM", words(environment.path("jvm")));
+    add.accept("the file system", environment.at("/disk/fileSystem").asString(""));
+  }
+
+  private static String words(JsonNode fields) {
+    return fields.valueStream().map(JsonNode::asString).collect(Collectors.joining(" "));
+  }
+
+  /** Throws a {@link StartException} that names the first difference from an interrupted run. */
+  void requireSameAs(RunIdentity interrupted) throws StartException {
+    for (Part before : interrupted.parts) {
+      Optional<Part> now =
+          parts.stream().filter(part -> part.name().equals(before.name())).findFirst();
+      if (!now.equals(Optional.of(before))) {
+        String change =
+            before.isHidden() || now.isEmpty() || now.get().isHidden()
+                ? " differs from the interrupted run's"
+                : " was " + before.value() + " and is now " + now.get().value();
+        throw refusal(before.kind(), before.name() + change);
+      }
+    }
+    for (Part now : parts) {
+      if (!interrupted.parts.contains(now)) {
+        throw refusal(now.kind(), "the interrupted run did not set " + now.name());
+      }
+    }
+  }
+
+  static StartException refusal(Kind kind, String difference) {
+    String remedy =
+        switch (kind) {
+          case BUILD -> "use the build that started it";
+          case CONFIGURATION -> "add --resume to the command that started it";
+          case MACHINE -> "resume on the machine that started it";
+        };
+    return new StartException(
+        kind == Kind.CONFIGURATION
+            ? StartException.Kind.CONFIGURATION
+            : StartException.Kind.MACHINE,
+        "cannot resume: " + difference + "; " + remedy + ", or start a new run",
+        null);
+  }
+}

@@ -1,0 +1,49 @@
+package io.rvi.bench.internal.experiments.deployment.analysis;
+
+import io.rvi.bench.analysis.internal.RunData;
+import io.rvi.bench.analysis.internal.engine.CellVerdict;
+import io.rvi.bench.analysis.internal.engine.ExperimentAnalysis;
+import io.rvi.bench.analysis.internal.engine.Verdict;
+import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.report.internal.ExperimentReport;
+import java.util.stream.Stream;
+
+/** Judges the loads and failures of each deployment. */
+public final class DeploymentAnalysis implements ExperimentAnalysis {
+
+  @Override
+  public String name() {
+    return DeploymentPlan.NAME;
+  }
+
+  @Override
+  public boolean usesWorkloadKeys() {
+    return true;
+  }
+
+  @Override
+  public void judge(RunData run, Verdict verdict) {
+    for (DeploymentFinding found : run.stored(name(), DeploymentFinding.class)) {
+      CellVerdict cell = verdict.cell(name(), found.cell(), name() + ", " + found.cell());
+      cell.addTrial(found.failure(), null);
+      cell.addConsumers(found.load());
+      cell.addAudits(Stream.ofNullable(found.load()).toList(), "loads");
+      found.audits().forEach(audit -> cell.addTrial(null, audit));
+    }
+    for (Deployed row : Deployed.of(run)) {
+      verdict.addIfPreview(name(), run.plan());
+      String cell = row.cell().name();
+      verdict
+          .cell(name(), cell, name() + ", " + cell)
+          .addMarks(row.latency(LoadFinding::p50).marks());
+      verdict
+          .cell(name(), cell, name() + ", " + cell)
+          .addIfApart(Deployed.of(run).stream().anyMatch(row::wasApartFrom));
+    }
+  }
+
+  @Override
+  public ExperimentReport report() {
+    return new DeploymentReporter();
+  }
+}

@@ -1,0 +1,314 @@
+package io.rvi.bench.internal.experiments.deployment.analysis;
+
+import io.rvi.bench.analysis.internal.Layouts;
+import io.rvi.bench.analysis.internal.PooledPercentile;
+import io.rvi.bench.analysis.internal.RunData;
+import io.rvi.bench.analysis.internal.raw.RawCheck;
+import io.rvi.bench.experiment.AckAudit;
+import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Workload;
+import io.rvi.bench.internal.experiments.deployment.analysis.DeploymentFinding.CrossZoneBytes;
+import io.rvi.bench.internal.experiments.deployment.analysis.DeploymentFinding.Victim;
+import io.rvi.bench.report.internal.Columns;
+import io.rvi.bench.report.internal.Described;
+import io.rvi.bench.report.internal.EndToEnd;
+import io.rvi.bench.report.internal.ExperimentReport;
+import io.rvi.bench.report.internal.ExportedLoad;
+import io.rvi.bench.report.internal.Figures;
+import io.rvi.bench.report.internal.Headlines.Role;
+import io.rvi.bench.report.internal.Measurement;
+import io.rvi.bench.report.internal.Outline;
+import io.rvi.bench.report.internal.RatioTable;
+import io.rvi.bench.report.internal.ReportData;
+import io.rvi.bench.report.internal.document.Section;
+import io.rvi.bench.result.FigureId;
+import io.rvi.bench.result.internal.meaning.Basis;
+import io.rvi.bench.stats.Mark;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+
+/** Reports latency, cross-zone traffic and stalls for each deployed configuration. */
+public final class DeploymentReporter implements ExperimentReport {
+  private static final String NAME = DeploymentPlan.NAME;
+
+  private static Columns<Deployed> steady() {
+    Columns<Deployed> c = new Columns<>(row -> prefix(row));
+    c.show("cell", row -> row.cell().name());
+    c.show("acknowledged when", Deployed::durability);
+    c.show("p50", row -> row.latency(LoadFinding::p50))
+        .cite("append.p50")
+        .means("Median append latency without a disturbance.");
+    c.show("p99", Deployed::p99)
+        .measured((row, how) -> how.pooledOver(PooledPercentile.operations(0.99, row.loads())))
+        .cite("append.p99")
+        .means("The p99 of append latency without a disturbance.");
+    c.show("paused p99", row -> row.pausedP99(Victim::followed))
+        .measured((row, how) -> how.pooledOver(row.pooledPauses(Victim::followed)))
+        .cite("pauses.followed.p99")
+        .means(
+            "The p99 of append latency while a node pauses again and again, only on the partitions that it follows.");
+    c.show("paused p99, all", row -> row.pausedP99(Victim::partitions))
+        .measured((row, how) -> how.pooledOver(row.pooledPauses(Victim::partitions)))
+        .cite("pauses.all.p99")
+        .means(
+            "The p99 of append latency while a node pauses again and again, on all of its partitions.")
+        .dropOrder(2);
+    c.show("servers", row -> row.traffic(CrossZoneBytes::servers))
+        .cite("cross-zone.servers")
+        .means("Bytes between servers in different zones per byte of payload.")
+        .measured((row, how) -> how.without(Basis.Trait.SPEED));
+    c.show("clients", row -> row.traffic(CrossZoneBytes::clients))
+        .cite("cross-zone.clients")
+        .means("Bytes between clients and other zones per byte of payload.")
+        .measured((row, how) -> how.without(Basis.Trait.SPEED))
+        .dropOrder(1);
+    return c;
+  }
+
+  private static Columns<Failures> failures() {
+    Columns<Failures> c = new Columns<>(row -> prefix(row.deployed()) + row.event().label() + ".");
+    c.about(row -> row.event().label().replace('-', ' '));
+    c.show("cell", row -> row.deployed().cell().name());
+    c.show("event", row -> row.event().label());
+    c.show("trials", Failures::trials).number();
+    c.show("stalled", Failures::share)
+        .cite("stalled")
+        .means("Median share of partitions that stalled.");
+    c.show("led", row -> row.stall(Victim::led))
+        .cite("led")
+        .means("Median of the longest stall among partitions that lost their leader.");
+    c.show("followed", row -> row.stall(Victim::followed))
+        .cite("followed")
+        .means("Median of the longest stall among partitions that lost a follower.");
+    c.show("any", row -> row.stall(Victim::partitions))
+        .cite("any")
+        .means("Median of the longest stall among partitions that lost a replica.")
+        .wide();
+    c.show("worst", Failures::worst)
+        .cite("worst")
+        .means("The longest stall of any partition in any trial.");
+    return c;
+  }
+
+  private static Columns<Deployed> losses() {
+    Columns<Deployed> c = new Columns<>(row -> prefix(row) + "records.");
+    c.show("cell", row -> row.cell().name());
+    c.show("acknowledged before the last failure", row -> sum(row, AckAudit::atRisk))
+        .cite("at-risk")
+        .means("Records acknowledged before the last failure.");
+    c.show("lost", row -> sum(row, AckAudit::lost))
+        .cite("lost")
+        .means("Acknowledged records lost in node and zone failures.");
+    return c;
+  }
+
+  private static Figure sum(Deployed row, ToLongFunction<AckAudit> count) {
+    List<DeploymentFinding> audited =
+        row.found().stream().filter(one -> !one.audits().isEmpty()).toList();
+    long total = audited.stream().flatMap(one -> one.audits().stream()).mapToLong(count).sum();
+    return audited.isEmpty()
+        ? Figure.missing("records", "no repetition succeeded")
+        : Figure.of((double) total, "records", audited.size());
+  }
+
+  private static String prefix(Deployed row) {
+    return NAME + "/" + row.cell().name() + "/";
+  }
+
+  private static List<Failures> failures(RunData run) {
+    return Deployed.of(run).stream().flatMap(row -> row.failures().stream()).toList();
+  }
+
+  private static List<Deployed> failed(RunData run) {
+    return Deployed.of(run).stream().filter(row -> row.plan().trials() > 0).toList();
+  }
+
+  private static Measurement loads(Deployed row) {
+    return Measurement.ofLoads(NAME, row.cell().name(), row.loads().size())
+        .with(Basis.Trait.OWN_MARKS);
+  }
+
+  private static Measurement trials(Failures row) {
+    return Measurement.ofTrials(NAME, row.deployed().cell().name(), row.trials())
+        .onClusters(row.clusters().stream().filter(trials -> !trials.isEmpty()).count())
+        .atPlannedRate()
+        .with(Basis.Trait.OWN_MARKS)
+        .under(
+            Measurement.Condition.WORKLOAD,
+            Measurement.Condition.LINK_DELAY,
+            Measurement.Condition.FAILURE_DETECTION);
+  }
+
+  private static EndToEnd endToEnd(RunData run) {
+    EndToEnd table = new EndToEnd(run.plan());
+    Deployed.of(run)
+        .forEach(row -> table.add(prefix(row), row.cell().name(), row.loads(), () -> loads(row)));
+    return table;
+  }
+
+  /** Each deployment against every earlier one of its size. */
+  private static RatioTable ratios(RunData run) {
+    RatioTable table = new RatioTable();
+    List<Deployed> rows =
+        Deployed.of(run).stream()
+            .filter(row -> row.latency(LoadFinding::p50).value() != null)
+            .toList();
+    for (Deployed row : rows) {
+      for (Deployed other : rows.subList(0, rows.indexOf(row))) {
+        String name = other.cell().name();
+        if (other.cell().replicas() == row.cell().replicas()) {
+          table.add(
+              new RatioTable.Terms(
+                  prefix(row) + "append.p50.against-" + name,
+                  row.cell().name() + " p50",
+                  name,
+                  "Median append latency over another deployment's, in slices that took turns.",
+                  Mark.union(
+                      row.latency(LoadFinding::p50).marks(),
+                      other.latency(LoadFinding::p50).marks())),
+              row.medians(),
+              other.medians(),
+              forks -> loads(row).comparing(List.of(name)));
+        }
+      }
+    }
+    return table;
+  }
+
+  @Override
+  public List<Described> figures(RunData run) {
+    return Stream.of(
+            steady().described(Deployed.of(run), DeploymentReporter::loads),
+            ratios(run).figures(),
+            endToEnd(run).figures(),
+            failures().described(failures(run), DeploymentReporter::trials),
+            losses()
+                .described(
+                    failed(run),
+                    row ->
+                        loads(row)
+                            .without(Basis.Trait.UNDER_LOAD)
+                            .under(Measurement.Condition.FAILURE_DETECTION)))
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  @Override
+  public List<Section> tables(RunData run) {
+    List<Deployed> rows = Deployed.of(run);
+    if (rows.isEmpty()) {
+      return List.of();
+    }
+    List<String> notes = new ArrayList<>();
+    rows.stream()
+        .flatMap(row -> row.found().stream())
+        .forEach(
+            one -> notes.addAll(Figures.note(one.cell(), one.fork(), "FAILED", one.failure())));
+    notes.add(
+        "paused: partitions with a follower that is paused for "
+            + rows.get(0).plan().pauseMs()
+            + " ms in every second; all: also those that it leads. servers, clients: cross-zone"
+            + " bytes per payload byte. n/a: too few appends, or not measured.");
+    List<Section> sections = new ArrayList<>();
+    sections.add(steady().section("Deployments", "Append latency and traffic", rows, notes));
+    sections.addAll(
+        ratios(run)
+            .sections(
+                "Deployments in pairs", "Median append latency, one deployment over the other"));
+    sections.addAll(endToEnd(run).sections("End-to-end latency of deployments"));
+    List<Failures> failures = failures(run);
+    if (!failures.isEmpty()) {
+      String legend =
+          "Medians over trials. stalled: partitions with a wait above a quarter of failureDetection."
+              + " led, followed: the longest stall where the lost node had that role."
+              + " Killed nodes return as cold JVMs, which later kills include.";
+      String lost = lost(rows);
+      sections.add(failures().section("Node and zone failures", lost, failures, List.of(legend)));
+    }
+    return sections;
+  }
+
+  private static String lost(List<Deployed> rows) {
+    List<DeploymentFinding> found = rows.stream().flatMap(row -> row.found().stream()).toList();
+    if (found.stream().anyMatch(one -> one.audits().isEmpty())) {
+      return "Not every cluster was checked for lost records";
+    }
+    List<AckAudit> audits = found.stream().flatMap(one -> one.audits().stream()).toList();
+    long unavailable = audits.stream().mapToLong(AckAudit::unavailable).sum();
+    return audits.stream().mapToLong(AckAudit::lost).sum()
+        + " of "
+        + audits.stream().mapToLong(AckAudit::atRisk).sum()
+        + " acknowledged records were lost"
+        + (unavailable == 0 ? "" : ", and " + unavailable + " could not be read");
+  }
+
+  @Override
+  public List<Section> supportingTables(RunData run) {
+    List<Deployed> rows = failed(run);
+    return rows.isEmpty()
+        ? List.of()
+        : List.of(
+            losses()
+                .section(
+                    "Records in node and zone failures",
+                    "Over all partitions and clusters",
+                    rows,
+                    List.of()));
+  }
+
+  @Override
+  public List<String> sources(FigureId id) {
+    return id.experiment().equals(NAME)
+        ? List.of(RawCheck.files(id.cell(), NAME + "-.*"))
+        : List.of();
+  }
+
+  @Override
+  public void describe(ReportData data, Outline outline) {
+    new DeploymentAnswers(data, outline).add();
+    if (data.book().matching(NAME, ".*").findAny().isPresent()) {
+      outline.measuredSteadyLoad();
+    }
+    // Only in a run of nothing else, because one column must not mix conditions.
+    if (data.conditions().value("experiment").equals(Optional.of(NAME))) {
+      outline.headlines().offer(Role.P50, NAME, "append.p50");
+      outline.headlines().offer(Role.P99, NAME, "append.p99");
+      outline.headlines().offer(Role.FAILOVER, NAME, "node-kill.led");
+      outline.headlines().offer(Role.FOLLOWER_STALL, NAME, "node-kill.followed");
+    }
+  }
+
+  @Override
+  public void check(RunData run, RawCheck check) {
+    long warmUpNs = run.plan().shape().warmUp().toNanos();
+    for (DeploymentFinding found : run.stored(NAME, DeploymentFinding.class)) {
+      String raw = RawCheck.directory(found.cell(), found.fork());
+      String steady = raw + DeploymentFinding.STEADY;
+      LoadFinding load = found.load();
+      if (load != null) {
+        check.load(steady, load, warmUpNs);
+        check.endToEnd(steady, load, warmUpNs);
+      }
+      for (int i = 0; i < found.audits().size(); i++) {
+        check.audit(raw + DeploymentFinding.history(i), found.audits().get(i));
+      }
+    }
+  }
+
+  @Override
+  public Optional<ExportedLoad> exportedLoad(Plan plan, String name) {
+    Workload.Layout layout = Layouts.of(plan.shape());
+    return switch (name) {
+      case DeploymentFinding.STEADY ->
+          Optional.of(new ExportedLoad(plan.shape().warmUp(), Duration.ZERO, layout, false));
+      case DeploymentFinding.DISTURBED -> Optional.of(ExportedLoad.whole(layout));
+      default -> Optional.empty();
+    };
+  }
+}

@@ -1,0 +1,50 @@
+package io.rvi.bench.internal.experiments.distance.analysis;
+
+import io.rvi.bench.analysis.internal.Floors;
+import io.rvi.bench.analysis.internal.RunData;
+import io.rvi.bench.analysis.internal.engine.CellVerdict;
+import io.rvi.bench.analysis.internal.engine.ExperimentAnalysis;
+import io.rvi.bench.analysis.internal.engine.Verdict;
+import io.rvi.bench.report.internal.ExperimentReport;
+import io.rvi.bench.result.internal.meaning.Severity;
+import java.util.List;
+
+/** Judges the loads at each network distance. */
+public final class DistanceAnalysis implements ExperimentAnalysis {
+
+  @Override
+  public String name() {
+    return Distance.NAME;
+  }
+
+  @Override
+  public void judge(RunData run, Verdict verdict) {
+    for (DistanceFinding found : run.stored(name(), DistanceFinding.class)) {
+      CellVerdict cell = verdict.cell(name(), found.cell(), name() + ", " + found.cell());
+      cell.addTrial(found.failure(), null);
+      cell.addAudits(found.loads().stream().map(DistanceFinding.Load::found).toList(), "loads");
+    }
+    List<AtDistance> rows = AtDistance.of(run);
+    for (AtDistance row : rows) {
+      verdict.addIfPreview(name(), run.plan());
+      String label = row.distance().label();
+      CellVerdict cell =
+          verdict
+              .cell(name(), row.cell().name(), name() + ", " + row.cell().name() + ", " + label)
+              .part(label);
+      cell.addMarks(row.p50().marks());
+      cell.addIfApart(rows.stream().anyMatch(row::wasApartFrom));
+      Floors.rules(row.cell()).stream()
+          .flatMap(rule -> row.baseline(rule).stream())
+          .forEach(
+              found ->
+                  cell.addIf(
+                      found.failure() != null, Severity.DEGRADED, "no baseline", found.failure()));
+    }
+  }
+
+  @Override
+  public ExperimentReport report() {
+    return new DistanceReporter();
+  }
+}

@@ -1,0 +1,164 @@
+package io.rvi.bench.internal.experiments.durability.analysis;
+
+import io.rvi.bench.analysis.internal.Rules;
+import io.rvi.bench.analysis.internal.RunData;
+import io.rvi.bench.analysis.internal.raw.RawCheck;
+import io.rvi.bench.experiment.DurabilityEvent;
+import io.rvi.bench.experiment.DurabilityEvent.Promise;
+import io.rvi.bench.experiment.DurabilityFinding;
+import io.rvi.bench.experiment.DurabilityPlan;
+import io.rvi.bench.experiment.DurabilityTable;
+import io.rvi.bench.experiment.Replication;
+import io.rvi.bench.report.DerivedTables;
+import io.rvi.bench.report.internal.Described;
+import io.rvi.bench.report.internal.ExperimentReport;
+import io.rvi.bench.report.internal.Figures;
+import io.rvi.bench.report.internal.Headlines.Role;
+import io.rvi.bench.report.internal.Measurement;
+import io.rvi.bench.report.internal.Outline;
+import io.rvi.bench.report.internal.ReportData;
+import io.rvi.bench.report.internal.document.Section;
+import io.rvi.bench.result.FigureId;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+
+/** Reports which acknowledged records power losses and unsafe settings took. */
+public final class DurabilityReporter implements ExperimentReport {
+  private static final List<String> LEGEND =
+      List.of(
+          "Each trial uses a fresh cluster. A power loss discards unflushed data and"
+              + " kills the processes; unclean-election and truncation only kill"
+              + " processes. ack-set: the majority that acknowledged while the others were"
+              + " down. acker-with-laggards: one of that majority loses power and restarts"
+              + " with the replicas that were down. last-standing: only the leader"
+              + " acknowledged.",
+          "lost: acknowledged records that the checker found missing or replaced. by"
+              + " payload: an independent count. by nodes: what replicas reported truncating,"
+              + " from committed records to all records. unavailable: on a disk but not"
+              + " served. served: trials in which the whole log was readable afterwards.");
+
+  private static List<DurabilityTable.Row> rows(RunData run) {
+    return run.derived(DurabilityTable.class, DurabilityTables::of).rows();
+  }
+
+  @Override
+  public List<Described> figures(RunData run) {
+    return DurabilityColumns.events(run)
+        .described(
+            rows(run).stream().filter(row -> row.trials() > 0).toList(),
+            row ->
+                Measurement.ofTrials("durability", row.cell(), row.trials())
+                    .part(row.event().label())
+                    .under(Measurement.Condition.FAILURE_DETECTION));
+  }
+
+  @Override
+  public Map<String, String> files(RunData run) {
+    List<DurabilityFinding> trials = run.findings().durability();
+    return trials.isEmpty()
+        ? Map.of()
+        : Map.of(
+            DerivedTables.DURABILITY, DurabilityColumns.events(run).csvText(rows(run)),
+            DerivedTables.DURABILITY_TRIALS, DurabilityColumns.trials().text(trials));
+  }
+
+  @Override
+  public List<Section> tables(RunData run) {
+    List<String> notes = new ArrayList<>();
+    for (DurabilityFinding one : run.findings().durability()) {
+      notes.addAll(Figures.note(one.directory(), one.fork(), "void", one.failure()));
+    }
+    notes.addAll(LEGEND);
+    List<DurabilityTable.Row> rows = rows(run);
+    DurabilityPlan plan = run.plan().durability();
+    if (Rules.of(run.plan()).countsRecordsAtRisk()) {
+      notes.add(
+          "acked: records acknowledged before the fault. s lost: from sending the first lost record to acknowledging the last.");
+    }
+    if (plan != null && plan.writeBack() != null) {
+      notes.add(
+          "Where a power loss may lose records, it came within the period after the first write-back ("
+              + DurabilityTables.writeBackInWords(plan.writeBack())
+              + ").");
+    }
+    if (rows.stream()
+        .anyMatch(
+            row ->
+                row.served() < row.trials()
+                    && usesInSyncSet(run, row)
+                    && LossAnswer.hitsAllInSync(row.flush(), row.event()))) {
+      notes.add(LossAnswer.OFFLINE_POLICY);
+    }
+    return rows.isEmpty()
+        ? List.of()
+        : List.of(DurabilityColumns.events(run).section("Power loss", finding(rows), rows, notes));
+  }
+
+  private static boolean usesInSyncSet(RunData run, DurabilityTable.Row row) {
+    return Objects.requireNonNull(run.plan().durability()).cells().stream()
+        .anyMatch(
+            cell ->
+                cell.name().equals(row.cell()) && Replication.of(cell) == Replication.IN_SYNC_SET);
+  }
+
+  private static String finding(List<DurabilityTable.Row> rows) {
+    List<String> words = new ArrayList<>();
+    for (boolean isKept : new boolean[] {true, false}) {
+      List<DurabilityTable.Row> own =
+          rows.stream().filter(row -> (row.promise() == Promise.KEPT) == isKept).toList();
+      if (!own.isEmpty()) {
+        words.add(
+            String.format(
+                Locale.ROOT,
+                "%s: %d of %d acked records lost",
+                isKept ? "Where none may be lost" : "Where records may be lost",
+                own.stream().mapToLong(DurabilityTable.Row::lost).sum(),
+                own.stream().mapToLong(DurabilityTable.Row::acked).sum()));
+      }
+    }
+    return String.join(". ", words);
+  }
+
+  @Override
+  public void describe(ReportData data, Outline outline) {
+    new LossAnswer(data, outline).add();
+    String event = DurabilityEvent.ALL.label();
+    outline.headlines().offer(Role.POWER_LOSSES, "durability", event + ".losing");
+    outline.headlines().offer(Role.POWER_TRIALS, "durability", event + ".trials");
+  }
+
+  @Override
+  public List<String> sources(FigureId id) {
+    String step = "durability-" + id.cell() + "-" + id.metric().split("\\.", 2)[0];
+    return id.experiment().equals("durability")
+        ? List.of(RawCheck.files(step, "(durability|acked).*"))
+        : List.of();
+  }
+
+  @Override
+  public void check(RunData run, RawCheck check) {
+    for (DurabilityFinding finding : run.findings().durability()) {
+      DurabilityFinding.Trial trial = finding.trial();
+      if (trial != null) {
+        String raw = RawCheck.directory(finding.directory(), finding.fork());
+        check.audit(raw + "durability.history", trial.audit());
+        check.file(
+            raw + "acked.csv", file -> RawCheck.lost(AckFile.lostOf(file), trial.countedLost()));
+        Double seconds = trial.lostSeconds();
+        if (seconds != null) {
+          Path history = run.path(raw + "durability.history");
+          check.file(
+              raw + "acked.csv",
+              file ->
+                  RawCheck.expect(
+                      AckFile.lostSeconds(file, history) == seconds,
+                      "does not show " + seconds + " s of writes lost"));
+        }
+      }
+    }
+  }
+}

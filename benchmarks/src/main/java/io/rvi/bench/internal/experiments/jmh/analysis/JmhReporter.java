@@ -1,0 +1,140 @@
+package io.rvi.bench.internal.experiments.jmh.analysis;
+
+import io.rvi.bench.analysis.internal.Layouts;
+import io.rvi.bench.analysis.internal.RunData;
+import io.rvi.bench.report.internal.Described;
+import io.rvi.bench.report.internal.ExperimentReport;
+import io.rvi.bench.report.internal.Headlines.Role;
+import io.rvi.bench.report.internal.Measurement;
+import io.rvi.bench.report.internal.Outline;
+import io.rvi.bench.report.internal.ReportData;
+import io.rvi.bench.report.internal.document.Block;
+import io.rvi.bench.report.internal.document.Section;
+import io.rvi.bench.report.internal.document.Sentence;
+import io.rvi.bench.report.internal.document.Table;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.FigureId;
+import io.rvi.bench.result.internal.meaning.Basis;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The figures, tables and scores file of a JMH bundle. */
+final class JmhReporter implements ExperimentReport {
+
+  /** Parameters that a figure's cell, load or other conditions already state. */
+  private static final Set<String> STATED = Set.of("topology", "settings", "ratePerSecond");
+
+  /** The figures that are measured as in a run. A varied parameter changes their ids. */
+  private static final Map<Role, String> ROLES =
+      Map.of(
+          Role.CRASHES, "FailuresTolerated.writesResumeAfter",
+          Role.DISK_LOSSES, "FailuresTolerated.permanentLoss",
+          Role.DISK_LOSSES_IN_SYNC, "FailuresTolerated.permanentLossFull",
+          Role.P50, "LatencyByReplicas.p50",
+          Role.P99, "LatencyByReplicas.p99");
+
+  @Override
+  public List<Described> headlineFigures(RunData run) {
+    return JmhResults.of(run).scores().stream().map(JmhReporter::describe).toList();
+  }
+
+  private static Described describe(Score score) {
+    Combination combination = score.entry().combination();
+    String rate = combination.params().get("ratePerSecond");
+    Measurement how =
+        Measurement.ofTrials(
+                JmhAnalysis.NAME, score.cell().name(), Math.max(1, score.figure().forks()))
+            .onClusters(Math.min(score.entry().forks(), Math.max(1, score.figure().forks())))
+            .on(score.cell())
+            .part(score.entry().name())
+            .load(run -> rate == null ? "closed loop" : rate + " operations/s")
+            .under("JMH " + combination.name())
+            .with(Basis.Trait.OWN_MARKS);
+    combination.params().entrySet().stream()
+        .filter(
+            one -> !JmhResults.OF_CELLS.contains(one.getKey()) && !STATED.contains(one.getKey()))
+        .filter(one -> !isDefaultLayout(one.getKey(), one.getValue()))
+        .forEach(one -> how.under(one.getKey() + "=" + one.getValue()));
+    if (score.main().kind().isUnderLoad()) {
+      how.with(Basis.Trait.UNDER_LOAD, Basis.Trait.SPEED);
+    } else if (score.main().kind() != MainFigure.Kind.TOTAL) {
+      how.under(
+          Measurement.Condition.FAILURE_DETECTION, Measurement.Condition.SERVICE_KEPT_RUNNING);
+    }
+    return how.statistic(score.cited(), score.main().meaning() + ": " + score.method() + ".");
+  }
+
+  private static boolean isDefaultLayout(String name, String value) {
+    return value.equals(Layouts.DEFAULTS.get(name));
+  }
+
+  @Override
+  public Map<String, String> files(RunData run) {
+    JmhResults results = JmhResults.of(run);
+    return results.planned().isEmpty()
+        ? Map.of()
+        : Map.of(ScoresFile.NAME, ScoresFile.json(results.scores()));
+  }
+
+  @Override
+  public List<String> sources(FigureId id) {
+    if (!id.experiment().equals(Score.JMH)) {
+      return List.of();
+    }
+    String benchmark = Pattern.quote(id.metric().split("\\.", 2)[0]);
+    return List.of(
+        Pattern.quote("raw/" + JmhPlan.FILE),
+        "raw/jmh/" + benchmark + "-\\w+/f\\d+/(" + Pattern.quote(id.cell()) + "/)?[^/]+");
+  }
+
+  @Override
+  public List<Section> tables(RunData run) {
+    JmhResults results = JmhResults.of(run);
+    List<Block> blocks = new ArrayList<>();
+    ByReplicas.of(results).forEach(table -> blocks.addAll(table.blocks()));
+    List<CitedFigure> figures = results.scores().stream().map(Score::cited).toList();
+    if (figures.isEmpty()) {
+      return List.of();
+    }
+    // The report's list of all figures owns the anchors.
+    Table all = Table.ofFigures("Main figures of each benchmark", figures);
+    blocks.add(
+        new Table(
+            all.caption(),
+            all.headings(),
+            all.rows().stream().map(row -> new Table.Row("", "", row.cells())).toList()));
+    return List.of(new Section("jmh", "JMH benchmarks", blocks));
+  }
+
+  @Override
+  public void describe(ReportData data, Outline outline) {
+    Map<String, List<CitedFigure>> byMetric = new LinkedHashMap<>();
+    data.book()
+        .matching(Score.JMH, ".*")
+        .filter(figure -> figure.value() != null)
+        .forEach(
+            one -> byMetric.computeIfAbsent(one.id().metric(), key -> new ArrayList<>()).add(one));
+    if (byMetric.isEmpty()) {
+      return;
+    }
+    outline.omitUnmeasured();
+    ROLES.forEach((role, metric) -> outline.headlines().offer(role, Score.JMH, metric));
+    byMetric.forEach(
+        (metric, figures) ->
+            outline.conclude(Outline.Topic.OTHER, Outline.Cause.NONE, finding(metric, figures)));
+  }
+
+  private static Sentence finding(String metric, List<CitedFigure> figures) {
+    Stream<Sentence> values =
+        figures.stream().map(one -> new Sentence().show(one).say(" for " + one.id().cell()));
+    return Sentence.of("JMH measured ")
+        .code(metric)
+        .say(" as ")
+        .append(Sentence.list(values.toList()));
+  }
+}

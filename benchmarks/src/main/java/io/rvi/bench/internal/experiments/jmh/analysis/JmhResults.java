@@ -1,0 +1,102 @@
+package io.rvi.bench.internal.experiments.jmh.analysis;
+
+import io.rvi.bench.analysis.internal.RunData;
+import io.rvi.bench.result.Json;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/** JMH's JSON results, matched with the combinations that were asked for. */
+public final class JmhResults {
+
+  /** Parameters that a cell's name or a table's rows and columns show. */
+  static final Set<String> OF_CELLS =
+      Set.of(
+          "backend",
+          "replicas",
+          "flush",
+          "recordBytes",
+          Combination.BACKENDS,
+          Combination.REPLICA_COUNTS);
+
+  /** These change what a figure means, so ids have them even if the command has one value. */
+  private static final Set<String> ALWAYS_IN_IDS = Set.of("consistency", "event", "operation");
+
+  /** Leaves room for the benchmark and the figure within the 100 characters of a metric. */
+  private static final int VARIANT_LENGTH_MAX = 50;
+
+  private static final int WIDTH = 160;
+
+  private final List<Combination> planned;
+  private final List<JmhEntry> entries = new ArrayList<>();
+
+  /** {@code json} is the array that JMH writes with {@code -rf json}. */
+  public JmhResults(List<Combination> planned, JsonNode json) {
+    this.planned = List.copyOf(planned);
+    for (Combination one : planned) {
+      List<JsonNode> modes = json.valueStream().filter(one::matches).toList();
+      for (JsonNode entry : modes) {
+        String mode = modes.size() > 1 ? "." + entry.path("mode").asString("") : "";
+        entries.add(new JmhEntry(one, entry, variant(one) + mode));
+      }
+    }
+  }
+
+  /** Empty for a run that JMH did not drive. */
+  static JmhResults of(RunData run) {
+    return run.derived(
+        JmhResults.class,
+        (plan, findings) ->
+            new JmhResults(
+                run.read("config/" + JmhPlan.FILE, JmhPlan.class)
+                    .map(JmhPlan::combinations)
+                    .orElse(List.of()),
+                run.read("raw/" + JmhPlan.FILE, JsonNode.class).orElseGet(Json::object)));
+  }
+
+  String variant(Combination combination) {
+    StringBuilder variant = new StringBuilder();
+    combination
+        .params()
+        .forEach(
+            (name, value) -> {
+              if (!OF_CELLS.contains(name)
+                  && (ALWAYS_IN_IDS.contains(name) || varies(combination, name))) {
+                variant.append('.').append(name).append('=');
+                variant.append(value.matches("[\\w-]{0,24}") ? value : Combination.digest(value));
+              }
+            });
+    return variant.length() <= VARIANT_LENGTH_MAX
+        ? variant.toString()
+        : "." + Combination.digest(variant.toString());
+  }
+
+  boolean varies(Combination combination, String name) {
+    return planned.stream()
+        .filter(other -> other.benchmark().equals(combination.benchmark()))
+        .anyMatch(
+            other -> !Objects.equals(other.params().get(name), combination.params().get(name)));
+  }
+
+  List<Combination> planned() {
+    return planned;
+  }
+
+  List<JmhEntry> entries() {
+    return entries;
+  }
+
+  List<Score> scores() {
+    return entries.stream().flatMap(entry -> entry.scores().stream()).toList();
+  }
+
+  /** The tables of latency and of failures tolerated by replica count, each after an empty line. */
+  public List<String> byReplicas() {
+    return ByReplicas.of(this).stream()
+        .flatMap(table -> Stream.concat(Stream.of(""), table.lines(WIDTH).stream()))
+        .toList();
+  }
+}

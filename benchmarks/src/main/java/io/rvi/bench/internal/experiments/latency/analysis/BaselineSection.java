@@ -1,0 +1,103 @@
+package io.rvi.bench.internal.experiments.latency.analysis;
+
+import io.rvi.bench.analysis.internal.BaselineTable;
+import io.rvi.bench.analysis.internal.BaselineTable.Row;
+import io.rvi.bench.analysis.internal.RunData;
+import io.rvi.bench.experiment.SlowLevel;
+import io.rvi.bench.experiment.SlowPlan;
+import io.rvi.bench.report.internal.Columns;
+import io.rvi.bench.report.internal.Described;
+import io.rvi.bench.report.internal.Figures;
+import io.rvi.bench.report.internal.Measurement;
+import io.rvi.bench.report.internal.document.Section;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.internal.meaning.Basis;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Shows each latency as baseline plus overhead, and gives both parts their ids. */
+final class BaselineSection {
+  private static final String FINDING =
+      "The baseline is the cost of the acknowledgement rule; the implementation adds the rest";
+  private static final List<String> LEGEND =
+      List.of(
+          "Baseline: bare sockets and files under the backend's acknowledgement rule (all replicas,"
+              + " or a majority), with the same rate, arrivals, flush class, link delays and slow"
+              + " followers. Both rules run the same code.",
+          "Overhead: latency minus baseline. The overhead has the"
+              + " noise of both and can be negative, above all at p99 and under random delays.");
+
+  private BaselineSection() {}
+
+  static List<Section> of(RunData run) {
+    BaselineTable table = run.derived(BaselineTable.class, BaselineTable::of);
+    List<String> notes = new ArrayList<>(table.failures());
+    table.rows().stream()
+        .filter(row -> row.overhead().value() == null)
+        .map(row -> row.cell() + ", " + row.condition() + ": " + row.overhead().remark())
+        .distinct()
+        .forEach(notes::add);
+    notes.addAll(LEGEND);
+    Columns<Row> c = new Columns<>();
+    c.show("cell", Row::cell);
+    c.show("condition", Row::condition);
+    c.show("statistic", row -> row.statistic().replace('.', ' '));
+    c.show("latency", Row::latency)
+        .links(row -> List.of(Figures.cite(id("latency", row), row.latency())));
+    c.show("= baseline", Row::baseline).links(row -> List.of(baseline(row)));
+    c.show("+ overhead", Row::overhead).links(row -> List.of(overhead(row)));
+    return table.rows().isEmpty()
+        ? List.of()
+        : List.of(c.section("Baseline and overhead", FINDING, table.rows(), notes));
+  }
+
+  static List<Described> figures(RunData run) {
+    List<Described> figures = new ArrayList<>();
+    for (Row row : run.derived(BaselineTable.class, BaselineTable::of).rows()) {
+      // Without a slow follower, the baseline is already a figure of the decision table.
+      if (row.level() != null) {
+        figures.add(
+            how(run, row).asBaseline().statistic(baseline(row), baselineMeaning(row.statistic())));
+      }
+      figures.add(
+          how(run, row)
+              .statistic(
+                  overhead(row), "Append latency minus the baseline's (" + row.statistic() + ")."));
+    }
+    return figures;
+  }
+
+  static String baselineMeaning(String statistic) {
+    return "Append latency of bare sockets and files under the backend's acknowledgement rule ("
+        + statistic
+        + ").";
+  }
+
+  private static Measurement how(RunData run, Row row) {
+    SlowLevel level = row.level();
+    int made = row.latency().forks();
+    return level == null
+        ? LatencyReporter.loads(row.cell(), made)
+        : Measurement.ofTrials("slow", row.cell(), made)
+            .part(level.label())
+            .atRate(run.plan().slow(), SlowPlan::ratePerSecond)
+            .with(Basis.Trait.SPEED)
+            .under(Measurement.Condition.FAILURE_DETECTION);
+  }
+
+  private static CitedFigure baseline(Row row) {
+    String healthy = "floor/" + row.cell() + "/floor.response." + row.statistic();
+    return Figures.cite(
+        row.level() == null ? healthy : id("floor", row) + ".baseline", row.baseline());
+  }
+
+  private static CitedFigure overhead(Row row) {
+    return Figures.cite(id("floor", row) + ".overhead", row.overhead());
+  }
+
+  private static String id(String experiment, Row row) {
+    return row.level() == null
+        ? experiment + "/" + row.cell() + "/append.response." + row.statistic()
+        : "slow/" + row.cell() + "/" + row.condition() + "." + row.statistic();
+  }
+}

@@ -1,0 +1,74 @@
+package io.rvi.bench.internal.experiments.latency.analysis;
+
+import io.rvi.bench.analysis.internal.CellFilter;
+import io.rvi.bench.analysis.internal.CellWarnings;
+import io.rvi.bench.analysis.internal.DecisionTables;
+import io.rvi.bench.analysis.internal.Layouts;
+import io.rvi.bench.analysis.internal.Pairing;
+import io.rvi.bench.analysis.internal.RunData;
+import io.rvi.bench.analysis.internal.Verdicts;
+import io.rvi.bench.analysis.internal.engine.CellVerdict;
+import io.rvi.bench.analysis.internal.engine.ExperimentAnalysis;
+import io.rvi.bench.analysis.internal.engine.Verdict;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.CellFinding;
+import io.rvi.bench.experiment.Claims.Claim;
+import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.report.internal.ExperimentReport;
+import io.rvi.bench.result.internal.meaning.Severity;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Judges the loads of the grid and the claims on latency and throughput. */
+public final class LatencyAnalysis implements ExperimentAnalysis {
+  /** The name in key {@code experiment}. */
+  public static final String NAME = "latency";
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public boolean usesWorkloadKeys() {
+    return true;
+  }
+
+  @Override
+  public List<Claim> claims(RunData run) {
+    List<Claim> claims = new ArrayList<>(new LinkClaims(run.plan(), run.findings()).judge());
+    claims.add(new ThroughputClaim(run.plan(), run.findings()).judge());
+    claims.add(new ShareClaim(run.plan(), run.findings()).judge());
+    if (!Layouts.isSingle(run.plan().shape())) {
+      claims.replaceAll(
+          claim -> Verdicts.notRun(claim.id(), claim.claim(), "it " + Layouts.SINGLE_ONLY));
+    }
+    return claims;
+  }
+
+  @Override
+  public void judge(RunData run, Verdict verdict) {
+    run.derived(LatencyVerdicts.class, LatencyVerdicts::new).problems().forEach(verdict::add);
+    for (CellFinding found : run.findings().cells()) {
+      verdict.cell(name(), found.cell(), found.cell()).addConsumers(found.load());
+    }
+    for (Cell cell : run.plan().cells()) {
+      List<LoadFinding> loads = CellFilter.found(run.findings(), cell, CellFinding::load);
+      CellVerdict own = verdict.cell(name(), cell.name(), cell.name());
+      own.addAudits(loads, "repetitions");
+      own.addIfApart(Pairing.wasApart(run.plan(), run.findings(), cell));
+      // A preview cannot be cited anyway.
+      own.addIf(
+          !loads.isEmpty()
+              && Pairing.isInOneJvm(run.plan())
+              && !DecisionTables.isPreview(run.plan()),
+          Severity.DEGRADED,
+          CellWarnings.ONE_JVM);
+    }
+  }
+
+  @Override
+  public ExperimentReport report() {
+    return new LatencyReporter();
+  }
+}

@@ -1,0 +1,262 @@
+package io.rvi.bench.internal.experiments.latency.analysis;
+
+import io.rvi.bench.analysis.internal.CellFilter;
+import io.rvi.bench.analysis.internal.DecisionTables;
+import io.rvi.bench.analysis.internal.Layouts;
+import io.rvi.bench.analysis.internal.LoadNotes;
+import io.rvi.bench.analysis.internal.Loads;
+import io.rvi.bench.analysis.internal.Pairing;
+import io.rvi.bench.analysis.internal.PooledPercentile;
+import io.rvi.bench.analysis.internal.RunData;
+import io.rvi.bench.analysis.internal.raw.OperationTimes;
+import io.rvi.bench.analysis.internal.raw.RawCheck;
+import io.rvi.bench.analysis.internal.raw.StoredValues;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.CellFinding;
+import io.rvi.bench.experiment.DecisionTable;
+import io.rvi.bench.experiment.DecisionTable.Row;
+import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.report.internal.Column;
+import io.rvi.bench.report.internal.Columns;
+import io.rvi.bench.report.internal.DecisionView;
+import io.rvi.bench.report.internal.Described;
+import io.rvi.bench.report.internal.EndToEnd;
+import io.rvi.bench.report.internal.ExperimentReport;
+import io.rvi.bench.report.internal.ExportedLoad;
+import io.rvi.bench.report.internal.FigureBook;
+import io.rvi.bench.report.internal.Figures;
+import io.rvi.bench.report.internal.Headlines;
+import io.rvi.bench.report.internal.Headlines.Role;
+import io.rvi.bench.report.internal.Measurement;
+import io.rvi.bench.report.internal.Outline;
+import io.rvi.bench.report.internal.ReportData;
+import io.rvi.bench.report.internal.document.Section;
+import io.rvi.bench.result.FigureId;
+import io.rvi.bench.result.internal.meaning.Basis;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+
+/** Reports append latency and throughput, and what they cost. */
+public final class LatencyReporter implements ExperimentReport {
+  static final String NAME = "latency";
+  static final String P50 = "append.response.p50";
+  static final String P99 = "append.response.p99";
+  private static final String NOISY = "noisy repetitions";
+
+  /** The figures of a row of the decision table; {@code isNoisy} takes a percentile such as p50. */
+  public static List<Described> rowFigures(Row row, Predicate<String> isNoisy) {
+    return rowFigures(row, isNoisy, 0);
+  }
+
+  private static List<Described> rowFigures(Row row, Predicate<String> isNoisy, long pooled) {
+    String cell = "/" + row.cell() + "/";
+    DecisionTable.Load load = row.load();
+    Supplier<Measurement> how = () -> loads(row.cell(), load.achievedPerSecond().forks());
+    return List.of(
+        how.get()
+            .caveatIf(isNoisy.test("p50"), NOISY)
+            .statistic(Figures.cite(NAME + cell + P50, load.p50()), PercentileFigures.meaning(0.5)),
+        how.get()
+            .caveatIf(isNoisy.test("p99"), NOISY)
+            .pooledOver(pooled)
+            .statistic(
+                Figures.cite(NAME + cell + P99, load.p99()), PercentileFigures.meaning(0.99)),
+        how.get()
+            .statistic(
+                Figures.cite(NAME + cell + "append.achieved", load.achievedPerSecond()),
+                "Appends committed per second under the open loop."),
+        how.get()
+            .load(LatencyReporter::fullSpeed)
+            .statistic(
+                Figures.cite("throughput" + cell + "append.saturation", load.throughput()),
+                "Appends committed per second in a burst with a full pipeline."),
+        how.get()
+            .asBaseline()
+            .statistic(
+                Figures.cite("floor" + cell + "floor.response.p50", load.floorP50()),
+                BaselineSection.baselineMeaning("p50")),
+        how.get()
+            .statistic(
+                Figures.cite("floor" + cell + P50 + ".ratio", load.floorRatio()),
+                "Median append latency as a multiple of the baseline's."));
+  }
+
+  /** Loads whose figures carry their own marks. */
+  static Measurement loads(String cell, int repetitions) {
+    return Measurement.ofLoads(NAME, cell, repetitions)
+        .with(Basis.Trait.OWN_MARKS)
+        .under(Measurement.Condition.GRID_LOAD);
+  }
+
+  static String fullSpeed(RunData run) {
+    return (Layouts.isSingle(run.plan().shape()) ? "one producer at " : "")
+        + "full speed (a burst, not a capacity)";
+  }
+
+  @Override
+  public List<Described> headlineFigures(RunData run) {
+    LatencyVerdicts verdicts = run.derived(LatencyVerdicts.class, LatencyVerdicts::new);
+    return run.table().rows().stream()
+        .flatMap(
+            row ->
+                rowFigures(
+                    row,
+                    percentile -> verdicts.isNoisy(row.cell(), percentile),
+                    PooledPercentile.operations(0.99, Loads.found(run.findings(), row.cell())))
+                    .stream())
+        .toList();
+  }
+
+  @Override
+  public List<Described> figures(RunData run) throws IOException {
+    List<Described> figures = new ArrayList<>(PercentileFigures.of(run));
+    figures.addAll(endToEnd(run).figures());
+    figures.addAll(BaselineSection.figures(run));
+    figures.addAll(WorkSection.figures(run));
+    figures.addAll(ResourceSections.figures(run));
+    figures.addAll(run.derived(LatencyVerdicts.class, LatencyVerdicts::new).figures(run.table()));
+    figures.addAll(new LatencyRatios(run).figures());
+    return figures;
+  }
+
+  @Override
+  public List<Section> tables(RunData run) {
+    List<Section> sections = new ArrayList<>(endToEnd(run).sections("End-to-end latency"));
+    sections.addAll(new LatencyRatios(run).mainSections());
+    LatencyVerdicts unpaired = run.derived(LatencyVerdicts.class, LatencyVerdicts::new);
+    sections.addAll(unpaired.isSuperseded() ? List.of() : unpaired.sections(run.table()));
+    return sections;
+  }
+
+  private static EndToEnd endToEnd(RunData run) {
+    EndToEnd table = new EndToEnd(run.plan());
+    for (Cell cell : run.plan().cells()) {
+      List<LoadFinding> loads = CellFilter.found(run.findings(), cell, CellFinding::load);
+      table.add(
+          NAME + "/" + cell.name() + "/",
+          cell.name(),
+          loads,
+          () -> loads(cell.name(), loads.size()));
+    }
+    return table;
+  }
+
+  @Override
+  public List<Section> supportingTables(RunData run) {
+    List<Section> sections = new ArrayList<>(new LatencyRatios(run).otherSections());
+    LatencyVerdicts unpaired = run.derived(LatencyVerdicts.class, LatencyVerdicts::new);
+    sections.addAll(unpaired.isSuperseded() ? unpaired.sections(run.table()) : List.of());
+    sections.addAll(BaselineSection.of(run));
+    sections.addAll(WarmUpSection.of(run.findings()));
+    sections.addAll(WorkSection.of(run));
+    sections.addAll(ResourceSections.of(run));
+    return sections;
+  }
+
+  @Override
+  public void decisionColumns(
+      DecisionView view, Columns<Row> c, FigureBook book, List<String> withControllers) {
+    c.show("p50", row -> row.load().p50())
+        .links(row -> book.find("latency", row, P50))
+        .legend("median response time of an append from its intended start, open loop");
+    Column<Row> p99 =
+        c.show("p99", row -> row.load().p99()).links(row -> book.find("latency", row, P99));
+    book.pooling(book.matching("latency", Pattern.quote(P99)).toList())
+        .ifPresent(words -> p99.legend(words + " of all repetitions"));
+    if (view != DecisionView.SUMMARY) {
+      c.show("p50/floor", row -> row.load().floorRatio())
+          .links(row -> book.find("floor", row, P50 + ".ratio"))
+          .legend("as a multiple of what bare sockets and files take")
+          .dropOrder(3);
+    }
+    c.show("burst/s", row -> row.load().throughput())
+        .text(row -> row.load().throughput().briefText().replace(" records/s", ""))
+        .links(row -> book.find("throughput", row, "append.saturation"))
+        .legend("burst throughput: records per second at full speed, not a capacity")
+        .dropOrder(1);
+  }
+
+  @Override
+  public List<String> summaryNotes(RunData run) {
+    if (run.findings().cells().stream().allMatch(cell -> cell.load() == null)) {
+      return List.of();
+    }
+    List<Row> rows = run.table().rows().stream().filter(Row::tried).toList();
+    Row first = rows.get(0);
+    Shape shape = run.plan().shape();
+    String conditions =
+        ("Latency at "
+                + Figures.plain(shape.ratePerSecond())
+                + "/s, burst throughput in records/s; ")
+            + (Layouts.isSingle(shape) ? "" : Layouts.inWords(Layouts.of(shape)) + ", ")
+            + (DecisionView.varies(rows, Row::recordBytes)
+                ? ""
+                : first.recordBytes() + " B records, ")
+            + (DecisionView.varies(rows, Row::flush) ? "" : "flush " + first.flush() + ", ")
+            + switch (Pairing.isInOneJvm(run.plan()) ? "embedded" : first.topology()) {
+              case "embedded" -> "one JVM (not citable)";
+              case "hosts" -> "one host per node";
+              default -> "one host";
+            }
+            + (shape.linkDelay() == null ? "." : ", links delayed by " + shape.linkDelay() + ".");
+    List<String> notes =
+        new ArrayList<>(List.of(conditions, LoadNotes.warmUp(run.plan(), run.findings())));
+    DecisionTables.pooling(run.findings(), rows).ifPresent(notes::add);
+    return notes;
+  }
+
+  @Override
+  public void describe(ReportData data, Outline outline) {
+    new LatencyAnswers(data, outline).add();
+    Headlines headlines = outline.headlines();
+    headlines.offerForAnyMinIsr(Role.P50, NAME, P50);
+    headlines.offerForAnyMinIsr(Role.P99, NAME, P99);
+  }
+
+  @Override
+  public Map<String, String> predictedMetrics() {
+    return Map.of("p50", P50, "p99", P99);
+  }
+
+  @Override
+  public Optional<ExportedLoad> exportedLoad(Plan plan, String name) {
+    Shape shape = plan.shape();
+    return name.equals(NAME)
+        ? Optional.of(new ExportedLoad(shape.warmUp(), shape.measured(), Layouts.of(shape), true))
+        : Optional.empty();
+  }
+
+  @Override
+  public List<String> sources(FigureId id) {
+    List<String> cells =
+        switch (id.experiment()) {
+          case "throughput", "floor", LatencyRatios.RATIO -> List.of(id.cell());
+          case StoredValues.VERDICT -> LatencyVerdicts.cells(id);
+          default -> List.of();
+        };
+    return cells.stream().map(cell -> RawCheck.files(cell, "latency\\..*")).toList();
+  }
+
+  @Override
+  public void check(RunData run, RawCheck check) {
+    long warmUpNs = run.plan().shape().warmUp().toNanos();
+    for (CellFinding finding : run.findings().cells()) {
+      LoadFinding load = finding.load();
+      if (load != null) {
+        String raw = RawCheck.directory(finding.cell(), finding.fork());
+        check.file(
+            raw + "latency.csv.gz", file -> check.load(OperationTimes.read(file, warmUpNs), load));
+        check.endToEnd(raw + "latency", load, warmUpNs);
+        check.pauses(raw, load);
+      }
+    }
+  }
+}

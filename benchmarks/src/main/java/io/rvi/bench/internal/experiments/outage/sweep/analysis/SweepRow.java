@@ -1,0 +1,124 @@
+package io.rvi.bench.internal.experiments.outage.sweep.analysis;
+
+import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.internal.experiments.outage.analysis.Overheads;
+import io.rvi.bench.internal.experiments.outage.sweep.analysis.SweepFinding.Level;
+import io.rvi.bench.internal.experiments.outage.sweep.analysis.SweepFinding.Pause;
+import io.rvi.bench.internal.experiments.outage.sweep.analysis.SweepFinding.Role;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.apache.commons.math3.stat.interval.ConfidenceInterval;
+import org.apache.commons.math3.stat.interval.IntervalUtils;
+
+/**
+ * One role at one detection time of a cell, over all repetitions. The sample size of its figures is
+ * the number of clusters; their remarks count the pauses or kills.
+ *
+ * @param crashes the outages after this role was killed
+ */
+public record SweepRow(
+    String cell,
+    long detectionMs,
+    Role role,
+    long pauseMs,
+    int clusters,
+    List<Pause> pauses,
+    Overheads.Row crashes) {
+  private static final double PERCENT = 100;
+
+  /** By cell, role and detection time. */
+  public static List<SweepRow> of(List<SweepFinding> findings, long seed) {
+    Map<String, Map<Long, List<Level>>> cells = new TreeMap<>();
+    for (SweepFinding found : findings) {
+      for (Level level : found.levels()) {
+        cells
+            .computeIfAbsent(found.cell(), absent -> new TreeMap<>())
+            .computeIfAbsent(level.detectionMs(), absent -> new ArrayList<>())
+            .add(level);
+      }
+    }
+    List<SweepRow> rows = new ArrayList<>();
+    cells.forEach(
+        (cell, times) -> {
+          long pauseMs = findings.get(0).pauseMs();
+          for (Role role : Role.values()) {
+            times.values().forEach(levels -> rows.add(of(cell, role, pauseMs, levels, seed)));
+          }
+        });
+    return rows;
+  }
+
+  private static SweepRow of(String cell, Role role, long pauseMs, List<Level> levels, long seed) {
+    return new SweepRow(
+        cell,
+        levels.get(0).detectionMs(),
+        role,
+        pauseMs,
+        (int) levels.stream().filter(level -> !level.pauses().isEmpty()).count(),
+        levels.stream()
+            .flatMap(level -> level.pauses().stream())
+            .filter(pause -> pause.role() == role)
+            .toList(),
+        Overheads.row(cell, role.kill, levels.stream().map(Level::kills).toList(), seed));
+  }
+
+  int count(Predicate<Pause> which) {
+    return (int) pauses.stream().filter(which).count();
+  }
+
+  Figure total(Predicate<Pause> which) {
+    return Figure.of(count(which), "pauses", clusters).withRemark("of " + sample());
+  }
+
+  /** The share of pauses with an outcome, and its Wilson interval. */
+  Figure share(Predicate<Pause> which) {
+    if (pauses.isEmpty()) {
+      return Figure.missing("%", "no pause was done");
+    }
+    int count = count(which);
+    ConfidenceInterval interval = IntervalUtils.getWilsonScoreInterval(pauses.size(), count, 0.95);
+    return new Figure(
+        PERCENT * count / pauses.size(),
+        "%",
+        count == 0 ? 0 : PERCENT * interval.getLowerBound(),
+        count == pauses.size() ? PERCENT : PERCENT * interval.getUpperBound(),
+        false,
+        clusters,
+        count + " of " + sample());
+  }
+
+  Figure stall() {
+    return pauses.isEmpty()
+        ? Figure.missing("ms", "no pause was done")
+        : Figure.of(
+                pauses.stream().mapToLong(Pause::stallNs).average().orElseThrow() / 1e6,
+                "ms",
+                clusters)
+            .withRemark("mean of " + sample());
+  }
+
+  int kills() {
+    return crashes.mean().forks();
+  }
+
+  Figure outage() {
+    Figure mean = crashes.mean();
+    return mean.value() == null
+        ? mean
+        : new Figure(
+            mean.value(),
+            "ms",
+            mean.low(),
+            mean.high(),
+            mean.atLeast(),
+            clusters,
+            "mean of " + kills() + " kills");
+  }
+
+  private String sample() {
+    return pauses.size() + " pauses of " + pauseMs + " ms";
+  }
+}

@@ -1,0 +1,126 @@
+package io.rvi.bench.internal.experiments.slow.analysis;
+
+import io.rvi.bench.experiment.DecisionTable.Row;
+import io.rvi.bench.report.internal.Contrast;
+import io.rvi.bench.report.internal.Outline;
+import io.rvi.bench.report.internal.Outline.Topic;
+import io.rvi.bench.report.internal.Readings;
+import io.rvi.bench.report.internal.ReportData;
+import io.rvi.bench.report.internal.Setup;
+import io.rvi.bench.report.internal.document.Chart;
+import io.rvi.bench.report.internal.document.LinePlot;
+import io.rvi.bench.report.internal.document.Plot.Point;
+import io.rvi.bench.report.internal.document.Sentence;
+import io.rvi.spi.ReplicationProtocol;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
+/** Describes latency against the delay of one follower's links. */
+record FollowerDelay(ReportData data, Outline outline) {
+  private static final String SLOW = SlowReporter.SLOW;
+
+  /** Above the factor by which implementations differ without a slow follower. */
+  private static final double SLOWED = 10;
+
+  void add() {
+    List<Integer> delays =
+        new ArrayList<>(data.book().levels(SLOW, "delay-(\\d+)ms\\.p50\\.settled"));
+    delays.removeIf(delay -> medians(delay).isEmpty());
+    if (delays.isEmpty()) {
+      outline.unmeasured("Latency with a slow follower", "-P experiment=slow");
+      return;
+    }
+    int longest = Collections.max(delays);
+    Readings medians = medians(longest);
+    LinePlot plot =
+        new LinePlot(
+            data.backends(),
+            new LinePlot.Axis("Added round trip (ms, not to scale)", false, "+%s ms"),
+            new LinePlot.Axis("ms", true));
+    for (String windows : List.of("", SlowReporter.MATCHED)) {
+      String kind = windows.isEmpty() ? "" : ", matched windows";
+      for (Row row : medians.rows()) {
+        plot.curve(
+            "Median" + kind,
+            row.backend(),
+            row.backend(),
+            points(row, delays, windows + ".p50", "settled"));
+        plot.curve(
+            "p99" + kind,
+            row.backend(),
+            row.backend(),
+            points(row, delays, windows + ".p99", "during"));
+      }
+    }
+
+    Sentence finding = finding(medians, longest);
+    Contrast.of(medians, SLOWED)
+        .ifPresent(
+            split ->
+                outline.conclude(
+                    Topic.STALLS,
+                    split.cause(ReplicationProtocol.IN_SYNC_SET),
+                    finding.between(
+                        "One slow follower costs "
+                            + split.high().backends()
+                            + " far more than "
+                            + split.low().backends()
+                            + ". ",
+                        "")));
+
+    Setup setup = new Setup(data);
+    Chart chart =
+        setup.chart(
+            "slow-follower",
+            finding,
+            "Append latency with one slow follower",
+            plot,
+            "cluster",
+            setup.rate("outageRatePerSecond"));
+    outline.answer(Topic.STALLS, "What does one slow follower do?", chart);
+  }
+
+  private static Sentence finding(Readings medians, int delay) {
+    String opening =
+        "With "
+            + medians.replicas()
+            + " and "
+            + 2 * delay
+            + " ms added to one follower's round trip, median latency was";
+    Readings matched = medians.with(SLOW, metric(delay, SlowReporter.MATCHED + ".p50.settled"));
+    if (matched.isEmpty()) {
+      return medians.statement(opening, "cluster");
+    }
+    boolean saysOnce = medians.reservations("cluster").equals(matched.reservations("cluster"));
+    Sentence first =
+        saysOnce
+            ? medians.values().between(opening + " ", "")
+            : medians.statement(opening, "cluster");
+    return first.append(matched.statement("; with matched windows,", "cluster"));
+  }
+
+  private Readings medians(int delay) {
+    return Readings.of(data, SLOW, metric(delay, ".p50.settled")).where(one -> one.value() > 0);
+  }
+
+  private static String metric(int delay, String statistic) {
+    return "delay-" + delay + "ms" + statistic;
+  }
+
+  private List<Point> points(Row row, List<Integer> delays, String percentile, String window) {
+    List<Point> points = new ArrayList<>();
+    data.book()
+        .positive(SLOW, row.cell(), metric(Collections.max(delays), percentile + ".before"))
+        .ifPresent(one -> points.add(new Point(0, "0", one)));
+    for (int delay : delays) {
+      data.book()
+          .positive(SLOW, row.cell(), metric(delay, percentile + "." + window))
+          .ifPresent(
+              one ->
+                  points.add(
+                      new Point(delays.indexOf(delay) + 1, Integer.toString(2 * delay), one)));
+    }
+    return points;
+  }
+}

@@ -1,5 +1,0 @@
-/** Connects to the remote machines of topology {@code hosts}, and measures their properties. */
-@NullMarked
-package io.rvi.bench.internal.fleet;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,0 @@
-/**
- * Access to one machine's ports, files, processes, link proxies and platform-specific facilities.
- */
-@NullMarked
-package io.rvi.bench.internal.host;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * The forecasts of {@code rvi predict}. This package does only arithmetic. Times are in seconds,
- * and rates are per second.
- */
-@NullMarked
-package io.rvi.bench.internal.model;
-
-import org.jspecify.annotations.NullMarked;

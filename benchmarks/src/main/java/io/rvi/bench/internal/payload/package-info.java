@@ -1,5 +1,0 @@
-/** The bytes of the records that timed loads and baselines send. */
-@NullMarked
-package io.rvi.bench.internal.payload;
-
-import org.jspecify.annotations.NullMarked;

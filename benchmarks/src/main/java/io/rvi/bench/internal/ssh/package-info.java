@@ -1,7 +1,0 @@
-/**
- * Describes the user's remote hosts, and starts a JVM on them through the system's OpenSSH client.
- */
-@NullMarked
-package io.rvi.bench.internal.ssh;
-
-import org.jspecify.annotations.NullMarked;

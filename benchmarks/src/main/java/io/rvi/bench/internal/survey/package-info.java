@@ -1,5 +1,0 @@
-/** Measures the hosts of a run before it starts. */
-@NullMarked
-package io.rvi.bench.internal.survey;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,123 @@
+package io.rvi.bench.lab.internal.fleet;
+
+import io.rvi.bench.lab.internal.host.Host;
+import io.rvi.bench.lab.internal.host.Place;
+import io.rvi.bench.lab.internal.host.Remote;
+import io.rvi.bench.lab.internal.rpc.Caller;
+import io.rvi.bench.lab.internal.rpc.Wire;
+import io.rvi.bench.lab.internal.ssh.HostSpec;
+import io.rvi.bench.lab.internal.ssh.SshSession;
+import io.rvi.bench.lab.internal.ssh.Upload;
+import java.io.File;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** A host with a running agent. Its errors go into bundles, so they use only its neutral name. */
+public final class RemoteHost implements AutoCloseable {
+  /** It is in the lab because it starts the lab's servers. */
+  private static final String AGENT = "io.rvi.bench.lab.HostAgent";
+
+  private final String name;
+  private final HostSpec spec;
+  private final SshSession session;
+  private final Caller caller;
+  private final Place place;
+  private final Path workRoot;
+  private final Map<Path, Path> copies = new HashMap<>();
+
+  /** Connects, copies the harness if necessary, and starts its agent. */
+  RemoteHost(String name, HostSpec spec) throws IOException {
+    this.name = name;
+    this.spec = spec;
+    List<Path> classPath =
+        Arrays.stream(ManagementFactory.getRuntimeMXBean().getClassPath().split(File.pathSeparator))
+            .map(Path::of)
+            .filter(Files::exists)
+            .toList();
+    List<Upload> uploads = uploads(classPath);
+    session = new SshSession(spec);
+    workRoot = session.cache(uploads).get(0).resolve("../..").normalize();
+    String[] ready = session.start(AGENT).split(" ", 3);
+    if (!ready[0].equals(Integer.toString(Wire.VERSION))) {
+      session.abort();
+      throw new IOException("its agent speaks version " + ready[0] + "; rebuild rvi");
+    }
+    caller = new Caller(name, session.output(), session.input(), Wire.LEASE, Fleet::redact);
+    caller.whenLost(session::abort);
+    place = new Place(caller.root(Host.class), ready[1], Path.of(ready[2]));
+  }
+
+  /** Such as {@code host2}. */
+  public String name() {
+    return name;
+  }
+
+  /** How the user described it. */
+  public HostSpec spec() {
+    return spec;
+  }
+
+  /** What enforces its link cuts. */
+  public String cuts() {
+    return spec.sudo() ? "nftables" : "proxy";
+  }
+
+  /** The directory of this connection, which goes when the connection does. */
+  public Place place() {
+    return place;
+  }
+
+  /** Its {@code rvi-work}, which holds the cache and the run directories. */
+  public Path workRoot() {
+    return workRoot;
+  }
+
+  /** Another object that the agent offers. */
+  public <T extends Remote> T root(Class<T> type) {
+    return caller.root(type);
+  }
+
+  /** Why the connection was lost; empty while it stands. */
+  public Optional<String> loss() {
+    return caller.loss();
+  }
+
+  /**
+   * The paths of local files on the host. Copying has its own ssh process, so heartbeats do not
+   * queue behind a file. It shares the TCP connection only if the user has a control master
+   * running.
+   */
+  public synchronized List<Path> copy(List<Path> files) throws IOException {
+    if (!copies.keySet().containsAll(files)) {
+      List<Upload> uploads = uploads(files);
+      try (SshSession copying = new SshSession(spec)) {
+        List<Path> cached = copying.cache(uploads);
+        IntStream.range(0, files.size()).forEach(i -> copies.put(files.get(i), cached.get(i)));
+      }
+    }
+    return files.stream().map(file -> Objects.requireNonNull(copies.get(file))).toList();
+  }
+
+  private static List<Upload> uploads(List<Path> files) throws IOException {
+    List<Upload> uploads = new ArrayList<>();
+    for (Path file : files) {
+      uploads.add(Upload.of(file));
+    }
+    return uploads;
+  }
+
+  @Override
+  public void close() {
+    session.close();
+  }
+}

@@ -1,0 +1,23 @@
+package io.rvi.bench.lab.internal.host;
+
+import java.io.IOException;
+
+/** A process that {@link Host#startJvm} started. */
+public interface Child extends Remote, AutoCloseable {
+  /**
+   * Waits for an output line with a prefix, and returns the rest of it.
+   *
+   * @throws IOException if the process ends or takes too long
+   */
+  String awaitLine(String prefix) throws IOException;
+
+  /** Zero where the system does not tell. */
+  long cpuTimeNs();
+
+  /** Sends SIGSTOP or SIGCONT, unless the process has ended. */
+  void signal(Posix.Signal signal);
+
+  /** Kills the process and waits until it is gone. */
+  @Override
+  void close();
+}

@@ -1,0 +1,51 @@
+package io.rvi.bench.lab.internal.host;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The processor's model, which each architecture's {@code /proc/cpuinfo} gives in its own way. */
+public final class CpuModel {
+  private static final String UNKNOWN = "unknown";
+
+  private CpuModel() {}
+
+  /** This machine's. */
+  public static String here() throws IOException {
+    Optional<Path> file = Linux.file("/proc/cpuinfo");
+    return file.isEmpty() ? UNKNOWN : of(Files.readAllLines(file.get()));
+  }
+
+  static String of(List<String> cpuInfo) {
+    // The keys of x86, POWER and RISC-V.
+    return Stream.of("model name", "cpu", "uarch")
+        .flatMap(key -> values(cpuInfo, key).stream())
+        .findFirst()
+        .orElseGet(() -> ofArm(cpuInfo));
+  }
+
+  /** arm64 gives only numbers, and a machine may have several kinds of core. */
+  private static String ofArm(List<String> cpuInfo) {
+    List<String> makers = values(cpuInfo, "CPU implementer");
+    List<String> parts = values(cpuInfo, "CPU part");
+    String kinds =
+        IntStream.range(0, Math.min(makers.size(), parts.size()))
+            .mapToObj(i -> "implementer " + makers.get(i) + " part " + parts.get(i))
+            .distinct()
+            .collect(Collectors.joining(", "));
+    return kinds.isEmpty() ? UNKNOWN : "ARM " + kinds;
+  }
+
+  private static List<String> values(List<String> cpuInfo, String key) {
+    return cpuInfo.stream()
+        .map(line -> line.split(":", 2))
+        .filter(fields -> fields.length == 2 && fields[0].strip().equals(key))
+        .map(fields -> fields[1].strip())
+        .toList();
+  }
+}

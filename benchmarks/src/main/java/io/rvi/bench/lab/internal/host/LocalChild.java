@@ -1,0 +1,107 @@
+package io.rvi.bench.lab.internal.host;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** A child process of this JVM. */
+final class LocalChild implements Child {
+  /** A JVM on a loaded host takes a while to print its first line. */
+  private static final long LINE_MAX_S = 30;
+
+  private static final long KILL_MAX_S = 10;
+
+  private final Process process;
+  private final Runnable endGuard;
+
+  LocalChild(List<String> flags, String mainClass, List<String> arguments) throws IOException {
+    List<String> command = new ArrayList<>(flags);
+    command.addAll(List.of("-cp", location(mainClass).toString(), mainClass));
+    command.addAll(arguments);
+    process = ChildJvm.builder(command).redirectErrorStream(true).start();
+    endGuard = Watchdog.guard(process);
+  }
+
+  private static Path location(String name) throws IOException {
+    try {
+      Class<?> type = Class.forName(name, false, LocalChild.class.getClassLoader());
+      return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
+    } catch (ClassNotFoundException | URISyntaxException e) {
+      throw new IOException("cannot locate class " + name, e);
+    }
+  }
+
+  @Override
+  public String awaitLine(String prefix) throws IOException {
+    CompletableFuture<String> line = new CompletableFuture<>();
+    Thread reader = new Thread(() -> line.complete(readUntil(prefix)), "child-output");
+    reader.setDaemon(true);
+    reader.start();
+    try {
+      String said = line.get(LINE_MAX_S, TimeUnit.SECONDS);
+      if (!said.startsWith(prefix)) {
+        throw new IOException("a process did not start: " + said);
+      }
+      return said.substring(prefix.length());
+    } catch (TimeoutException | ExecutionException e) {
+      throw new IOException("a process did not start in " + LINE_MAX_S + " s", e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("interrupted while a process started");
+    }
+  }
+
+  /** The line with the prefix, or else the last one that is no stack frame. */
+  private String readUntil(String prefix) {
+    // Left open: the process's output belongs to the process.
+    BufferedReader output = process.inputReader(StandardCharsets.UTF_8);
+    try {
+      String last = "it printed nothing";
+      for (String line = output.readLine(); line != null; line = output.readLine()) {
+        last = line.startsWith("\t") ? last : line;
+        if (line.startsWith(prefix)) {
+          break; // A JVM may say something of its own before, such as which options it picked up.
+        }
+      }
+      return last;
+    } catch (IOException e) {
+      return e.toString();
+    }
+  }
+
+  @Override
+  public long cpuTimeNs() {
+    return process.info().totalCpuDuration().orElse(Duration.ZERO).toNanos();
+  }
+
+  @Override
+  public void signal(Posix.Signal signal) {
+    if (process.isAlive()) {
+      Posix.signal(process.pid(), signal);
+    }
+  }
+
+  @Override
+  public void close() {
+    process.destroyForcibly();
+    try {
+      if (!process.waitFor(KILL_MAX_S, TimeUnit.SECONDS)) {
+        throw new IllegalStateException(
+            "process " + process.pid() + " survives a kill; end it by hand");
+      }
+      endGuard.run();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

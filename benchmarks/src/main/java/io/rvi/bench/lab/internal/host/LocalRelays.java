@@ -1,0 +1,100 @@
+package io.rvi.bench.lab.internal.host;
+
+import io.rvi.bench.lab.Connections;
+import io.rvi.bench.lab.link.Direction;
+import io.rvi.bench.lab.link.Link;
+import io.rvi.bench.lab.link.LinkShape;
+import io.rvi.bench.lab.link.LinkState;
+import io.rvi.bench.lab.link.Network;
+import io.rvi.spi.Endpoint;
+import io.rvi.spi.StartException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
+
+/** Link proxies in this JVM. With a firewall, silence also drops the link's packets. */
+public final class LocalRelays implements Relays {
+  private final Network network;
+  private final PortPool ports;
+  private final @Nullable Firewall firewall;
+  private final List<Local> relays = new CopyOnWriteArrayList<>();
+
+  LocalRelays(long seed, PortPool ports, @Nullable Firewall firewall) {
+    this.network = new Network(seed);
+    this.ports = ports;
+    this.firewall = firewall;
+  }
+
+  /** The link behind a relay; empty if it is on another host. */
+  public static Optional<Link> link(Relay relay) {
+    return relay instanceof Local local ? Optional.of(local.link()) : Optional.empty();
+  }
+
+  @Override
+  public Relay open(String name, Endpoint target) throws StartException {
+    Local relay = new Local(network.link(name, ports.take(), target), firewall);
+    relays.add(relay);
+    return relay;
+  }
+
+  @Override
+  public void close() {
+    network.close();
+    if (firewall != null) {
+      relays.forEach(relay -> firewall.allow(relay.listen().port()));
+      firewall.reset();
+    }
+    relays.clear();
+  }
+
+  private record Local(Link link, @Nullable Firewall firewall) implements Relay {
+    @Override
+    public Endpoint listen() {
+      return link.listen();
+    }
+
+    @Override
+    public void shape(Direction direction, LinkShape shape) {
+      link.shape(direction, shape);
+    }
+
+    /** The proxy stops at once, so a cut of many links is not spread over many runs of nft. */
+    @Override
+    public void silence(Direction direction) {
+      link.silence(direction);
+      if (firewall != null) {
+        firewall.drop(listen().port(), direction);
+      }
+    }
+
+    @Override
+    public void refuse() {
+      link.refuse();
+    }
+
+    @Override
+    public void heal() {
+      if (firewall != null) {
+        firewall.allow(listen().port());
+      }
+      link.heal();
+    }
+
+    @Override
+    public void targetDown(boolean down) {
+      link.targetDown(down);
+    }
+
+    @Override
+    public Connections.Traffic traffic(Direction direction) {
+      if (firewall != null) {
+        firewall.awaitApplied();
+      }
+      LinkState state = link.state();
+      LinkState.DirectionState way = state.direction(direction);
+      return new Connections.Traffic(
+          state.accepting() && !way.silent(), way.passedBytes(), way.delayedBytes());
+    }
+  }
+}

@@ -1,0 +1,72 @@
+package io.rvi.bench.lab.internal.host;
+
+import com.sun.jna.NativeLibrary;
+import com.sun.jna.Platform;
+import io.netty.channel.epoll.Epoll;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.Optional;
+
+/** JNA and Netty's epoll, which unpack a library into a directory and load it from there. */
+public final class NativeLibraries {
+  private static final String JNA_DIRECTORY = "jna.tmpdir";
+
+  private static boolean isPrepared;
+
+  private NativeLibraries() {}
+
+  /**
+   * Chooses JNA's directory; call it before JNA loads. JNA's own choice is below {@code user.home},
+   * which is {@code ?} for a user id without a passwd entry, so it is only the fallback.
+   */
+  static synchronized void prepare() {
+    if (!isPrepared) {
+      try {
+        Path temporary = TemporaryDirectory.probe();
+        if (canLoadFrom(temporary)) {
+          unpackIn(temporary);
+        }
+      } catch (IOException e) {
+        // JNA makes its own choice, and failure() reports it if that is unusable too.
+      }
+    }
+    isPrepared = true;
+  }
+
+  /** Has JNA unpack its library in a directory, unless one is already chosen. */
+  public static void unpackIn(Path directory) {
+    System.getProperties().putIfAbsent(JNA_DIRECTORY, directory.toString());
+  }
+
+  /** Loads JNA, which pauses need, and returns the reason if that fails. */
+  public static Optional<String> failure() {
+    prepare();
+    try {
+      var unused = NativeLibrary.getInstance(Platform.C_LIBRARY_NAME);
+      return Optional.empty();
+    } catch (LinkageError e) {
+      return Optional.of(String.valueOf(Objects.requireNonNullElse(e.getCause(), e).getMessage()));
+    }
+  }
+
+  /** Whether this process has epoll, and so will nodes that unpack it below a directory. */
+  public static boolean hasEpoll(Path work) {
+    return Linux.isAvailable() && Epoll.isAvailable() && canLoadFrom(work);
+  }
+
+  /** False for a directory that is read-only or mounted {@code noexec}. */
+  private static boolean canLoadFrom(Path directory) {
+    try {
+      Path probe = Files.createTempFile(directory, "rvi-probe", null);
+      try {
+        return probe.toFile().setExecutable(true) && Files.isExecutable(probe);
+      } finally {
+        Files.delete(probe);
+      }
+    } catch (IOException e) {
+      return false;
+    }
+  }
+}

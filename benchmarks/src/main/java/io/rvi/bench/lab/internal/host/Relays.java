@@ -1,0 +1,14 @@
+package io.rvi.bench.lab.internal.host;
+
+import io.rvi.spi.Endpoint;
+import io.rvi.spi.StartException;
+
+/** The link proxies of one cluster or baseline on one host. */
+public interface Relays extends Remote, AutoCloseable {
+  /** Opens a proxy in front of a port of this host. The name appears in messages. */
+  Relay open(String name, Endpoint target) throws StartException;
+
+  /** Closes all of them and frees their ports. */
+  @Override
+  void close();
+}

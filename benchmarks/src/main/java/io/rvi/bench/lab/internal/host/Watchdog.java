@@ -1,0 +1,71 @@
+package io.rvi.bench.lab.internal.host;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Kills a process when this JVM ends, however it ends and even if the process is paused. A shell
+ * waits on a pipe that only this JVM holds open, which works on Linux and macOS alike.
+ */
+public final class Watchdog {
+  private static final long END_MAX_S = 10;
+
+  private Watchdog() {}
+
+  /**
+   * Guards a process until it exits.
+   *
+   * @return ends the shell and waits for it; to be run only once the process has exited
+   * @throws IOException if no shell starts; the process is killed then
+   */
+  public static Runnable guard(Process process) throws IOException {
+    Process shell;
+    try {
+      shell = start("kill -KILL \"$1\"", List.of(Long.toString(process.pid())));
+    } catch (IOException e) {
+      process.destroyForcibly();
+      throw e;
+    }
+    var unused = process.onExit().thenRun(() -> release(shell));
+    return () -> end(shell);
+  }
+
+  /** Runs a command when this JVM ends, unless the returned action has called that off. */
+  static Runnable atExit(List<String> command) throws IOException {
+    Process shell = start("exec \"$@\"", command);
+    return () -> end(shell);
+  }
+
+  private static Process start(String action, List<String> arguments) throws IOException {
+    // Ctrl-C reaches the whole process group, and must not end the guard before the guarded.
+    String script = "trap '' HUP INT TERM; read -r released || " + action;
+    ProcessBuilder shell = new ProcessBuilder("sh", "-c", script, "rvi-watchdog");
+    shell.command().addAll(arguments);
+    return shell
+        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+        .redirectError(ProcessBuilder.Redirect.DISCARD)
+        .start();
+  }
+
+  private static void end(Process shell) {
+    release(shell);
+    try {
+      if (!shell.waitFor(END_MAX_S, TimeUnit.SECONDS)) {
+        shell.destroyForcibly();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** The pid may be reused from now on, so the shell must not signal it. */
+  private static void release(Process shell) {
+    try (OutputStream input = shell.getOutputStream()) {
+      input.write('\n');
+    } catch (IOException alreadyGone) {
+      shell.destroyForcibly();
+    }
+  }
+}

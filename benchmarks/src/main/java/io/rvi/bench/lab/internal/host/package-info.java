@@ -1,0 +1,7 @@
+/**
+ * Access to one machine's ports, files, processes, link proxies and platform-specific facilities.
+ */
+@NullMarked
+package io.rvi.bench.lab.internal.host;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,110 @@
+package io.rvi.bench.lab.internal.rpc;
+
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import io.rvi.bench.lab.LabException;
+import io.rvi.bench.lab.link.Delay;
+import io.rvi.spi.StartException;
+import io.rvi.spi.server.Program;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.ThreadFactory;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.KeyDeserializer;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.module.SimpleModule;
+
+/** The messages between harness and agent, one JSON object per line. */
+public final class Wire {
+  /** Both ends run the same jar; an agent still announces this before its first message. */
+  public static final int VERSION = 3;
+
+  /** Either end gives up on the other after this much silence. */
+  public static final Duration LEASE = Duration.ofSeconds(10);
+
+  /** The id of a heartbeat and of its echo. */
+  static final long HEARTBEAT = 0;
+
+  static final JsonMapper MAPPER =
+      JsonMapper.builder()
+          .addModule(paths())
+          .addMixIn(Program.class, Typed.class)
+          .addMixIn(Delay.class, Typed.class)
+          .registerSubtypes(Program.class.getPermittedSubclasses())
+          .registerSubtypes(Delay.class.getPermittedSubclasses())
+          .build();
+
+  private Wire() {}
+
+  /**
+   * A method call.
+   *
+   * @param target the name of a root's interface, or a reference that an earlier call returned
+   */
+  record Call(long id, String target, String method, List<JsonNode> arguments) {}
+
+  /** The result of the call with the same id. */
+  record Reply(long id, JsonNode value, @Nullable Failure failure) {}
+
+  /**
+   * An exception.
+   *
+   * @param kind {@code io}, {@code lab}, or that of a {@link StartException}
+   */
+  record Failure(String kind, String message) {
+    static Failure of(Throwable e) {
+      if (e instanceof StartException start) {
+        return new Failure(start.kind().name(), String.valueOf(e.getMessage()));
+      }
+      return new Failure(
+          e instanceof IOException ? "io" : "lab",
+          e instanceof LabException ? String.valueOf(e.getMessage()) : e.toString());
+    }
+
+    Exception toException(String text) {
+      return switch (kind) {
+        case "io" -> new IOException(text);
+        case "lab" -> new LabException(text);
+        default -> new StartException(StartException.Kind.valueOf(kind), text, null);
+      };
+    }
+  }
+
+  /** Names the class of a value of a sealed type. */
+  @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME)
+  private interface Typed {}
+
+  /** Jackson reads paths as values, but not as keys. */
+  private static SimpleModule paths() {
+    return new SimpleModule()
+        .addKeyDeserializer(
+            Path.class,
+            new KeyDeserializer() {
+              @Override
+              public Object deserializeKey(String key, DeserializationContext context) {
+                return Path.of(key);
+              }
+            });
+  }
+
+  static void send(OutputStream out, Record message) throws IOException {
+    byte[] line = MAPPER.writeValueAsBytes(message);
+    synchronized (out) {
+      out.write(line);
+      out.write('\n');
+      out.flush();
+    }
+  }
+
+  static ThreadFactory daemons(String name) {
+    return task -> {
+      Thread thread = new Thread(task, name);
+      thread.setDaemon(true);
+      return thread;
+    };
+  }
+}

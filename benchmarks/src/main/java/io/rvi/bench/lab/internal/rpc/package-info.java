@@ -1,0 +1,9 @@
+/**
+ * Remote method calls from the harness to a host's agent, sent as JSON lines. The harness renews a
+ * lease on the connection with heartbeats. When the lease ends, the agent closes every object that
+ * it returned to the harness.
+ */
+@NullMarked
+package io.rvi.bench.lab.internal.rpc;
+
+import org.jspecify.annotations.NullMarked;

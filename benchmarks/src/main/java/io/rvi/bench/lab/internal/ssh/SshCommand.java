@@ -1,0 +1,158 @@
+package io.rvi.bench.lab.internal.ssh;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The command line of ssh. The remote command is a constant: paths and addresses follow as lines of
+ * its input, so no shell ever parses them.
+ */
+final class SshCommand {
+  /** Starts each line that the script prints, because a login script may print others. */
+  static final String MARK = "rvi: ";
+
+  /** The script prints this first on both streams, which separates its output from the login's. */
+  static final String LOGGED_IN = MARK + "login";
+
+  /** Starts the word by which the agent reports a {@link Stage}, a cause and a remedy. */
+  static final String ERROR = "error ";
+
+  /**
+   * Reads the host's settings; then a name, size and timeout per file to cache, and an empty line;
+   * then, if the input goes on, a main class to run on those files. It has no single quote,
+   * backslash or exclamation mark, and is sent as one line, so every login shell passes it on
+   * unchanged. Java knows {@code --enable-native-access} from release 17 on. Relative paths start
+   * at {@code $HOME}, because a login script may have changed the directory.
+   */
+  static final String SCRIPT =
+      """
+      say() { printf %s "rvi: $*"; echo; };
+      intact() { [ -f "$1" ] && [ "$(sha256sum <"$1")" = "${name%.jar}  -" ]; };
+      version() { "$@" -XX:-UsePerfData -Xmx32m -version </dev/null >&2; };
+      recent() { version "$1" --enable-native-access=ALL-UNNAMED 2>/dev/null; };
+      say login >&2; say login;
+      IFS= read -r java; IFS= read -r work; read -r address; read -r sudo;
+      case $java in ./*) java=$HOME/${java#./};; esac;
+      case $work in ./*) work=$HOME/${work#./};; esac;
+      unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS;
+      [ "$java" = java ] && [ -n "$JAVA_HOME" ] && [ -x "$JAVA_HOME/bin/java" ] &&
+        { java=$JAVA_HOME/bin/java; recent "$java" || { recent java && java=java; }; };
+      say "java $java";
+      command -v "$java" >/dev/null ||
+        { printf %s "PATH=$PATH JAVA_HOME=$JAVA_HOME" >&2; say no-java; exit 1; };
+      recent "$java" || { version "$java" && say old-java || say bad-java; exit 1; };
+      umask 077;
+      mkdir -p "$work/rvi-work/cache" &&
+        { [ -O "$work/rvi-work" ] || { ls -ld "$work/rvi-work" >&2; false; }; } &&
+        work=$(cd "$work/rvi-work" && pwd -P) || { say no-directory; exit 1; };
+      say "cache $work/cache";
+      jars=;
+      while read -r name size seconds && [ -n "$name" ]; do
+        file=$work/cache/$name; jars=${jars:+$jars:}$file;
+        intact "$file" || {
+          say send;
+          part=$(mktemp "$file.XXXXXX") && timeout "$seconds" head -c "$size" >"$part" &&
+            intact "$part" && chmod u+x "$part" && mv -f "$part" "$file" ||
+            { rm -f "$part"; say no-space; exit 1; }; };
+        say have;
+      done;
+      read -r main || exit 0;
+      set -- $SSH_CONNECTION;
+      export LC_ALL=C.UTF-8;
+      exec "$java" -XX:+UseSerialGC -Xmx512m -XX:-UsePerfData -Xlog:disable
+        "-XX:ErrorFile=$work/agent-%p.crash"
+        "-Djava.io.tmpdir=$work" "-Djna.tmpdir=$work" -cp "$jars" "$main" "$work" "${address:-$3}" "$sudo"
+      """
+          .strip()
+          .replaceAll("\\n *", " ");
+
+  private static final int CONNECT_MAX_S = 10;
+
+  private SshCommand() {}
+
+  /** Host-key checks, keys and jump hosts stay as the user has configured them. */
+  static List<String> of(HostSpec host) {
+    // Ctrl-C reaches the whole process group, and the harness needs its connections to clean up.
+    List<String> line = new ArrayList<>(List.of("sh", "-c", "trap '' INT; exec \"$@\"", "rvi-ssh"));
+    line.addAll(List.of("ssh", "-T", "-a", "-x"));
+    for (String option :
+        List.of(
+            "BatchMode=yes",
+            "ConnectTimeout=" + CONNECT_MAX_S,
+            // Ends ssh within a minute if the host goes silent after rvi was killed.
+            "ServerAliveInterval=15",
+            "ServerAliveCountMax=4",
+            // A master would carry the user's own sessions, and rvi kills its ssh at the end.
+            "ControlMaster=no",
+            "ClearAllForwardings=yes",
+            "RemoteCommand=none")) {
+      line.addAll(List.of("-o", option));
+    }
+    line.addAll(options(host.login()));
+    line.addAll(List.of("--", host.destination(), "sh -c '" + SCRIPT + "'"));
+    return line;
+  }
+
+  /** What a user types to log in as rvi does. */
+  static String login(HostSpec host) {
+    return typed(List.of("ssh"), host, List.of());
+  }
+
+  /** What a user types to see a stage fail. */
+  static String reproducing(HostSpec host, Stage stage, String java) {
+    String work = remote(anchored(host.work()).replaceFirst("/?$", "/rvi-work"));
+    String command =
+        switch (stage) {
+          case CONNECTION, LOGIN -> "true";
+          case JAVA -> quoted(java) + " -version";
+          case WORK_DIRECTORY ->
+              "mkdir -p " + work + " && findmnt -o TARGET,AVAIL,OPTIONS -T " + work;
+          case DATA_ADDRESS -> "ip -4 address";
+          case FIREWALL -> "sudo -n nft list tables";
+        };
+    return typed(List.of("ssh", "-o", "BatchMode=yes"), host, List.of(command));
+  }
+
+  private static String typed(List<String> start, HostSpec host, List<String> command) {
+    return Stream.of(start, options(host.login()), List.of(host.destination()), command)
+        .flatMap(List::stream)
+        .map(SshCommand::quoted)
+        .collect(Collectors.joining(" "));
+  }
+
+  private static String remote(String anchored) {
+    return anchored.startsWith("./") ? "~/" + quoted(anchored.substring(2)) : quoted(anchored);
+  }
+
+  private static String quoted(String word) {
+    return word.matches("[\\w@%+=:,./-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+  }
+
+  private static List<String> options(HostSpec.Login login) {
+    List<String> line = new ArrayList<>();
+    add(line, "-F", login.config());
+    add(line, "-p", login.port());
+    add(line, "-i", login.keyFile());
+    return line;
+  }
+
+  private static void add(List<String> line, String option, String value) {
+    if (!value.isEmpty()) {
+      line.addAll(List.of(option, value));
+    }
+  }
+
+  /** The first lines of the script's input. */
+  static String settings(HostSpec host) {
+    // The script replaces a leading dot with the home directory.
+    String java = host.java().matches("\\w[^/]*") ? host.java() : anchored(host.java());
+    return String.join(
+        "\n", java, anchored(host.work()), host.address(), Boolean.toString(host.sudo()));
+  }
+
+  private static String anchored(String path) {
+    return path.startsWith("/") ? path : "./" + path.replaceFirst("^~(/|$)", "");
+  }
+}

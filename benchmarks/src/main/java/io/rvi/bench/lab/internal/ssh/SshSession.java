@@ -1,0 +1,221 @@
+package io.rvi.bench.lab.internal.ssh;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** One ssh process, which runs {@link SshCommand#SCRIPT} on a host. */
+public final class SshSession implements AutoCloseable {
+  private static final long SETUP_MAX_S = 90;
+
+  /** A copy that is slower than this counts as stalled. */
+  private static final long BYTES_PER_SECOND_MIN = 50_000;
+
+  /** For the remote command to clean up after its input has ended. */
+  private static final long END_MAX_S = 30;
+
+  private static final long LAST_WORDS_MAX_S = 2;
+  private static final int LOGIN_OUTPUT_MAX = 64 << 10;
+
+  private final HostSpec host;
+  private final Process process;
+  private final BufferedReader output;
+  private final CompletableFuture<String> errors;
+  private final StringBuilder loginOutput = new StringBuilder();
+  private volatile List<ProcessHandle> proxies = List.of();
+  private Stage reached = Stage.CONNECTION;
+  private String java = "";
+  private String word = "";
+
+  /** Starts ssh. */
+  public SshSession(HostSpec host) throws IOException {
+    this(host, new ProcessBuilder(SshCommand.of(host)).start());
+  }
+
+  SshSession(HostSpec host, Process process) {
+    this.host = host;
+    this.process = process;
+    this.output = process.inputReader(StandardCharsets.UTF_8);
+    this.errors = ProcessOutput.all(process.getErrorStream());
+  }
+
+  /**
+   * Copies the files that the host's cache lacks, and returns the paths of all of them there.
+   *
+   * @throws IOException with the cause and the remedy
+   */
+  public List<Path> cache(List<Upload> uploads) throws IOException {
+    long bytes = uploads.stream().mapToLong(upload -> upload.file().toFile().length()).sum();
+    return within(
+        copyMaxSeconds(bytes),
+        () -> {
+          // Reading comes first, so that a login that runs no command is heard out.
+          expect("login");
+          proxies = process.descendants().toList();
+          reached = Stage.LOGIN;
+          say(SshCommand.settings(host));
+          java = expect("java ");
+          reached = Stage.WORK_DIRECTORY;
+          Path cache = Path.of(expect("cache "));
+          for (Upload upload : uploads) {
+            long size = Files.size(upload.file());
+            // There is no lease yet, so the host needs a limit of its own.
+            say(upload.name() + " " + size + " " + copyMaxSeconds(size));
+            expect("send", "have");
+            if (word.equals("send")) {
+              Files.copy(upload.file(), input());
+              input().flush();
+              expect("have");
+            }
+          }
+          say("");
+          return uploads.stream().map(upload -> cache.resolve(upload.name())).toList();
+        });
+  }
+
+  private static long copyMaxSeconds(long bytes) {
+    return SETUP_MAX_S + bytes / BYTES_PER_SECOND_MIN;
+  }
+
+  /**
+   * Runs a class on the files of {@link #cache}. Its arguments are rvi's directory, the data
+   * address and whether sudo is allowed. It prints {@link #ready} or {@link #failed}.
+   *
+   * @return the text that it gave to {@link #ready}
+   */
+  public String start(String mainClass) throws IOException {
+    return within(
+        SETUP_MAX_S,
+        () -> {
+          reached = Stage.JAVA;
+          say(mainClass);
+          return expect("ready ");
+        });
+  }
+
+  /** The line by which a started class reports success. */
+  public static String ready(String text) {
+    return SshCommand.MARK + "ready " + text;
+  }
+
+  /** The line by which it reports a cause and a remedy instead. */
+  public static String failed(Stage stage, String text) {
+    return SshCommand.MARK + SshCommand.ERROR + stage + " " + text.replaceAll("\\s+", " ");
+  }
+
+  /** The remote command's standard input. */
+  public OutputStream input() {
+    return process.getOutputStream();
+  }
+
+  /** Its standard output. */
+  public BufferedReader output() {
+    return output;
+  }
+
+  private <T> T within(long seconds, Exchange<T> exchange) throws IOException {
+    CompletableFuture<Boolean> stalled = new CompletableFuture<>();
+    var unused =
+        stalled
+            .completeOnTimeout(true, seconds, TimeUnit.SECONDS)
+            .thenAccept(
+                late -> {
+                  if (late) {
+                    abort();
+                  }
+                });
+    try {
+      return exchange.run();
+    } catch (IOException e) {
+      // A failed write leaves the script's last word unread.
+      if (output.ready()) {
+        next();
+      }
+      String text = errors.copy().completeOnTimeout("", LAST_WORDS_MAX_S, TimeUnit.SECONDS).join();
+      Integer exitCode =
+          stalled.getNow(false)
+              ? null
+              : process
+                  .onExit()
+                  .<@Nullable Integer>thenApply(Process::exitValue)
+                  .completeOnTimeout(null, LAST_WORDS_MAX_S, TimeUnit.SECONDS)
+                  .join();
+      abort();
+      throw new IOException(
+          new Diagnosis(host, reached, java, word, loginOutput.toString(), text, exitCode).text(),
+          e);
+    } finally {
+      stalled.complete(false);
+    }
+  }
+
+  private void say(String line) throws IOException {
+    input().write((line + "\n").getBytes(StandardCharsets.UTF_8));
+    input().flush();
+  }
+
+  /** Returns what follows one of the prefixes in the script's next line. */
+  private String expect(String... prefixes) throws IOException {
+    next();
+    for (String prefix : prefixes) {
+      if (word.startsWith(prefix)) {
+        return word.substring(prefix.length());
+      }
+    }
+    throw new IOException("expected " + prefixes[0] + ", not \"" + word + "\"");
+  }
+
+  private void next() throws IOException {
+    word = "";
+    for (String line = output.readLine(); line != null; line = output.readLine()) {
+      int mark = line.indexOf(SshCommand.MARK);
+      // A login script may print anything, even the mark.
+      if (reached == Stage.CONNECTION ? line.endsWith(SshCommand.LOGGED_IN) : mark >= 0) {
+        word =
+            reached == Stage.CONNECTION ? "login" : line.substring(mark + SshCommand.MARK.length());
+        return;
+      }
+      if (loginOutput.length() < LOGIN_OUTPUT_MAX) {
+        loginOutput.append(line).append('\n');
+      }
+    }
+  }
+
+  /**
+   * Kills ssh and the proxies that it started for jump hosts, which also frees threads that are
+   * blocked on it. Proxies are noted at login too, because they are orphans once ssh has died.
+   */
+  public void abort() {
+    List<ProcessHandle> children = process.descendants().toList();
+    process.toHandle().destroyForcibly();
+    children.forEach(ProcessHandle::destroyForcibly);
+    proxies.forEach(ProcessHandle::destroyForcibly);
+  }
+
+  /** Ends the input, and waits for the remote command to finish. */
+  @Override
+  public void close() {
+    try {
+      input().close();
+      process.waitFor(END_MAX_S, TimeUnit.SECONDS);
+    } catch (IOException alreadyGone) {
+      // Nothing is left to wait for.
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } finally {
+      abort();
+    }
+  }
+
+  /** Part of the dialogue with the script. */
+  private interface Exchange<T> {
+    T run() throws IOException;
+  }
+}

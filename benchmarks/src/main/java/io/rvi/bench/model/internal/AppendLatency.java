@@ -1,0 +1,61 @@
+package io.rvi.bench.model.internal;
+
+import io.rvi.bench.model.AckWait;
+import io.rvi.bench.model.LeaderQueue;
+import io.rvi.bench.model.Outlook.Latency;
+import io.rvi.bench.model.Scenario.Delays;
+import io.rvi.bench.model.Scenario.Load;
+import io.rvi.bench.model.Scenario.Persistence;
+
+/** The latency and maximum rate of a leader that sends every record to all its followers. */
+public final class AppendLatency {
+  private AppendLatency() {}
+
+  /**
+   * The latency that a client sees.
+   *
+   * @param followers the acknowledgements that a commit needs besides the leader's own write
+   * @param isPolled whether a record has to wait for a fetch that is already in flight
+   */
+  public static Latency of(
+      Load load, Delays delays, int replicas, AckWait followers, boolean isPolled) {
+    Spread fsync =
+        load.persistence() == Persistence.NONE ? Spread.none() : Spread.of(delays.fsync());
+    double leaderMax = 1 / delays.serviceS();
+    double linkMax =
+        replicas == 1
+            ? Double.POSITIVE_INFINITY
+            : LeaderQueue.linkRateMax(
+                delays.linkBytesPerSecond(), load.recordBytes(), replicas - 1);
+    double diskMax =
+        load.persistence() == Persistence.EACH ? 1 / fsync.mean() : Double.POSITIVE_INFINITY;
+    double rateMax = Math.min(leaderMax, Math.min(linkMax, diskMax));
+    String tightest = rateMax == leaderMax ? "leader" : rateMax == linkMax ? "link" : "disk";
+    if (load.ratePerSecond() >= rateMax) {
+      return new Latency(null, null, rateMax, tightest);
+    }
+    Spread persisted = fsync;
+    double queued = new LeaderQueue(delays.serviceS()).waitConstantS(load.ratePerSecond());
+    if (load.persistence() == Persistence.GROUP) {
+      persisted = fsync.behindOneUnderWay(load.ratePerSecond());
+    } else if (load.persistence() == Persistence.EACH) {
+      // The mean wait of a queue with any service time (Pollaczek and Khinchine).
+      double busy = load.ratePerSecond() * fsync.mean();
+      queued += load.ratePerSecond() * fsync.meanSquare() / (2 * (1 - busy));
+    }
+    Spread answer = persisted;
+    if (replicas > 1) {
+      Spread trip = Spread.of(delays.linkRtt());
+      answer = (isPolled ? trip.behindOneUnderWay(load.ratePerSecond()) : trip).plus(persisted);
+    }
+    double own = delays.clientRtt() + delays.serviceS() + queued;
+    double p50 = own + wait(persisted, answer, followers, 0.5);
+    double p99 = own + wait(persisted, answer, followers, 0.99);
+    return new Latency(p50 * 1e3, p99 * 1e3, rateMax, tightest);
+  }
+
+  /** The leader's own copy and enough followers'. */
+  private static double wait(Spread leader, Spread follower, AckWait followers, double p) {
+    return Spread.quantile(leader, follower, (own, one) -> own * followers.cdf(one), p);
+  }
+}

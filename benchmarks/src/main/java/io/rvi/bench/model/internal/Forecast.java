@@ -1,0 +1,178 @@
+package io.rvi.bench.model.internal;
+
+import io.rvi.bench.model.AckWait;
+import io.rvi.bench.model.Availability;
+import io.rvi.bench.model.Outlook;
+import io.rvi.bench.model.Protocol;
+import io.rvi.bench.model.Scenario;
+import io.rvi.bench.model.Scenario.Failures;
+import io.rvi.bench.model.Tolerance;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the model expects of one deployment. {@code predict --json} prints it as it stands, so the
+ * names of its components are API.
+ *
+ * @param modelOnly whether no backend implements the design, so that no run can check the figures
+ * @param minInSync null unless the design is ISR
+ * @param quorums null if the design is ISR
+ * @param machines ZooKeeper's included
+ * @param machineFailuresTolerated how many machines, whichever they are, may fail before writes
+ *     stop
+ * @param bounds null for a model-only design
+ */
+public record Forecast(
+    Design design,
+    boolean modelOnly,
+    int replicas,
+    @Nullable Integer minInSync,
+    @Nullable Quorums quorums,
+    int machines,
+    int machineFailuresTolerated,
+    Tolerance tolerance,
+    Outlook.Latency latency,
+    Outlook.Writes availability,
+    Loss durability,
+    Outlook.Bill cost,
+    @Nullable Bounds bounds) {
+  private static final double SECONDS_PER_YEAR = 365.25 * 86_400;
+
+  /** With more, disk losses and co-located servers make up to 5,000 states and take seconds. */
+  private static final int EXACT_REPLICAS_MAX = 7;
+
+  /** The protocol and, for ISR, where ZooKeeper runs. */
+  public enum Design {
+    ISR_DEDICATED,
+    ISR_COLOCATED,
+    RAFT,
+    CUSTOM_QUORUMS
+  }
+
+  /**
+   * The probability that disk failures destroy an acknowledged record within a year.
+   *
+   * @param yearlyLossIndependent leaving out the failures that hit all machines at once
+   */
+  public record Loss(double yearlyLoss, double yearlyLossIndependent) {}
+
+  /**
+   * The pessimistic figures of {@link Outlook}.
+   *
+   * @param minutesPerYear if writes always needed ZooKeeper; null for a design without it
+   * @param yearlyLoss if every record stayed on the fewest replicas allowed
+   */
+  public record Bounds(@Nullable Double minutesPerYear, double yearlyLoss) {}
+
+  /** The deployments of an outlook's protocol: one for Raft and two for ISR. */
+  public static List<Forecast> of(Scenario scenario, Outlook outlook) {
+    Failures failures = scenario.failures();
+    if (outlook.protocol() == Protocol.IN_SYNC_SET) {
+      return List.of(
+          isr(Design.ISR_DEDICATED, failures, outlook),
+          isr(Design.ISR_COLOCATED, failures, outlook));
+    }
+    return List.of(
+        quorums(
+            Design.RAFT,
+            failures,
+            Quorums.majority(outlook.replicas()),
+            outlook.latency(),
+            new Bounds(null, outlook.durability().yearlyLossAtAck())));
+  }
+
+  /** A model-only design. Its leader pushes records, like Raft's, and to witnesses too. */
+  public static Forecast of(Scenario scenario, Quorums quorums) {
+    AckWait followers = AckWait.fastest(quorums.write() - 1, quorums.replicas() - 1);
+    Outlook.Latency latency =
+        AppendLatency.of(scenario.load(), scenario.delays(), quorums.replicas(), followers, false);
+    return quorums(Design.CUSTOM_QUORUMS, scenario.failures(), quorums, latency, null);
+  }
+
+  private static Forecast quorums(
+      Design design,
+      Failures failures,
+      Quorums quorums,
+      Outlook.Latency latency,
+      @Nullable Bounds bounds) {
+    FailureChain chain = FailureChain.of(quorums);
+    Tolerance tolerance = quorums.tolerance();
+    double failovers =
+        tolerance.writesResume() == 0
+            ? 0
+            : Availability.majorityFailovers(
+                1 / failures.crashInterval(), failures.detection() + failures.election());
+    return new Forecast(
+        design,
+        design == Design.CUSTOM_QUORUMS,
+        quorums.replicas(),
+        null,
+        quorums,
+        quorums.replicas(),
+        tolerance.writesResume(),
+        tolerance,
+        latency,
+        writes(failures, chain.unavailability(failures), failovers),
+        loss(failures, chain),
+        new Outlook.Bill(quorums.fullReplicas(), quorums.replicas() - 1, 0),
+        bounds);
+  }
+
+  private static Forecast isr(Design design, Failures failures, Outlook outlook) {
+    int replicas = outlook.replicas();
+    int minInSync = outlook.durability().copiesAtAck();
+    int servers = failures.zooKeeperServers();
+    int spareServers = (servers - 1) / 2;
+    boolean isColocated = design == Design.ISR_COLOCATED;
+    int machines = isColocated ? Math.max(replicas, servers) : replicas + servers;
+    // Writes stop once ZooKeeper's quorum and a replica are gone. One co-located machine is both.
+    int tolerated = Math.min(replicas - minInSync, isColocated ? spareServers : spareServers + 1);
+    FailureChain exact = FailureChain.ofIsr(machines, replicas, minInSync, servers);
+    FailureChain forLoss = exact;
+    if (!isColocated) {
+      // Dedicated servers rarely fail together with disks, and would multiply the states.
+      forLoss = FailureChain.ofIsr(replicas, replicas, minInSync, 0);
+    } else if (replicas > Math.max(servers, EXACT_REPLICAS_MAX)) {
+      // Keeps the main effect: the ISR shrinks only while ZooKeeper has its quorum.
+      int floor = Math.max(minInSync, servers - spareServers);
+      forLoss = FailureChain.ofIsr(replicas, replicas, floor, 0);
+    }
+    return new Forecast(
+        design,
+        false,
+        replicas,
+        minInSync,
+        null,
+        machines,
+        tolerated,
+        outlook.tolerance(),
+        outlook.latency(),
+        writes(failures, exact.unavailability(failures), outlook.availability().failovers()),
+        loss(failures, forLoss),
+        new Outlook.Bill(replicas, replicas - 1, machines - replicas),
+        new Bounds(
+            outlook.availability().minutesPerYear(), outlook.durability().yearlyLossAtAck()));
+  }
+
+  private static Outlook.Writes writes(Failures failures, double independent, double failovers) {
+    double common =
+        new Availability(1 / failures.mttf(), 1 / failures.mttr())
+            .withCommonCause(independent, failures.commonShare(), 1 / failures.commonMttr());
+    double total = Availability.inSeries(common, failovers);
+    return new Outlook.Writes(
+        independent,
+        common,
+        failovers,
+        total,
+        Availability.nines(total),
+        Availability.minutesPerYear(total));
+  }
+
+  private static Loss loss(Failures failures, FailureChain chain) {
+    double independent = chain.lossRate(failures);
+    double common = failures.commonShare() / failures.diskMttf();
+    return new Loss(
+        -Math.expm1(-SECONDS_PER_YEAR * (independent + common)),
+        -Math.expm1(-SECONDS_PER_YEAR * independent));
+  }
+}

@@ -1,0 +1,8 @@
+/**
+ * The forecasts of {@code rvi predict}. This package does only arithmetic. Times are in seconds,
+ * and rates are per second.
+ */
+@NullMarked
+package io.rvi.bench.model.internal;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,208 @@
+package io.rvi.bench.report.internal;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Claims;
+import io.rvi.bench.experiment.DecisionTable.Row;
+import io.rvi.bench.experiment.Prediction;
+import io.rvi.bench.report.Conditions;
+import io.rvi.bench.report.internal.document.Block;
+import io.rvi.bench.report.internal.document.Block.Details;
+import io.rvi.bench.report.internal.document.Block.Items;
+import io.rvi.bench.report.internal.document.Block.Paragraph;
+import io.rvi.bench.report.internal.document.Block.Style;
+import io.rvi.bench.report.internal.document.Section;
+import io.rvi.bench.report.internal.document.Sentence;
+import io.rvi.bench.report.internal.document.Table;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.FigureId;
+import io.rvi.bench.stats.Mark;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** The collapsed reference sections at the end of a report. */
+record Appendix(List<ExperimentReport> reports, ReportData data) {
+  private static final List<String> LIMITS =
+      List.of(
+          "Crashes tolerated (W) counts killed replica processes whose disks stay"
+              + " intact. Disk losses tolerated (L) assumes that a record was acknowledged by"
+              + " as few replicas as the protocol allows.",
+          "Trials without data loss bound its probability; they do not prove that it"
+              + " cannot happen.",
+          "Each backend is one implementation, so a difference reflects both protocol and code.");
+
+  /** The marks whose names do not explain them. */
+  private static final Map<Mark, String> MARKS =
+      Map.of(
+          Mark.SENDER_LATE,
+          "the load generator sent late, so part of the latency is its own",
+          Mark.CPU_STARVED,
+          "the CPUs were overloaded, so latency includes waiting for one",
+          Mark.SENDER_BUSY,
+          "the load generator used more than 15% of a core",
+          Mark.NOT_STEADY,
+          "the warm-up did not reach a steady state, or latency drifted afterwards",
+          Mark.FEW_SLICES,
+          "one or two slices of the load decide this percentile",
+          Mark.JVM_PAUSES,
+          "a JVM was paused for more than 1% of the time",
+          Mark.SATURATED,
+          "the offered rate was not reached, so no latency is reported");
+
+  Section section() {
+    String citing =
+        "Cite a figure as "
+            + data.conditions().standing().citation()
+            + "# followed by its id. The results of single trials are in derived/curves.csv.";
+    Table figures = Table.ofFigures("Figures in full precision", data.book().ofSeveralTrials());
+    List<Section> sections = new ArrayList<>(List.of(limits(), decision()));
+    sections.addAll(data.tables());
+    sections.add(new Section("conditions", "Machine and settings", conditions()));
+    sections.add(new Section("parity", "Parity of the backends", parity()));
+    sections.add(new Section("predictions", "Predictions", predictions()));
+    sections.add(new Section("claims", "Claims", claims()));
+    sections.add(new Section("repeat", "Repeat, verify and cite", commands()));
+    sections.add(new Section("ids", "All figures", new Paragraph(citing), figures));
+    return new Section(
+        "reference", "Reference", sections.stream().<Block>map(Details::new).toList());
+  }
+
+  private Section limits() {
+    Set<String> warnings = new LinkedHashSet<>(data.conditions().standing().reasons());
+    Set<Mark> marks = new HashSet<>();
+    data.meanings()
+        .problems()
+        .forEach(problem -> Optional.ofNullable(problem.mark()).ifPresent(marks::add));
+    for (Row row : data.table().rows()) {
+      marks.addAll(data.marks(row));
+      row.marks().forEach(mark -> warnings.add(row.cell() + ": " + mark));
+    }
+    List<String> lines = new ArrayList<>(LIMITS);
+    lines.add(
+        0,
+        data.conditions()
+                .value("placement")
+                .map(text -> "Measured on " + text + ".")
+                .orElse("All nodes and the client share one host.")
+            + " Times and ratios change with the machine, the network and the load.");
+    lines.add("Ranges and whiskers are 95% confidence intervals.");
+    lines.addAll(data.table().notes());
+    for (Map.Entry<Mark, String> mark : new TreeMap<>(MARKS).entrySet()) {
+      if (marks.contains(mark.getKey())) {
+        lines.add(mark.getKey().label() + " means that " + mark.getValue() + ".");
+      }
+    }
+    lines.addAll(warnings);
+    return new Section("limits", "Method, limits and marks", Items.of(lines));
+  }
+
+  private Section decision() {
+    List<Row> rows = data.table().rows();
+    Columns<Row> columns =
+        DecisionView.REPORT.columns(
+            reports,
+            rows,
+            data.book(),
+            data::marks,
+            data::usesInSyncSet,
+            backend -> data.has(backend, Cell.Trait.CONTROLLERS));
+    return new Section(
+        "decision",
+        "All configurations",
+        columns.table("Every cell of this run", rows, Row::backend),
+        new Paragraph(Style.SOFT, columns.legend() + columns.markLegend(rows).orElse("")));
+  }
+
+  private Table conditions() {
+    Columns<Conditions.Fact> columns = new Columns<>();
+    columns.show("condition", Conditions.Fact::name);
+    columns.show("value", Conditions.Fact::text);
+    return columns.table("What the figures depend on", data.conditions().facts());
+  }
+
+  private Table parity() {
+    Columns<ParityRow> columns = new Columns<>();
+    columns.show("setting", ParityRow::key);
+    columns.show("values", ParityRow::text);
+    boolean hasProducts =
+        data.backends().stream().anyMatch(name -> data.has(name, Cell.Trait.EXTERNAL));
+    columns.show("equal", row -> row.verdict(hasProducts));
+    return columns.table("Settings compared across backends", data.parity());
+  }
+
+  private Table predictions() {
+    Map<String, String> metrics = new HashMap<>();
+    reports.forEach(report -> metrics.putAll(report.predictedMetrics()));
+    Map<String, CitedFigure> measured = new HashMap<>();
+    data.book().all().stream()
+        .filter(one -> one.value() != null)
+        .forEach(one -> measured.putIfAbsent(one.id().cell() + "/" + one.id().metric(), one));
+    Function<Prediction, Optional<CitedFigure>> seen =
+        row ->
+            Optional.ofNullable(
+                measured.get(row.cell() + "/" + metrics.getOrDefault(row.metric(), row.metric())));
+    Columns<Prediction> columns = new Columns<>();
+    columns.show("cell", Prediction::cell);
+    columns.show("metric", Prediction::metric);
+    columns.show("predicted", row -> Figures.plain(row.value()) + " " + row.unit()).number();
+    columns
+        .show("seen", row -> seen.apply(row).map(CitedFigure::shortText).orElse("-"))
+        .links(row -> seen.apply(row).stream().toList());
+    columns.show(
+        "residual", row -> seen.apply(row).map(one -> residual(row, one)).orElse("not measured"));
+    columns.show("basis", Prediction::basis);
+    return columns.table("Written before the run", data.predictions());
+  }
+
+  private static String residual(Prediction prediction, CitedFigure seen) {
+    double difference = Math.round((Figures.value(seen) - prediction.value()) * 1e4) / 1e4;
+    return (seen.atLeast() ? ">= " : "") + (difference > 0 ? "+" : "") + Figures.plain(difference);
+  }
+
+  private Block claims() {
+    if (data.claims().isEmpty()) {
+      return new Paragraph(Style.MISSING, "This bundle predates claims.");
+    }
+    Columns<Claims.Claim> columns = new Columns<>();
+    columns.show("id", Claims.Claim::id);
+    columns.show("claim", Claims.Claim::claim);
+    columns.show("verdict", Claims.Claim::verdict);
+    columns.show("expected", Claims.Claim::expected);
+    columns.show("seen", Claims.Claim::seen);
+    columns.show("trials", claim -> claim.trials() == 0 ? "-" : claim.trials());
+    columns.show("data", claim -> String.join(", ", claim.data()));
+    boolean hasSingleRefutation =
+        data.claims().stream()
+            .anyMatch(one -> one.status() == Claims.Status.REFUTED && one.direction() == null);
+    String caution =
+        ". Where direction and size are not judged separately, a claim can be refuted by the size"
+            + " of its effect alone: compare expected with seen.";
+    return columns.table(
+        "All claims that this version knows" + (hasSingleRefutation ? caution : ""), data.claims());
+  }
+
+  private Items commands() {
+    Conditions.Standing standing = data.conditions().standing();
+    String example =
+        data.book().ids().stream()
+            .map(FigureId::toString)
+            .findFirst()
+            .orElse("experiment/cell/metric");
+    String id = "'" + standing.citation() + "#" + example + "'";
+    Stream<String> commands =
+        Stream.of(
+            data.conditions().command(),
+            "./rvi verify " + standing.id(),
+            "./rvi show " + id,
+            "./rvi cite " + id + " --style bibtex");
+    return new Items(commands.map(command -> new Sentence().code(command)).toList());
+  }
+}

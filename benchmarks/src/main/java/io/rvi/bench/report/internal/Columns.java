@@ -1,0 +1,176 @@
+package io.rvi.bench.report.internal;
+
+import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.report.internal.document.Block.Items;
+import io.rvi.bench.report.internal.document.Section;
+import io.rvi.bench.report.internal.document.Table;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.FigureId;
+import io.rvi.bench.result.internal.csv.Csv;
+import io.rvi.bench.stats.Mark;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Declares the columns of a table once, and derives its display, CSV file and figures from them.
+ */
+public final class Columns<R> {
+  private final List<Column<R>> columns = new ArrayList<>();
+  private final Function<R, String> idPrefix;
+  private Function<R, String> subject = row -> "";
+
+  /** Whether a page shows the interval of a linked figure below it. */
+  boolean showsIntervals;
+
+  /** Columns that define no figures. */
+  public Columns() {
+    this(row -> "");
+  }
+
+  /** Columns whose figures' ids start with a prefix such as {@code experiment/cell/event.}. */
+  public Columns(Function<R, String> idPrefix) {
+    this.idPrefix = idPrefix;
+  }
+
+  /** Names each row's event or level, so that its figures' meanings can be read without an id. */
+  public void about(Function<R, String> words) {
+    subject = row -> " (" + words.apply(row) + ")";
+  }
+
+  /** Appends a displayed column. */
+  public Column<R> show(String title, Csv.Field<R> value) {
+    Column<R> column = new Column<>(title, value);
+    columns.add(column);
+    return column;
+  }
+
+  /** Appends a CSV column that is not displayed. */
+  public Column<R> csv(String name, Csv.Field<R> value) {
+    Column<R> column = show(name, value).csv(name);
+    column.isShown = false;
+    return column;
+  }
+
+  /** The CSV file. */
+  public String csvText(List<R> rows) {
+    Csv<R> csv = new Csv<>();
+    for (Column<R> column : columns) {
+      if (!column.csvName.isEmpty()) {
+        csv.column(column.csvName, row -> bare(column.value.of(row)));
+      }
+    }
+    return csv.text(rows);
+  }
+
+  private static @Nullable Object bare(@Nullable Object value) {
+    return value instanceof Figure figure ? figure.value() : value;
+  }
+
+  /** The citable figures, row by row. */
+  public List<CitedFigure> figures(List<R> rows) {
+    return rows.stream()
+        .flatMap(row -> columns.stream().flatMap(column -> figure(column, row).stream()))
+        .toList();
+  }
+
+  /** The same with their meanings; {@code how} makes a new measurement at each call. */
+  public List<Described> described(List<R> rows, Function<R, Measurement> how) {
+    List<Described> described = new ArrayList<>();
+    for (R row : rows) {
+      for (Column<R> column : columns) {
+        figure(column, row)
+            .map(figure -> describe(column, row, figure, column.refine.apply(row, how.apply(row))))
+            .ifPresent(described::add);
+      }
+    }
+    return described;
+  }
+
+  private Described describe(Column<R> column, R row, CitedFigure figure, Measurement how) {
+    String meaning =
+        column.meaning.replaceFirst("(?=\\.$)", Matcher.quoteReplacement(subject.apply(row)));
+    if (column.isTheory) {
+      return how.theory(figure, meaning);
+    }
+    return column.isTotal ? how.total(figure, meaning) : how.statistic(figure, meaning);
+  }
+
+  private Optional<CitedFigure> figure(Column<R> column, R row) {
+    return column
+        .figure
+        .apply(row)
+        .map(figure -> Figures.cite(idPrefix.apply(row) + column.metric, figure));
+  }
+
+  /**
+   * A section with the table under its finding, then the notes and a legend of the table's marks.
+   */
+  public Section section(String title, String finding, List<R> rows, List<String> notes) {
+    List<String> all = new ArrayList<>(notes);
+    markLegend(rows).ifPresent(all::add);
+    return Section.of(title, table(finding, rows), Items.of(all));
+  }
+
+  /** The displayed table. */
+  public Table table(String caption, List<R> rows) {
+    return table(caption, rows, row -> "");
+  }
+
+  Table table(String caption, List<R> rows, Function<R, String> series) {
+    return new Table(
+        caption,
+        shown().map(one -> new Table.Heading(one.title, one.isNumber, one.dropOrder)).toList(),
+        rows.stream().map(row -> new Table.Row(series.apply(row), "", cells(row))).toList());
+  }
+
+  private List<Table.Cell> cells(R row) {
+    return shown().map(column -> cell(column, row)).toList();
+  }
+
+  private Table.Cell cell(Column<R> column, R row) {
+    List<CitedFigure> links = column.links.apply(row);
+    boolean hasInterval = showsIntervals && !links.isEmpty() && Figures.hasInterval(links.get(0));
+    return new Table.Cell(
+        column.text.apply(row),
+        column.metric == null
+            ? links.stream().map(CitedFigure::id).toList()
+            : List.of(FigureId.parse(idPrefix.apply(row) + column.metric)),
+        hasInterval ? links.get(0).shortInterval() : "");
+  }
+
+  private Stream<Column<R>> shown() {
+    return columns.stream().filter(column -> column.isShown);
+  }
+
+  /** Removes the columns after the first few that link to no value in any of these rows. */
+  void removeUnmeasured(int kept, List<R> rows) {
+    columns
+        .subList(kept, columns.size())
+        .removeIf(
+            column ->
+                column.isNumber
+                    && rows.stream()
+                        .flatMap(row -> column.links.apply(row).stream())
+                        .allMatch(figure -> figure.value() == null));
+  }
+
+  String legend() {
+    return shown().map(column -> column.legend).collect(Collectors.joining());
+  }
+
+  /** Explains the letters that follow marked figures. */
+  Optional<String> markLegend(List<R> rows) {
+    return Mark.legend(
+        shown().flatMap(column -> rows.stream().flatMap(row -> marks(column, row).stream())));
+  }
+
+  private List<Mark> marks(Column<R> column, R row) {
+    return column.value.of(row) instanceof Figure figure ? figure.marks() : List.of();
+  }
+}

@@ -1,0 +1,59 @@
+package io.rvi.bench.report.internal;
+
+import io.rvi.bench.report.Conditions;
+import io.rvi.bench.report.internal.document.Block;
+import io.rvi.bench.report.internal.document.Block.Items;
+import io.rvi.bench.report.internal.document.Block.Paragraph;
+import io.rvi.bench.report.internal.document.Block.Style;
+import io.rvi.bench.report.internal.document.Document;
+import io.rvi.bench.report.internal.document.MarkdownRenderer;
+import io.rvi.bench.report.internal.document.Section;
+import io.rvi.bench.report.internal.document.Sentence;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A two-page draft decision record under the headings of MADR 4, with the figures filled in. */
+final class DecisionRecord {
+
+  private static final String FRONT_MATTER =
+      "---\nstatus: proposed\ndate:\ndecision-makers:\n---\n\n";
+  private static final String PROBLEM =
+      "Which replication protocol, replica count and flush class should the log use?";
+  private static final List<String> DRIVERS =
+      List.of(
+          "Crashes and disk losses to survive:",
+          "p99 latency budget and longest acceptable outage:",
+          "Machines available:");
+
+  private DecisionRecord() {}
+
+  static String markdown(ReportData data, Outline outline, List<Block> decision) {
+    Conditions.Standing standing = data.conditions().standing();
+    List<Block> options = new ArrayList<>(List.of(new Caveats(data).status()));
+    options.addAll(decision);
+    Sentence source =
+        Sentence.of(new Setup(data).line(outline) + " Times and ratios apply to this setup only.")
+            .say(
+                " The report has all "
+                    + data.table().rows().size()
+                    + " configurations. Prefix ids with ")
+            .code(standing.citation() + "#")
+            .say(" and check the data with ")
+            .code("./rvi verify " + standing.id())
+            .say(".");
+    List<Block> sections =
+        List.of(
+            Section.of("Context and Problem Statement", new Paragraph(PROBLEM)),
+            Section.of("Decision Drivers", Items.of(DRIVERS)),
+            new Section("considered-options", "Considered Options", options),
+            Section.of("Decision Outcome", new Paragraph("Chosen option: ..., because ...")),
+            Section.of(
+                "More Information",
+                new Items(outline.findings()),
+                new Paragraph(Style.PLAIN, source)));
+    Document document =
+        new Document(
+            "Choice of log replication", List.of(), sections, List.of(), data.book().ids());
+    return FRONT_MATTER + MarkdownRenderer.render(document);
+  }
+}

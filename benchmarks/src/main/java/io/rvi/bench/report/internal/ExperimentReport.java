@@ -1,0 +1,97 @@
+package io.rvi.bench.report.internal;
+
+import io.rvi.bench.analysis.internal.RunData;
+import io.rvi.bench.analysis.internal.raw.RawCheck;
+import io.rvi.bench.experiment.DecisionTable.Row;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.report.internal.document.Section;
+import io.rvi.bench.result.FigureId;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * An experiment's part of the derived files, the report and {@code verify}. Every method is called
+ * for every run, so it must cope with a run that lacks the experiment. Results depend on the bundle
+ * alone.
+ */
+public interface ExperimentReport {
+  /**
+   * Citable figures with their meanings, stored in {@code derived/curves.*}. {@code verify}
+   * recomputes them.
+   */
+  default List<Described> figures(RunData run) throws IOException {
+    return List.of();
+  }
+
+  /**
+   * Like {@link #figures}, for those of the decision table, stored in {@code derived/figures.*}.
+   */
+  default List<Described> headlineFigures(RunData run) {
+    return List.of();
+  }
+
+  /** Further JSON or CSV files of {@code derived/}, by name. {@code verify} recomputes them. */
+  default Map<String, String> files(RunData run) {
+    return Map.of();
+  }
+
+  /** Checks the stored findings against the raw files. */
+  default void check(RunData run, RawCheck check) {}
+
+  /**
+   * Regular expressions for the paths of the files behind a figure; none for a foreign figure. The
+   * cell's files that are named after the experiment are found without this.
+   */
+  default List<String> sources(FigureId id) {
+    return List.of();
+  }
+
+  /**
+   * How {@code export} reads one of its files of operations, named without the extension. Empty for
+   * a foreign file, or for a load of one producer without a warm-up, which is exported whole.
+   */
+  default Optional<ExportedLoad> exportedLoad(Plan plan, String name) {
+    return Optional.empty();
+  }
+
+  /** Sections for the report, {@code show} and the summary of a run. */
+  default List<Section> tables(RunData run) {
+    return List.of();
+  }
+
+  /** Sections that a run prints as soon as its failure trials are over, before any load. */
+  default List<Section> earlyTables(RunData run) {
+    return List.of();
+  }
+
+  /** Sections for the report and {@code show} only. */
+  default List<Section> supportingTables(RunData run) {
+    return List.of();
+  }
+
+  /** Adds columns to the decision table. */
+  default void decisionColumns(
+      DecisionView view, Columns<Row> columns, FigureBook book, List<String> withControllers) {}
+
+  /** Lines below the decision table in the summary of a run. */
+  default List<String> summaryNotes(RunData run) {
+    return List.of();
+  }
+
+  /** Adds fields to the output of {@code run --json}. */
+  default void addJson(RunData run, ObjectNode root) {}
+
+  /** Adds findings, charts and answers to the report, or names what the run did not measure. */
+  default void describe(ReportData data, Outline outline) {}
+
+  /**
+   * The metric of the figure that tests a prediction, by the prediction's metric, where they
+   * differ.
+   */
+  default Map<String, String> predictedMetrics() {
+    return Map.of();
+  }
+}

@@ -1,0 +1,91 @@
+package io.rvi.bench.report.internal;
+
+import io.rvi.bench.experiment.DecisionTable.Row;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.FigureId;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The figures that experiments offer to the sections which span them: the decision table and the
+ * chooser.
+ */
+public final class Headlines {
+  private final FigureBook book;
+  private final Map<Role, List<Offer>> offers = new EnumMap<>(Role.class);
+
+  /** What a figure tells a reader who chooses a configuration. */
+  public enum Role {
+    CRASHES,
+    CRASHES_IN_THEORY,
+    COLOCATED_CRASHES,
+    COLOCATED_CRASHES_IN_THEORY,
+    DISK_LOSSES,
+    DISK_LOSSES_IN_THEORY,
+    DISK_LOSSES_IN_SYNC,
+    DISK_LOSSES_IN_SYNC_IN_THEORY,
+    /** Trials in which a power loss of all replicas lost acknowledged records. */
+    POWER_LOSSES,
+    POWER_TRIALS,
+    P50,
+    P99,
+    FOLLOWER_STALL,
+    FAILOVER
+  }
+
+  private record Offer(String experiment, String metric, boolean holdsForAnyMinIsr) {}
+
+  Headlines(FigureBook book) {
+    this.book = book;
+  }
+
+  /** Offers a metric for a role. For each cell, the first offer that has a value counts. */
+  public void offer(Role role, String experiment, String metric) {
+    add(role, new Offer(experiment, metric, false));
+  }
+
+  /** The same for a metric that a cell without load may take from its twin with min ISR 1. */
+  public void offerForAnyMinIsr(Role role, String experiment, String metric) {
+    add(role, new Offer(experiment, metric, true));
+  }
+
+  private void add(Role role, Offer offer) {
+    offers.computeIfAbsent(role, absent -> new ArrayList<>()).add(offer);
+  }
+
+  /** A cell's figure in a role, if it has a value. */
+  Optional<CitedFigure> measured(Role role, Row row) {
+    return find(role, row).filter(figure -> figure.value() != null).findFirst();
+  }
+
+  Colocated colocated(Row row) {
+    return new Colocated(
+        find(Role.COLOCATED_CRASHES, row).findFirst(),
+        find(Role.COLOCATED_CRASHES_IN_THEORY, row).findFirst());
+  }
+
+  private Stream<CitedFigure> find(Role role, Row row) {
+    return offers.getOrDefault(role, List.of()).stream()
+        .map(
+            offer ->
+                new FigureId(
+                    offer.experiment(),
+                    offer.holdsForAnyMinIsr() ? loaded(row) : row.cell(),
+                    offer.metric()))
+        .flatMap(id -> book.find(id).stream());
+  }
+
+  /**
+   * The cell itself if it was put under load, or else its twin with min ISR 1: the setting has no
+   * effect while all replicas are in sync.
+   */
+  static String loaded(Row row) {
+    return row.load().achievedPerSecond().value() != null
+        ? row.cell()
+        : row.cell().replaceFirst("(-n\\d+)-m\\d+-", "$1-");
+  }
+}

@@ -1,0 +1,185 @@
+package io.rvi.bench.report.internal;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.report.Conditions;
+import io.rvi.bench.report.internal.document.Block;
+import io.rvi.bench.report.internal.document.Block.Group;
+import io.rvi.bench.report.internal.document.Block.Items;
+import io.rvi.bench.report.internal.document.Block.Paragraph;
+import io.rvi.bench.report.internal.document.Block.Style;
+import io.rvi.bench.report.internal.document.Chart;
+import io.rvi.bench.report.internal.document.Document;
+import io.rvi.bench.report.internal.document.HtmlRenderer;
+import io.rvi.bench.report.internal.document.MarkdownRenderer;
+import io.rvi.bench.report.internal.document.Section;
+import io.rvi.bench.report.internal.document.Sentence;
+import io.rvi.bench.result.internal.meaning.Implementations;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Assembles the report from the parts that experiments contribute. */
+public final class ReportDocument {
+  public static final String HTML = "report.html";
+  public static final String MARKDOWN = "report.md";
+  public static final String DECISION_RECORD = "decision-record.md";
+
+  /** The arguments of a stored command that select its backends. */
+  private static final Pattern BACKENDS =
+      Pattern.compile(" -P 'backend(Path)?=[^']*('\\\\''[^']*)*'");
+
+  private final List<ExperimentReport> reports;
+  private final ReportData data;
+  private final Outline outline;
+
+  /** The report on some data. Parts appear in the order of their experiments. */
+  public ReportDocument(List<ExperimentReport> reports, ReportData data) {
+    this.reports = List.copyOf(reports);
+    this.data = data;
+    this.outline = new Outline(data.book());
+    reports.forEach(report -> report.describe(data, outline));
+  }
+
+  /** The texts of all its files, by their paths under {@code report/}. */
+  public Map<String, String> files() {
+    List<Block> body = new ArrayList<>();
+    if (!data.table().rows().isEmpty()) {
+      body.add(new Choices(data, outline.headlines(), designs()).section());
+    }
+    body.addAll(outline.answers());
+    if (!data.notes().isEmpty()) {
+      body.add(
+          new Section(
+              "skipped",
+              "Settings not honoured, skipped work and other limits",
+              Items.of(data.notes())));
+    }
+    if (!outline.unmeasured.isEmpty()) {
+      body.add(new Section("unmeasured", "Not answered by this run", unmeasured()));
+    }
+    body.add(new Appendix(reports, data).section());
+    String names = String.join(" vs ", data.backends());
+    String title = "Log replication" + (names.isEmpty() ? "" : ": " + names);
+    Document document =
+        new Document(title, firstScreen(), body, data.backends(), data.book().ids());
+    Map<String, String> files = new LinkedHashMap<>();
+    files.put(HTML, HtmlRenderer.render(document));
+    files.put(MARKDOWN, MarkdownRenderer.render(document));
+    files.put(
+        DECISION_RECORD, DecisionRecord.markdown(data, outline, new Decision(designs()).blocks()));
+    for (Chart chart : outline.answers().stream().map(Block.Answer::chart).toList()) {
+      files.put(chart.path() + ".svg", chart.svg());
+      files.put(chart.path() + ".csv", chart.csv());
+    }
+    return files;
+  }
+
+  /** The decision table and the findings, as a terminal shows them. */
+  public List<Block> decision() {
+    List<Block> blocks = new ArrayList<>(new Decision(designs()).blocks());
+    blocks.add(new Paragraph(""));
+    blocks.add(new Items(outline.findings()));
+    blocks.add(new Paragraph(new Setup(data).line(outline)));
+    return blocks;
+  }
+
+  private Designs designs() {
+    return new Designs(data, outline.headlines());
+  }
+
+  private List<Block> firstScreen() {
+    Conditions.Standing standing = data.conditions().standing();
+    Caveats caveats = new Caveats(data);
+    List<Block> blocks = new ArrayList<>();
+    Sentence opening =
+        Sentence.of(
+            protocols()
+                + implementations()
+                + "Run "
+                + standing.id()
+                + ", "
+                + standing.citation()
+                + ".");
+    blocks.add(
+        new Paragraph(
+            Style.SOFT,
+            implementations().isEmpty() ? opening : opening.link("Differences", "parity")));
+    blocks.add(new Group("findings", List.of(new Items(outline.findings()))));
+    blocks.addAll(new Decision(designs()).blocks());
+    blocks.add(
+        new Paragraph(
+            Style.SOFT,
+            Sentence.of(
+                    new Setup(data).line(outline) + " Times and ratios apply to this setup only.")
+                .append(unmatched())));
+    blocks.add(caveats.isGrave() ? 0 : blocks.size(), caveats.status());
+
+    return blocks;
+  }
+
+  private Sentence unmatched() {
+    String keys =
+        Sentence.names(
+            data.parity().stream().filter(ParityRow::isProductsLimit).map(ParityRow::key));
+    return keys.isEmpty()
+        ? new Sentence()
+        : Sentence.of(" Not every product can match " + keys + ".").link("Values", "parity");
+  }
+
+  private String implementations() {
+    return data.parity().stream()
+        .flatMap(row -> row.implementations().entrySet().stream())
+        .map(
+            one ->
+                one.getKey() + " is " + Implementations.name(one.getKey(), one.getValue()) + ". ")
+        .collect(Collectors.joining());
+  }
+
+  private String protocols() {
+    Map<String, List<String>> backends = new LinkedHashMap<>();
+    for (Map.Entry<String, Cell.Declaration> entry :
+        new TreeMap<>(data.declarations()).entrySet()) {
+      String rule =
+          switch (entry.getValue().protocol()) {
+            case IN_SYNC_SET -> "all in-sync replicas (ISR) acknowledge";
+            case MAJORITY -> "a majority acknowledges";
+            case UNDECLARED -> "protocol not declared";
+          };
+      String service = Deployments.service(entry.getValue());
+      String text = rule + (service.isEmpty() ? "" : "; needs " + service);
+      backends.computeIfAbsent(text, key -> new ArrayList<>()).add(entry.getKey());
+    }
+    return backends.entrySet().stream()
+        .map(one -> String.join(", ", one.getValue()) + ": " + one.getKey() + ". ")
+        .collect(Collectors.joining());
+  }
+
+  /** The stored command leaves out the backends that a preset selects. */
+  private String presetsBackends() {
+    return data.conditions().facts().stream()
+        .filter(fact -> fact.name().equals("backend") && fact.fromPreset())
+        .findAny()
+        .map(Conditions.Fact::value)
+        .filter(names -> names.matches("[a-z0-9, ]+") && !names.equals("isr, raft"))
+        .map(names -> " -P backend=" + names.replace(" ", ""))
+        .orElse("");
+  }
+
+  private Items unmeasured() {
+    String run =
+        BACKENDS
+            .matcher(data.conditions().command())
+            .results()
+            .map(MatchResult::group)
+            .collect(Collectors.joining("", "./rvi run" + presetsBackends(), " "));
+    return new Items(
+        outline.unmeasured.entrySet().stream()
+            .map(one -> Sentence.of(one.getKey() + ": ").code(run + one.getValue()))
+            .toList());
+  }
+}

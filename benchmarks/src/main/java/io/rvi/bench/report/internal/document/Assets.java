@@ -1,0 +1,44 @@
+package io.rvi.bench.report.internal.document;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Base64;
+import java.util.Objects;
+
+/** The style sheet and script that pages embed. */
+final class Assets {
+  static final String PAGE_STYLE = read("page.css");
+  static final String SCRIPT = read("page.js");
+
+  private Assets() {}
+
+  /** A content security policy that allows these assets and fetches nothing. */
+  static String policy() {
+    try {
+      byte[] hash =
+          MessageDigest.getInstance("SHA-256").digest(SCRIPT.getBytes(StandardCharsets.UTF_8));
+      String script = "'sha256-" + Base64.getEncoder().encodeToString(hash) + "'";
+      return "default-src 'none'; img-src data:; style-src 'unsafe-inline'; script-src " + script;
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every Java platform has SHA-256", e);
+    }
+  }
+
+  /** A colour of the light scheme, which the style sheet defines first. */
+  static String lightColour(String name) {
+    int start = PAGE_STYLE.indexOf('#', PAGE_STYLE.indexOf("--" + name + ":"));
+    return PAGE_STYLE.substring(start, PAGE_STYLE.indexOf(';', start));
+  }
+
+  private static String read(String name) {
+    try (InputStream in = Assets.class.getResourceAsStream(name)) {
+      Objects.requireNonNull(in, "this jar lacks its resource " + name);
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      throw new IllegalStateException("resource " + name + " cannot be read", e);
+    }
+  }
+}

@@ -1,0 +1,177 @@
+package io.rvi.bench.report.internal.document;
+
+import io.rvi.bench.result.CitedFigure;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
+
+/** Groups of horizontal bars on one linear scale, each with its name and value. */
+public final class BarPlot extends Plot {
+  private static final int GAP = 10;
+
+  /** Up to this many bars get extra spacing. */
+  private static final int FEW = 8;
+
+  private final String axis;
+  private final List<Bar> bars = new ArrayList<>();
+
+  /**
+   * One bar.
+   *
+   * @param figures those behind the length and the text; the first gives the id and the interval
+   * @param part the length of a first part that is drawn darker; 0 for none
+   */
+  public record Bar(
+      String group,
+      String series,
+      String name,
+      double length,
+      String text,
+      List<CitedFigure> figures,
+      double part) {
+    /** A bar in one piece. */
+    public Bar(
+        String group,
+        String series,
+        String name,
+        double length,
+        String text,
+        List<CitedFigure> figures) {
+      this(group, series, name, length, text, figures, 0);
+    }
+
+    private double end() {
+      return Math.max(length, Objects.requireNonNullElse(figures.get(0).high(), length));
+    }
+  }
+
+  /** An empty plot, with the title of its axis. */
+  public BarPlot(List<String> series, String axis) {
+    super(series);
+    this.axis = axis;
+  }
+
+  /** Adds a bar. Groups appear in the order in which they are first named. */
+  public void add(Bar bar) {
+    bars.add(bar);
+  }
+
+  /** Adds a bar for a figure, which must have a value. */
+  public void add(String group, String owner, String name, CitedFigure figure) {
+    add(
+        new Bar(
+            group,
+            owner,
+            name,
+            Objects.requireNonNull(figure.value()),
+            label(figure),
+            List.of(figure)));
+  }
+
+  @Override
+  public List<CitedFigure> figures() {
+    return bars.stream().flatMap(bar -> bar.figures().stream()).distinct().toList();
+  }
+
+  @Override
+  public Stream<CitedFigure> drawn() {
+    return bars.stream().map(bar -> bar.figures().get(0));
+  }
+
+  @Override
+  List<Entry> entries() {
+    return bars.stream()
+        .map(bar -> new Entry(bar.group(), bar.name(), bar.figures().get(0)))
+        .toList();
+  }
+
+  private double most(ToDoubleFunction<Bar> of) {
+    return bars.stream().mapToDouble(of).max().orElse(0);
+  }
+
+  @Override
+  void draw(Canvas canvas) {
+    new Layout(canvas).draw();
+  }
+
+  /** Columns for the group, the name and the bar. On a narrow canvas the group is a heading. */
+  private final class Layout {
+    private final Canvas canvas;
+    private final double groupWidth;
+    private final double nameWidth;
+    private final double left;
+    private final double length;
+    private final Scale scale;
+
+    Layout(Canvas canvas) {
+      this.canvas = canvas;
+      groupWidth =
+          canvas.isNarrow()
+              ? 0
+              : Math.min(canvas.width * 0.28, most(bar -> Font.STRONG.width(bar.group())));
+      nameWidth = Math.min(canvas.width * 0.33, most(bar -> Font.PLAIN.width(bar.name())));
+      left = Canvas.MARGIN + groupWidth + nameWidth + 2 * GAP;
+      boolean isCount = bars.stream().allMatch(bar -> bar.length() == Math.rint(bar.length()));
+      scale = Scale.linear(most(Bar::end), isCount, canvas.isNarrow() ? 3 : 5);
+      double room = canvas.width - Canvas.MARGIN - GAP - left;
+      length =
+          bars.stream()
+              .filter(bar -> bar.end() > 0)
+              .mapToDouble(bar -> (room - Font.SMALL.width(bar.text())) / scale.at(bar.end()))
+              .reduce(room, Math::min);
+    }
+
+    void draw() {
+      bars.stream().map(Bar::group).distinct().forEach(this::group);
+      int y = canvas.grow(52) + 6;
+      Shapes shapes = canvas.shapes("soft");
+      shapes.rule(left, y, left + length, y);
+      for (Scale.Tick tick : scale.ticks()) {
+        shapes.rule(x(tick.value()), y, x(tick.value()), y + 4);
+        shapes.text(Font.SMALL, x(tick.value()), y + 14, "middle", tick.label());
+      }
+      shapes.text(Font.PLAIN, left + length / 2, y + 30, "middle", axis);
+    }
+
+    private void group(String title) {
+      int top = canvas.grow(GAP) + GAP;
+      canvas.shapes("line").rule(Canvas.MARGIN, top - 5, canvas.width - Canvas.MARGIN, top - 5);
+      if (canvas.isNarrow()) {
+        canvas.paragraph("ink", Font.STRONG, title);
+      }
+      bars.stream().filter(bar -> bar.group().equals(title)).forEach(this::bar);
+      if (!canvas.isNarrow()) {
+        List<String> lines = Font.STRONG.wrap(title, groupWidth);
+        int spare = canvas.grow(0) - top - lines.size() * Font.STRONG.height();
+        canvas
+            .shapes("ink")
+            .lines(Font.STRONG, Canvas.MARGIN, top + Math.max(0, spare) / 2.0, "start", lines);
+        canvas.grow(Math.max(0, -spare));
+      }
+    }
+
+    private void bar(Bar bar) {
+      List<String> name = Font.PLAIN.wrap(bar.name(), nameWidth);
+      int text = name.size() * Font.PLAIN.height();
+      int height = text + (bars.size() <= FEW ? 8 : 1);
+      double y = canvas.grow(height) + height / 2.0;
+      CitedFigure figure = bar.figures().get(0);
+      Shapes mark = canvas.mark(bar.series(), figure, bar.group() + ", " + bar.name());
+      mark.lines(Font.PLAIN, left - 6, y - text / 2.0, "end", name);
+      mark.bar(left, y, x(bar.length()) - left, isQualified(figure));
+      if (bar.part() > 0) {
+        mark.bar(left, y, x(Math.min(bar.part(), bar.length())) - left, isQualified(figure));
+      }
+      if (figure.low() != null && figure.high() != null) {
+        mark.whisker(x(figure.low()), y, x(figure.high()), y, false);
+      }
+      mark.text(Font.SMALL, x(bar.end()) + 6, y, "start", bar.text());
+    }
+
+    private double x(double value) {
+      return left + scale.at(value) * length;
+    }
+  }
+}

@@ -1,0 +1,62 @@
+package io.rvi.bench.report.internal.document;
+
+import java.util.List;
+import java.util.Map;
+
+/** A part of a document. */
+public sealed interface Block
+    permits Section,
+        Table,
+        Chart,
+        Block.Paragraph,
+        Block.Items,
+        Block.Group,
+        Block.Answer,
+        Block.Chooser,
+        Block.Details {
+  /** The role of a paragraph. */
+  enum Style {
+    PLAIN,
+    SOFT,
+    MISSING,
+    CAUTION,
+    WARNING
+  }
+
+  /** Running text. */
+  record Paragraph(Style style, Sentence text) implements Block {
+    /** A paragraph without figures or links. */
+    public Paragraph(Style style, String text) {
+      this(style, new Sentence().say(text));
+    }
+
+    /** An ordinary paragraph. */
+    public Paragraph(String text) {
+      this(Style.PLAIN, text);
+    }
+  }
+
+  /** A bulleted list. */
+  record Items(List<Sentence> items) implements Block {
+    /** A list of plain texts. */
+    public static Items of(List<String> texts) {
+      return new Items(texts.stream().map(text -> new Sentence().say(text)).toList());
+    }
+  }
+
+  /** Blocks that a page lays out together, by a class of its style sheet. */
+  record Group(String layout, List<Block> blocks) implements Block {}
+
+  /** A question, answered by a chart's finding, the chart and a table of its values. */
+  record Answer(String question, Chart chart) implements Block {}
+
+  /**
+   * A table of configurations that a page checks against the reader's requirements.
+   *
+   * @param facts for each row, the data attributes that {@code page.js} reads
+   */
+  record Chooser(Table table, List<Map<String, String>> facts) implements Block {}
+
+  /** A section that is collapsed to its heading where the format allows. */
+  record Details(Section section) implements Block {}
+}

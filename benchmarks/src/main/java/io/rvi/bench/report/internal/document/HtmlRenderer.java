@@ -1,0 +1,231 @@
+package io.rvi.bench.report.internal.document;
+
+import io.rvi.bench.report.internal.document.Block.Answer;
+import io.rvi.bench.report.internal.document.Block.Chooser;
+import io.rvi.bench.report.internal.document.Block.Group;
+import io.rvi.bench.report.internal.document.Block.Paragraph;
+import io.rvi.bench.result.FigureId;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
+import java.util.Locale;
+import java.util.TreeMap;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.DataNode;
+import org.jsoup.nodes.Element;
+
+/** Renders a document as one HTML file that works offline and is complete without its script. */
+public final class HtmlRenderer extends Renderer {
+  private static final String REQUIREMENTS =
+      """
+      <fieldset hidden><legend>Requirements</legend>
+      <label>Crashes to survive <input name=crashes type=number min=0 value=1 required></label>
+      <label>Disk losses to survive <input name=losses type=number min=0 value=0 required></label>
+      <label>Survive a power loss <input name=power type=checkbox></label>
+      <label>Longest stall after a follower crash (ms) <input name=stall type=number min=0 step=any placeholder=any></label>
+      <label>p99 budget (ms) <input name=budget type=number min=0 step=any placeholder=any></label>
+      <output></output></fieldset>""";
+
+  private final Document document;
+
+  private Element parent;
+
+  private HtmlRenderer(Document document, Element parent) {
+    this.document = document;
+    this.parent = parent;
+  }
+
+  /** The page. */
+  public static String render(Document document) {
+    org.jsoup.nodes.Document page =
+        Jsoup.parse(
+            "<!DOCTYPE html><html lang=en><meta charset=utf-8>"
+                + "<meta name=viewport content='width=device-width, initial-scale=1'>"
+                + "<meta http-equiv=Content-Security-Policy>"
+                + "<main></main><div id=tip role=status hidden></div>");
+    page.outputSettings().prettyPrint(false);
+    page.expectFirst("[http-equiv]").attr("content", Assets.policy());
+    page.title(printable(document.title()));
+    line(page.head(), "style").appendChild(new DataNode(Assets.PAGE_STYLE));
+    line(page.body(), "script").appendChild(new DataNode(Assets.SCRIPT));
+    new HtmlRenderer(document, page.expectFirst("main")).body();
+    return page.outerHtml() + "\n";
+  }
+
+  private void body() {
+    Element header = line(parent, "header");
+    element(header, "h1", document.title());
+    Element toggles = line(header, "div").addClass("toggles").attr("hidden", true);
+    element(toggles, "span", "Show:");
+    for (String name : document.series()) {
+      element(toggles, "button", name)
+          .attr("type", "button")
+          .attr("aria-pressed", "true")
+          .attr("data-series", "s" + document.series().indexOf(name));
+    }
+    add(document.header());
+    add(document.sections());
+  }
+
+  private void addTo(Element container, List<Block> blocks) {
+    Element outer = parent;
+    parent = container;
+    add(blocks);
+    parent = outer;
+  }
+
+  @Override
+  void heading(Section section) {
+    line(parent, "h" + level).id(section.id()).text(printable(section.title()));
+  }
+
+  @Override
+  void paragraph(Paragraph paragraph) {
+    Element element = line(parent, "p");
+    inline(element.addClass(paragraph.style().name().toLowerCase(Locale.ROOT)), paragraph.text());
+  }
+
+  @Override
+  void items(List<Sentence> items) {
+    if (!items.isEmpty()) {
+      Element list = line(parent, "ul");
+      items.forEach(item -> inline(line(list, "li"), item));
+    }
+  }
+
+  @Override
+  void group(Group group) {
+    Element container = line(parent, "div").addClass(group.layout());
+    addTo(container, group.blocks());
+    // On a phone these tables become cards, where each cell repeats its heading.
+    List<Element> headings = container.select("thead th");
+    for (Element cell : container.select("td")) {
+      cell.attr("data-label", headings.get(cell.elementSiblingIndex()).text());
+    }
+  }
+
+  @Override
+  void answer(Answer answer) {
+    Chart chart = answer.chart();
+    Element section = line(parent, "section").addClass("answer");
+    element(section, "h" + level, answer.question());
+    inline(line(section, "p"), chart.finding().between("", "."));
+    addTo(section, List.of(chart, chart.plot().table()));
+  }
+
+  @Override
+  void chooser(Chooser chooser) {
+    Element container = line(parent, "div").id("chooser").append(REQUIREMENTS);
+    addTo(container, List.of(chooser.table()));
+    for (Element row : container.select("tbody tr")) {
+      new TreeMap<>(chooser.facts().get(row.elementSiblingIndex()))
+          .forEach((name, value) -> row.attr("data-" + name, printable(value)));
+    }
+  }
+
+  @Override
+  void details(Section section) {
+    Element container = line(parent, "details");
+    element(container.appendElement("summary"), "h" + level, section.title()).id(section.id());
+    addTo(container, section.blocks());
+  }
+
+  @Override
+  void table(Table table) {
+    Element element = scrolling(parent, table.caption()).appendElement("table");
+    element(element, "caption", table.caption());
+    Element head = line(element, "thead").appendElement("tr");
+    for (Table.Heading heading : table.headings()) {
+      element(head, "th", heading.title())
+          .attr("scope", "col")
+          .addClass(heading.isNumber() ? "number" : "words");
+    }
+    Element body = line(element, "tbody");
+    for (Table.Row row : table.rows()) {
+      if (!row.opens().isEmpty()) {
+        element(line(body, "tr").addClass("group"), "th", row.opens())
+            .attr("colspan", Integer.toString(table.headings().size()));
+      }
+      Element line = line(body, "tr");
+      if (document.series().contains(row.series())) {
+        line.attr("class", "row s" + document.series().indexOf(row.series()));
+      }
+      if (!row.anchor().isEmpty()) {
+        line.id(row.anchor());
+      }
+      for (int i = 0; i < row.cells().size(); i++) {
+        cell(line, row, row.cells().get(i), table.headings().get(i));
+      }
+    }
+  }
+
+  private void cell(Element line, Table.Row row, Table.Cell cell, Table.Heading heading) {
+    List<String> ids = document.citable(cell).stream().map(FigureId::toString).toList();
+    Element element = line.appendElement("td");
+    if (!ids.isEmpty()) {
+      element.attr("class", "number").attr("data-id", String.join(" ", ids));
+    } else if (heading.isNumber()) {
+      element.attr("class", "plain");
+    }
+    if (ids.isEmpty() || ids.contains(row.anchor())) {
+      element.text(printable(cell.text()));
+    } else {
+      element(element, "a", cell.text()).attr("href", "#" + ids.get(0));
+    }
+    if (!cell.detail().isEmpty()) {
+      element.appendElement("br");
+      element(element, "span", cell.detail()).addClass("ci");
+    }
+  }
+
+  @Override
+  void chart(Chart chart) {
+    Element figure = line(parent, "figure").id(chart.id());
+    figure.appendChild(chart.element(Chart.PAGE_WIDTH).attr("class", "plot wide"));
+    figure.appendChild(chart.element(Chart.PHONE_WIDTH).attr("class", "plot narrow"));
+    Element links = line(figure, "figcaption").text("Download");
+    download(element(links, "a", "SVG"), chart.id() + ".svg", "image/svg+xml", chart.svg());
+    element(links, "button", "PNG").attr("type", "button").attr("hidden", true);
+    download(element(links, "a", "CSV"), chart.id() + ".csv", "text/csv", chart.csv());
+  }
+
+  private static void download(Element link, String name, String type, String content) {
+    String data = Base64.getEncoder().encodeToString(content.getBytes(StandardCharsets.UTF_8));
+    link.attr("download", name).attr("href", "data:" + type + ";charset=utf-8;base64," + data);
+  }
+
+  private static void inline(Element to, Sentence sentence) {
+    for (Sentence.Piece piece : sentence.pieces()) {
+      String href = "#" + piece.target();
+      switch (piece.kind()) {
+        case TEXT -> to.appendText(printable(piece.text()));
+        case CODE -> element(to, "code", piece.text());
+        case LINK ->
+            element(to.appendText(" "), "a", piece.text()).addClass("more").attr("href", href);
+        case FIGURE ->
+            element(to, "a", piece.text())
+                .addClass("figure")
+                .attr("data-id", piece.target())
+                .attr("href", href);
+      }
+    }
+  }
+
+  /** A region that scrolls sideways when its content is too wide, also by keyboard. */
+  private static Element scrolling(Element to, String label) {
+    return line(to, "div")
+        .addClass("scroll")
+        .attr("tabindex", "0")
+        .attr("role", "region")
+        .attr("aria-label", printable(label));
+  }
+
+  private static Element element(Element to, String tag, String text) {
+    return to.appendElement(tag).text(printable(text));
+  }
+
+  /** An element on a new source line, which keeps stored pages diffable. */
+  private static Element line(Element to, String tag) {
+    return to.appendText("\n").appendElement(tag);
+  }
+}

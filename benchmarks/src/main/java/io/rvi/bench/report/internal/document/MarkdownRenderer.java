@@ -1,0 +1,170 @@
+package io.rvi.bench.report.internal.document;
+
+import io.rvi.bench.report.internal.document.Block.Paragraph;
+import io.rvi.bench.report.internal.document.Block.Style;
+import io.rvi.bench.result.FigureId;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.StringJoiner;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Renders a document as GitHub-flavoured Markdown. Ids follow the text or table that uses them. */
+public final class MarkdownRenderer extends Renderer {
+  /** Inline markup, and what starts a heading, list or rule. */
+  private static final Pattern SPECIAL =
+      Pattern.compile("[\\\\`*_{}\\[\\]|~]|^[#+=-]|(?<=^\\d{1,9})[.)](?= )");
+
+  /** A column with more forms of id than this gets an example instead of a list. */
+  private static final int ID_FORMS_MAX = 2;
+
+  private final Document document;
+  private final StringJoiner text = new StringJoiner("\n\n", "", "\n");
+
+  private MarkdownRenderer(Document document) {
+    this.document = document;
+  }
+
+  /** The file. It links to each chart at {@link Chart#path}. */
+  public static String render(Document document) {
+    MarkdownRenderer renderer = new MarkdownRenderer(document);
+    renderer.text.add("# " + escape(document.title()));
+    renderer.add(document.header());
+    renderer.add(document.sections());
+    return renderer.text.toString();
+  }
+
+  @Override
+  void heading(Section section) {
+    text.add("#".repeat(level) + " " + escape(section.title()));
+  }
+
+  @Override
+  void paragraph(Paragraph paragraph) {
+    String strong =
+        paragraph.style() == Style.CAUTION || paragraph.style() == Style.WARNING ? "**" : "";
+    if (!paragraph.text().text().isBlank()) {
+      text.add(strong + inline(paragraph.text()) + strong);
+    }
+  }
+
+  @Override
+  void items(List<Sentence> items) {
+    list(items.stream().map(MarkdownRenderer::inline).toList());
+  }
+
+  @Override
+  void details(Section section) {
+    heading(section);
+    text.add("<details><summary>Show</summary>");
+    add(section.blocks());
+    text.add("</details>");
+  }
+
+  @Override
+  void chart(Chart chart) {
+    text.add("![" + escape(chart.title()) + "](" + chart.path() + ".svg)");
+    text.add("[Data and ids](" + chart.path() + ".csv)");
+  }
+
+  @Override
+  void table(Table table) {
+    paragraph(new Paragraph(table.caption()));
+    // Without links, a reader needs each row's cell name to complete the ids below the table.
+    boolean addsCell =
+        table.rows().stream().anyMatch(row -> !row.cells().get(0).text().contains(cellName(row)));
+    StringJoiner lines = new StringJoiner("\n");
+    lines.add(row(table.headings(), one -> escape(one.title())) + (addsCell ? " cell |" : ""));
+    lines.add(
+        row(table.headings(), one -> one.isNumber() ? "--:" : ":--") + (addsCell ? " :-- |" : ""));
+    for (Table.Row row : table.rows()) {
+      if (!row.opens().isEmpty()) {
+        lines.add("| **" + escape(row.opens()) + "** |");
+      }
+      String name = addsCell ? " " + escape(cellName(row)) + " |" : "";
+      lines.add(row(row.cells(), MarkdownRenderer::cell) + name);
+    }
+    text.add(lines.toString());
+    IntStream.range(0, table.headings().size())
+        .boxed()
+        .flatMap(column -> ids(table, column).stream())
+        .reduce((left, right) -> left + "; " + right)
+        .ifPresent(ids -> text.add("Ids: " + ids + "."));
+  }
+
+  private static String cell(Table.Cell cell) {
+    return escape(cell.text() + (cell.detail().isEmpty() ? "" : " (" + cell.detail() + ")"));
+  }
+
+  /** Empty for a row that compares backends, which has no cell of its own. */
+  private static String cellName(Table.Row row) {
+    List<String> names =
+        row.cells().stream().flatMap(cell -> cell.ids().stream()).map(FigureId::cell).toList();
+    long backends =
+        names.stream().map(name -> name.replaceFirst("-n\\d+-.*", "")).distinct().count();
+    return backends == 1 ? names.get(0) : "";
+  }
+
+  private Optional<String> ids(Table table, int column) {
+    List<FigureId> ids = new ArrayList<>();
+    Set<String> forms = new LinkedHashSet<>();
+    for (Table.Row row : table.rows().stream().filter(one -> one.anchor().isEmpty()).toList()) {
+      for (FigureId id : document.citable(row.cells().get(column))) {
+        ids.add(id);
+        forms.add(code(id.toString().replace("/" + cellName(row) + "/", "/<cell>/")));
+      }
+    }
+    String shown =
+        forms.size() > ID_FORMS_MAX
+            ? "such as " + code(ids.get(0).toString())
+            : String.join(", ", forms);
+    return ids.isEmpty()
+        ? Optional.empty()
+        : Optional.of(escape(table.headings().get(column).title()) + " " + shown);
+  }
+
+  private static <T> String row(List<T> cells, Function<T, String> text) {
+    return cells.stream().map(text).collect(Collectors.joining(" | ", "| ", " |"));
+  }
+
+  private void list(List<String> items) {
+    if (!items.isEmpty()) {
+      text.add("- " + String.join("\n- ", items));
+    }
+  }
+
+  private static String inline(Sentence sentence) {
+    StringBuilder line = new StringBuilder();
+    Set<String> ids = new LinkedHashSet<>();
+    for (Sentence.Piece piece : sentence.pieces()) {
+      if (piece.kind() == Sentence.Kind.FIGURE) {
+        ids.add(code(piece.target()));
+      }
+      // A backtick would end a code span, and not every viewer keeps HTML inside one as text.
+      if (piece.kind() == Sentence.Kind.CODE && piece.text().matches("[^`<]*")) {
+        line.append(code(printable(piece.text())));
+      } else if (piece.kind() != Sentence.Kind.LINK) {
+        line.append(escape(piece.text()));
+      }
+    }
+    return line.toString().strip() + (ids.isEmpty() ? "" : " (" + String.join(", ", ids) + ")");
+  }
+
+  private static String code(String text) {
+    return "`" + text + "`";
+  }
+
+  private static String escape(String text) {
+    return SPECIAL
+        .matcher(printable(text))
+        .replaceAll("\\\\$0")
+        .replace("&", "&amp;")
+        .replace("<", "&lt;")
+        .replace(">", "&gt;");
+  }
+}

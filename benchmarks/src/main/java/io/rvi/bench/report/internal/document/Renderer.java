@@ -1,0 +1,79 @@
+package io.rvi.bench.report.internal.document;
+
+import io.rvi.bench.report.internal.document.Block.Answer;
+import io.rvi.bench.report.internal.document.Block.Chooser;
+import io.rvi.bench.report.internal.document.Block.Details;
+import io.rvi.bench.report.internal.document.Block.Group;
+import io.rvi.bench.report.internal.document.Block.Items;
+import io.rvi.bench.report.internal.document.Block.Paragraph;
+import io.rvi.bench.report.internal.document.Block.Style;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Walks blocks. Those that only arrange others have a plain default form. */
+abstract class Renderer {
+  private static final Pattern CONTROL = Pattern.compile("\\p{Cc}");
+
+  /** The level of the next heading; the document's title has level 1. */
+  int level = 2;
+
+  /** The text on one line, with control characters as spaces. */
+  static String printable(String text) {
+    return CONTROL.matcher(text).replaceAll(" ");
+  }
+
+  final void add(List<? extends Block> blocks) {
+    for (Block block : blocks) {
+      if (block instanceof Section section) {
+        heading(section);
+        level++;
+        add(section.blocks());
+        level--;
+      } else if (block instanceof Table table) {
+        table(table);
+      } else if (block instanceof Chart chart) {
+        chart(chart);
+      } else if (block instanceof Paragraph paragraph) {
+        paragraph(paragraph);
+      } else if (block instanceof Items items) {
+        items(items.items());
+      } else if (block instanceof Group group) {
+        group(group);
+      } else if (block instanceof Answer answer) {
+        answer(answer);
+      } else if (block instanceof Chooser chooser) {
+        chooser(chooser);
+      } else {
+        details(((Details) block).section());
+      }
+    }
+  }
+
+  abstract void heading(Section section);
+
+  abstract void table(Table table);
+
+  abstract void chart(Chart chart);
+
+  abstract void paragraph(Paragraph paragraph);
+
+  abstract void items(List<Sentence> items);
+
+  void group(Group group) {
+    add(group.blocks());
+  }
+
+  void answer(Answer answer) {
+    Chart chart = answer.chart();
+    Paragraph finding = new Paragraph(Style.PLAIN, chart.finding().between("", "."));
+    add(List.of(Section.of(answer.question(), finding, chart, chart.plot().table())));
+  }
+
+  void chooser(Chooser chooser) {
+    table(chooser.table());
+  }
+
+  void details(Section section) {
+    add(List.of(section));
+  }
+}

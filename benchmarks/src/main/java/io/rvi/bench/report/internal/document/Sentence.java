@@ -1,0 +1,116 @@
+package io.rvi.bench.report.internal.document;
+
+import io.rvi.bench.result.CitedFigure;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Inline text in which each number knows its figure. */
+public final class Sentence {
+  private final List<Piece> pieces = new ArrayList<>();
+
+  /** What a piece of text is. */
+  enum Kind {
+    TEXT,
+    CODE,
+    FIGURE,
+    LINK
+  }
+
+  /** A run of text; the target is the id of a figure or section, or empty. */
+  record Piece(Kind kind, String text, String target) {}
+
+  /** A sentence that starts with plain text. */
+  public static Sentence of(String text) {
+    return new Sentence().say(text);
+  }
+
+  /** Parts joined as in {@code a, b and c}. */
+  public static Sentence list(List<Sentence> parts) {
+    Sentence all = new Sentence();
+    for (int i = 0; i < parts.size(); i++) {
+      all.separate(i == parts.size() - 1 ? " and " : ", ").append(parts.get(i));
+    }
+    return all;
+  }
+
+  /** Names joined as in {@code a, b and c}, each once. */
+  public static String names(Stream<String> names) {
+    return list(names.distinct().map(Sentence::of).toList()).text();
+  }
+
+  /** Turns a count such as {@code 1 crashes} into {@code 1 crash}. */
+  public static String singular(String count) {
+    return count.replaceFirst("^(1 (crash|trial))e?s$", "$1");
+  }
+
+  /** Appends plain text. */
+  public Sentence say(String text) {
+    return add(Kind.TEXT, text, "");
+  }
+
+  /** Appends a separator, unless nothing precedes it. */
+  public Sentence separate(String separator) {
+    return isEmpty() ? this : say(separator);
+  }
+
+  /** Appends a command or other literal text. */
+  public Sentence code(String text) {
+    return add(Kind.CODE, text, "");
+  }
+
+  /** Appends a shortcut to a section or chart. Only pages show it. */
+  public Sentence link(String text, String id) {
+    return add(Kind.LINK, text, id);
+  }
+
+  /** Appends a figure with three significant digits and its unit. */
+  public Sentence show(CitedFigure figure) {
+    return show(figure, figure.shortText());
+  }
+
+  /** Appends a figure as a text whose first number is its value. A large rate is rounded. */
+  public Sentence show(CitedFigure figure, String text) {
+    String shown =
+        LargeRate.of(figure)
+            .map(rate -> text.replaceFirst("\\d{5,}", rate.toString()))
+            .orElse(text);
+    return add(Kind.FIGURE, shown, figure.id().toString());
+  }
+
+  /** Appends another sentence. */
+  public Sentence append(Sentence other) {
+    pieces.addAll(other.pieces);
+    return this;
+  }
+
+  /** This sentence between two texts; an empty sentence stays empty. */
+  public Sentence between(String before, String after) {
+    return isEmpty() ? this : new Sentence().say(before).append(this).say(after);
+  }
+
+  /** Whether nothing was appended. */
+  public boolean isEmpty() {
+    return pieces.isEmpty();
+  }
+
+  /** The text without markup or shortcuts. */
+  public String text() {
+    return pieces.stream()
+        .filter(piece -> piece.kind() != Kind.LINK)
+        .map(Piece::text)
+        .collect(Collectors.joining());
+  }
+
+  List<Piece> pieces() {
+    return pieces;
+  }
+
+  private Sentence add(Kind kind, String text, String target) {
+    if (!text.isEmpty()) {
+      pieces.add(new Piece(kind, text, target));
+    }
+    return this;
+  }
+}

@@ -1,0 +1,179 @@
+package io.rvi.bench.report.internal.document;
+
+import io.rvi.bench.report.internal.document.Block.Paragraph;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import java.util.StringJoiner;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Renders blocks as terminal lines, without control characters. A chart shows as its title. */
+public final class TextRenderer extends Renderer {
+  private final List<String> lines = new ArrayList<>();
+  private final int width;
+
+  private TextRenderer(int width) {
+    this.width = width;
+  }
+
+  /** The lines. Only a long word, or a table with no column left to drop, exceeds the width. */
+  public static List<String> render(List<? extends Block> blocks, int width) {
+    TextRenderer renderer = new TextRenderer(width);
+    renderer.add(blocks);
+    return renderer.lines;
+  }
+
+  @Override
+  void heading(Section section) {
+    print("");
+    print(section.title());
+  }
+
+  @Override
+  void paragraph(Paragraph paragraph) {
+    print(paragraph.text().text());
+  }
+
+  @Override
+  void items(List<Sentence> items) {
+    items.forEach(item -> print("- " + item.text()));
+  }
+
+  @Override
+  void chart(Chart chart) {
+    print((chart.title() + ". " + chart.warning()).strip());
+  }
+
+  @Override
+  void table(Table table) {
+    if (!table.caption().isEmpty()) {
+      print(table.caption());
+    }
+    List<Table.Heading> headings = table.headings();
+    List<Integer> shown = new ArrayList<>(IntStream.range(0, headings.size()).boxed().toList());
+    shown.removeIf(column -> headings.get(column).dropOrder() == Table.NOT_IN_TERMINAL);
+    List<String> dropped = new ArrayList<>();
+    while (!fits(layout(table, shown))) {
+      Integer next = Collections.max(shown, Comparator.comparing(i -> headings.get(i).dropOrder()));
+      if (headings.get(next).dropOrder() == 0) {
+        break;
+      }
+      shown.remove(next);
+      dropped.add(headings.get(next).title());
+    }
+    lines.addAll(fits(layout(table, shown)) ? layout(table, shown) : folded(table, shown));
+    if (!dropped.isEmpty()) {
+      print("Left out for width: " + String.join(", ", dropped) + "; the report has them.");
+    }
+  }
+
+  private boolean fits(List<String> layout) {
+    return layout.stream().allMatch(line -> line.length() <= width);
+  }
+
+  private static List<String> layout(Table table, List<Integer> columns) {
+    List<String> titles = columns.stream().map(i -> table.headings().get(i).title()).toList();
+    return layout(table, columns, List.of(titles), false);
+  }
+
+  /** With {@code isStacked}, each row's first cell precedes it on a line of its own. */
+  private static List<String> layout(
+      Table table, List<Integer> columns, List<List<String>> head, boolean isStacked) {
+    List<List<String>> rows = new ArrayList<>(head);
+    table
+        .rows()
+        .forEach(row -> rows.add(columns.stream().map(i -> row.cells().get(i).text()).toList()));
+    Iterator<String> aligned =
+        align(rows, columns.stream().map(i -> table.headings().get(i).isNumber()).toList())
+            .iterator();
+
+    List<String> lines = new ArrayList<>();
+    head.forEach(unused -> lines.add(aligned.next()));
+    for (Table.Row row : table.rows()) {
+      if (!row.opens().isEmpty()) {
+        lines.add(printable(row.opens()) + ":");
+      }
+      if (isStacked) {
+        lines.add(printable(row.cells().get(0).text()));
+      }
+      lines.add(aligned.next());
+    }
+    return lines;
+  }
+
+  /** Breaks the headings at spaces, and if that is not enough, each row after its first cell. */
+  private List<String> folded(Table table, List<Integer> columns) {
+    List<String> lines = layout(table, columns, head(table, columns), false);
+    List<Integer> rest = columns.subList(1, columns.size());
+    return fits(lines) || rest.isEmpty() ? lines : layout(table, rest, head(table, rest), true);
+  }
+
+  private static List<List<String>> head(Table table, List<Integer> columns) {
+    List<List<String>> titles = new ArrayList<>();
+    for (int column : columns) {
+      String title = table.headings().get(column).title();
+      int widest =
+          Stream.concat(
+                  Stream.of(title.split(" ", -1)),
+                  table.rows().stream().map(row -> row.cells().get(column).text()))
+              .mapToInt(String::length)
+              .max()
+              .orElse(0);
+      titles.add(wrap(title, widest, ""));
+    }
+
+    int height = titles.stream().mapToInt(List::size).max().orElse(0);
+    return IntStream.range(-height, 0)
+        .mapToObj(
+            up ->
+                titles.stream()
+                    .map(one -> one.size() + up < 0 ? "" : one.get(one.size() + up))
+                    .toList())
+        .toList();
+  }
+
+  /** Lines up rows of cells in columns that are two spaces apart. */
+  public static List<String> align(List<List<String>> rows, List<Boolean> flushRight) {
+    int[] widths = new int[flushRight.size()];
+    rows.forEach(row -> Arrays.setAll(widths, i -> Math.max(widths[i], row.get(i).length())));
+    List<String> aligned = new ArrayList<>();
+    for (List<String> row : rows) {
+      StringJoiner line = new StringJoiner("  ");
+      for (int i = 0; i < widths.length; i++) {
+        String pad = " ".repeat(widths[i] - row.get(i).length());
+        line.add(flushRight.get(i) ? pad + row.get(i) : row.get(i) + pad);
+      }
+      aligned.add(printable(line.toString()).stripTrailing());
+    }
+    return List.copyOf(aligned);
+  }
+
+  private void print(String text) {
+    lines.addAll(wrap(text, width));
+  }
+
+  /** Breaks a text at spaces; lines after the first are indented. */
+  public static List<String> wrap(String text, int width) {
+    return wrap(text, width, " ");
+  }
+
+  private static List<String> wrap(String text, int width, String indent) {
+    List<String> lines = new ArrayList<>();
+    StringBuilder line = new StringBuilder();
+    for (String word : printable(text).split(" ", -1)) {
+      if (!line.isEmpty() && line.length() + 1 + word.length() > width) {
+        lines.add(line.toString());
+        line.setLength(0);
+        line.append(indent);
+      }
+      line.append(line.isEmpty() ? "" : " ").append(word);
+    }
+
+    lines.add(line.toString());
+    return lines;
+  }
+}

@@ -1,0 +1,63 @@
+package io.rvi.bench.experiment.internal.cell;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rvi.api.Flush;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.CellCluster;
+import io.rvi.bench.experiment.DurabilityEvent;
+import io.rvi.bench.experiment.DurabilityPlan;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.internal.engine.PlannedRun;
+import io.rvi.bench.internal.engine.Trial;
+import io.rvi.bench.lab.Topology;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A backend's own keys reach the trials and their time estimates. */
+final class CellSettingsTest {
+  private static final Shape SHAPE =
+      new Shape(200, Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ofSeconds(5), 50);
+
+  private static Cell isr(Map<String, String> settings) {
+    return new Cell("isr", 3, Flush.NONE, 64, Topology.PROCESSES, settings, true);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "power losses, FOLLOWER, 1, 0",
+    "power losses, UNCLEAN_ELECTION, 1, 1",
+    "power losses, ALL, 1, 2",
+    "cells, ALL, 1, 1",
+    "cells, ALL, 2, 3"
+  })
+  void shouldCountEachRecoveryWaitInTheEstimate(
+      String kind, DurabilityEvent event, String minInSync, int waits) {
+    Duration brief = estimate(kind, event, minInSync, "1s");
+
+    assertThat(estimate(kind, event, minInSync, "61s").minus(brief)).hasMinutes(waits);
+  }
+
+  private static Duration estimate(
+      String kind, DurabilityEvent event, String minInSync, String wait) {
+    List<Cell> cells =
+        List.of(isr(Map.of(Cell.MIN_IN_SYNC, minInSync, "replica.recovery.wait.max", wait)));
+    DurabilityPlan durability = new DurabilityPlan(cells, List.of(event), 1, 10);
+    Plan plan =
+        Plan.ofAll("test", 1, 4, SHAPE, cells, new Plan.Trials(null, durability, null, null));
+    return Objects.requireNonNull(PlannedRun.times(Trial.of(plan)).get(kind));
+  }
+
+  @Test
+  void shouldRunZooKeeperWithTheBackendsTick() {
+    Cell cell = isr(Map.of("zookeeper.tick", "200ms"));
+
+    assertThat(CellCluster.spec(cell).services().tickMs()).isEqualTo(200);
+  }
+}

@@ -1,0 +1,206 @@
+package io.rvi.bench.internal.experiments.jmh.analysis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import io.rvi.api.Flush;
+import io.rvi.bench.analysis.internal.RunData;
+import io.rvi.bench.analysis.internal.engine.Verdict;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Findings;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.lab.Topology;
+import io.rvi.bench.result.Json;
+import io.rvi.bench.result.internal.meaning.Problem;
+import io.rvi.bench.result.internal.meaning.Severity;
+import io.rvi.bench.result.internal.stored.RunFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** From JMH's JSON to figures, tables, the scores file and the verdict. */
+final class JmhResultsTest {
+
+  private static final Cell ISR = cell("isr");
+  private static final Combination PAIRED =
+      new Combination(
+          "io.rvi.LatencyByReplicas.trial",
+          Map.of(
+              Combination.BACKENDS, "isr+raft", "ratePerSecond", "150", "settings", "linger=1ms"),
+          List.of(ISR, cell("raft")),
+          3);
+  private static final Combination FAILURES =
+      new Combination("io.rvi.FailuresTolerated.trial", Map.of("backend", "isr"), List.of(ISR), 2);
+
+  @TempDir private Path bundle;
+
+  @Test
+  void shouldGiveThreeForksAnIntervalAndTwoNone() {
+    Map<String, List<Double>> three =
+        Map.of(
+            "isr.n3.p50", List.of(0.9, 1.0, 1.1),
+            "raft.n3.p50", List.of(2.0, 2.0, 2.0),
+            "mark.raft.n3.p50.not-steady", List.of(1.0),
+            "raft.n3.p50.against-isr", List.of(2.0, 2.0, 2.0));
+
+    // Student's 4.303 for two degrees of freedom, times 0.1 / sqrt(3), is 0.248.
+    assertThat(table(PAIRED, three))
+        .contains(
+            "replicas|isr p50|raft p50|raft/isr p50",
+            "3|1.00 ms (0.752 to 1.25)|2.00 ms [n] (2 to 2)|2.00x (2 to 2)",
+            "[n] NOT STEADY");
+    assertThat(table(PAIRED, Map.of("isr.n3.p50", List.of(0.9, 1.1)))).contains("3|1.00 ms");
+  }
+
+  @Test
+  void shouldMakeEachMainFigureAPrimaryScore() {
+    JmhResults results =
+        results(PAIRED, Map.of("raft.n3.p50", List.of(1.9, 2.0, 2.1), "warmup", List.of(9.0)));
+
+    JsonNode entries = Json.parse(ScoresFile.json(results.scores()));
+
+    assertThat(entries).hasSize(1);
+    JsonNode entry = entries.get(0);
+    assertThat(entry.path("benchmark").asString()).isEqualTo("io.rvi.LatencyByReplicas_p50.trial");
+    assertThat(entry.path("params").toString())
+        .isEqualTo(
+            "{\"backend\":\"raft\",\"jmhMode\":\"ss\",\"ratePerSecond\":\"150\",\"replicas\":\"3\",\"settings\":\"linger:1ms\"}");
+    assertThat(entry.at("/primaryMetric/score").asDouble()).isEqualTo(2.0);
+    assertThat(entry.at("/primaryMetric/scoreError").asDouble()).isCloseTo(0.248, within(0.001));
+    assertThat(entry.at("/primaryMetric/scoreUnit").asString()).isEqualTo("ms");
+    assertThat(entry.at("/primaryMetric/rawData").toString()).isEqualTo("[[1.9],[2.0],[2.1]]");
+  }
+
+  @Test
+  void shouldTakeTheLeastToleranceUnlessATrialIsUndecided() {
+    assertThat(
+            table(
+                FAILURES,
+                Map.of("writesResumeAfter", List.of(2.0, 1.0), "permanentLoss", List.of(0.0, 0.0))))
+        .contains("replicas|isr crashes|isr disk losses", "3|1|0");
+    assertThat(
+            table(
+                FAILURES,
+                Map.of("writesResumeAfter", List.of(2.0), "undecided", List.of(0.0, 1.0))))
+        .contains("3|undecided");
+  }
+
+  @Test
+  void shouldTellVariedParametersApartInIds() {
+    List<Combination> both =
+        Stream.of("linger=1ms", "linger=2ms")
+            .map(
+                text ->
+                    new Combination(
+                        "io.rvi.Failover.event",
+                        Map.of("event", "LEADER_KILL", "settings", text),
+                        List.of(ISR),
+                        1))
+            .toList();
+    ArrayNode json = Json.object().arrayNode();
+    both.forEach(one -> json.add(entry(one, Map.of("outage", List.of(600.0)))));
+
+    assertThat(new JmhResults(both, json).scores())
+        .map(score -> score.cited().id().metric())
+        .hasSize(2)
+        .doesNotHaveDuplicates()
+        .allMatch(metric -> metric.startsWith("Failover.outage.event=LEADER_KILL.settings="));
+  }
+
+  @Test
+  void shouldJudgeLostRecordsUnsafeAndAMissingForkInvalid() throws IOException {
+    assertThat(judge(List.of(0.0, 0.0)).problems()).isEmpty();
+    assertThat(judge(List.of(0.0, 4.0)).failure()).contains(Severity.UNSAFE);
+    assertThat(judge(List.of(0.0)).reasons())
+        .containsExactly("isr-n3-none-1024 under FailuresTolerated: FAILED: 1 of 2 forks");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "violations, 1, UNSAFE",
+    "unexplainedLoss, 1, UNSAFE",
+    "unavailable, 1, INVALID",
+    "isr.n3.unpaired, 1, DEGRADED",
+    "writesResumeAfter, 1, CONTRADICTED",
+    "permanentLoss, 1, CONTRADICTED",
+    "writesResumeAfter, 2,",
+    "violations, 0,"
+  })
+  void shouldJudgeATrialAsARunDoes(String label, double value, @Nullable Severity severity)
+      throws IOException {
+    assertThat(judge(Map.of("lost", List.of(0.0, 0.0), label, List.of(value, value))).problems())
+        .map(Problem::severity)
+        .isEqualTo(Stream.ofNullable(severity).toList());
+  }
+
+  private Verdict judge(List<Double> lost) throws IOException {
+    return judge(Map.of("lost", lost));
+  }
+
+  private Verdict judge(Map<String, List<Double>> secondary) throws IOException {
+    Files.writeString(
+        Files.createDirectories(bundle.resolve("config")).resolve(JmhPlan.FILE),
+        RunFiles.write(new JmhPlan(JmhPlan.VERSION, List.of(FAILURES))));
+    Files.writeString(
+        Files.createDirectories(bundle.resolve("raw")).resolve(JmhPlan.FILE),
+        "[" + entry(FAILURES, secondary) + "]");
+    Shape shape = new Shape(1, Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ZERO, 0);
+    Plan plan = Plan.of("jmh", 1, 1, shape, List.of(), null);
+    Verdict verdict = new Verdict();
+    new JmhAnalysis()
+        .judge(
+            new RunData(plan, new Findings(List.of(), List.of(), List.of(), true), bundle),
+            verdict);
+    return verdict;
+  }
+
+  private static List<String> table(Combination combination, Map<String, List<Double>> secondary) {
+    return results(combination, secondary).byReplicas().stream()
+        .map(line -> line.strip().replaceAll(" {2,}", "|"))
+        .toList();
+  }
+
+  private static JmhResults results(Combination combination, Map<String, List<Double>> secondary) {
+    return new JmhResults(
+        List.of(combination), Json.object().arrayNode().add(entry(combination, secondary)));
+  }
+
+  /** Each secondary result has a value for each fork that reported it. */
+  private static ObjectNode entry(Combination combination, Map<String, List<Double>> secondary) {
+    ObjectNode entry = Json.object().put("benchmark", combination.benchmark()).put("mode", "ss");
+    combination.params().forEach(entry.putObject("params").put("dataDir", "/home/ann")::put);
+    int forks = secondary.values().stream().mapToInt(List::size).max().orElseThrow();
+    metric(entry.putObject("primaryMetric"), "s/op", Collections.nCopies(forks, 30.0));
+    ObjectNode metrics = entry.putObject("secondaryMetrics");
+    secondary.forEach(
+        (label, values) ->
+            metric(metrics.putObject(label), label.contains("against") ? "x" : "ms", values));
+    return entry;
+  }
+
+  private static void metric(ObjectNode metric, String unit, List<Double> values) {
+    metric
+        .put("score", values.stream().mapToDouble(one -> one).average().orElseThrow())
+        .put("scoreUnit", unit);
+    ArrayNode forks = metric.putArray("rawData");
+    values.forEach(value -> forks.addArray().add(value));
+  }
+
+  private static Cell cell(String backend) {
+    return new Cell(backend, 3, Flush.NONE, 1024, Topology.PROCESSES, Map.of(), false);
+  }
+}

@@ -1,0 +1,24 @@
+package io.rvi.bench.lab.internal.host;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Lines of {@code /proc/cpuinfo}, separated here by semicolons. */
+final class CpuModelTest {
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "cpu family\t: 6;model\t\t: 85;model name\t: Xeon: Gold;cpu MHz\t\t: 2500 | Xeon: Gold",
+        "CPU implementer\t: 0x41;CPU part\t: 0xd0c;;CPU implementer\t: 0x41;CPU part\t: 0xd0c | ARM implementer 0x41 part 0xd0c",
+        "CPU implementer\t: 0x41;CPU part\t: 0xd05;CPU implementer\t: 0x41;CPU part\t: 0xd0b | ARM implementer 0x41 part 0xd05, implementer 0x41 part 0xd0b",
+        "processor\t: 0;cpu\t\t: POWER9 | POWER9",
+        "processor\t: 0 | unknown"
+      })
+  void shouldNameTheModel(String lines, String model) {
+    assertThat(CpuModel.of(List.of(lines.split(";", -1)))).isEqualTo(model);
+  }
+}
