@@ -1,6 +1,9 @@
 package io.rvi.bench.cli;
 
 import io.rvi.bench.analysis.internal.engine.StoredReport;
+import io.rvi.bench.cli.internal.CliException;
+import io.rvi.bench.cli.internal.Context;
+import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.Citation;
 import io.rvi.bench.result.CitedFigure;

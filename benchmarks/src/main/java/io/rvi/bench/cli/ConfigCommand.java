@@ -1,5 +1,7 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.cli.internal.Context;
+import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.config.Assignment;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.config.internal.EffectiveSettings;

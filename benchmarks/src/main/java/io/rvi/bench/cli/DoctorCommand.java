@@ -1,5 +1,8 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.cli.internal.Context;
+import io.rvi.bench.cli.internal.ExitCode;
+import io.rvi.bench.cli.internal.checks.Checkup;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.lab.internal.fleet.Fleet;
 import io.rvi.bench.result.Json;

@@ -1,5 +1,6 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.report.RunJson;
 import io.rvi.bench.result.BundleException;

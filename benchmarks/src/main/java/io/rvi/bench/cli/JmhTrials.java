@@ -1,6 +1,8 @@
 package io.rvi.bench.cli;
 
 import io.rvi.bench.analysis.internal.Layouts;
+import io.rvi.bench.cli.internal.CliException;
+import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;

@@ -1,5 +1,7 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.cli.internal.Context;
+import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.internal.host.Linux;
 import io.rvi.bench.lab.internal.host.NativeLibraries;

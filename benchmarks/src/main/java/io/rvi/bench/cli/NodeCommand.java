@@ -1,5 +1,7 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.cli.internal.Context;
+import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.internal.ServerSpecs;
 import io.rvi.bench.config.internal.UserPaths;

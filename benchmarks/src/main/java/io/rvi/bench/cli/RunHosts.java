@@ -1,5 +1,7 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.cli.internal.Context;
+import io.rvi.bench.cli.internal.checks.MemoryCheck;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.config.internal.HostKeys;
 import io.rvi.bench.config.internal.UserPaths;

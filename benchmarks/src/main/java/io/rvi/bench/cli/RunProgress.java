@@ -1,5 +1,6 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.internal.engine.Trial;
 import java.util.Locale;

@@ -1,6 +1,10 @@
 package io.rvi.bench.cli;
 
 import io.rvi.bench.analysis.internal.DecisionTables;
+import io.rvi.bench.cli.internal.Context;
+import io.rvi.bench.cli.internal.ExitCode;
+import io.rvi.bench.cli.internal.Terminal;
+import io.rvi.bench.cli.internal.checks.Checkup;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.config.internal.OneJvm;

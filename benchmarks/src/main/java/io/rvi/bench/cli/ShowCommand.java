@@ -2,6 +2,9 @@ package io.rvi.bench.cli;
 
 import io.rvi.bench.analysis.internal.engine.RunReport;
 import io.rvi.bench.analysis.internal.engine.StoredReport;
+import io.rvi.bench.cli.internal.Context;
+import io.rvi.bench.cli.internal.ExitCode;
+import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.report.Provenance;
 import io.rvi.bench.report.RunJson;
 import io.rvi.bench.report.internal.DecisionView;

@@ -1,5 +1,6 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.cli.internal.Context;
 import io.rvi.bench.config.internal.ServerSpecs;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;

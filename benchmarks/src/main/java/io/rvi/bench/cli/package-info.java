@@ -1,7 +1,7 @@
 /**
  * The command line: parses arguments, calls the other packages and prints the results. Data goes to
  * standard output; progress and diagnostics go to standard error. A failed command prints one line
- * per problem and exits with an {@link io.rvi.bench.cli.ExitCode}.
+ * per problem and exits with an {@link io.rvi.bench.cli.internal.ExitCode}.
  */
 @NullMarked
 package io.rvi.bench.cli;

@@ -3,6 +3,8 @@ package io.rvi.bench.lab;
 import io.rvi.api.LogClient;
 import io.rvi.api.LogException;
 import io.rvi.api.TopicDescription;
+import io.rvi.bench.lab.internal.Closing;
+import io.rvi.bench.lab.internal.Timings;
 import io.rvi.spi.StartException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,9 @@
 package io.rvi.bench.lab;
 
 import io.rvi.api.NodeId;
+import io.rvi.bench.lab.internal.Placement;
 import io.rvi.bench.lab.internal.fleet.Fleet;
+import io.rvi.bench.lab.internal.server.Slot;
 import io.rvi.spi.Endpoint;
 import io.rvi.spi.Settings;
 import io.rvi.spi.StartException;

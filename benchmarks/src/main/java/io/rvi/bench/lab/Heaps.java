@@ -1,6 +1,7 @@
 package io.rvi.bench.lab;
 
 import io.rvi.api.NodeId;
+import io.rvi.bench.lab.internal.server.ServerLine;
 
 /** The heaps of a cluster's nodes. */
 public final class Heaps {

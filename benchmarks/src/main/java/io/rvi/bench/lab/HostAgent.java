@@ -2,12 +2,14 @@ package io.rvi.bench.lab;
 
 import io.rvi.bench.internal.trial.survey.LocalSurvey;
 import io.rvi.bench.internal.trial.survey.Survey;
+import io.rvi.bench.lab.internal.RunDirectory;
 import io.rvi.bench.lab.internal.host.Firewall;
 import io.rvi.bench.lab.internal.host.Host;
 import io.rvi.bench.lab.internal.host.LocalHost;
 import io.rvi.bench.lab.internal.host.NativeLibraries;
 import io.rvi.bench.lab.internal.rpc.Callee;
 import io.rvi.bench.lab.internal.rpc.Wire;
+import io.rvi.bench.lab.internal.server.HostLaunchers;
 import io.rvi.bench.lab.internal.ssh.SshSession;
 import io.rvi.bench.lab.internal.ssh.Stage;
 import io.rvi.spi.StartException;

@@ -1,5 +1,7 @@
 package io.rvi.bench.lab;
 
+import io.rvi.bench.lab.internal.RunDirectory;
+import io.rvi.bench.lab.internal.Timings;
 import io.rvi.bench.lab.internal.host.DataFiles;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;

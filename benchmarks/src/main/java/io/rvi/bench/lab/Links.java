@@ -1,5 +1,7 @@
 package io.rvi.bench.lab;
 
+import io.rvi.bench.lab.internal.Closing;
+import io.rvi.bench.lab.internal.Placement;
 import io.rvi.bench.lab.internal.host.LocalRelays;
 import io.rvi.bench.lab.internal.host.Place;
 import io.rvi.bench.lab.internal.host.Relay;

@@ -1,5 +1,6 @@
 package io.rvi.bench.lab;
 
+import io.rvi.bench.lab.internal.Closing;
 import io.rvi.bench.lab.internal.host.Commands;
 import io.rvi.bench.lab.internal.host.Linux;
 import java.io.IOException;

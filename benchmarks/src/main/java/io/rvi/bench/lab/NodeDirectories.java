@@ -1,6 +1,8 @@
 package io.rvi.bench.lab;
 
 import io.rvi.api.NodeId;
+import io.rvi.bench.lab.internal.Closing;
+import io.rvi.bench.lab.internal.Placement;
 import io.rvi.bench.lab.internal.host.LocalHost;
 import io.rvi.bench.lab.internal.host.Place;
 import io.rvi.spi.LogBackend;

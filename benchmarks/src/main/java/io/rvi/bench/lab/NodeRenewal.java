@@ -1,6 +1,10 @@
 package io.rvi.bench.lab;
 
 import io.rvi.api.NodeId;
+import io.rvi.bench.lab.internal.server.NodeFile;
+import io.rvi.bench.lab.internal.server.ServerJson;
+import io.rvi.bench.lab.internal.server.ServerLine;
+import io.rvi.bench.lab.internal.server.Starting;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.util.List;

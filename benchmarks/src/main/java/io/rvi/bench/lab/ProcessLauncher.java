@@ -1,7 +1,17 @@
 package io.rvi.bench.lab;
 
+import io.rvi.bench.lab.internal.Closing;
 import io.rvi.bench.lab.internal.host.ChildJvm;
 import io.rvi.bench.lab.internal.host.Watchdog;
+import io.rvi.bench.lab.internal.server.ExternalServer;
+import io.rvi.bench.lab.internal.server.HostLauncher;
+import io.rvi.bench.lab.internal.server.JvmProbe;
+import io.rvi.bench.lab.internal.server.NodeFile;
+import io.rvi.bench.lab.internal.server.ProcessServer;
+import io.rvi.bench.lab.internal.server.Server;
+import io.rvi.bench.lab.internal.server.ServerJson;
+import io.rvi.bench.lab.internal.server.ZooKeeperFile;
+import io.rvi.bench.lab.internal.server.ZooKeeperSpec;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.NodeSpec;
 import io.rvi.spi.StartException;

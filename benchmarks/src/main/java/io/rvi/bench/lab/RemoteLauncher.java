@@ -1,7 +1,15 @@
 package io.rvi.bench.lab;
 
+import io.rvi.bench.lab.internal.Closing;
+import io.rvi.bench.lab.internal.Placement;
 import io.rvi.bench.lab.internal.fleet.Fleet;
 import io.rvi.bench.lab.internal.fleet.RemoteHost;
+import io.rvi.bench.lab.internal.server.HostLauncher;
+import io.rvi.bench.lab.internal.server.HostLaunchers;
+import io.rvi.bench.lab.internal.server.NodeFile;
+import io.rvi.bench.lab.internal.server.Server;
+import io.rvi.bench.lab.internal.server.ZooKeeperFile;
+import io.rvi.bench.lab.internal.server.ZooKeeperSpec;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.NodeSpec;
 import io.rvi.spi.StartException;

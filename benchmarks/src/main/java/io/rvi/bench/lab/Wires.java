@@ -1,6 +1,9 @@
 package io.rvi.bench.lab;
 
 import io.rvi.api.NodeId;
+import io.rvi.bench.lab.internal.Addresses;
+import io.rvi.bench.lab.internal.Closing;
+import io.rvi.bench.lab.internal.Placement;
 import io.rvi.spi.Endpoint;
 import io.rvi.spi.StartException;
 import java.nio.file.Path;

@@ -1,7 +1,13 @@
 package io.rvi.bench.lab;
 
 import io.rvi.api.NodeId;
+import io.rvi.bench.lab.internal.Addresses;
+import io.rvi.bench.lab.internal.Closing;
+import io.rvi.bench.lab.internal.Placement;
 import io.rvi.bench.lab.internal.backend.SyncLimit;
+import io.rvi.bench.lab.internal.server.Slot;
+import io.rvi.bench.lab.internal.server.Starting;
+import io.rvi.bench.lab.internal.server.ZooKeeperSpec;
 import io.rvi.spi.Settings;
 import io.rvi.spi.StartException;
 import java.util.ArrayList;

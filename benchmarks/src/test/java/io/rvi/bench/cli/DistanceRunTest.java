@@ -3,6 +3,7 @@ package io.rvi.bench.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.analysis.internal.RunData;
+import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.internal.experiments.distance.analysis.AtDistance;
 import io.rvi.bench.report.RunJson;

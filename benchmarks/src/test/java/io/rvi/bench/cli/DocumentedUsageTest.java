@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import io.rvi.bench.cli.internal.Context;
+import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.docs.DocumentedCommand;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.engine.PlanDraft;

@@ -2,6 +2,7 @@ package io.rvi.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.experiment.DurabilityFinding;
 import io.rvi.bench.lab.LoopVolume;
 import io.rvi.bench.lab.Waits;

@@ -3,6 +3,7 @@ package io.rvi.bench.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.FloorFinding;
 import io.rvi.bench.report.RunJson;

@@ -2,6 +2,9 @@ package io.rvi.bench.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.rvi.bench.cli.internal.Context;
+import io.rvi.bench.cli.internal.ExitCode;
+import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.config.Preset;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.fault.FaultKind;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.rvi.bench.analysis.internal.Groups;
 import io.rvi.bench.analysis.internal.SharedClusters;
+import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.config.ConfigSources;
 import io.rvi.bench.config.ParitySheet;
 import io.rvi.bench.config.RunConfig;

@@ -3,6 +3,7 @@ package io.rvi.bench.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.FloorFinding;
 import io.rvi.bench.experiment.Plan;

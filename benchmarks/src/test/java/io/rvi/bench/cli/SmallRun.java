@@ -3,6 +3,8 @@ package io.rvi.bench.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rvi.bench.cli.internal.Context;
+import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.lab.Lab;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -12,8 +14,8 @@ import java.util.List;
 import java.util.Map;
 
 /** The outcome of a command on the smallest configuration that starts a cluster. */
-record SmallRun(int code, String output) {
-  static SmallRun of(String command, Path directory, String... properties) {
+public record SmallRun(int code, String output) {
+  public static SmallRun of(String command, Path directory, String... properties) {
     Map<String, String> environment =
         Map.of(
             "RVI_PRESET",
@@ -45,7 +47,7 @@ record SmallRun(int code, String output) {
     return new SmallRun(code, bytes.toString(UTF_8));
   }
 
-  void expect(int exitCode, String... texts) {
+  public void expect(int exitCode, String... texts) {
     assertThat(code).as(output).isEqualTo(exitCode);
     assertThat(output).contains(texts).doesNotContain("\tat ");
   }

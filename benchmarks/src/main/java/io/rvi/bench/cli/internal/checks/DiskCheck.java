@@ -1,0 +1,137 @@
+package io.rvi.bench.cli.internal.checks;
+
+import io.rvi.api.Flush;
+import io.rvi.bench.cli.internal.checks.Checkup.Grade;
+import io.rvi.bench.cli.internal.checks.Checkup.Result;
+import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.experiment.Step;
+import io.rvi.bench.internal.engine.PlanDraft;
+import io.rvi.bench.lab.Lab;
+import io.rvi.bench.lab.Topology;
+import io.rvi.bench.result.BundleWriter;
+import io.rvi.bench.result.Environment;
+import java.io.IOException;
+import java.nio.file.FileStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks the work directory. The space needed is a lower bound, because what warm-ups and
+ * full-speed loads write depends on the machine's speed.
+ */
+final class DiskCheck {
+  /** For logs, metadata and unpacked native libraries. */
+  private static final long RESERVE_BYTES = 16L << 20;
+
+  private final RunConfig config;
+
+  DiskCheck(RunConfig config) {
+    this.config = config;
+  }
+
+  Result result() {
+    Path place = BundleWriter.nearestExisting(config.work());
+    if (!Files.isDirectory(place) || !Files.isWritable(place)) {
+      return result(Grade.UNFIT, "is not writable; set -P work=DIR to a writable directory");
+    }
+    for (String backend : config.grid().backends()) {
+      if (value(backend, "storage.boot.token") instanceof String file
+          && !file.isEmpty()
+          && !Files.isRegularFile(Path.of(file))) {
+        return new Result(
+            "disk",
+            Grade.UNFIT,
+            "storage.boot.token: no file " + file + "; create it or unset the key");
+      }
+    }
+    try {
+      return space(place);
+    } catch (IOException e) {
+      return result(Grade.UNFIT, "cannot be examined: " + e.getMessage());
+    }
+  }
+
+  /** What a host needs for the one replica that it has of each topic. */
+  long bytesPerHost() {
+    return needed(cell -> 1);
+  }
+
+  private long needed(ToIntFunction<Cell> copies) {
+    Plan plan = PlanDraft.plan(config).plan();
+    // Each step's cluster is deleted before the next starts.
+    double largest =
+        plan.steps().stream()
+            .mapToDouble(step -> bytes(plan.shape(), step, copies))
+            .max()
+            .orElse(0);
+    return (long) (RESERVE_BYTES + largest);
+  }
+
+  private Result space(Path place) throws IOException {
+    boolean holdsData = config.topology() != Topology.HOSTS;
+    long needed = holdsData ? needed(Cell::replicas) : RESERVE_BYTES;
+    FileStore store = Files.getFileStore(place);
+    long free = store.getUsableSpace();
+    String text =
+        "is on "
+            + store.type()
+            + " with "
+            + (free >> 20)
+            + " MiB free, at least "
+            + (needed >> 20)
+            + " MiB needed";
+    if (free < needed) {
+      return result(
+          Grade.UNFIT,
+          text
+              + "; set -P work=DIR to a larger disk, or lower ratePerSecond, duration or recordBytes");
+    }
+    if (!holdsData) {
+      return result(Grade.FINE, text);
+    }
+    text += " plus what warm-ups and full-speed loads write";
+    if (Environment.isInMemory(place)) {
+      boolean flushes = config.grid().flushes().stream().anyMatch(flush -> flush != Flush.NONE);
+      return result(flushes ? Grade.POOR : Grade.FINE, text + "; in memory: fsync costs nothing");
+    }
+    return result(Grade.FINE, text);
+  }
+
+  private double bytes(Shape shape, Step step, ToIntFunction<Cell> copies) {
+    List<Cell> cells = step instanceof Step.LoadStep load ? load.cells() : List.of();
+    return cells.stream()
+        .mapToDouble(cell -> copies.applyAsInt(cell) * replicaBytes(shape, cell))
+        .sum();
+  }
+
+  private double replicaBytes(Shape shape, Cell cell) {
+    long millis = shape.warmUp().plus(shape.measured()).toMillis();
+    if (value(cell.backend(), "log.retention.ms") instanceof Duration age && age.toMillis() > 0) {
+      millis = Math.min(millis, age.toMillis());
+    }
+    double bytes = shape.ratePerSecond() * millis / 1e3 * cell.recordBytes();
+    return value(cell.backend(), "log.retention.bytes") instanceof Number max && max.longValue() > 0
+        ? Math.min(bytes, max.doubleValue())
+        : bytes;
+  }
+
+  /** Null if the backend has no such key. */
+  private @Nullable Object value(String backend, String key) {
+    return Lab.backend(backend).settings().stream()
+        .filter(setting -> setting.key().equals(key))
+        .findFirst()
+        .<Object>map(setting -> config.settingsOf(backend).get(setting))
+        .orElse(null);
+  }
+
+  private Result result(Grade grade, String text) {
+    return new Result("disk", grade, "work directory " + config.work() + " " + text);
+  }
+}

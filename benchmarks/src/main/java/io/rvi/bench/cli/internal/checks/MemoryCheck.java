@@ -1,0 +1,124 @@
+package io.rvi.bench.cli.internal.checks;
+
+import io.rvi.bench.analysis.internal.CellFilter;
+import io.rvi.bench.cli.internal.checks.Checkup.Grade;
+import io.rvi.bench.cli.internal.checks.Checkup.Result;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.CellCluster;
+import io.rvi.bench.internal.engine.Experiments;
+import io.rvi.bench.internal.engine.PlannedRun;
+import io.rvi.bench.internal.trial.Room;
+import io.rvi.bench.lab.ClusterSpec;
+import io.rvi.bench.lab.Topology;
+import io.rvi.bench.lab.internal.host.Host;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Checks memory for one cluster, which a run needs, and for paired sets, which it prefers. */
+public record MemoryCheck(PlannedRun run) {
+  /** A host's agent and a coordinator. */
+  private static final long BESIDE_NODE_BYTES = 400L << 20;
+
+  /** For the largest cluster on one machine. */
+  Result local(long totalBytes) {
+    Cell largest =
+        CellFilter.cells(run.plan()).max(Comparator.comparingLong(this::clusterBytes)).orElse(null);
+    long needed = largest == null ? jvmBytes() : clusterBytes(largest);
+    String text =
+        (totalBytes >> 20)
+            + " MiB total, about "
+            + (needed >> 20)
+            + " MiB needed for the largest cluster";
+    return totalBytes < needed
+        ? new Result("memory", Grade.UNFIT, text + "; lower replicas or " + keys(largest))
+        : new Result("memory", Grade.FINE, text);
+  }
+
+  /** The cause and remedy if a host cannot hold a node. */
+  Optional<String> lackOfHost(long totalBytes) {
+    return CellFilter.cells(run.plan())
+        .max(Comparator.comparingLong(this::nodeBytes))
+        .filter(cell -> totalBytes < nodeBytes(cell) + BESIDE_NODE_BYTES)
+        .map(
+            cell ->
+                "about "
+                    + ((nodeBytes(cell) + BESIDE_NODE_BYTES) >> 20)
+                    + " MiB of memory are needed, so lower "
+                    + keys(cell));
+  }
+
+  /** Empty if every paired set fits. */
+  public Optional<Result> pairing(Room room) {
+    List<List<Room.Need>> tooLarge = pairedSets().stream().filter(set -> !room.fit(set)).toList();
+    if (tooLarge.isEmpty()) {
+      return Optional.empty();
+    }
+    boolean isOwnHeap = tooLarge.stream().flatMap(List::stream).anyMatch(Room.Need::isEmbedded);
+    return Optional.of(
+        new Result(
+            "pairing",
+            Grade.POOR,
+            "memory is too short to keep a paired set of clusters alive together"
+                + (isOwnHeap
+                    ? " in this JVM"
+                    : ", which takes a machine of about " + (mostNeeded(room) >> 20) + " MiB")
+                + "; the run will measure them apart, so ratios include the machine's drift; lower "
+                + (isOwnHeap ? "" : "nodeHeap or ")
+                + "replicas"));
+  }
+
+  /** What pairing takes of hosts whose memory is unknown; empty if the run pairs nothing. */
+  public Optional<String> neededOfHosts(int hosts) {
+    Room room =
+        new Room(
+            IntStream.range(0, hosts).mapToObj(i -> new Host.Kernel("" + i, 1, 0)).toList(), 0);
+    long needed = mostNeeded(room);
+    return needed == 0
+        ? Optional.empty()
+        : Optional.of(
+            "with less than about "
+                + (needed >> 20)
+                + " MiB per host, paired clusters may be measured apart; rvi doctor checks that");
+  }
+
+  private long mostNeeded(Room room) {
+    return pairedSets().stream()
+        .flatMap(set -> room.memoryNeeded(set).values().stream())
+        .reduce(0L, Math::max);
+  }
+
+  private List<List<Room.Need>> pairedSets() {
+    return run.trials().stream()
+        .flatMap(trial -> Experiments.of(trial).pairedSets(run.plan(), trial, this::spec).stream())
+        .filter(set -> set.size() > 1)
+        .distinct()
+        .toList();
+  }
+
+  private ClusterSpec spec(Cell cell) {
+    return PlannedRun.tune(run.config(), CellCluster.spec(cell));
+  }
+
+  /** One more JVM stands for ZooKeeper, a controller or the client. */
+  private long clusterBytes(Cell cell) {
+    return jvmBytes()
+        + (cell.topology() == Topology.EMBEDDED ? 0 : cell.replicas() * nodeBytes(cell));
+  }
+
+  private long nodeBytes(Cell cell) {
+    return Room.Need.ownEstimate(cell).orElse(jvmBytes());
+  }
+
+  private long jvmBytes() {
+    return run.config().heapBytes() + Room.BESIDE_HEAP_BYTES;
+  }
+
+  private static String keys(@Nullable Cell cell) {
+    return cell == null || Room.Need.ownEstimate(cell).isEmpty()
+        ? "nodeHeap"
+        : "batchBytes and recordBytes, which decide the memory of " + cell.backend();
+  }
+}

@@ -1,0 +1,30 @@
+package io.rvi.bench.cli.internal.checks;
+
+import io.rvi.bench.cli.internal.checks.Checkup.Grade;
+import io.rvi.bench.cli.internal.checks.Checkup.Result;
+import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.internal.engine.PlanDraft;
+import io.rvi.spi.StartException;
+import io.rvi.spi.server.Installation;
+import java.util.List;
+import java.util.Optional;
+
+/** Checks that the programs of a run's backends are installed, and fetches those that rvi can. */
+final class ProgramCheck {
+  private static final String NAME = "programs";
+
+  private ProgramCheck() {}
+
+  /** Empty if the run needs no other program. */
+  static Optional<Result> result(RunConfig config) {
+    try {
+      List<String> products =
+          PlanDraft.plan(config).install().values().stream().map(Installation::product).toList();
+      return products.isEmpty()
+          ? Optional.empty()
+          : Optional.of(new Result(NAME, Grade.FINE, String.join(", ", products)));
+    } catch (StartException e) {
+      return Optional.of(new Result(NAME, Grade.UNFIT, String.valueOf(e.getMessage())));
+    }
+  }
+}

@@ -1,0 +1,70 @@
+package io.rvi.bench.cli.internal.checks;
+
+import io.rvi.bench.cli.internal.checks.Checkup.Grade;
+import io.rvi.bench.cli.internal.checks.Checkup.Result;
+import io.rvi.bench.lab.internal.host.Linux;
+import io.rvi.bench.lab.internal.host.LocalHost;
+import io.rvi.bench.lab.internal.host.NativeLibraries;
+import io.rvi.bench.lab.internal.host.PortPool;
+import io.rvi.bench.lab.internal.host.TemporaryDirectory;
+import io.rvi.spi.StartException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** Tries on this machine what a run does first, by the run's own code. */
+final class StartChecks {
+  static final String EPHEMERAL =
+      "ip_local_port_range leaves no port from 10000 up, so an outgoing connection may take the"
+          + " port of a stopped node; narrow that range";
+
+  static final String NO_EPOLL = "epoll does not load, so the slower NIO is used";
+
+  private static final String LIBRARIES = "native libraries";
+
+  private StartChecks() {}
+
+  static Result loopback() {
+    try (LocalHost host = new LocalHost()) {
+      String text = "ports can be bound, such as " + host.takePort().port();
+      return PortPool.mustUseEphemeralPorts()
+          ? new Result("loopback", Grade.POOR, text + "; " + EPHEMERAL)
+          : new Result("loopback", Grade.FINE, text);
+    } catch (StartException | IOException e) {
+      return new Result("loopback", Grade.UNFIT, String.valueOf(e.getMessage()));
+    }
+  }
+
+  static Result temporary(Path directory) {
+    return TemporaryDirectory.failure(directory)
+        .map(why -> new Result("temporary files", Grade.UNFIT, why))
+        .orElseGet(() -> new Result("temporary files", Grade.FINE, directory + " is writable"));
+  }
+
+  /** {@code unpacked} is an existing directory, below which nodes unpack theirs. */
+  static Result nativeLibraries(Path unpacked) {
+    String remedy = "; " + TemporaryDirectory.REMEDY;
+    Optional<String> failure = NativeLibraries.failure();
+    if (failure.isPresent()) {
+      return new Result(
+          LIBRARIES,
+          Grade.UNFIT,
+          "JNA does not load ("
+              + failure.get().replaceAll("\\s+", " ")
+              + ")"
+              + remedy
+              + " to a directory that is writable and not mounted noexec");
+    }
+    // The disk check reports a work directory that cannot be written.
+    if (!Linux.isAvailable() || !Files.isDirectory(unpacked) || !Files.isWritable(unpacked)) {
+      return new Result(LIBRARIES, Grade.FINE, "JNA loads");
+    }
+    return NativeLibraries.hasEpoll(unpacked)
+        ? new Result(LIBRARIES, Grade.FINE, "JNA and epoll load")
+        : new Result(
+            LIBRARIES,
+            Grade.POOR,
+            NO_EPOLL + remedy + " and work to directories that are not mounted noexec");
+  }
+}

@@ -1,0 +1,65 @@
+package io.rvi.bench.lab.internal;
+
+import io.rvi.api.NodeId;
+import io.rvi.bench.lab.ClusterSpec;
+import io.rvi.bench.lab.Party;
+import io.rvi.bench.lab.Topology;
+import io.rvi.bench.lab.Volumes;
+import io.rvi.bench.lab.Wiring;
+import io.rvi.bench.lab.internal.fleet.Fleet;
+import io.rvi.bench.lab.internal.fleet.RemoteHost;
+import io.rvi.bench.lab.internal.host.Place;
+import io.rvi.spi.StartException;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * Which host runs each server of a cluster. Node i is on host i. Coordinators take the hosts after
+ * the last node, and then share those of the first nodes.
+ *
+ * @param places the cluster's directory on each host
+ */
+public record Placement(List<Place> places, int nodes) {
+  /** The hosts of a cluster whose directory is {@code local} on this machine. */
+  public static Placement of(ClusterSpec spec, Place local) throws StartException {
+    if (spec.topology() != Topology.HOSTS) {
+      return new Placement(List.of(local), spec.nodes());
+    }
+    List<RemoteHost> hosts = Fleet.current().hosts();
+    if (hosts.size() < spec.nodes()) {
+      throw refusal(spec.nodes() + " nodes need as many hosts, not " + hosts.size());
+    }
+    if (spec.wiring() == Wiring.NAMESPACES || spec.volumes() == Volumes.LOOP_MOUNTS) {
+      throw refusal("network namespaces and loop mounts need topology processes");
+    }
+    // Several labs may use the same hosts, so the name includes that of the lab's directory.
+    Path path = local.directory();
+    String name = path.getName(path.getNameCount() - 2) + "-" + path.getFileName();
+    return new Placement(
+        hosts.stream().map(host -> host.place().resolve(name)).toList(), spec.nodes());
+  }
+
+  private static StartException refusal(String why) {
+    return new StartException(StartException.Kind.CONFIGURATION, "topology hosts: " + why, null);
+  }
+
+  public Place of(Party server) {
+    return places.get(index(server));
+  }
+
+  public int index(Party server) {
+    int index = Integer.parseInt(server.name().replaceFirst("^\\D+", "")) - 1;
+    return server.kind() == Party.Kind.NODE
+        ? index % places.size()
+        : Fleet.coordinatorHost(index, nodes, places.size());
+  }
+
+  public Place of(NodeId node) {
+    return of(Party.node(node));
+  }
+
+  /** A file or directory of the cluster on a server's host. */
+  public Path path(Party server, String name) {
+    return of(server).directory().resolve(name);
+  }
+}

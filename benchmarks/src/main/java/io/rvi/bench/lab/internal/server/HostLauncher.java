@@ -1,0 +1,20 @@
+package io.rvi.bench.lab.internal.server;
+
+import io.rvi.bench.lab.internal.host.Remote;
+import io.rvi.spi.StartException;
+import io.rvi.spi.server.ServerId;
+import io.rvi.spi.server.ServerLaunch;
+import java.nio.file.Path;
+
+/** A {@code ProcessLauncher} on another host, with arguments that can be sent there. */
+public interface HostLauncher extends Remote, AutoCloseable {
+  Server startNode(NodeFile spec) throws StartException;
+
+  Server startZooKeeper(ZooKeeperFile spec) throws StartException;
+
+  /** All paths are those of the host. */
+  Server external(ServerId id, ServerLaunch launch, Path dataDir) throws StartException;
+
+  @Override
+  void close();
+}

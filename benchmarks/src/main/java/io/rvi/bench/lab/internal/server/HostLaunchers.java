@@ -1,0 +1,10 @@
+package io.rvi.bench.lab.internal.server;
+
+import io.rvi.bench.lab.JvmSpec;
+import io.rvi.bench.lab.internal.host.Remote;
+import java.nio.file.Path;
+
+/** An agent's source of launchers, one per cluster. */
+public interface HostLaunchers extends Remote {
+  HostLauncher open(Path directory, JvmSpec jvm);
+}

@@ -1,0 +1,49 @@
+package io.rvi.bench.lab.internal.server;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.PrintStream;
+import java.lang.management.CompilationMXBean;
+import java.lang.management.ManagementFactory;
+import java.lang.reflect.Method;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+
+/**
+ * Runs another program's main class, and answers the requests of {@link ServerLine} beside it, so
+ * that warm-up treats its JVM like ours. This one class file is added to that program's class path,
+ * so it may use only the JDK.
+ */
+public final class JvmProbe {
+  private JvmProbe() {}
+
+  /** Takes the main class, then its arguments. */
+  public static void main(String[] arguments) throws ReflectiveOperationException {
+    PrintStream responses = System.out;
+    System.setOut(System.err);
+    Thread probe = new Thread(() -> respond(responses), "rvi-probe");
+    probe.setDaemon(true);
+    probe.start();
+    Method main = Class.forName(arguments[0]).getMethod("main", String[].class);
+    main.invoke(null, (Object) Arrays.copyOfRange(arguments, 1, arguments.length));
+  }
+
+  private static void respond(PrintStream responses) {
+    try (BufferedReader requests =
+        new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))) {
+      for (String request = requests.readLine(); request != null; request = requests.readLine()) {
+        if (request.equals(ServerLine.COLLECT)) {
+          System.gc();
+        }
+        CompilationMXBean compiler = ManagementFactory.getCompilationMXBean();
+        long compilationMs = compiler == null ? 0 : compiler.getTotalCompilationTime();
+        responses.println(
+            "{\"event\":\"" + request + "\",\"kind\":\"\",\"text\":\"" + compilationMs + "\"}");
+        responses.flush();
+      }
+    } catch (IOException e) {
+      System.err.println("the harness's connection failed: " + e);
+    }
+  }
+}

@@ -1,0 +1,62 @@
+package io.rvi.bench.lab.internal.server;
+
+import io.rvi.spi.Endpoint;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A ZooKeeper server's spec as the JSON file that its process reads.
+ *
+ * @param id its number in the ensemble
+ * @param client host:port where it serves clients
+ * @param quorum host:port where each member serves followers, in the order of ids; empty for a
+ *     single server
+ * @param election host:port of each member in elections, in the same order
+ * @param tickMs the tick
+ * @param syncLimit the ticks that it waits for a silent member; null in a user's file
+ * @param dataDir its directory
+ */
+public record ZooKeeperFile(
+    int id,
+    String client,
+    List<String> quorum,
+    List<String> election,
+    int tickMs,
+    @Nullable Integer syncLimit,
+    String dataDir) {
+
+  public static ZooKeeperFile of(ZooKeeperSpec spec) {
+    return new ZooKeeperFile(
+        spec.id(),
+        spec.client().toString(),
+        spec.members().stream().map(member -> member.quorum().toString()).toList(),
+        spec.members().stream().map(member -> member.election().toString()).toList(),
+        spec.tickMs(),
+        spec.syncLimit(),
+        spec.dataDir().toString());
+  }
+
+  /**
+   * The spec.
+   *
+   * @throws IllegalArgumentException naming an address that is none
+   */
+  public ZooKeeperSpec toSpec() {
+    if (quorum.size() != election.size()) {
+      throw new IllegalArgumentException(
+          "quorum has " + quorum.size() + " addresses and election " + election.size());
+    }
+    List<ZooKeeperSpec.Member> members =
+        java.util.stream.IntStream.range(0, quorum.size())
+            .mapToObj(
+                i ->
+                    new ZooKeeperSpec.Member(
+                        Endpoint.parse(quorum.get(i)), Endpoint.parse(election.get(i))))
+            .toList();
+    Endpoint address = Endpoint.parse(client);
+    return syncLimit == null
+        ? new ZooKeeperSpec(id, address, members, tickMs, Path.of(dataDir))
+        : new ZooKeeperSpec(id, address, members, tickMs, syncLimit, Path.of(dataDir));
+  }
+}
