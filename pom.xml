@@ -20,6 +20,8 @@
     <module>isr-impl</module>
     <module>raft-impl</module>
     <module>reference-impl</module>
+    <module>benchmarks/lab</module>
+    <module>benchmarks/analysis</module>
     <module>benchmarks</module>
   </modules>
 
@@ -93,6 +95,8 @@
       <dependency><groupId>io.rvi</groupId><artifactId>isr-impl</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.rvi</groupId><artifactId>raft-impl</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.rvi</groupId><artifactId>reference-core</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.rvi</groupId><artifactId>benchmarks-lab</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.rvi</groupId><artifactId>benchmarks-analysis</artifactId><version>${project.version}</version></dependency>
 
       <dependency><groupId>org.apache.curator</groupId><artifactId>curator-framework</artifactId><version>${curator.version}</version></dependency>
       <dependency><groupId>org.apache.curator</groupId><artifactId>curator-client</artifactId><version>${curator.version}</version></dependency>

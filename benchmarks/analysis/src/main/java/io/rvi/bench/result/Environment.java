@@ -120,7 +120,7 @@ public final class Environment {
   private static ObjectNode source() {
     ObjectNode node = Json.object();
     // An unpacked distribution may lie inside an unrelated repository.
-    boolean isOwn = git("rev-parse", "--show-prefix").endsWith("benchmarks/target/");
+    boolean isOwn = git("rev-parse", "--show-prefix").matches(".*benchmarks/(analysis/)?target/");
     String commit = isOwn ? git("rev-parse", "HEAD") : "";
     if (commit.isEmpty()) {
       node.putNull("commit");
