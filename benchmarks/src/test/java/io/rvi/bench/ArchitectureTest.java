@@ -4,6 +4,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaField;
@@ -48,17 +49,19 @@ final class ArchitectureTest {
   static final ArchRule RESULTS_KNOW_NOTHING_OF_HOW_THEY_CAME_ABOUT =
       noClasses()
           .that()
-          .resideInAPackage("..bench.result..")
+          .resideInAPackage("..bench.result")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage(
-              "..bench.lab..",
+              "..bench.lab",
+              "..bench.lab.fault",
+              "..bench.lab.link",
               "..bench.load..",
               "..bench.check..",
-              "..bench.experiment..",
+              "..bench.experiment",
               "..bench.report..",
               "..bench.config..",
-              "..bench.internal.engine..",
+              "..internal.engine..",
               "..bench.internal.experiments..",
               "..bench.cli..");
 
@@ -72,7 +75,7 @@ final class ArchitectureTest {
               "..bench.check..",
               "..bench.stats..",
               "..bench.model..",
-              "..bench.experiment..")
+              "..bench.experiment")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage(
@@ -92,14 +95,16 @@ final class ArchitectureTest {
               "..bench.experiment..",
               "..internal.engine..",
               "..internal.experiments..",
-              "..internal.trial..",
-              "..internal.analysis..");
+              "..internal.trial",
+              "..internal.trial.audit..",
+              "..internal.trial.recovery..",
+              "..analysis.internal..");
 
   @ArchTest
   static final ArchRule STATISTICS_AND_MODEL_ARE_ARITHMETIC =
       noClasses()
           .that()
-          .resideInAnyPackage("..bench.stats..", "..bench.model..", "..internal.model..")
+          .resideInAnyPackage("..bench.stats..", "..bench.model..")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage("..bench.lab..", "..bench.load..", "java.io..", "java.nio..");
@@ -150,10 +155,9 @@ final class ArchitectureTest {
               "..bench.cli..",
               "..internal.engine..",
               "..internal.trial..",
-              "..internal.analysis..",
+              "..analysis.internal..",
               "..internal.backend..",
-              "..internal.report..",
-              "..internal.document..")
+              "..report.internal..")
           .should()
           .dependOnClassesThat()
           .resideInAPackage("..internal.experiments..");
@@ -170,8 +174,7 @@ final class ArchitectureTest {
     for (JavaClass type : all) {
       if (type.isTopLevelClass()
           && !type.getPackageName().matches(".*(internal.(experiments|legacy).*|jmh_generated)")) {
-        String source =
-            Files.readString(Path.of("src/main/java", type.getName().replace('.', '/') + ".java"));
+        String source = Files.readString(Sources.file(type));
         names
             .matcher(source)
             .results()
@@ -229,6 +232,23 @@ final class ArchitectureTest {
           .orShould()
           .callMethod(Rules.class, "version");
 
+  /** The module needs the lab's data types and backend list, so Maven alone cannot forbid this. */
+  @ArchTest
+  static void analysisStartsNoCluster(JavaClasses all) {
+    assertThat(
+            all.stream()
+                .filter(type -> Sources.module(type).equals("analysis"))
+                .flatMap(type -> type.getCodeUnitAccessesFromSelf().stream())
+                .map(access -> access.getTargetOwner().getSimpleName() + "." + access.getName())
+                .distinct())
+        .contains("Lab.backend")
+        .filteredOn(
+            call ->
+                call.matches(
+                    "(Lab|Cluster|ZooKeeperEnsemble|Fleet|FaultRunner|Floor|OpenLoop|ClosedLoop)\\..*|.*Backend\\.(startNode|connect|launch)"))
+        .containsOnly("Lab.backend", "Lab.backends");
+  }
+
   @ArchTest
   static final ArchRule EXPERIMENTS_ARE_INDEPENDENT =
       SlicesRuleDefinition.slices()
@@ -238,7 +258,13 @@ final class ArchitectureTest {
 
   @ArchTest
   static final ArchRule INTERNAL_PACKAGES_FORM_NO_CYCLE =
-      SlicesRuleDefinition.slices().matching("..bench.internal.(*)..").should().beFreeOfCycles();
+      SlicesRuleDefinition.slices()
+          .matching("..bench.(**)")
+          .that(
+              DescribedPredicate.describe(
+                  "are internal", slice -> slice.getNamePart(1).contains("internal")))
+          .should()
+          .beFreeOfCycles();
 
   @ArchTest
   static final ArchRule TRIALS_IGNORE_CONFIGURATION_AND_BUNDLES =
@@ -257,10 +283,7 @@ final class ArchitectureTest {
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage(
-              "..bench.experiment..",
-              "..internal.analysis..",
-              "..internal.trial..",
-              "..internal.raw..");
+              "..bench.experiment..", "..analysis.internal..", "..internal.trial..");
 
   @ArchTest
   static final ArchRule ONLY_THE_RENDERER_WRITES_HTML =

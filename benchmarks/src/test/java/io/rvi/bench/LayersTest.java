@@ -6,6 +6,7 @@ import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaMember;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
@@ -13,6 +14,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -24,17 +26,20 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Holds the harness to the table of layers in {@code docs/architecture.md}. */
+/** Holds each module to its layers in {@code docs/architecture.md}. Maven orders the modules. */
 @AnalyzeClasses(packages = "io.rvi.bench", importOptions = ImportOption.DoNotIncludeTests.class)
 final class LayersTest {
   private static final String ROOT = "io.rvi.bench.";
 
   /** Read on first use, because Maven discovers tests in another working directory. */
   private static final class Table {
-    /** The layer of each package or class that the table names, counted from the bottom. */
-    static final Map<String, Integer> LAYERS = layers();
+    /** The rows of the table, from the bottom. */
+    static final List<String> ROWS = rows();
 
-    static final int TOP = Collections.max(LAYERS.values());
+    /** The row of each package or class that the table names. */
+    static final Map<String, Integer> LAYERS = layers(ROWS);
+
+    static final int TOP = ROWS.size() - 1;
 
     /** Classes and methods that count as entry points, whatever their package. */
     static final List<String> FACADES =
@@ -59,22 +64,36 @@ final class LayersTest {
   static void everyFacadeIsReleasedAndPointsUpwards(JavaClasses all) {
     Set<String> needed =
         uses(all)
-            .filter(use -> tabled(use.origin()) < layer(use.target()))
-            .flatMap(use -> facade(use.origin()).stream())
+            .filter(use -> unlisted(use.origin()) < layer(use.target()))
+            .flatMap(use -> facade(use.origin().name()).stream())
             .collect(Collectors.toSet());
     assertThat(Table.FACADES)
         .containsExactlyInAnyOrderElementsOf(needed)
-        .noneMatch(name -> name.startsWith("internal."));
+        .noneMatch(name -> name.contains("internal."));
   }
 
   @ArchTest
   static void theTableNamesOnlyWhatExists(JavaClasses all) {
     assertThat(Table.LAYERS.keySet())
-        .allMatch(name -> all.contain(ROOT + name) || all.containPackage(ROOT + name));
+        .isSubsetOf(all.stream().flatMap(type -> prefixes(name(type))).collect(Collectors.toSet()));
   }
 
-  /** A dependency between classes, or between members such as {@code experiment.Plan.of}. */
-  private record Use(String origin, String target, String description) {}
+  /** A class, or a member such as {@code experiment.Plan.of}. */
+  private record Code(String name, JavaClass type, boolean isDeprecated) {
+    static Code of(JavaClass type) {
+      JavaClass base = type.getBaseComponentType();
+      return new Code(LayersTest.name(base), base, base.isAnnotatedWith(Deprecated.class));
+    }
+
+    Code member(String member, Optional<? extends JavaMember> found) {
+      return new Code(
+          name + "." + member,
+          type,
+          isDeprecated || found.filter(one -> one.isAnnotatedWith(Deprecated.class)).isPresent());
+    }
+  }
+
+  private record Use(Code origin, Code target, String description) {}
 
   private static Stream<Use> uses(JavaClasses all) {
     return all.stream()
@@ -86,21 +105,35 @@ final class LayersTest {
   }
 
   private static Use use(Dependency dependency) {
-    String origin = name(dependency.getOriginClass());
-    String target = name(dependency.getTargetClass());
+    Code origin = Code.of(dependency.getOriginClass());
+    Code target = Code.of(dependency.getTargetClass());
     for (JavaAccess<?> access : dependency.convertTo(JavaAccess.class)) {
-      origin += "." + access.getOrigin().getName();
-      target += "." + access.getTarget().getName();
+      origin = origin.member(access.getOrigin().getName(), Optional.of(access.getOrigin()));
+      target = target.member(access.getTarget().getName(), access.getTarget().resolveMember());
     }
     return new Use(origin, target, dependency.getDescription());
   }
 
   private static String name(JavaClass type) {
-    return type.getBaseComponentType().getName().substring(ROOT.length()).replace('$', '.');
+    return type.getName()
+        .substring(ROOT.length())
+        .replace('$', '.')
+        .replaceFirst(
+            "^internal\\.experiments\\..*\\.analysis\\.", "internal.experiments.*.analysis.");
   }
 
-  private static int layer(String name) {
-    return facade(name).isPresent() ? Table.TOP : tabled(name);
+  private static int layer(Code code) {
+    return facade(code.name()).isPresent() ? Table.TOP : unlisted(code);
+  }
+
+  /**
+   * Entry points need no listing if they are deprecated, or in a higher module than their package.
+   */
+  private static int unlisted(Code code) {
+    int row = tabled(code.name());
+    boolean isAbovePackage =
+        !Table.ROWS.get(row).startsWith("| " + Sources.module(code.type()) + " |");
+    return code.isDeprecated() || isAbovePackage ? Table.TOP : row;
   }
 
   private static Optional<String> facade(String name) {
@@ -123,29 +156,34 @@ final class LayersTest {
         rest -> rest.substring(0, Math.max(0, rest.lastIndexOf('.'))));
   }
 
-  private static Map<String, Integer> layers() {
-    List<String> rows =
-        lines("../docs/architecture.md")
-            .dropWhile(line -> !line.startsWith("| Layer |"))
-            .takeWhile(line -> line.startsWith("|"))
-            .skip(2)
-            .toList();
-    Map<String, Integer> layers = new HashMap<>();
-    for (int i = 0; i < rows.size(); i++) {
-      int layer = rows.size() - 1 - i;
-      Pattern.compile("`([^`]+)`")
-          .matcher(rows.get(i))
-          .results()
-          .forEach(name -> layers.put(name.group(1), layer));
-    }
-    return layers;
-  }
-
   private static Stream<String> lines(String file) {
     try {
       return Files.readAllLines(Path.of(file)).stream();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  private static List<String> rows() {
+    List<String> rows =
+        lines("../docs/architecture.md")
+            .dropWhile(line -> !line.startsWith("| Module | Layer |"))
+            .takeWhile(line -> line.startsWith("|"))
+            .skip(2)
+            .collect(Collectors.toCollection(ArrayList::new));
+    Collections.reverse(rows);
+    return rows;
+  }
+
+  private static Map<String, Integer> layers(List<String> rows) {
+    Map<String, Integer> layers = new HashMap<>();
+    for (int i = 0; i < rows.size(); i++) {
+      int layer = i;
+      Pattern.compile("`([^`]+)`")
+          .matcher(rows.get(i))
+          .results()
+          .forEach(name -> layers.put(name.group(1), layer));
+    }
+    return layers;
   }
 }

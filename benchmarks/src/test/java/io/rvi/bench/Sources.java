@@ -1,0 +1,28 @@
+package io.rvi.bench;
+
+import com.tngtech.archunit.core.domain.JavaClass;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+
+/** Tells which module of the harness a class is from. */
+final class Sources {
+  private Sources() {}
+
+  /** The module: {@code lab}, {@code analysis} or {@code benchmarks}. */
+  static String module(JavaClass type) {
+    String location = type.getSource().orElseThrow().getUri().toString();
+    return Stream.of("lab", "analysis")
+        .filter(name -> location.contains("/benchmarks/" + name + "/target/"))
+        .findAny()
+        .orElse("benchmarks");
+  }
+
+  /** The source file of a top-level class. */
+  static Path file(JavaClass type) {
+    String module = module(type);
+    return Path.of(
+        module.equals("benchmarks") ? "." : module,
+        "src/main/java",
+        type.getName().replace('.', '/') + ".java");
+  }
+}
