@@ -11,6 +11,6 @@
   <logger name="org.apache.curator" level="OFF"/>
   <logger name="org.apache.zookeeper.ClientCnxn" level="OFF"/>
   <!-- Says when clusters do not fit into memory together. -->
-  <logger name="io.rvi.bench.internal.trial.Room" level="WARN"/>
+  <logger name="io.rvi.bench.internal.trial.MemoryBudget" level="WARN"/>
   <root level="ERROR"><appender-ref ref="stderr"/></root>
 </configuration>

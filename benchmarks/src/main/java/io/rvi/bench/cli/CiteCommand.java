@@ -21,7 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Prints a citation. */
 @Command(description = "Print a citation for a bundle or figure.")
 final class CiteCommand implements Callable<Integer> {
-  @Mixin private ShelfOptions options = new ShelfOptions();
+  @Mixin private BundleOptions options = new BundleOptions();
 
   @Parameters(
       paramLabel = "ID",
@@ -47,7 +47,7 @@ final class CiteCommand implements Callable<Integer> {
   @Override
   public Integer call() throws BundleException, NoSuchBundleException {
     Citation.Style chosen = style();
-    Found found = Found.of(options.shelf(), name);
+    ResolvedId found = ResolvedId.of(options.shelf(), name);
     List<String> findings = BundleText.verify(found.bundle(), context.terminal());
     if (!findings.isEmpty()) {
       throw new CliException(
@@ -63,7 +63,7 @@ final class CiteCommand implements Callable<Integer> {
     return ExitCode.FINE;
   }
 
-  private String asJson(Found found, String text) throws BundleException {
+  private String asJson(ResolvedId found, String text) throws BundleException {
     ObjectNode node = Json.object();
     BundleText.describe(found.bundle(), node.putObject("bundle"));
     CitedFigure figure = found.figure();

@@ -64,13 +64,13 @@ final class Cli {
       return commandLine.execute(arguments.toArray(new String[0]));
     } catch (RuntimeException | Error e) {
       // picocli hands exceptions to Failures itself, but not errors such as a missing class.
-      return new Failures(terminal).report(e, rest.contains("--verbose"));
+      return new ErrorReporter(terminal).report(e, rest.contains("--verbose"));
     }
   }
 
   CommandLine commandLine() {
     Terminal terminal = context.terminal();
-    Failures failures = new Failures(terminal);
+    ErrorReporter failures = new ErrorReporter(terminal);
     CommandLine commandLine =
         new CommandLine(new RootCommand())
             .addSubcommand("run", new RunCommand(context))
@@ -101,7 +101,7 @@ final class Cli {
             CommandLine.Help.defaultColorScheme(terminal.hasColour() ? Ansi.ON : Ansi.OFF))
         .setUsageHelpWidth(Math.min(Math.max(terminal.columns(), 60), 120))
         .setUsageHelpLongOptionsMaxWidth(32)
-        .registerConverter(Path.class, Failures::path)
+        .registerConverter(Path.class, ErrorReporter::path)
         .setExecutionExceptionHandler(failures)
         .setParameterExceptionHandler(failures);
   }

@@ -31,7 +31,7 @@ import tools.jackson.databind.node.ObjectNode;
           + " more than 10 %% from 1, equivalent if it is within 10 %%, otherwise inconclusive."
     })
 final class CompareCommand implements Callable<Integer> {
-  @Mixin private ShelfOptions options = new ShelfOptions();
+  @Mixin private BundleOptions options = new BundleOptions();
 
   @Parameters(index = "0", paramLabel = "A", description = "A bundle's directory or id.")
   private String first = "";

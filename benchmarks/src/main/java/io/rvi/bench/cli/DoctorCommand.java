@@ -2,7 +2,7 @@ package io.rvi.bench.cli;
 
 import io.rvi.bench.cli.internal.Context;
 import io.rvi.bench.cli.internal.ExitCode;
-import io.rvi.bench.cli.internal.checks.Checkup;
+import io.rvi.bench.cli.internal.checks.PreflightChecks;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.lab.internal.fleet.Fleet;
 import io.rvi.bench.result.Json;
@@ -30,10 +30,10 @@ final class DoctorCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     RunConfig config = options.read(context);
-    List<Checkup.Result> results;
+    List<PreflightChecks.Result> results;
     Fleet fleet = RunHosts.connect(config, context);
     try (fleet) {
-      results = new Checkup(config, context).results();
+      results = new PreflightChecks(config, context).results();
     }
     if (json) {
       ArrayNode nodes = Json.object().putArray("checks");
@@ -52,7 +52,7 @@ final class DoctorCommand implements Callable<Integer> {
                   .terminal()
                   .print(result.grade() + "  " + result.check() + ": " + result.text()));
     }
-    return results.stream().anyMatch(result -> result.grade() == Checkup.Grade.UNFIT)
+    return results.stream().anyMatch(result -> result.grade() == PreflightChecks.Grade.UNFIT)
         ? ExitCode.MACHINE
         : ExitCode.FINE;
   }

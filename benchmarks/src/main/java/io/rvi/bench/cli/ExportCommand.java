@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
           + " to one file. omb-strict omits the fields that OMB's Java reader rejects."
     })
 final class ExportCommand implements Callable<Integer> {
-  @Mixin private ShelfOptions options = new ShelfOptions();
+  @Mixin private BundleOptions options = new BundleOptions();
 
   @Parameters(paramLabel = "BUNDLE", description = "A bundle's directory or id, or rvi:<hex>.")
   private String name = "";

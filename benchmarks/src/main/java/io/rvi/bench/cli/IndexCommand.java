@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
 /** Writes the index of a directory of bundles. */
 @Command(description = "Rebuild the index of a results directory, or mark bundles as superseded.")
 final class IndexCommand implements Callable<Integer> {
-  @Mixin private ShelfOptions options = new ShelfOptions();
+  @Mixin private BundleOptions options = new BundleOptions();
 
   @Option(
       names = "--supersede",

@@ -24,7 +24,7 @@ public final class JmhLauncher {
       return terminal.finish(
           new JmhCommand(terminal.out(), terminal.err()).run(options, System.getenv()));
     } catch (ConfigException e) {
-      return new Failures(terminal).report(e, false);
+      return new ErrorReporter(terminal).report(e, false);
     }
   }
 
@@ -34,7 +34,7 @@ public final class JmhLauncher {
       return new JmhCommand(terminal.out(), terminal.err())
           .runWithBundle(options, context.environment(), VersionProvider.version());
     } catch (BundleException e) {
-      return new Failures(terminal).report(e, false);
+      return new ErrorReporter(terminal).report(e, false);
     } catch (IOException e) {
       terminal.complain("JMH: " + e.getMessage());
       return ExitCode.INTERNAL;

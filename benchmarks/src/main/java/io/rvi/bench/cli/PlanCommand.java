@@ -9,7 +9,7 @@ import io.rvi.bench.experiment.Prediction;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.internal.engine.Trial;
-import io.rvi.bench.internal.trial.Room;
+import io.rvi.bench.internal.trial.MemoryBudget;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.report.RunJson;
 import java.time.Duration;
@@ -44,7 +44,7 @@ final class PlanCommand implements Callable<Integer> {
     run.notes().forEach(note -> terminal.say("note: " + note));
     if (run.config().topology() != Topology.HOSTS) {
       new MemoryCheck(run)
-          .pairing(Room.here())
+          .pairing(MemoryBudget.here())
           .ifPresent(poor -> terminal.say("note: " + poor.text()));
     }
     List<String> hosts = RunHosts.lines(run, context);

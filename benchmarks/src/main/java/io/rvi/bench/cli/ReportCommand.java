@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
 /** Makes a bundle's report again. */
 @Command(description = "Print or regenerate a bundle's report.")
 final class ReportCommand implements Callable<Integer> {
-  @Mixin private ShelfOptions options = new ShelfOptions();
+  @Mixin private BundleOptions options = new BundleOptions();
 
   @Parameters(paramLabel = "BUNDLE", description = "A bundle's directory or id, or rvi:<hex>.")
   private String name = "";

@@ -30,7 +30,7 @@ import picocli.CommandLine.ScopeType;
       "7 run invalid, 8 verification failed, 130 interrupted."
     })
 final class RootCommand {
-  /** Read by {@link Failures} from the parsed arguments. */
+  /** Read by {@link ErrorReporter} from the parsed arguments. */
   @Option(
       names = "--verbose",
       scope = ScopeType.INHERIT,

@@ -1,7 +1,7 @@
 package io.rvi.bench.cli;
 
 import io.rvi.bench.cli.internal.Context;
-import io.rvi.bench.cli.internal.checks.Checkup;
+import io.rvi.bench.cli.internal.checks.PreflightChecks;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.internal.engine.resume.Journal;
 import io.rvi.bench.lab.internal.fleet.Fleet;
@@ -55,7 +55,7 @@ final class RunCommand implements Callable<Integer> {
       throws IOException, StartException, InterruptedException, NoSuchBundleException {
     Fleet fleet = RunHosts.connect(config, context);
     try (fleet) {
-      new Checkup(config, context).requireFit(context.terminal());
+      new PreflightChecks(config, context).requireFit(context.terminal());
       RunSession session = new RunSession(context, config, options.file());
       return interrupted == null ? session.run(json) : session.resume(interrupted, json);
     }

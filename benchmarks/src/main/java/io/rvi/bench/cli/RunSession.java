@@ -3,7 +3,7 @@ package io.rvi.bench.cli;
 import io.rvi.bench.analysis.internal.CellFilter;
 import io.rvi.bench.analysis.internal.RunData;
 import io.rvi.bench.analysis.internal.engine.RunReport;
-import io.rvi.bench.analysis.internal.engine.Verdict;
+import io.rvi.bench.analysis.internal.engine.RunVerdict;
 import io.rvi.bench.cli.internal.CliException;
 import io.rvi.bench.cli.internal.Context;
 import io.rvi.bench.cli.internal.ExitCode;
@@ -62,7 +62,7 @@ final class RunSession {
   private final ParitySheet parity;
   private final PlannedRun planned;
   private final List<Trial> trials;
-  private final WorkPlace workPlace;
+  private final WorkDirectory workPlace;
   private @Nullable Path bundle;
   private @Nullable FleetRecord hosts;
 
@@ -73,7 +73,7 @@ final class RunSession {
     this.parity = ParitySheet.of(config, context.backends());
     this.planned = PlanDraft.plan(config);
     this.trials = JmhTrials.after(planned);
-    this.workPlace = new WorkPlace(config.work());
+    this.workPlace = new WorkDirectory(config.work());
   }
 
   /**
@@ -206,8 +206,8 @@ final class RunSession {
               spec -> PlannedRun.tune(config, spec),
               (step, name) -> writer.raw(RunData.place(step.name(), step.fork()) + name));
       journal.finished().forEach(runner::restore);
-      Interruption interruption =
-          new Interruption(context.terminal(), writer, runner::findings, progress, workPlace);
+      ShutdownHandler interruption =
+          new ShutdownHandler(context.terminal(), writer, runner::findings, progress, workPlace);
 
       interruption.arm();
       try {
@@ -216,7 +216,7 @@ final class RunSession {
       } catch (CliException e) {
         // Resuming would run the benchmark again and hide its lost records. Any other failure is
         // recorded as the cause of the interruption.
-        if (e.exitCode() == ExitCode.SAFETY && !Interruption.isProcessEnding()) {
+        if (e.exitCode() == ExitCode.SAFETY && !ShutdownHandler.isProcessEnding()) {
           journal.delete();
         }
         throw e;
@@ -252,7 +252,7 @@ final class RunSession {
     RunData run = new RunData(plan, findings, writer.directory());
 
     String digest = BundleCloser.seal(writer, run);
-    Verdict verdict = BundleCloser.judge(run, config, hosts);
+    RunVerdict verdict = BundleCloser.judge(run, config, hosts);
     Optional.ofNullable(lost)
         .flatMap(RemoteHost::loss)
         .ifPresent(why -> verdict.add(Severity.INVALID, why));
@@ -287,7 +287,7 @@ final class RunSession {
     return ExitCode.of(verdict);
   }
 
-  private void conclude(Verdict verdict, BundleWriter writer) {
+  private void conclude(RunVerdict verdict, BundleWriter writer) {
     Terminal terminal = context.terminal();
     for (String line : verdict.lines()) {
       TextRenderer.wrap(line, RunProgress.width(terminal)).forEach(terminal::say);

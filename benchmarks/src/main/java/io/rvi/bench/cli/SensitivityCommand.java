@@ -4,7 +4,7 @@ import io.rvi.bench.analysis.internal.DecisionTables;
 import io.rvi.bench.cli.internal.Context;
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.cli.internal.Terminal;
-import io.rvi.bench.cli.internal.checks.Checkup;
+import io.rvi.bench.cli.internal.checks.PreflightChecks;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.config.internal.OneJvm;
@@ -70,7 +70,7 @@ final class SensitivityCommand implements Callable<Integer> {
     for (RunConfig config : configs) {
       Fleet fleet = connect(config);
       try (fleet) {
-        new Checkup(config, context).requireFit(context.terminal());
+        new PreflightChecks(config, context).requireFit(context.terminal());
       }
     }
     List<Ratio> ratios = new ArrayList<>();

@@ -37,7 +37,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class ShowCommand implements Callable<Integer> {
   private static final int REASONS_MAX = 2;
 
-  @Mixin private ShelfOptions options = new ShelfOptions();
+  @Mixin private BundleOptions options = new BundleOptions();
 
   @Parameters(
       arity = "0..1",
@@ -63,7 +63,7 @@ final class ShowCommand implements Callable<Integer> {
       list(options.shelf());
       return ExitCode.FINE;
     }
-    Found found = Found.of(options.shelf(), name);
+    ResolvedId found = ResolvedId.of(options.shelf(), name);
     CitedFigure figure = found.figure();
     if (figure != null) {
       showFigure(found.bundle(), figure);

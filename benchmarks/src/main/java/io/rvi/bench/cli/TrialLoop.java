@@ -47,7 +47,7 @@ final class TrialLoop {
         return before;
       }
       // The shutdown hooks kill the nodes, and that must not be kept as the trial's result.
-      if (Interruption.isProcessEnding()) {
+      if (ShutdownHandler.isProcessEnding()) {
         return before;
       }
       Findings added = runner.since(before);

@@ -25,7 +25,7 @@ import tools.jackson.databind.node.ObjectNode;
           + " data, and checks the index. Without arguments, checks every bundle in the directory."
     })
 final class VerifyCommand implements Callable<Integer> {
-  @Mixin private ShelfOptions options = new ShelfOptions();
+  @Mixin private BundleOptions options = new BundleOptions();
 
   @Parameters(
       arity = "0..*",

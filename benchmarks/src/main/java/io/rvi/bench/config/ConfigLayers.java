@@ -13,7 +13,7 @@ import io.rvi.bench.config.internal.UserPaths;
 import io.rvi.bench.config.internal.Variables;
 import io.rvi.bench.config.internal.WorkloadKeys;
 import io.rvi.bench.config.internal.YamlNode;
-import io.rvi.bench.experiment.internal.cell.Support;
+import io.rvi.bench.experiment.internal.cell.BackendSupport;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.lab.internal.backend.BackendPath;
 import io.rvi.spi.CommonSettings;
@@ -144,7 +144,7 @@ final class ConfigLayers implements HostKeys.Values {
         && harmless.containsAll(given.keySet())
         && all.stream()
             .filter(one -> value(RunKeys.BACKEND).contains(one.name()))
-            .allMatch(one -> new Support(one).lacks(Topology.EMBEDDED).isEmpty());
+            .allMatch(one -> new BackendSupport(one).lacks(Topology.EMBEDDED).isEmpty());
   }
 
   /** A reference backend that is not selected must not make a key of another ambiguous. */

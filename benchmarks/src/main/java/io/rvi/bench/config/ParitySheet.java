@@ -3,8 +3,8 @@ package io.rvi.bench.config;
 import io.rvi.api.Flush;
 import io.rvi.bench.config.internal.EffectiveSettings;
 import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.internal.cell.BackendSupport;
 import io.rvi.bench.experiment.internal.cell.LabZooKeeper;
-import io.rvi.bench.experiment.internal.cell.Support;
 import io.rvi.bench.lab.JvmSpec;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.lab.internal.backend.BackendPath;
@@ -82,7 +82,7 @@ public record ParitySheet(List<Row> rows) {
     List<Statement> statements =
         BackendPath.addTo(backends).stream()
             .filter(backend -> config.grid().backends().contains(backend.name()))
-            .filter(backend -> runs(config, new Support(backend)))
+            .filter(backend -> runs(config, new BackendSupport(backend)))
             .map(backend -> Statement.of(config, backend))
             .toList();
     List<Row> rows = new ArrayList<>();
@@ -129,7 +129,7 @@ public record ParitySheet(List<Row> rows) {
     return SyncLimit.ticks(settings, tickMs) * tickMs + "ms";
   }
 
-  private static boolean runs(RunConfig config, Support support) {
+  private static boolean runs(RunConfig config, BackendSupport support) {
     return support.lacks(config.topology()).isEmpty()
         && !support.among(config.grid().flushes()).isEmpty();
   }
@@ -208,7 +208,7 @@ public record ParitySheet(List<Row> rows) {
     }
 
     boolean has(Cell.Trait trait) {
-      return Support.traits(backend).contains(trait);
+      return BackendSupport.traits(backend).contains(trait);
     }
 
     /**
@@ -234,7 +234,7 @@ public record ParitySheet(List<Row> rows) {
     // A single node has no failure to detect.
     List<Integer> all = EffectiveSettings.nodeCounts(config);
     List<Integer> counts = all.stream().filter(nodes -> nodes > 1 || all.size() == 1).toList();
-    for (Flush flush : new Support(backend).among(config.grid().flushes())) {
+    for (Flush flush : new BackendSupport(backend).among(config.grid().flushes())) {
       Settings settings = given.with(CommonSettings.FLUSH, flush);
       for (int nodes : counts) {
         backend

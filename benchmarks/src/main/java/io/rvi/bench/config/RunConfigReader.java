@@ -5,7 +5,7 @@ import io.rvi.bench.config.internal.HostKeys;
 import io.rvi.bench.config.internal.KeyChecks;
 import io.rvi.bench.config.internal.Problems;
 import io.rvi.bench.config.internal.WorkloadKeys;
-import io.rvi.bench.experiment.internal.cell.Support;
+import io.rvi.bench.experiment.internal.cell.BackendSupport;
 import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.internal.engine.HostLimits;
 import io.rvi.bench.lab.Topology;
@@ -186,7 +186,7 @@ public final class RunConfigReader {
       String name = backend.name();
       try {
         for (Grid.Point point : config.grid().points()) {
-          if (new Support(backend).lacks(point.flush()).isPresent()) {
+          if (new BackendSupport(backend).lacks(point.flush()).isPresent()) {
             continue;
           }
 

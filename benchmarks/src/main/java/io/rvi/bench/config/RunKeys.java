@@ -43,7 +43,7 @@ public final class RunKeys {
           "isr, raft",
           "Backends to run, at most six.",
           // Charts have six distinguishable styles.
-          names -> names.size() > 6 ? "must be at most six" : KeyChecks.complainOfList(names));
+          names -> names.size() > 6 ? "must be at most six" : KeyChecks.validateList(names));
 
   static final String NO_PATH = "none";
 
@@ -53,7 +53,7 @@ public final class RunKeys {
           KeyChecks.listOf(SettingType.TEXT),
           NO_PATH,
           "Jars, directories of jars or class directories that hold further backends.",
-          KeyChecks::complainOfList);
+          KeyChecks::validateList);
 
   static final Setting<List<String>> ALLOW =
       new Setting<>(
@@ -62,7 +62,7 @@ public final class RunKeys {
           NOTHING,
           "Settings that may differ between backends, such as linger. An allowed"
               + " difference marks the run DEGRADED; any other is an error.",
-          RunKeys::complainOfAllowed);
+          RunKeys::validateAllowed);
 
   static final Setting<List<Integer>> REPLICAS =
       KeyChecks.counts("replicas", "1, 3", "Replica counts to measure.");
@@ -73,7 +73,7 @@ public final class RunKeys {
           KeyChecks.listOf(SettingType.oneOf(Flush.class)),
           "none",
           "Flush classes: none, group or each. The first runs at every replica count.",
-          KeyChecks::complainOfList);
+          KeyChecks::validateList);
 
   static final Setting<List<Integer>> FLUSH_REPLICAS =
       KeyChecks.counts(
@@ -160,7 +160,7 @@ public final class RunKeys {
           SettingType.TEXT,
           OWN_ZOOKEEPER,
           "ZooKeeper ensemble as host:port[,host:port][/chroot], or own to start one for the run.",
-          RunKeys::complainOfZooKeeper);
+          RunKeys::validateZooKeeper);
 
   static final Setting<Long> NODE_HEAP =
       new Setting<>(
@@ -230,7 +230,7 @@ public final class RunKeys {
         .orElse(SettingType.NAME.parse(typed));
   }
 
-  private static String complainOfAllowed(List<String> items) {
+  private static String validateAllowed(List<String> items) {
     List<String> known =
         Arrays.stream(ParityItem.values())
             .filter(item -> !item.isInherent())
@@ -241,10 +241,10 @@ public final class RunKeys {
         .filter(item -> !known.contains(item) && !items.equals(List.of(NOTHING)))
         .findFirst()
         .map(item -> "no item \"" + item + "\"" + Settings.suggestion(item, known))
-        .orElseGet(() -> KeyChecks.complainOfList(items));
+        .orElseGet(() -> KeyChecks.validateList(items));
   }
 
-  private static String complainOfZooKeeper(String text) {
+  private static String validateZooKeeper(String text) {
     if (text.equals(OWN_ZOOKEEPER)) {
       return "";
     }

@@ -1,7 +1,7 @@
 package io.rvi.bench.jmh;
 
 import io.rvi.bench.analysis.internal.RunData;
-import io.rvi.bench.analysis.internal.engine.Verdict;
+import io.rvi.bench.analysis.internal.engine.RunVerdict;
 import io.rvi.bench.config.ConfigFile;
 import io.rvi.bench.config.ParitySheet;
 import io.rvi.bench.config.RunConfig;
@@ -79,13 +79,13 @@ final class JmhBundle {
   }
 
   /** Stores JMH's results and closes the bundle. */
-  Verdict close(String json, Consumer<String> notes) throws IOException {
+  RunVerdict close(String json, Consumer<String> notes) throws IOException {
     writer.add(Section.RAW, JmhPlan.FILE, json);
     RunData run =
         new RunData(
             planned.plan(), new Findings(List.of(), List.of(), List.of(), true), directory());
     String digest = BundleCloser.seal(writer, run);
-    Verdict verdict = BundleCloser.judge(run, planned.config(), hosts);
+    RunVerdict verdict = BundleCloser.judge(run, planned.config(), hosts);
     List<String> circumstances = new ArrayList<>(planned.deviations().labels(cell -> true));
     circumstances.addAll(planned.plan().circumstances());
     BundleCloser.close(writer, digest, run, verdict, circumstances);

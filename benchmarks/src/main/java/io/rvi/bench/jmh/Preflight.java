@@ -8,7 +8,7 @@ import io.rvi.bench.config.internal.Problems;
 import io.rvi.bench.config.internal.WorkloadKeys;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.OutageEvent;
-import io.rvi.bench.experiment.internal.cell.Support;
+import io.rvi.bench.experiment.internal.cell.BackendSupport;
 import io.rvi.bench.internal.engine.HostRoles;
 import io.rvi.bench.internal.experiments.jmh.analysis.Combination;
 import io.rvi.bench.internal.experiments.outage.analysis.OutageAnalysis;
@@ -103,7 +103,7 @@ final class Preflight {
   private void checkClusters() {
     for (String name : values("backend")) {
       LogBackend backend = Lab.backend(name);
-      Support support = new Support(backend);
+      BackendSupport support = new BackendSupport(backend);
       checkSupport(support);
       for (String text : values(SettingsParameter.NAME)) {
         Map<String, String> given = ClusterParams.settingsOf(name, text);
@@ -119,7 +119,7 @@ final class Preflight {
     }
   }
 
-  private void checkSupport(Support support) {
+  private void checkSupport(BackendSupport support) {
     String name = support.backend().name();
     for (String topology : values("topology")) {
       refuse(

@@ -7,11 +7,11 @@ import io.rvi.bench.lab.internal.host.Firewall;
 import io.rvi.bench.lab.internal.host.Host;
 import io.rvi.bench.lab.internal.host.LocalHost;
 import io.rvi.bench.lab.internal.host.NativeLibraries;
-import io.rvi.bench.lab.internal.rpc.Callee;
+import io.rvi.bench.lab.internal.rpc.RpcServer;
 import io.rvi.bench.lab.internal.rpc.Wire;
 import io.rvi.bench.lab.internal.server.HostLaunchers;
+import io.rvi.bench.lab.internal.ssh.SetupStage;
 import io.rvi.bench.lab.internal.ssh.SshSession;
-import io.rvi.bench.lab.internal.ssh.Stage;
 import io.rvi.spi.StartException;
 import java.io.BufferedOutputStream;
 import java.io.BufferedReader;
@@ -51,7 +51,7 @@ final class HostAgent {
       out.println(SshSession.failed(e.stage, String.valueOf(e.getMessage())));
     } catch (IOException | StartException | InterruptedException | RuntimeException e) {
       out.println(
-          SshSession.failed(Stage.WORK_DIRECTORY, e + "; set hostWork to another directory"));
+          SshSession.failed(SetupStage.WORK_DIRECTORY, e + "; set hostWork to another directory"));
     } finally {
       out.flush();
       // Watchdogs take care of whatever is left.
@@ -64,12 +64,12 @@ final class HostAgent {
     requireNativeLibraries(work);
     // Hosts may share a home directory, and must not take each other's runs for dead ones.
     Path base = work.resolve(address.getHostAddress());
-    Leftovers.clear(base);
+    StaleResources.clear(base);
     try (RunDirectory run = RunDirectory.create(base);
         Firewall firewall = sudo ? firewall(address) : null;
         LocalHost host = new LocalHost(address, firewall)) {
-      Callee callee =
-          new Callee(out)
+      RpcServer callee =
+          new RpcServer(out)
               .offer(Host.class, host)
               .offer(Survey.class, new LocalSurvey(host.place(run.path())))
               .offer(HostLaunchers.class, ProcessLauncher::guarded);
@@ -86,7 +86,7 @@ final class HostAgent {
     Optional<String> failure = NativeLibraries.failure();
     if (failure.isPresent()) {
       throw new Refusal(
-          Stage.WORK_DIRECTORY,
+          SetupStage.WORK_DIRECTORY,
           "cannot load native libraries from "
               + work
               + " ("
@@ -106,9 +106,9 @@ final class HostAgent {
       }
     } catch (IOException e) {
       throw new Refusal(
-          Stage.DATA_ADDRESS, "cannot bind " + text + " (" + e.getMessage() + ")" + remedy);
+          SetupStage.DATA_ADDRESS, "cannot bind " + text + " (" + e.getMessage() + ")" + remedy);
     }
-    throw new Refusal(Stage.DATA_ADDRESS, text + " is not one IPv4 address" + remedy);
+    throw new Refusal(SetupStage.DATA_ADDRESS, text + " is not one IPv4 address" + remedy);
   }
 
   private static Firewall firewall(InetAddress address) throws IOException {
@@ -117,7 +117,7 @@ final class HostAgent {
     } catch (LabException e) {
       String why = String.valueOf(e.getMessage()).lines().reduce((first, last) -> last).orElse("");
       throw new Refusal(
-          Stage.FIREWALL,
+          SetupStage.FIREWALL,
           "cannot use nftables ("
               + why
               + "); install nftables and allow \"sudo -n nft\", or set hostSudo=false");
@@ -128,9 +128,9 @@ final class HostAgent {
   private static final class Refusal extends IOException {
     private static final long serialVersionUID = 1;
 
-    private final Stage stage;
+    private final SetupStage stage;
 
-    Refusal(Stage stage, String message) {
+    Refusal(SetupStage stage, String message) {
       super(message);
       this.stage = stage;
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rvi.bench.analysis.internal.RunData;
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.experiment.LoadFinding;
-import io.rvi.bench.internal.experiments.distance.analysis.AtDistance;
+import io.rvi.bench.internal.experiments.distance.analysis.DistanceFigures;
 import io.rvi.bench.report.RunJson;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleShelf;
@@ -73,7 +73,7 @@ final class DistanceRunTest {
     Bundle bundle = Bundle.open(new BundleShelf(results).directories().get(0));
 
     // Lower bounds that follow from the delays, whatever the machine's speed.
-    assertThat(AtDistance.of(run(bundle)))
+    assertThat(DistanceFigures.of(run(bundle)))
         .satisfiesExactly(
             near -> assertMedianAbove(0.3, near, bundle),
             far -> assertMedianAbove(40, far, bundle));
@@ -98,7 +98,8 @@ final class DistanceRunTest {
   }
 
   /** A stall of the machine can saturate a load, which withholds its figure but not its times. */
-  private static void assertMedianAbove(double ms, AtDistance row, Bundle bundle) throws Exception {
+  private static void assertMedianAbove(double ms, DistanceFigures row, Bundle bundle)
+      throws Exception {
     LoadFinding load = row.byFork().values().iterator().next();
     double medianMs = load.p50().valueNs() / 1e6;
     FigureId id = new FigureId("distance", "isr-n3-none-1024", row.distance().label() + ".p50");

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rvi.api.Flush;
 import io.rvi.bench.analysis.internal.DecisionTables;
 import io.rvi.bench.analysis.internal.RunData;
-import io.rvi.bench.analysis.internal.engine.Verdict;
+import io.rvi.bench.analysis.internal.engine.RunVerdict;
 import io.rvi.bench.cli.internal.Context;
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.cli.internal.Terminal;
@@ -54,7 +54,7 @@ final class FailedCellTest {
     DecisionTable table = DecisionTables.of(plan, RunJson.findings(RunJson.write(findings)));
     RunConfig config = config("flush=none");
 
-    Verdict verdict = BundleCloser.judge(new RunData(plan, findings, null), config, false);
+    RunVerdict verdict = BundleCloser.judge(new RunData(plan, findings, null), config, false);
 
     assertThat(verdict.validity()).isEqualTo(Validity.INVALID);
     assertThat(ExitCode.of(verdict)).isEqualTo(ExitCode.RUN_INVALID);

@@ -155,7 +155,7 @@ final class FaultsRunTest {
 
   @Test
   void shouldGiveTheLabsFailuresTheExitCodeOfWhatLedToThem() {
-    Failures failures = new Failures(terminal());
+    ErrorReporter failures = new ErrorReporter(terminal());
 
     assertThat(failures.report(new LabException("umount: busy"), false))
         .isEqualTo(ExitCode.MACHINE);

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.analysis.internal.RunData;
-import io.rvi.bench.analysis.internal.engine.Verdict;
+import io.rvi.bench.analysis.internal.engine.RunVerdict;
 import io.rvi.bench.cli.internal.Context;
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.cli.internal.Terminal;
@@ -122,7 +122,7 @@ final class RateRunTest {
 
     RateFinding failed = new RateFinding(CELL, 1, List.of(), "not level before 500/s");
 
-    Verdict verdict = judged(List.of(failed));
+    RunVerdict verdict = judged(List.of(failed));
 
     assertThat(verdict.validity()).isEqualTo(Validity.INVALID);
     assertThat(ExitCode.of(verdict)).isEqualTo(ExitCode.RUN_INVALID);
@@ -158,12 +158,12 @@ final class RateRunTest {
     return new Cli(new Context(terminal, environment, backends)).run(arguments);
   }
 
-  private static Verdict judged(List<RateFinding> sweeps) {
+  private static RunVerdict judged(List<RateFinding> sweeps) {
     Shape shape = new Shape(100, Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ZERO, 0);
     Plan plan = Plan.of("test", 1, 1, shape, List.of(), null);
     Findings found =
         new Findings(List.of(), List.of(), List.of(), List.of(), List.of(), sweeps, true);
-    Verdict verdict = new Verdict();
+    RunVerdict verdict = new RunVerdict();
     new RateAnalysis().judge(new RunData(plan, found, null), verdict);
     return verdict;
   }

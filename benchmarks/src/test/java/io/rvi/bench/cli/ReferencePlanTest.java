@@ -14,8 +14,8 @@ import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.SlowLevel;
 import io.rvi.bench.experiment.Step;
+import io.rvi.bench.experiment.internal.cell.BackendSupport;
 import io.rvi.bench.experiment.internal.cell.CellSettings;
-import io.rvi.bench.experiment.internal.cell.Support;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.jmh.JmhCommand;
@@ -205,8 +205,8 @@ final class ReferencePlanTest {
             "mysql skips leader-paused, leader-stop, rolling-restart",
             "mysql skips rate",
             "mysql skips slow");
-    assertThat(Support.of("mysql").lacks(Topology.HOSTS).orElseThrow()).contains("loopback");
-    assertThat(Support.of("etcd").lacks(Topology.HOSTS)).isEmpty();
+    assertThat(BackendSupport.of("mysql").lacks(Topology.HOSTS).orElseThrow()).contains("loopback");
+    assertThat(BackendSupport.of("etcd").lacks(Topology.HOSTS)).isEmpty();
   }
 
   @Test

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.analysis.internal.RunData;
 import io.rvi.bench.analysis.internal.engine.RunReport;
-import io.rvi.bench.analysis.internal.engine.Verdict;
+import io.rvi.bench.analysis.internal.engine.RunVerdict;
 import io.rvi.bench.cli.internal.Context;
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.cli.internal.Terminal;
@@ -87,7 +87,7 @@ final class RunOutputTest {
     assertThat(screen.toString(UTF_8).lines())
         .hasSameSizeAs(trials)
         .allMatch(line -> line.endsWith(failure));
-    Verdict verdict = new Verdict();
+    RunVerdict verdict = new RunVerdict();
     verdict.add(Severity.DEGRADED, "b");
     verdict.add(Severity.INVALID, "a");
     assertThat(verdict.lines()).containsExactly("INVALID:", "! a", "! b");
@@ -164,7 +164,7 @@ final class RunOutputTest {
 
   @Test
   void shouldCallACleanPreviewOneAndStoreItAsDegraded() {
-    Verdict verdict = new Verdict();
+    RunVerdict verdict = new RunVerdict();
     verdict.add(
         new Problem(Severity.DEGRADED, Problem.Scope.LOADS, null, "any", "PREVIEW, preset quick"));
 

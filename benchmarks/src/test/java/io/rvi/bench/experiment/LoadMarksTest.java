@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.api.Flush;
 import io.rvi.bench.analysis.internal.LoadFigures;
-import io.rvi.bench.internal.experiments.latency.analysis.Measured;
+import io.rvi.bench.internal.experiments.latency.analysis.UndisturbedPercentile;
 import io.rvi.bench.internal.experiments.rate.analysis.RateTables;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.LoadResult;
@@ -180,8 +180,10 @@ final class LoadMarksTest {
     CellFinding finding = new CellFinding(cell.name(), 0, load, null, null, null);
     Findings found = new Findings(List.of(finding), List.of(), List.of(), true);
 
-    assertThat(Measured.of(plan, found, cell, "p50", LoadFinding::p50).isSeen()).isEqualTo(isKept);
-    assertThat(Measured.of(plan, found, cell, "p99", LoadFinding::p99).isSeen()).isFalse();
+    assertThat(UndisturbedPercentile.of(plan, found, cell, "p50", LoadFinding::p50).isSeen())
+        .isEqualTo(isKept);
+    assertThat(UndisturbedPercentile.of(plan, found, cell, "p99", LoadFinding::p99).isSeen())
+        .isFalse();
   }
 
   private static String median(LoadFinding... loads) {

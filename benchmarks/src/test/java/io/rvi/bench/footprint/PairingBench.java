@@ -10,7 +10,7 @@ import io.rvi.bench.experiment.TrialException;
 import io.rvi.bench.experiment.internal.marks.SliceMarks;
 import io.rvi.bench.internal.trial.ClusterWarmUp;
 import io.rvi.bench.internal.trial.LoadedCluster;
-import io.rvi.bench.internal.trial.Together;
+import io.rvi.bench.internal.trial.PairedGroup;
 import io.rvi.bench.internal.trial.Topics;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.ClusterSpec;
@@ -135,7 +135,7 @@ public final class PairingBench {
       Warm other = new Warm(backend, 3, secondJvm);
       List<List<Double>> medians = List.of(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
       Map<Warm, String> failures =
-          Together.run(
+          PairedGroup.run(
               fork % 2 == 0 ? List.of(one, other) : List.of(other, one),
               order,
               set -> {
@@ -249,7 +249,7 @@ public final class PairingBench {
   }
 
   /** A cluster with a topic of each replica count, loaded on the widest. */
-  private final class Warm implements Together.Member {
+  private final class Warm implements PairedGroup.Member {
     private final String backend;
     private final int nodes;
     private final JvmSpec jvm;

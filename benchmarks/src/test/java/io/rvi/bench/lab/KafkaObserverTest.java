@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rvi.api.NodeId;
-import io.rvi.bench.lab.internal.Timings;
+import io.rvi.bench.lab.internal.Timeouts;
 import io.rvi.contract.FreePorts;
 import io.rvi.spi.ClientSpec;
 import io.rvi.spi.CommonSettings;
@@ -19,7 +19,7 @@ final class KafkaObserverTest {
   private final LogBackend kafka = Lab.backend("kafka");
   private final Settings shortDeadline =
       Settings.resolve(kafka.settings(), Map.of("producer.request.timeout.ms", "30000"))
-          .with(CommonSettings.REQUEST_DEADLINE, Timings.OBSERVER_WAIT);
+          .with(CommonSettings.REQUEST_DEADLINE, Timeouts.OBSERVER_WAIT);
 
   @Test
   void shouldConnectWithADeadlineBelowTheRunsRequestTimeout() {

@@ -17,7 +17,7 @@ import io.rvi.bench.internal.experiments.latency.analysis.LatencyVerdicts;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.OutcomeCounts;
 import io.rvi.bench.load.Percentile;
-import io.rvi.bench.report.internal.Described;
+import io.rvi.bench.report.internal.DescribedFigure;
 import io.rvi.bench.result.CitedFigure;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -73,7 +73,7 @@ final class LatencyVerdictsTest {
   private static String verdict(Findings findings, String id) {
     return new LatencyVerdicts(PLAN, findings)
         .figures(DecisionTables.of(PLAN, findings)).stream()
-            .map(Described::figure)
+            .map(DescribedFigure::figure)
             .filter(figure -> figure.id().toString().equals(id))
             .map(CitedFigure::note)
             .findFirst()
@@ -101,7 +101,7 @@ final class LatencyVerdictsTest {
 
     assertThat(verdicts.problems()).isEmpty();
     assertThat(verdicts.figures(DecisionTables.of(plan, findings)))
-        .map(Described::figure)
+        .map(DescribedFigure::figure)
         .map(figure -> figure.id() + " " + figure.note())
         .contains(
             "verdict/raft-n3-none-100/p50.against-isr slower",

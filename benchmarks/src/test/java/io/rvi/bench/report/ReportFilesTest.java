@@ -7,8 +7,8 @@ import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.experiment.RateTable;
 import io.rvi.bench.internal.experiments.rate.analysis.RateReporter;
-import io.rvi.bench.report.internal.Described;
-import io.rvi.bench.report.internal.FigureBook;
+import io.rvi.bench.report.internal.DescribedFigure;
+import io.rvi.bench.report.internal.FigureIndex;
 import io.rvi.bench.report.internal.Figures;
 import io.rvi.bench.report.internal.ReportData;
 import io.rvi.bench.result.Bundle;
@@ -113,7 +113,7 @@ final class ReportFilesTest {
 
   @Test
   void shouldDrawEveryFigureOfARunThatMeasuredItAndGiveItsData() throws Exception {
-    FigureBook book = new FigureBook(bundle.figures());
+    FigureIndex book = new FigureIndex(bundle.figures());
     for (String name :
         List.of(
             "tolerance",
@@ -161,7 +161,7 @@ final class ReportFilesTest {
         .contains("data-id=\"verdict/raft-n3-none-1024/p50.against-isr\"")
         .contains("data-id=\"verdict/isr-n3-none-1024/p50.against-itself\"");
     FigureId id = new FigureId("verdict", "raft-n3-none-1024", "p50.against-isr");
-    CitedFigure ratio = new FigureBook(bundle.figures()).find(id).orElseThrow();
+    CitedFigure ratio = new FigureIndex(bundle.figures()).find(id).orElseThrow();
     assertThat(ratio.note()).isEqualTo("slower");
     assertThat(Figures.hasInterval(ratio)).isTrue();
   }
@@ -185,7 +185,7 @@ final class ReportFilesTest {
         .anyMatch(line -> line.startsWith("isr-n3-none-1024,4000,false,2,0,2,not sustained,"))
         .anyMatch(line -> line.startsWith("isr-n3-none-1024,8000,false,0,0,0,,,,"));
     assertThat(bundle.read("derived/rate-trials.csv").lines()).hasSize(1 + 2 * 2 * 4);
-    FigureBook book = new FigureBook(bundle.figures());
+    FigureIndex book = new FigureIndex(bundle.figures());
     FigureId missed = new FigureId("rate", "isr-n3-none-1024", "8000.p50");
     assertThat(book.find(missed).orElseThrow().note()).isEqualTo("not tried: 4000/s was missed");
     FigureId sustained = new FigureId("rate", "isr-n3-none-1024", "sustained");
@@ -203,7 +203,7 @@ final class ReportFilesTest {
     List<RateTable.Row> rows = List.of(rate(1_000, 2, 0), rate(2_000, 2, 1), rate(5_000, 1, 0));
     List<CitedFigure> figures =
         new ArrayList<>(
-            Described.figures(RateReporter.figures(new RateTable(50, rows, List.of()))));
+            DescribedFigure.figures(RateReporter.figures(new RateTable(50, rows, List.of()))));
     figures.add(CitedFigure.of(FigureId.parse("rate/isr-n3-none-1024/sustained.bound"), 50, "ms"));
     ReportData empty = Samples.data(Samples.table(Samples.row("isr", 3, 2, 2)));
     ReportData data = Samples.data(empty.table(), figures, empty.conditions());
@@ -237,7 +237,7 @@ final class ReportFilesTest {
   void shouldNameEveryPercentileByWhatItHoldsAndRefuseThoseThatFewOperationsDoNotCarry()
       throws IOException {
     Bundle one = SharedRuns.of(1);
-    FigureBook book = new FigureBook(one.figures());
+    FigureIndex book = new FigureIndex(one.figures());
     List<Long> sorted = new ArrayList<>();
     OperationLines.read(
         one.directory().resolve("raw/isr-n3-none-1024/f00/latency.csv.gz"),

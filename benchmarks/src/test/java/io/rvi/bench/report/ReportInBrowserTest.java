@@ -2,7 +2,7 @@ package io.rvi.bench.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.report.internal.FigureBook;
+import io.rvi.bench.report.internal.FigureIndex;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.Json;
@@ -169,7 +169,7 @@ final class ReportInBrowserTest {
     int found = 0;
     for (CitedFigure figure : bundle.figures()) {
       String text = shown.get(figure.id().toString());
-      if (!FigureBook.isOfOneTrial(figure)) {
+      if (!FigureIndex.isOfOneTrial(figure)) {
         found++;
         assertThat(text)
             .as(figure.id().toString())

@@ -8,7 +8,7 @@ import io.rvi.bench.experiment.DecisionTable.Load;
 import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.experiment.DecisionTable.Tolerance;
 import io.rvi.bench.experiment.Figure;
-import io.rvi.bench.report.internal.FigureBook;
+import io.rvi.bench.report.internal.FigureIndex;
 import io.rvi.bench.report.internal.ReportData;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.Validity;
@@ -71,7 +71,7 @@ final class Samples {
     Qualifiers qualifiers = StoredReport.inferred(table, figures, conditions);
     return new ReportData(
         table,
-        new FigureBook(figures, qualifiers.pooled()),
+        new FigureIndex(figures, qualifiers.pooled()),
         MeaningFiles.inferred("{\"rules\": 2}", figures, conditions.standing().reasons()),
         qualifiers,
         "",

@@ -3,7 +3,7 @@ package io.rvi.bench.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.experiment.DecisionTable;
-import io.rvi.bench.report.internal.FigureBook;
+import io.rvi.bench.report.internal.FigureIndex;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
@@ -22,12 +22,12 @@ final class TraceTest {
   private static final Pattern NUMBER = Pattern.compile("\\d+(\\.\\d+)?");
 
   private static Bundle bundle;
-  private static FigureBook book;
+  private static FigureIndex book;
 
   @BeforeAll
   static void write() throws IOException {
     bundle = SharedRuns.of(10);
-    book = new FigureBook(bundle.figures());
+    book = new FigureIndex(bundle.figures());
   }
 
   @Test

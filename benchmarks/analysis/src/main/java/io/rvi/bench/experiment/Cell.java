@@ -2,7 +2,7 @@ package io.rvi.bench.experiment;
 
 import io.rvi.api.Flush;
 import io.rvi.bench.check.Payload;
-import io.rvi.bench.experiment.internal.cell.Support;
+import io.rvi.bench.experiment.internal.cell.BackendSupport;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
 import io.rvi.spi.CommonSettings;
@@ -150,7 +150,7 @@ public record Cell(
       return new Declaration(
           backend.protocol(Settings.resolve(backend.settings(), given)),
           backend.services().contains(Service.ZOOKEEPER),
-          Support.traits(backend));
+          BackendSupport.traits(backend));
     } catch (SettingException e) {
       // Starting the cluster reports the unknown backend or the bad setting.
       return new Declaration(ReplicationProtocol.UNDECLARED, false);

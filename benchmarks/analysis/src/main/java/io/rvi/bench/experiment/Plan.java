@@ -2,8 +2,8 @@ package io.rvi.bench.experiment;
 
 import io.rvi.bench.analysis.internal.Predictions;
 import io.rvi.bench.analysis.internal.Repetitions;
-import io.rvi.bench.analysis.internal.engine.Circumstances;
 import io.rvi.bench.analysis.internal.engine.Planner;
+import io.rvi.bench.analysis.internal.engine.RunConditions;
 import io.rvi.bench.analysis.internal.engine.StepOrder;
 import io.rvi.bench.load.Calibration;
 import java.util.ArrayList;
@@ -163,7 +163,7 @@ public record Plan(
 
   /** What all figures of the run are measured under, each a phrase. */
   public List<String> circumstances() {
-    return Circumstances.of(this);
+    return RunConditions.of(this);
   }
 
   /** The same plan, with what theory expects of each cell's latency on this machine. */

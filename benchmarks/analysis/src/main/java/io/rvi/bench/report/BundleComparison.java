@@ -4,7 +4,7 @@ import io.rvi.bench.analysis.internal.FewRepetitions;
 import io.rvi.bench.analysis.internal.Layouts;
 import io.rvi.bench.analysis.internal.engine.RunReport;
 import io.rvi.bench.internal.experiments.latency.analysis.ForkLatencies;
-import io.rvi.bench.report.internal.FigureBook;
+import io.rvi.bench.report.internal.FigureIndex;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.CitedFigure;
@@ -73,8 +73,8 @@ public record BundleComparison(List<String> differences, List<Row> rows) {
    * @throws BundleException when a file of one cannot be read
    */
   public static BundleComparison of(Bundle a, Bundle b) throws BundleException {
-    FigureBook first = new FigureBook(a.figures());
-    FigureBook second = new FigureBook(b.figures());
+    FigureIndex first = new FigureIndex(a.figures());
+    FigureIndex second = new FigureIndex(b.figures());
     Map<FigureId, double[]> firstForks = forks(a);
     Map<FigureId, double[]> secondForks = forks(b);
     List<Row> rows =

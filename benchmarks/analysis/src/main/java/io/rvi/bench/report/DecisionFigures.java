@@ -6,7 +6,7 @@ import io.rvi.bench.experiment.OutageTable;
 import io.rvi.bench.internal.experiments.latency.analysis.LatencyReporter;
 import io.rvi.bench.internal.experiments.outage.analysis.OutageColumns;
 import io.rvi.bench.internal.experiments.tolerance.analysis.ToleranceFigures;
-import io.rvi.bench.report.internal.Described;
+import io.rvi.bench.report.internal.DescribedFigure;
 import io.rvi.bench.result.CitedFigure;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,8 +28,8 @@ public final class DecisionFigures {
   public static List<CitedFigure> of(DecisionTable table, OutageTable outages) {
     List<CitedFigure> figures = new ArrayList<>();
     for (Row row : table.rows()) {
-      figures.addAll(Described.figures(LatencyReporter.rowFigures(row, percentile -> false)));
-      figures.addAll(Described.figures(ToleranceFigures.of(row)));
+      figures.addAll(DescribedFigure.figures(LatencyReporter.rowFigures(row, percentile -> false)));
+      figures.addAll(DescribedFigure.figures(ToleranceFigures.of(row)));
     }
     figures.addAll(OutageColumns.events().figures(outages.rows()));
     return List.copyOf(figures);

@@ -55,7 +55,7 @@ public final class Checker {
     if (!visit(this::collect)) {
       remarks.add("the history was cut short: events after its last are missing");
     }
-    Placements placements = new Placements(appends, violations);
+    CommittedRecords placements = new CommittedRecords(appends, violations);
     ReadRules readRules = new ReadRules(appends, placements, violations);
     ScanRules scanRules = new ScanRules(about, appends, placements, violations, remarks);
     visit(event -> observe(event, readRules, scanRules));

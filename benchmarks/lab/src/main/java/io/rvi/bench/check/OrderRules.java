@@ -5,13 +5,13 @@ import java.util.Arrays;
 
 /**
  * The order of the log against the order of time and of each producer's calls. One sweep over the
- * offsets, since {@link Placements} knows of each when it was known to be committed.
+ * offsets, since {@link CommittedRecords} knows of each when it was known to be committed.
  */
 final class OrderRules {
   private OrderRules() {}
 
   /** Checks the whole log. */
-  static void check(Appends appends, Placements placements, Violations violations) {
+  static void check(Appends appends, CommittedRecords placements, Violations violations) {
     long[] latest = new long[appends.producers()];
     Arrays.fill(latest, -1);
     for (int offset = 0; offset < placements.size(); offset++) {
@@ -24,7 +24,7 @@ final class OrderRules {
   }
 
   private static void checkTime(
-      Appends appends, Placements placements, Violations violations, long id, int offset) {
+      Appends appends, CommittedRecords placements, Violations violations, long id, int offset) {
     long known = placements.knownBefore(appends.sentNs(id));
     if (known > offset + 1) {
       violations.add(
@@ -41,7 +41,7 @@ final class OrderRules {
     }
   }
 
-  private static String describe(Appends appends, Placements placements, long offset) {
+  private static String describe(Appends appends, CommittedRecords placements, long offset) {
     long other = placements.at((int) offset);
     return other < 0 ? "" : ": " + appends.describe(other);
   }

@@ -10,7 +10,7 @@ import java.util.Map;
 /** Each read against itself, against the reader's one before, and against what was known. */
 final class ReadRules {
   private final Appends appends;
-  private final Placements placements;
+  private final CommittedRecords placements;
   private final Violations violations;
 
   /** What each reader has seen. */
@@ -29,7 +29,7 @@ final class ReadRules {
     }
   }
 
-  ReadRules(Appends appends, Placements placements, Violations violations) {
+  ReadRules(Appends appends, CommittedRecords placements, Violations violations) {
     this.appends = appends;
     this.placements = placements;
     this.violations = violations;

@@ -24,7 +24,7 @@ import java.util.Set;
 final class ScanRules {
   private final Begun about;
   private final Appends appends;
-  private final Placements placements;
+  private final CommittedRecords placements;
   private final Violations violations;
   private final List<String> remarks;
   private final Map<Integer, Scan> open = new HashMap<>();
@@ -60,7 +60,7 @@ final class ScanRules {
   ScanRules(
       Begun about,
       Appends appends,
-      Placements placements,
+      CommittedRecords placements,
       Violations violations,
       List<String> remarks) {
     this.about = about;

@@ -3,8 +3,8 @@ package io.rvi.bench.lab;
 import io.rvi.api.LogClient;
 import io.rvi.api.LogException;
 import io.rvi.api.TopicDescription;
-import io.rvi.bench.lab.internal.Closing;
-import io.rvi.bench.lab.internal.Timings;
+import io.rvi.bench.lab.internal.Cleanup;
+import io.rvi.bench.lab.internal.Timeouts;
 import io.rvi.spi.StartException;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,7 +67,7 @@ final class ClientRoster implements AutoCloseable {
   static Optional<TopicDescription> describe(LogClient client, String topic) {
     try {
       return Optional.of(
-          client.describe(topic).get(2 * Timings.OBSERVER_WAIT.toMillis(), TimeUnit.MILLISECONDS));
+          client.describe(topic).get(2 * Timeouts.OBSERVER_WAIT.toMillis(), TimeUnit.MILLISECONDS));
     } catch (ExecutionException e) {
       if (e.getCause() instanceof LogException) {
         return Optional.empty();
@@ -100,7 +100,7 @@ final class ClientRoster implements AutoCloseable {
       clients.clear();
       observer = null;
     }
-    Closing closing = new Closing();
+    Cleanup closing = new Cleanup();
     open.forEach(client -> closing.attempt(client::close));
     closing.finish("clients of " + cluster);
   }

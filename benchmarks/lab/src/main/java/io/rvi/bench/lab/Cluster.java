@@ -4,14 +4,14 @@ import io.rvi.api.LogClient;
 import io.rvi.api.NodeId;
 import io.rvi.api.TopicDescription;
 import io.rvi.bench.lab.internal.Addresses;
-import io.rvi.bench.lab.internal.Closing;
+import io.rvi.bench.lab.internal.Cleanup;
 import io.rvi.bench.lab.internal.Placement;
 import io.rvi.bench.lab.internal.RunDirectory;
-import io.rvi.bench.lab.internal.Timings;
-import io.rvi.bench.lab.internal.host.Place;
-import io.rvi.bench.lab.internal.server.Slot;
+import io.rvi.bench.lab.internal.Timeouts;
+import io.rvi.bench.lab.internal.host.HostDirectory;
+import io.rvi.bench.lab.internal.server.ParallelStart;
+import io.rvi.bench.lab.internal.server.ServerSlot;
 import io.rvi.bench.lab.internal.server.SlowStarts;
-import io.rvi.bench.lab.internal.server.Starting;
 import io.rvi.spi.ClientSpec;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Endpoint;
@@ -54,19 +54,19 @@ public final class Cluster implements AutoCloseable {
   private final Consumer<Cluster> onClose;
   private final NodeDirectories directories;
   private final ClientRoster clients;
-  private final Wires wires;
+  private final ClusterNetwork wires;
   private final Placement placement;
 
   /** The cluster whose JVMs run this one's nodes too; null if they have their own. */
   private final @Nullable Cluster host;
 
   // Filled by startAll before anyone else sees the cluster.
-  private final Map<NodeId, Slot> nodes = new ConcurrentSkipListMap<>();
+  private final Map<NodeId, ServerSlot> nodes = new ConcurrentSkipListMap<>();
   private final Map<NodeId, Endpoint> endpoints = new ConcurrentSkipListMap<>();
   private volatile @Nullable ZooKeeperEnsemble zooKeeper;
 
   private final @Nullable ExternalServers external;
-  private final List<Slot> coordinators = new CopyOnWriteArrayList<>();
+  private final List<ServerSlot> coordinators = new CopyOnWriteArrayList<>();
   private boolean closed;
 
   Cluster(
@@ -91,7 +91,7 @@ public final class Cluster implements AutoCloseable {
     this.placement = placement;
     this.clients = new ClientRoster(name);
     this.onClose = onClose;
-    this.wires = new Wires(spec, directory, placement);
+    this.wires = new ClusterNetwork(spec, directory, placement);
     this.host = host;
     Launcher own = Launcher.of(spec, directory, classArchive, placement, wires);
     this.launcher = host == null ? own : new GuestLauncher(host, own);
@@ -130,12 +130,12 @@ public final class Cluster implements AutoCloseable {
       var unused = nodeSpec(id);
       nodes.put(
           id,
-          new Slot(
+          new ServerSlot(
               id.toString(),
               () -> SlowStarts.retried(() -> launcher.node(backend, nodeSpec(id)), serviceRuns),
               up -> wires.changed(Party.node(id), up)));
     }
-    Starting.all(List.copyOf(nodes.values()));
+    ParallelStart.all(List.copyOf(nodes.values()));
   }
 
   private void startExternal(ExternalServers servers) throws StartException {
@@ -149,8 +149,8 @@ public final class Cluster implements AutoCloseable {
       nodes.put(id, servers.slot(server, directories.dataDir(id), launcher));
     }
     // Nodes give up on coordinators that stay away, so those come first.
-    Starting.all(coordinators);
-    Starting.all(List.copyOf(nodes.values()));
+    ParallelStart.all(coordinators);
+    ParallelStart.all(List.copyOf(nodes.values()));
   }
 
   NodeSpec nodeSpec(NodeId id) throws StartException {
@@ -225,7 +225,7 @@ public final class Cluster implements AutoCloseable {
   public LogClient observer() throws StartException {
     return clients.observer(
         () -> {
-          Settings own = settings.with(CommonSettings.REQUEST_DEADLINE, Timings.OBSERVER_WAIT);
+          Settings own = settings.with(CommonSettings.REQUEST_DEADLINE, Timeouts.OBSERVER_WAIT);
           Map<NodeId, Endpoint> view = external == null ? endpoints : external.observerView();
           return backend.connect(new ClientSpec(name, "observer", view, own));
         });
@@ -363,14 +363,14 @@ public final class Cluster implements AutoCloseable {
     return Optional.ofNullable(zooKeeper);
   }
 
-  Place place(NodeId node) {
+  HostDirectory place(NodeId node) {
     slot(node);
     return placement.of(node);
   }
 
   /** The place of a node. */
-  Slot slot(NodeId node) {
-    Slot slot = nodes.get(node);
+  ServerSlot slot(NodeId node) {
+    ServerSlot slot = nodes.get(node);
     if (slot == null) {
       throw new IllegalArgumentException("cluster " + name + " has no node " + node);
     }
@@ -390,7 +390,7 @@ public final class Cluster implements AutoCloseable {
       }
       closed = true;
     }
-    Closing closing = new Closing();
+    Cleanup closing = new Cleanup();
     closing.attempt(clients::close);
     closing.attempt(launcher::close);
     nodes.values().forEach(node -> closing.attempt(node::discard));

@@ -3,7 +3,7 @@ package io.rvi.bench.lab;
 import io.rvi.api.NodeId;
 import io.rvi.bench.lab.internal.Placement;
 import io.rvi.bench.lab.internal.fleet.Fleet;
-import io.rvi.bench.lab.internal.server.Slot;
+import io.rvi.bench.lab.internal.server.ServerSlot;
 import io.rvi.spi.Endpoint;
 import io.rvi.spi.Settings;
 import io.rvi.spi.StartException;
@@ -27,7 +27,7 @@ final class ExternalServers {
   private final Settings settings;
   private final String cluster;
   private final Placement placement;
-  private final Wires wires;
+  private final ClusterNetwork wires;
   private final Map<String, Endpoint> ports = new HashMap<>();
   private final Map<String, String> configuration = new ConcurrentSkipListMap<>();
 
@@ -37,7 +37,7 @@ final class ExternalServers {
       Settings settings,
       String cluster,
       Placement placement,
-      Wires wires) {
+      ClusterNetwork wires) {
     this.backend = backend;
     this.spec = spec;
     this.settings = settings;
@@ -79,8 +79,8 @@ final class ExternalServers {
     return view;
   }
 
-  Slot slot(ServerId server, Path dataDir, Launcher launcher) {
-    return new Slot(
+  ServerSlot slot(ServerId server, Path dataDir, Launcher launcher) {
+    return new ServerSlot(
         server.toString(),
         () -> {
           ServerLaunch launch = backend.launch(new Site(server, dataDir));

@@ -53,7 +53,7 @@ public final class Lab implements AutoCloseable {
    * @throws StartException when it cannot be written
    */
   public static Lab open(Path base) throws StartException {
-    Leftovers.clear(base);
+    StaleResources.clear(base);
     Lab lab = new Lab();
     try {
       // Before there is anything to clear away: a signal can come at any moment.

@@ -19,7 +19,7 @@ interface Launcher extends AutoCloseable {
       Path directory,
       @Nullable Path classArchive,
       Placement placement,
-      Wires wires) {
+      ClusterNetwork wires) {
     return switch (spec.topology()) {
       case EMBEDDED -> new EmbeddedLauncher();
       case PROCESSES -> new ProcessLauncher(directory, spec.jvm(), classArchive, wires::entering);

@@ -1,9 +1,9 @@
 package io.rvi.bench.lab;
 
-import io.rvi.bench.lab.internal.Closing;
+import io.rvi.bench.lab.internal.Cleanup;
 import io.rvi.bench.lab.internal.Placement;
+import io.rvi.bench.lab.internal.host.HostDirectory;
 import io.rvi.bench.lab.internal.host.LocalRelays;
-import io.rvi.bench.lab.internal.host.Place;
 import io.rvi.bench.lab.internal.host.Relay;
 import io.rvi.bench.lab.internal.host.Relays;
 import io.rvi.bench.lab.link.CutStyle;
@@ -33,7 +33,7 @@ public final class Links implements Connections, AutoCloseable {
 
   private final long seed;
   private final Placement placement;
-  private final Map<Place, Relays> relays = new HashMap<>();
+  private final Map<HostDirectory, Relays> relays = new HashMap<>();
   private final Map<Route, Relay> links = new LinkedHashMap<>();
   private boolean clientsShare;
 
@@ -194,7 +194,7 @@ public final class Links implements Connections, AutoCloseable {
 
   @Override
   public void close() {
-    Closing closing = new Closing();
+    Cleanup closing = new Cleanup();
     synchronized (this) {
       relays.values().forEach(ofHost -> closing.attempt(ofHost::close));
     }

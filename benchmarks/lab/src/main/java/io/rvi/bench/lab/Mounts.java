@@ -1,7 +1,7 @@
 package io.rvi.bench.lab;
 
-import io.rvi.bench.lab.internal.Closing;
-import io.rvi.bench.lab.internal.Timings;
+import io.rvi.bench.lab.internal.Cleanup;
+import io.rvi.bench.lab.internal.Timeouts;
 import io.rvi.bench.lab.internal.host.Commands;
 import io.rvi.bench.lab.internal.host.Linux;
 import java.io.IOException;
@@ -65,7 +65,7 @@ final class Mounts {
    * @throws LabException naming what stays mounted
    */
   static void unmountAllUnder(Path directory) {
-    Closing closing = new Closing();
+    Cleanup closing = new Cleanup();
     for (Path point : under(directory)) {
       closing.attempt(() -> thaw(point));
       closing.attempt(() -> unmount(point));
@@ -83,7 +83,7 @@ final class Mounts {
 
   /** Retries, because any process on the host can keep a mount busy for a moment. */
   static void unmount(Path point) {
-    long deadlineNs = System.nanoTime() + Timings.UNMOUNT_WAIT.toNanos();
+    long deadlineNs = System.nanoTime() + Timeouts.UNMOUNT_WAIT.toNanos();
     while (true) {
       try {
         Commands.run("umount", point.toString());

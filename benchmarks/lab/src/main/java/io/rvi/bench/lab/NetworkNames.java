@@ -1,6 +1,6 @@
 package io.rvi.bench.lab;
 
-import io.rvi.bench.lab.internal.Closing;
+import io.rvi.bench.lab.internal.Cleanup;
 import io.rvi.bench.lab.internal.host.Commands;
 import io.rvi.bench.lab.internal.host.Linux;
 import java.io.IOException;
@@ -82,7 +82,7 @@ final class NetworkNames {
   }
 
   private static void delete(String cluster) {
-    Closing closing = new Closing();
+    Cleanup closing = new Cleanup();
     // The end outside takes the one inside with it, at once; a namespace alone takes its time.
     for (String device : devices(cluster)) {
       closing.attempt(() -> Commands.run("ip", "link", "del", device));

@@ -1,10 +1,10 @@
 package io.rvi.bench.lab;
 
 import io.rvi.api.NodeId;
-import io.rvi.bench.lab.internal.Closing;
+import io.rvi.bench.lab.internal.Cleanup;
 import io.rvi.bench.lab.internal.Placement;
+import io.rvi.bench.lab.internal.host.HostDirectory;
 import io.rvi.bench.lab.internal.host.LocalHost;
-import io.rvi.bench.lab.internal.host.Place;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.Settings;
 import io.rvi.spi.StartException;
@@ -75,7 +75,7 @@ final class NodeDirectories implements AutoCloseable {
    */
   synchronized void create(NodeId node) throws StartException {
     refuseWhenClosed();
-    Place place = placement.of(node);
+    HostDirectory place = placement.of(node);
     try {
       if (kind == Volumes.LOOP_MOUNTS) {
         Path mountPoint = place.directory().resolve(node.toString());
@@ -122,9 +122,9 @@ final class NodeDirectories implements AutoCloseable {
   @Override
   public synchronized void close() {
     closed = true;
-    Closing closing = new Closing();
+    Cleanup closing = new Cleanup();
     volumes.values().forEach(volume -> closing.attempt(volume::remove));
-    for (Place place : placement.places()) {
+    for (HostDirectory place : placement.places()) {
       if (place.host() instanceof LocalHost) {
         closing.attempt(() -> Mounts.unmountAllUnder(place.directory()));
       }

@@ -2,9 +2,9 @@ package io.rvi.bench.lab;
 
 import io.rvi.api.NodeId;
 import io.rvi.bench.lab.internal.server.NodeFile;
+import io.rvi.bench.lab.internal.server.ParallelStart;
 import io.rvi.bench.lab.internal.server.ServerJson;
 import io.rvi.bench.lab.internal.server.ServerLine;
-import io.rvi.bench.lab.internal.server.Starting;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.util.List;
@@ -52,7 +52,7 @@ public final class NodeRenewal {
   /** Concurrently, because some protocols serve only once a majority is up. */
   private static void askAll(Cluster cluster, Function<NodeId, String> request)
       throws StartException {
-    Starting.concurrently(
+    ParallelStart.concurrently(
         cluster.nodes(),
         node -> {
           String failure = cluster.slot(node).running().askJvm(request.apply(node)).orElseThrow();

@@ -1,6 +1,6 @@
 package io.rvi.bench.lab;
 
-import io.rvi.bench.lab.internal.Closing;
+import io.rvi.bench.lab.internal.Cleanup;
 import io.rvi.bench.lab.internal.host.ChildJvm;
 import io.rvi.bench.lab.internal.host.Watchdog;
 import io.rvi.bench.lab.internal.server.ExternalServer;
@@ -287,7 +287,7 @@ final class ProcessLauncher implements Launcher, HostLauncher {
       closed = true;
       servers = List.copyOf(living);
     }
-    Closing closing = new Closing();
+    Cleanup closing = new Cleanup();
     servers.forEach(server -> closing.attempt(server::signalKill));
     servers.forEach(server -> closing.attempt(server::kill));
     closing.finish("processes in " + directory);

@@ -1,6 +1,6 @@
 package io.rvi.bench.lab;
 
-import io.rvi.bench.lab.internal.Closing;
+import io.rvi.bench.lab.internal.Cleanup;
 import io.rvi.bench.lab.internal.Placement;
 import io.rvi.bench.lab.internal.fleet.Fleet;
 import io.rvi.bench.lab.internal.fleet.RemoteHost;
@@ -91,7 +91,7 @@ final class RemoteLauncher implements Launcher {
   /** Asks every host, so that a trial during which one was lost fails. */
   @Override
   public void close() {
-    Closing closing = new Closing();
+    Cleanup closing = new Cleanup();
     launchers.forEach(launcher -> closing.attempt(launcher::close));
     closing.finish("servers");
   }

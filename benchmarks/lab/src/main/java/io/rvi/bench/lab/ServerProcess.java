@@ -1,6 +1,6 @@
 package io.rvi.bench.lab;
 
-import io.rvi.bench.lab.internal.Timings;
+import io.rvi.bench.lab.internal.Timeouts;
 import io.rvi.bench.lab.internal.server.NodeFile;
 import io.rvi.bench.lab.internal.server.ServerJson;
 import io.rvi.bench.lab.internal.server.ServerLine;
@@ -215,11 +215,11 @@ public final class ServerProcess {
         new Thread(
             () -> {
               try {
-                Thread.sleep(Timings.STOP_WAIT.toMillis());
+                Thread.sleep(Timeouts.STOP_WAIT.toMillis());
               } catch (InterruptedException closedInTime) {
                 return;
               }
-              System.err.println("did not stop within " + Timings.STOP_WAIT + "; halting");
+              System.err.println("did not stop within " + Timeouts.STOP_WAIT + "; halting");
               Runtime.getRuntime().halt(EXIT_INTERNAL);
             },
             "stop-watchdog");

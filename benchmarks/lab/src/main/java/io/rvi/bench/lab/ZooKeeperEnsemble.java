@@ -2,11 +2,11 @@ package io.rvi.bench.lab;
 
 import io.rvi.api.NodeId;
 import io.rvi.bench.lab.internal.Addresses;
-import io.rvi.bench.lab.internal.Closing;
+import io.rvi.bench.lab.internal.Cleanup;
 import io.rvi.bench.lab.internal.Placement;
 import io.rvi.bench.lab.internal.backend.SyncLimit;
-import io.rvi.bench.lab.internal.server.Slot;
-import io.rvi.bench.lab.internal.server.Starting;
+import io.rvi.bench.lab.internal.server.ParallelStart;
+import io.rvi.bench.lab.internal.server.ServerSlot;
 import io.rvi.bench.lab.internal.server.ZooKeeperSpec;
 import io.rvi.spi.Settings;
 import io.rvi.spi.StartException;
@@ -32,7 +32,7 @@ public final class ZooKeeperEnsemble {
 
   private final String root;
   private final List<ZooKeeperSpec> servers;
-  private final List<Slot> slots = new ArrayList<>();
+  private final List<ServerSlot> slots = new ArrayList<>();
   private final @Nullable String external;
   private final Placement placement;
 
@@ -75,7 +75,7 @@ public final class ZooKeeperEnsemble {
     for (ZooKeeperSpec server : servers) {
       Party party = Party.zooKeeper(server.id());
       ensemble.slots.add(
-          new Slot(
+          new ServerSlot(
               server.name(),
               () -> launcher.zooKeeper(server),
               up -> {
@@ -102,7 +102,7 @@ public final class ZooKeeperEnsemble {
    * @throws StartException when it does not
    */
   public void startStopped() throws StartException {
-    Starting.all(slots.stream().filter(slot -> !slot.alive()).toList());
+    ParallelStart.all(slots.stream().filter(slot -> !slot.alive()).toList());
     ZooKeeperProbe.connect(connect()).close();
   }
 
@@ -119,7 +119,7 @@ public final class ZooKeeperEnsemble {
 
   /** Whether the lab runs the ensemble itself, and all of its servers are alive. */
   boolean isWhollyRunning() {
-    return external == null && slots.stream().allMatch(Slot::alive);
+    return external == null && slots.stream().allMatch(ServerSlot::alive);
   }
 
   /** The connect string, past all links. */
@@ -258,7 +258,7 @@ public final class ZooKeeperEnsemble {
 
   /** Kills its servers; of an external ensemble, deletes what the cluster wrote there. */
   void discard() throws StartException {
-    Closing closing = new Closing();
+    Cleanup closing = new Cleanup();
     slots.forEach(slot -> closing.attempt(slot::discard));
     if (external != null) {
       deleteClusterState();

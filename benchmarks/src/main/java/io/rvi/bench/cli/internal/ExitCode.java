@@ -1,6 +1,6 @@
 package io.rvi.bench.cli.internal;
 
-import io.rvi.bench.analysis.internal.engine.Verdict;
+import io.rvi.bench.analysis.internal.engine.RunVerdict;
 import io.rvi.bench.result.internal.meaning.Severity;
 import java.util.Collections;
 import java.util.Comparator;
@@ -42,7 +42,7 @@ public final class ExitCode {
 
   private ExitCode() {}
 
-  public static int of(Verdict verdict) {
+  public static int of(RunVerdict verdict) {
     return switch (verdict.failure().orElse(Severity.DEGRADED)) {
       case UNSAFE -> SAFETY;
       case INVALID -> RUN_INVALID;

@@ -5,8 +5,8 @@ import io.rvi.bench.config.Assignment;
 import io.rvi.bench.config.ExperimentChoice;
 import io.rvi.bench.config.ExperimentKind;
 import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.experiment.internal.cell.BackendSupport;
 import io.rvi.bench.experiment.internal.cell.LabZooKeeper;
-import io.rvi.bench.experiment.internal.cell.Support;
 import io.rvi.bench.lab.Lab;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.LogBackend;
@@ -73,7 +73,7 @@ public final class EffectiveSettings {
       flushes.addAll(config.experiments().durability().flushes());
     }
     Map<String, List<Value>> values = new HashMap<>();
-    for (Flush flush : new Support(backend).among(flushes)) {
+    for (Flush flush : new BackendSupport(backend).among(flushes)) {
       Settings settings = config.settingsOf(backend.name()).with(CommonSettings.FLUSH, flush);
       for (int nodes : nodeCounts(config)) {
         Map<String, String> derived = backend.derivedSettings(settings, nodes);

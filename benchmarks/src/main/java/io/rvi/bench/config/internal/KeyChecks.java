@@ -46,18 +46,18 @@ public final class KeyChecks {
   /** A key whose value is a list of distinct node counts. */
   public static Setting<List<Integer>> counts(String key, String standard, String meaning) {
     return new Setting<>(
-        key, listOf(SettingType.INT), standard, meaning, KeyChecks::complainOfCounts);
+        key, listOf(SettingType.INT), standard, meaning, KeyChecks::validateCounts);
   }
 
-  private static String complainOfCounts(List<Integer> counts) {
+  private static String validateCounts(List<Integer> counts) {
     if (counts.stream().anyMatch(count -> count < 1 || count > ClusterSpec.NODES_MAX)) {
       return "must be 1 to " + ClusterSpec.NODES_MAX;
     }
-    return complainOfList(counts);
+    return validateList(counts);
   }
 
   /** Rejects blank and duplicate entries. */
-  public static String complainOfList(List<?> values) {
+  public static String validateList(List<?> values) {
     if (values.stream().anyMatch(value -> value.toString().isBlank())) {
       return "has an empty entry";
     }

@@ -3,7 +3,7 @@ package io.rvi.bench.internal.engine;
 import io.rvi.api.Flush;
 import io.rvi.bench.analysis.internal.RunData;
 import io.rvi.bench.analysis.internal.engine.RunReport;
-import io.rvi.bench.analysis.internal.engine.Verdict;
+import io.rvi.bench.analysis.internal.engine.RunVerdict;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.internal.trial.survey.FleetRecord;
 import io.rvi.bench.report.Conditions;
@@ -26,20 +26,20 @@ public final class BundleCloser {
   private BundleCloser() {}
 
   /** Judges a run and the machines that it ran on; {@code hosts} is null for a local run. */
-  public static Verdict judge(RunData run, RunConfig config, @Nullable FleetRecord hosts)
+  public static RunVerdict judge(RunData run, RunConfig config, @Nullable FleetRecord hosts)
       throws IOException {
     if (hosts == null) {
       return judge(run, config, Environment.isInMemory(config.work()));
     }
-    Verdict verdict = judge(run, config, hosts.hasDiskInMemory());
+    RunVerdict verdict = judge(run, config, hosts.hasDiskInMemory());
     verdict.addIf(!hosts.sharedKernels().isEmpty(), Severity.DEGRADED, "hosts share a kernel");
     return verdict;
   }
 
   /** Judges a run whose nodes may have kept their data in memory. */
-  public static Verdict judge(RunData run, RunConfig config, boolean isDiskInMemory) {
+  public static RunVerdict judge(RunData run, RunConfig config, boolean isDiskInMemory) {
     boolean syncs = config.grid().flushes().stream().anyMatch(flush -> flush != Flush.NONE);
-    return Verdict.of(run, config.preset().label(), isDiskInMemory && syncs);
+    return RunVerdict.of(run, config.preset().label(), isDiskInMemory && syncs);
   }
 
   /** Stores the findings and returns the digest. Call it first: judging may throw. */
@@ -54,7 +54,11 @@ public final class BundleCloser {
    * @param circumstances what all figures were measured under
    */
   public static RunReport close(
-      BundleWriter writer, String digest, RunData run, Verdict verdict, List<String> circumstances)
+      BundleWriter writer,
+      String digest,
+      RunData run,
+      RunVerdict verdict,
+      List<String> circumstances)
       throws IOException {
     RunReport report = new RunReport(run);
     report.write(

@@ -1,6 +1,6 @@
 package io.rvi.bench.internal.engine;
 
-import io.rvi.bench.analysis.internal.engine.Verdict;
+import io.rvi.bench.analysis.internal.engine.RunVerdict;
 import io.rvi.bench.result.Citation;
 import io.rvi.bench.result.ResultId;
 import java.util.List;
@@ -30,7 +30,7 @@ final class BundleReadme {
   }
 
   static String citation(
-      String started, String digest, Verdict verdict, List<String> circumstances) {
+      String started, String digest, RunVerdict verdict, List<String> circumstances) {
     return Citation.cff(
         started,
         "rvi:" + digest.substring(0, ResultId.HEX_DIGITS),

@@ -5,8 +5,8 @@ import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Step;
-import io.rvi.bench.internal.trial.Room;
-import io.rvi.bench.internal.trial.Sequel;
+import io.rvi.bench.internal.trial.FollowUp;
+import io.rvi.bench.internal.trial.MemoryBudget;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.spi.Setting;
 import java.util.List;
@@ -60,7 +60,7 @@ public interface Experiment {
    *
    * @param specs gives a cell's cluster with the run's JVM settings
    */
-  default List<List<Room.Need>> pairedSets(
+  default List<List<MemoryBudget.Need>> pairedSets(
       Plan plan, Trial trial, Function<Cell, ClusterSpec> specs) {
     return List.of();
   }
@@ -95,7 +95,7 @@ public interface Experiment {
   }
 
   /** Its work that runs at the end of a latency repetition, instead of as a task. */
-  default List<Sequel> sequels(Plan plan, Step.LoadStep step) {
+  default List<FollowUp> followUps(Plan plan, Step.LoadStep step) {
     return List.of();
   }
 }

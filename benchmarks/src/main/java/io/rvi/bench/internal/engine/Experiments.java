@@ -52,7 +52,7 @@ public final class Experiments {
         offered.stream()
             .map(one -> one.name() + " (" + one.summary() + ")")
             .collect(Collectors.joining(", ", "Experiments to run: ", ".")),
-        KeyChecks::complainOfList);
+        KeyChecks::validateList);
   }
 
   /** The experiment that planned a trial. */

@@ -12,8 +12,8 @@ import io.rvi.bench.experiment.LoadScope;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Workload;
+import io.rvi.bench.experiment.internal.cell.BackendSupport;
 import io.rvi.bench.experiment.internal.cell.LabZooKeeper;
-import io.rvi.bench.experiment.internal.cell.Support;
 import io.rvi.bench.lab.Lab;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Feature;
@@ -97,8 +97,9 @@ public final class PlanDraft {
   }
 
   /** Whether a backend has a reason to skip some work; if so, the user is told. */
-  public boolean skips(String backend, String work, Function<Support, Optional<String>> reason) {
-    Optional<String> why = reason.apply(Support.of(backend));
+  public boolean skips(
+      String backend, String work, Function<BackendSupport, Optional<String>> reason) {
+    Optional<String> why = reason.apply(BackendSupport.of(backend));
     why.ifPresent(text -> note(backend + " skips " + work + ": " + text));
     return why.isPresent();
   }

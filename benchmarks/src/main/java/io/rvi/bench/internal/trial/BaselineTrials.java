@@ -100,7 +100,7 @@ public record BaselineTrials(
     Histogram histogram = new Histogram(DIGITS);
     long endNs = System.nanoTime() + length.toNanos();
     for (long startNs = System.nanoTime(); startNs < endNs; startNs = System.nanoTime()) {
-      Waiting.result(clients.append(0), deadline, "an append");
+      BoundedWait.result(clients.append(0), deadline, "an append");
       histogram.recordValue(System.nanoTime() - startNs);
     }
     return histogram;

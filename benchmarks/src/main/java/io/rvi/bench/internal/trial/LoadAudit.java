@@ -8,7 +8,7 @@ import io.rvi.bench.experiment.TrialException;
 import io.rvi.bench.experiment.internal.cell.CellSettings;
 import io.rvi.bench.experiment.internal.marks.AuditMarks;
 import io.rvi.bench.experiment.internal.marks.Warning;
-import io.rvi.bench.internal.trial.Acks.Ack;
+import io.rvi.bench.internal.trial.AckedOffsets.Ack;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.NodeHosts;
 import io.rvi.bench.lab.internal.fleet.Fleet;
@@ -41,7 +41,7 @@ public final class LoadAudit {
   private final Cell cell;
   private final Extent extent;
   private final long seed;
-  private final Acks acks;
+  private final AckedOffsets acks;
   private final Set<String> dropouts = new LinkedHashSet<>();
   private final List<String> repeated = new ArrayList<>();
 
@@ -60,7 +60,7 @@ public final class LoadAudit {
     this.cell = cell;
     this.extent = extent;
     this.seed = seed;
-    this.acks = new Acks(extent == Extent.SAMPLE, clients.stamped(0).length, seed);
+    this.acks = new AckedOffsets(extent == Extent.SAMPLE, clients.stamped(0).length, seed);
   }
 
   /** Tracks appends and watches the replicas until the round is closed. */
@@ -171,7 +171,7 @@ public final class LoadAudit {
     Collections.shuffle(runs.subList(0, runs.size() - 1), random);
     return runs.subList(runs.size() - wanted, runs.size()).stream()
         .flatMap(List::stream)
-        .sorted(Acks.BY_OFFSET)
+        .sorted(AckedOffsets.BY_OFFSET)
         .toList();
   }
 }

@@ -76,7 +76,7 @@ public final class LoadTrial implements AutoCloseable {
   private final TopicClients clients;
   private final int inFlight;
   private final Operation append;
-  private final Asked asked;
+  private final WorkloadOperations asked;
   private final LoadWatch watch;
   private final LoadAudit latencyAudit;
   private final LoadAudit throughputAudit;
@@ -117,8 +117,8 @@ public final class LoadTrial implements AutoCloseable {
     this.throughputAudit = new LoadAudit(cluster, clients, cell, LoadAudit.Extent.SAMPLE, seed);
     this.asked =
         group > 1
-            ? Asked.groups(group, clients)
-            : Asked.of(Loads.workload(shape).kind(), cluster, clients);
+            ? WorkloadOperations.groups(group, clients)
+            : WorkloadOperations.of(Loads.workload(shape).kind(), cluster, clients);
   }
 
   /** Stores its slowest times if they carry no p99, so that repetitions can be pooled. */
@@ -239,7 +239,7 @@ public final class LoadTrial implements AutoCloseable {
       if (!counts) {
         latencyAudit.awaitReturn(dropouts);
       }
-      Receipts received = clients.stopTiming(deadline);
+      ReceiveTimes received = clients.stopTiming(deadline);
       if (counts && clients.layout().consumers() > 0) {
         receipts.add(new LoadResult(plan, running.loop().timedTo(received::of), round.sender()));
       }

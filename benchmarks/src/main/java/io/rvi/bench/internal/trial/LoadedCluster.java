@@ -39,7 +39,7 @@ public final class LoadedCluster implements AutoCloseable {
   private final Cluster cluster;
   private final String topic;
   private final CheckedLoad load;
-  private final Pace pace;
+  private final BacklogCheck pace;
 
   /** Starts the load on a running cluster, which the caller closes. */
   public LoadedCluster(
@@ -53,7 +53,7 @@ public final class LoadedCluster implements AutoCloseable {
     this.cluster = cluster;
     this.topic = topic;
 
-    this.pace = Pace.of(cell);
+    this.pace = BacklogCheck.of(cell);
 
     Topics.create(client, topic, cell.replicas());
     CheckedLoad.Partition log =
@@ -170,7 +170,7 @@ public final class LoadedCluster implements AutoCloseable {
   /** Waits until an append sent after {@code sinceNs} is acknowledged. */
   public static void awaitAck(OpenLoop loop, long sinceNs, String otherwise)
       throws TrialException, InterruptedException {
-    if (!Waiting.until(() -> loop.committedSince(sinceNs), SERVING_MAX)) {
+    if (!BoundedWait.until(() -> loop.committedSince(sinceNs), SERVING_MAX)) {
       throw new TrialException(otherwise + " within " + SERVING_MAX.toSeconds() + " s", null);
     }
   }

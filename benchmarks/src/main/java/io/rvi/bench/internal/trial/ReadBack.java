@@ -6,7 +6,7 @@ import io.rvi.api.LogRecord;
 import io.rvi.api.ReplicatedLog;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.TrialException;
-import io.rvi.bench.internal.trial.Acks.Ack;
+import io.rvi.bench.internal.trial.AckedOffsets.Ack;
 import io.rvi.bench.internal.trial.audit.CheckedLoad;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.LabException;
@@ -80,7 +80,7 @@ final class ReadBack {
     String what = "reading " + place(log, offset);
     try {
       Batch batch =
-          Waiting.result(
+          BoundedWait.result(
               log.read(offset, bytesToRead(acks), Consistency.COMMITTED), patience, what);
       int compared = compare(log, batch, acks);
       if (compared > 0) {
@@ -126,7 +126,7 @@ final class ReadBack {
   private int explainAbsence(ReplicatedLog log, List<Ack> acks)
       throws TrialException, InterruptedException {
     long offset = acks.get(0).offset();
-    long start = Waiting.result(log.startOffset(), patience, "asking for the log's start");
+    long start = BoundedWait.result(log.startOffset(), patience, "asking for the log's start");
     if (offset < start) {
       int deleted = (int) acks.stream().takeWhile(ack -> ack.offset() < start).count();
       expired += deleted;
@@ -143,7 +143,7 @@ final class ReadBack {
   private boolean endsBefore(ReplicatedLog log, long offset)
       throws TrialException, InterruptedException {
     if (CheckedLoad.strongestRead(cluster) == Consistency.LINEARIZABLE) {
-      return Waiting.result(
+      return BoundedWait.result(
               log.highWatermark(Consistency.LINEARIZABLE), patience, "asking for the log's end")
           <= offset;
     }

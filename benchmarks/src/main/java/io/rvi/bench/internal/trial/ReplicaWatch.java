@@ -28,7 +28,7 @@ final class ReplicaWatch implements AutoCloseable {
   private final Supplier<Optional<TopicDescription>> topic;
   private final BooleanSupplier isStalled;
   private final Duration detection;
-  private final Membership membership;
+  private final DropoutDetector membership;
   private final CountDownLatch over = new CountDownLatch(1);
   private final Thread thread = new Thread(this::watch, "replica-watch");
 
@@ -37,7 +37,7 @@ final class ReplicaWatch implements AutoCloseable {
     this.topic = topic;
     this.isStalled = isStalled;
     this.detection = detection;
-    this.membership = new Membership(detection);
+    this.membership = new DropoutDetector(detection);
   }
 
   /**
@@ -81,13 +81,13 @@ final class ReplicaWatch implements AutoCloseable {
   }
 
   /** Ends the watch with a last check, and returns the nodes that dropped out. */
-  SortedMap<NodeId, Membership.Sign> finish() throws InterruptedException {
+  SortedMap<NodeId, DropoutDetector.Sign> finish() throws InterruptedException {
     close();
     thread.join(END_MAX_MS);
     look();
     if (!membership.isDecided()) {
       var unused =
-          Waiting.until(
+          BoundedWait.until(
               () -> {
                 look();
                 return membership.isDecided();

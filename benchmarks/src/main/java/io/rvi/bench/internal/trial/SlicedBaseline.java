@@ -32,7 +32,7 @@ public final class SlicedBaseline {
   private final List<FloorSpec> specs;
   private final Delay delay;
   private Function<FloorSpec, String> names;
-  private final Held held = new Held();
+  private final OpenResources held = new OpenResources();
   private final List<Rule> rules = new ArrayList<>();
 
   private record Rule(

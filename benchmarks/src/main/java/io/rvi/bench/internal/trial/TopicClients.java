@@ -38,9 +38,9 @@ public final class TopicClients implements AutoCloseable {
   private final long cycle;
 
   private final @Nullable ConsumerGroup consumers;
-  private volatile Receipts receipts = Receipts.NONE;
-  private Receipts latest = Receipts.NONE;
-  private volatile @Nullable Acks tracked;
+  private volatile ReceiveTimes receipts = ReceiveTimes.NONE;
+  private ReceiveTimes latest = ReceiveTimes.NONE;
+  private volatile @Nullable AckedOffsets tracked;
 
   /**
    * Connects the clients of an empty topic. If that fails, closing the cluster closes them.
@@ -109,11 +109,11 @@ public final class TopicClients implements AutoCloseable {
   /** Records must differ, or a read-back would mistake the successor of a lost one for it. */
   private CompletableFuture<Appended> appendStamped(
       int producer, int partition, long index, long number) {
-    Receipts round = receipts;
+    ReceiveTimes round = receipts;
     // Only a timed round has indexes that are unique.
-    long stamp = round.stamp(round.equals(Receipts.NONE) ? number : index);
+    long stamp = round.stamp(round.equals(ReceiveTimes.NONE) ? number : index);
     CompletableFuture<Appended> append = append(producer, partition, stamped(stamp));
-    Acks acks = tracked;
+    AckedOffsets acks = tracked;
     return acks == null ? append : acks.track(partition, stamp, append);
   }
 
@@ -123,7 +123,7 @@ public final class TopicClients implements AutoCloseable {
   }
 
   /** Notes the acknowledgements of the appends that follow; null stops that. */
-  void track(@Nullable Acks acks) {
+  void track(@Nullable AckedOffsets acks) {
     tracked = acks;
   }
 
@@ -161,16 +161,16 @@ public final class TopicClients implements AutoCloseable {
   }
 
   /** Waits for the consumers, and returns what they received in that time or before. */
-  Receipts stopTiming(Duration patience) throws InterruptedException {
+  ReceiveTimes stopTiming(Duration patience) throws InterruptedException {
     awaitConsumers(patience);
-    receipts = Receipts.NONE;
+    receipts = ReceiveTimes.NONE;
     return latest;
   }
 
   /** Gives the consumers time to catch up. What they still lack then shows in their figures. */
   void awaitConsumers(Duration patience) throws InterruptedException {
     if (consumers != null) {
-      var unused = Waiting.until(consumers::isCaughtUp, patience);
+      var unused = BoundedWait.until(consumers::isCaughtUp, patience);
     }
   }
 

@@ -101,7 +101,7 @@ public final class Topics {
     long endNs = System.nanoTime() + PATIENCE.toNanos();
     while (true) {
       try {
-        return Waiting.result(request.get(), PATIENCE, what);
+        return BoundedWait.result(request.get(), PATIENCE, what);
       } catch (TrialException e) {
         if (System.nanoTime() >= endNs) {
           throw e;

@@ -4,7 +4,7 @@ import io.rvi.api.LogClient;
 import io.rvi.api.ReplicatedLog;
 import io.rvi.bench.analysis.internal.RunData;
 import io.rvi.bench.analysis.internal.engine.ExperimentAnalysis;
-import io.rvi.bench.analysis.internal.engine.Verdict;
+import io.rvi.bench.analysis.internal.engine.RunVerdict;
 import io.rvi.bench.config.Grid;
 import io.rvi.bench.config.internal.KeyChecks;
 import io.rvi.bench.experiment.Cell;
@@ -17,7 +17,7 @@ import io.rvi.bench.internal.trial.StepWork;
 import io.rvi.bench.internal.trial.Topics;
 import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.lab.Cluster;
-import io.rvi.bench.report.internal.Described;
+import io.rvi.bench.report.internal.DescribedFigure;
 import io.rvi.bench.report.internal.ExperimentReport;
 import io.rvi.bench.report.internal.Measurement;
 import io.rvi.bench.report.internal.document.Section;
@@ -106,7 +106,7 @@ public final class FirstAppendExperiment
   }
 
   @Override
-  public void judge(RunData run, Verdict verdict) {
+  public void judge(RunData run, RunVerdict verdict) {
     for (Finding found : run.stored(name(), Finding.class)) {
       verdict.cell(name(), found.cell(), found.cell()).addTrial(found.failure(), null);
     }
@@ -118,7 +118,7 @@ public final class FirstAppendExperiment
   }
 
   @Override
-  public List<Described> figures(RunData run) {
+  public List<DescribedFigure> figures(RunData run) {
     return run.stored(name(), Finding.class).stream()
         .filter(found -> found.failure() == null)
         .map(
@@ -136,7 +136,7 @@ public final class FirstAppendExperiment
 
   @Override
   public List<Section> tables(RunData run) {
-    List<CitedFigure> figures = Described.figures(figures(run));
+    List<CitedFigure> figures = DescribedFigure.figures(figures(run));
     return figures.isEmpty()
         ? List.of()
         : List.of(Section.of("First appends", Table.ofFigures("Length of the topic", figures)));

@@ -19,7 +19,7 @@ import io.rvi.bench.experiment.LoadFinding.Records;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Workload.Layout;
 import io.rvi.bench.experiment.internal.marks.AuditMarks;
-import io.rvi.bench.internal.trial.Acks.Ack;
+import io.rvi.bench.internal.trial.AckedOffsets.Ack;
 import io.rvi.bench.internal.trial.LoadAudit.Extent;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.Lab;

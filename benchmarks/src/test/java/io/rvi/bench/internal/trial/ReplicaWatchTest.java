@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.entry;
 import io.rvi.api.NodeId;
 import io.rvi.api.TopicDescription;
 import io.rvi.api.TopicDescription.ReplicaState;
-import io.rvi.bench.internal.trial.Membership.Sign;
+import io.rvi.bench.internal.trial.DropoutDetector.Sign;
 import io.rvi.bench.stats.Mark;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,7 +24,7 @@ final class ReplicaWatchTest {
   private static final Duration DETECTION = Duration.ofMillis(100);
   private static final long SILENT = -1;
 
-  private final Membership membership = new Membership(DETECTION);
+  private final DropoutDetector membership = new DropoutDetector(DETECTION);
 
   @Test
   void shouldSeeAReplicaThatHasReturnedByTheEndOfTheRound() throws InterruptedException {
@@ -34,7 +34,7 @@ final class ReplicaWatchTest {
             () -> Optional.of(topic(looks.getAndIncrement() == 0 ? Set.of(LEADER) : BOTH, 9, 9)),
             () -> true,
             DETECTION)) {
-      assertThat(Waiting.until(() -> looks.get() > 1, Duration.ofSeconds(30))).isTrue();
+      assertThat(BoundedWait.until(() -> looks.get() > 1, Duration.ofSeconds(30))).isTrue();
 
       assertThat(watch.finish()).containsExactly(entry(FOLLOWER, Sign.LEFT));
     }

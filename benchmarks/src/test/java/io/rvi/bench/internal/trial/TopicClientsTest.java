@@ -60,7 +60,7 @@ final class TopicClientsTest {
       clients.startTiming();
       long startNs = System.nanoTime();
       IntStream.range(0, 47).forEach(index -> clients.append(index).join());
-      Receipts receipts = clients.stopTiming(PATIENCE);
+      ReceiveTimes receipts = clients.stopTiming(PATIENCE);
 
       assertThat(describe()).extracting(Partition::highWatermark).containsOnly(48L / partitions);
       assertThat(IntStream.range(0, 47).mapToObj(receipts::of))

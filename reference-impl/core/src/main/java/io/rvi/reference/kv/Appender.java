@@ -42,7 +42,7 @@ final class Appender {
   private final Deque<Pending> batch = new ArrayDeque<>();
 
   private @Nullable CompletableFuture<?> call;
-  private @Nullable Head head;
+  private @Nullable PartitionExtent head;
   private boolean sent;
   private boolean timerSet;
   private long sequence;
@@ -98,7 +98,7 @@ final class Appender {
             });
   }
 
-  private void send(Head before) {
+  private void send(PartitionExtent before) {
     List<byte[]> payloads = new ArrayList<>();
     long bytes = 0;
     while (!queue.isEmpty() && payloads.size() < StoredBatch.RECORDS_MAX) {
@@ -111,7 +111,7 @@ final class Appender {
       batch.add(queue.removeFirst());
     }
     StoredBatch stored = new StoredBatch(producer, sequence++, before.end(), payloads);
-    Head after = trimmed(before, stored.end());
+    PartitionExtent after = trimmed(before, stored.end());
     long index = before.end().index();
     Store.Write write =
         new Store.Write(
@@ -145,7 +145,7 @@ final class Appender {
         .get(node, List.of(keys.batch(index), keys.head()), false)
         .thenApply(
             values -> {
-              Head now = Head.decode(values.get(1));
+              PartitionExtent now = PartitionExtent.decode(values.get(1));
               if (values.get(0).isEmpty() && now.deleted() > index) {
                 return new Outcome(null, now, 0);
               }
@@ -177,7 +177,7 @@ final class Appender {
   }
 
   /** The head after a batch, with the oldest batches dropped if the partition is over its share. */
-  private Head trimmed(Head before, Position end) {
+  private PartitionExtent trimmed(PartitionExtent before, Position end) {
     Position start = before.start();
     if (client.retentionBytes > 0) {
       long share = client.retentionBytes / client.knownPartitions(keys.topic());
@@ -187,7 +187,7 @@ final class Appender {
         start = boundary.index() > start.index() ? boundary : start;
       }
     }
-    return new Head(Math.min(start.index(), before.deleted() + DELETES_MAX), start, end);
+    return new PartitionExtent(Math.min(start.index(), before.deleted() + DELETES_MAX), start, end);
   }
 
   private void expire() {
@@ -240,7 +240,7 @@ final class Appender {
   }
 
   /** Whether a batch holds the index it was sent for; null if that cannot be found out. */
-  private record Outcome(@Nullable Boolean committed, Head head, long epoch) {}
+  private record Outcome(@Nullable Boolean committed, PartitionExtent head, long epoch) {}
 
   /** An append that has not ended. */
   static final class Pending {

@@ -38,7 +38,7 @@ public final class KvClient implements LogClient {
 
   final Store store;
   final List<NodeId> nodes;
-  final Loop loop;
+  final EventLoop loop;
   final Router router;
   final Duration deadline;
   final int recordBytesMax;
@@ -47,7 +47,7 @@ public final class KvClient implements LogClient {
 
   private final boolean canLinearize;
   private final int pendingBytesMax;
-  private final Describer describer = new Describer(this);
+  private final TopicDescriber describer = new TopicDescriber(this);
   private final AtomicLong pendingBytes = new AtomicLong();
   private final AtomicBoolean closed = new AtomicBoolean();
   private final Map<String, Integer> partitionCounts = new ConcurrentHashMap<>();
@@ -71,7 +71,7 @@ public final class KvClient implements LogClient {
     recordBytesMax = spec.settings().get(CommonSettings.RECORD_BYTES_MAX);
     batchBytes = spec.settings().get(CommonSettings.BATCH_BYTES);
     pendingBytesMax = spec.settings().get(CommonSettings.PENDING_BYTES);
-    loop = new Loop("kv-client-" + spec.clientId());
+    loop = new EventLoop("kv-client-" + spec.clientId());
     router = new Router(store, nodes, loop, KvBackend.attemptTimeout(spec.settings()));
   }
 

@@ -33,19 +33,19 @@ final class Reader {
     return new IllegalStateException("the node lacks a committed batch");
   }
 
-  void saw(Head head) {
+  void saw(PartitionExtent head) {
     highWatermark.accumulateAndGet(head.end().offset(), Math::max);
   }
 
   /** Never older than a head that this client saw before the call. */
-  CompletableFuture<Head> head(NodeId node, boolean linearizable) {
+  CompletableFuture<PartitionExtent> head(NodeId node, boolean linearizable) {
     long known = highWatermark.get();
     return client
         .requirePartition(node, keys)
         .thenCompose(exists -> client.store.get(node, List.of(keys.head()), linearizable))
         .thenApply(
             values -> {
-              Head head = Head.decode(values.get(0));
+              PartitionExtent head = PartitionExtent.decode(values.get(0));
               if (head.end().offset() < known) {
                 throw behind();
               }
@@ -77,7 +77,7 @@ final class Reader {
             });
   }
 
-  private RequestFailedException outOfRange(long from, Head head) {
+  private RequestFailedException outOfRange(long from, PartitionExtent head) {
     String range = head.start().offset() + " to " + head.end().offset();
     String advice =
         from >= 0 && from < head.start().offset()
@@ -108,7 +108,7 @@ final class Reader {
   }
 
   private CompletableFuture<List<StoredBatch>> withFollowing(
-      NodeId node, StoredBatch first, Head head, int maxBytes) {
+      NodeId node, StoredBatch first, PartitionExtent head, int maxBytes) {
     long next = first.end().index();
     long count =
         Math.min(Math.min(BATCHES_MAX, maxBytes / first.size()), head.end().index() - next);

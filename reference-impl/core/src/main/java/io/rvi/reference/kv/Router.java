@@ -28,7 +28,7 @@ final class Router {
 
   private final Store store;
   private final List<NodeId> nodes;
-  private final Loop loop;
+  private final EventLoop loop;
   private final long attemptNanos;
   private final Set<Call<?>> calls = new LinkedHashSet<>();
   private final Map<NodeId, CompletableFuture<Store.Status>> statuses = new HashMap<>();
@@ -37,7 +37,7 @@ final class Router {
   private boolean ticking;
   private String lastFailure = "";
 
-  Router(Store store, List<NodeId> nodes, Loop loop, Duration attempt) {
+  Router(Store store, List<NodeId> nodes, EventLoop loop, Duration attempt) {
     this.store = store;
     this.nodes = nodes;
     this.loop = loop;

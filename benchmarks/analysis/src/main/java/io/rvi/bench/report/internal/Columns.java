@@ -80,8 +80,8 @@ public final class Columns<R> {
   }
 
   /** The same with their meanings; {@code how} makes a new measurement at each call. */
-  public List<Described> described(List<R> rows, Function<R, Measurement> how) {
-    List<Described> described = new ArrayList<>();
+  public List<DescribedFigure> described(List<R> rows, Function<R, Measurement> how) {
+    List<DescribedFigure> described = new ArrayList<>();
     for (R row : rows) {
       for (Column<R> column : columns) {
         figure(column, row)
@@ -92,7 +92,7 @@ public final class Columns<R> {
     return described;
   }
 
-  private Described describe(Column<R> column, R row, CitedFigure figure, Measurement how) {
+  private DescribedFigure describe(Column<R> column, R row, CitedFigure figure, Measurement how) {
     String meaning =
         column.meaning.replaceFirst("(?=\\.$)", Matcher.quoteReplacement(subject.apply(row)));
     if (column.isTheory) {

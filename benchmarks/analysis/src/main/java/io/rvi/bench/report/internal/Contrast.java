@@ -8,15 +8,15 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Backends whose values of one metric are clearly higher than those of the others. */
-public record Contrast(Readings high, Readings low) {
+public record Contrast(MetricByBackend high, MetricByBackend low) {
 
   /**
    * Splits the backends at the widest gap between their intervals, or their values where they have
    * none; empty unless that gap is at least a factor.
    */
-  public static Optional<Contrast> of(Readings readings, double factor) {
+  public static Optional<Contrast> of(MetricByBackend readings, double factor) {
     Optional<Contrast> widest = Optional.empty();
-    for (Readings.Reading first : readings.all()) {
+    for (MetricByBackend.Reading first : readings.all()) {
       Contrast split =
           new Contrast(
               readings.where(one -> one.value() >= first.value()),
@@ -60,7 +60,7 @@ public record Contrast(Readings high, Readings low) {
     return above.contains(expectedHigh) ? Cause.PROTOCOL : Cause.UNKNOWN;
   }
 
-  private static Set<ReplicationProtocol> protocols(Readings readings) {
+  private static Set<ReplicationProtocol> protocols(MetricByBackend readings) {
     return readings.rows().stream()
         .map(row -> readings.data().protocol(row.backend()))
         .collect(Collectors.toSet());

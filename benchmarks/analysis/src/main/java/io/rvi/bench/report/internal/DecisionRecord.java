@@ -32,7 +32,9 @@ final class DecisionRecord {
     List<Block> options = new ArrayList<>(List.of(new Caveats(data).status()));
     options.addAll(decision);
     Sentence source =
-        Sentence.of(new Setup(data).line(outline) + " Times and ratios apply to this setup only.")
+        Sentence.of(
+                new ConditionsText(data).line(outline)
+                    + " Times and ratios apply to this setup only.")
             .say(
                 " The report has all "
                     + data.table().rows().size()

@@ -31,7 +31,7 @@ public enum DecisionView {
   Columns<Row> columns(
       List<ExperimentReport> reports,
       List<Row> rows,
-      FigureBook book,
+      FigureIndex book,
       Function<Row, List<Mark>> marks,
       Predicate<String> usesInSyncSet,
       Predicate<String> hasControllers) {
@@ -84,7 +84,7 @@ public enum DecisionView {
         SHOW.columns(
             reports,
             rows,
-            new FigureBook(List.of()),
+            new FigureIndex(List.of()),
             row -> qualifiers.marksOf(row.cell()),
             "isr"::equals,
             backend -> false),
@@ -110,9 +110,10 @@ public enum DecisionView {
             .toList();
     List<Row> rows = run.table().rows().stream().filter(Row::tried).toList();
     if (!rows.isEmpty() && run.findings().cells().stream().anyMatch(cell -> cell.load() != null)) {
-      List<Described> headline =
+      List<DescribedFigure> headline =
           reports.stream().flatMap(one -> one.headlineFigures(run).stream()).toList();
-      FigureBook book = new FigureBook(Described.figures(headline), Described.pooled(headline));
+      FigureIndex book =
+          new FigureIndex(DescribedFigure.figures(headline), DescribedFigure.pooled(headline));
       addTable(
           SUMMARY.columns(
               reports, rows, book, row -> List.of(), inSync::contains, backend -> false),

@@ -105,11 +105,11 @@ record Designs(ReportData data, Headlines headlines) {
     Set<String> notes = new LinkedHashSet<>(caveats.marks(row));
     notes.addAll(caveats.of(headlines.measured(Role.P50, row).stream().toList()));
     String name =
-        Setup.join(
+        ConditionsText.join(
             row.backend(),
             Figures.count(row.replicas(), "replica", "replicas"),
             data.minIsr(row),
-            Setup.flush(row),
+            ConditionsText.flush(row),
             DecisionView.varies(data.table().rows(), Row::recordBytes)
                 ? row.recordBytes() + " B"
                 : "",
@@ -227,7 +227,7 @@ record Designs(ReportData data, Headlines headlines) {
     return new Table.Cell(
         figure.shortText().replace(Mark.suffix(figure.marks()), Mark.letters(figure.marks())),
         List.of(figure.id()),
-        Setup.join(spread, data.book().pooling(List.of(figure)).orElse(""), remark));
+        ConditionsText.join(spread, data.book().pooling(List.of(figure)).orElse(""), remark));
   }
 
   /** Explains the letters of the marks that some figures of these rows have. */

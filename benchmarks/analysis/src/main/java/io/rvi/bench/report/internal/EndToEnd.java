@@ -62,7 +62,7 @@ public final class EndToEnd {
   }
 
   /** The citable figures. */
-  public List<Described> figures() {
+  public List<DescribedFigure> figures() {
     return columns().described(rows, row -> row.how().get());
   }
 

@@ -22,14 +22,14 @@ public interface ExperimentReport {
    * Citable figures with their meanings, stored in {@code derived/curves.*}. {@code verify}
    * recomputes them.
    */
-  default List<Described> figures(RunData run) throws IOException {
+  default List<DescribedFigure> figures(RunData run) throws IOException {
     return List.of();
   }
 
   /**
    * Like {@link #figures}, for those of the decision table, stored in {@code derived/figures.*}.
    */
-  default List<Described> headlineFigures(RunData run) {
+  default List<DescribedFigure> headlineFigures(RunData run) {
     return List.of();
   }
 
@@ -74,7 +74,7 @@ public interface ExperimentReport {
 
   /** Adds columns to the decision table. */
   default void decisionColumns(
-      DecisionView view, Columns<Row> columns, FigureBook book, List<String> withControllers) {}
+      DecisionView view, Columns<Row> columns, FigureIndex book, List<String> withControllers) {}
 
   /** Lines below the decision table in the summary of a run. */
   default List<String> summaryNotes(RunData run) {

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * chooser.
  */
 public final class Headlines {
-  private final FigureBook book;
+  private final FigureIndex book;
   private final Map<Role, List<Offer>> offers = new EnumMap<>(Role.class);
 
   /** What a figure tells a reader who chooses a configuration. */
@@ -39,7 +39,7 @@ public final class Headlines {
 
   private record Offer(String experiment, String metric, boolean holdsForAnyMinIsr) {}
 
-  Headlines(FigureBook book) {
+  Headlines(FigureIndex book) {
     this.book = book;
   }
 

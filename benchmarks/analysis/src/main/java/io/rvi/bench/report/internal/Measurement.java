@@ -209,17 +209,17 @@ public final class Measurement {
    * A statistic of as many observations as the figure has forks; with none, it is not a
    * measurement.
    */
-  public Described statistic(CitedFigure figure, String meaning) {
-    return new Described(figure, meaning, this, figure.forks());
+  public DescribedFigure statistic(CitedFigure figure, String meaning) {
+    return new DescribedFigure(figure, meaning, this, figure.forks());
   }
 
   /** A total over all trials or repetitions. */
-  public Described total(CitedFigure figure, String meaning) {
-    return new Described(figure, meaning, this, made);
+  public DescribedFigure total(CitedFigure figure, String meaning) {
+    return new DescribedFigure(figure, meaning, this, made);
   }
 
   /** A value that theory or a setting gives. */
-  public Described theory(CitedFigure figure, String meaning) {
-    return new Described(figure, meaning, this, 0);
+  public DescribedFigure theory(CitedFigure figure, String meaning) {
+    return new DescribedFigure(figure, meaning, this, 0);
   }
 }

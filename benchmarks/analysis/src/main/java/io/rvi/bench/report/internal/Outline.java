@@ -23,7 +23,7 @@ public final class Outline {
   boolean variesDetection;
   private boolean listsUnmeasured = true;
 
-  Outline(FigureBook book) {
+  Outline(FigureIndex book) {
     headlines = new Headlines(book);
   }
 

@@ -51,7 +51,7 @@ public final class RatioTable {
   }
 
   /** The ratios with their meanings. */
-  public List<Described> figures() {
+  public List<DescribedFigure> figures() {
     return rows.stream()
         .map(
             row ->

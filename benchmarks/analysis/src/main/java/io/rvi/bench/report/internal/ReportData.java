@@ -41,7 +41,7 @@ import tools.jackson.databind.JsonNode;
  */
 public record ReportData(
     DecisionTable table,
-    FigureBook book,
+    FigureIndex book,
     Meanings meanings,
     Qualifiers qualifiers,
     String differences,
@@ -75,7 +75,7 @@ public record ReportData(
     String claims = derived.tables().get(DerivedTables.CLAIMS);
     return new ReportData(
         derived.table(),
-        new FigureBook(
+        new FigureIndex(
             Stream.concat(derived.figures().stream(), derived.curves().stream()).toList(),
             qualifiers.pooled()),
         meanings,
@@ -218,8 +218,8 @@ public record ReportData(
 
   /** A row's flush class and record size, each only if it varies among the given rows. */
   public static String differences(Row row, List<Row> rows) {
-    return Setup.join(
-        DecisionView.varies(rows, Row::flush) ? Setup.flush(row) : "",
+    return ConditionsText.join(
+        DecisionView.varies(rows, Row::flush) ? ConditionsText.flush(row) : "",
         DecisionView.varies(rows, Row::recordBytes) ? row.recordBytes() + " B" : "");
   }
 }

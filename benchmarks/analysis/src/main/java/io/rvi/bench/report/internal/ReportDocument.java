@@ -49,7 +49,7 @@ public final class ReportDocument {
   public Map<String, String> files() {
     List<Block> body = new ArrayList<>();
     if (!data.table().rows().isEmpty()) {
-      body.add(new Choices(data, outline.headlines(), designs()).section());
+      body.add(new ChooserData(data, outline.headlines(), designs()).section());
     }
     body.addAll(outline.answers());
     if (!data.notes().isEmpty()) {
@@ -84,7 +84,7 @@ public final class ReportDocument {
     List<Block> blocks = new ArrayList<>(new Decision(designs()).blocks());
     blocks.add(new Paragraph(""));
     blocks.add(new Items(outline.findings()));
-    blocks.add(new Paragraph(new Setup(data).line(outline)));
+    blocks.add(new Paragraph(new ConditionsText(data).line(outline)));
     return blocks;
   }
 
@@ -115,7 +115,8 @@ public final class ReportDocument {
         new Paragraph(
             Style.SOFT,
             Sentence.of(
-                    new Setup(data).line(outline) + " Times and ratios apply to this setup only.")
+                    new ConditionsText(data).line(outline)
+                        + " Times and ratios apply to this setup only.")
                 .append(unmatched())));
     blocks.add(caveats.isGrave() ? 0 : blocks.size(), caveats.status());
 

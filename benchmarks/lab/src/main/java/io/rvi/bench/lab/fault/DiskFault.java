@@ -116,7 +116,7 @@ record DiskFault(Kind kind, Aim aim) implements Fault {
     if (!awaitsFsync || canFreeze) {
       disks.values().forEach(LoopVolume::fail);
     }
-    Downed downed = Downed.kill(POWER_LOSS_NAME, cluster, nodes);
+    StoppedNodes downed = StoppedNodes.kill(POWER_LOSS_NAME, cluster, nodes);
     disks.values().forEach(LoopVolume::losePower);
     return downed;
   }
@@ -190,7 +190,7 @@ record DiskFault(Kind kind, Aim aim) implements Fault {
       long deadline = System.nanoTime() + RECOVERY_MAX.toNanos();
       while (cluster.status(node).state() == NodeStatus.State.FAILED
           && deadline - System.nanoTime() > 0) {
-        Pause.millis(50);
+        PollDelay.millis(50);
       }
     }
 

@@ -157,6 +157,6 @@ public final class FaultRunner {
   }
 
   private static void sleepUntil(long deadlineNs) {
-    Pause.millis((deadlineNs - System.nanoTime()) / 1_000_000);
+    PollDelay.millis((deadlineNs - System.nanoTime()) / 1_000_000);
   }
 }

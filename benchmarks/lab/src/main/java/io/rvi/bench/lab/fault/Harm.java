@@ -26,7 +26,7 @@ public final class Harm {
    * @param nodes which; all of them run
    */
   public static Injected kill(Cluster cluster, List<NodeId> nodes) {
-    return Downed.kill("kill", cluster, nodes);
+    return StoppedNodes.kill("kill", cluster, nodes);
   }
 
   /**
@@ -48,7 +48,7 @@ public final class Harm {
    * @param node which; it runs
    */
   public static Injected stop(Cluster cluster, NodeId node) {
-    return Downed.stop("stop", cluster, List.of(node));
+    return StoppedNodes.stop("stop", cluster, List.of(node));
   }
 
   /**
@@ -95,7 +95,7 @@ public final class Harm {
     Links links =
         cluster.links().orElseThrow(() -> new LabException("the cluster has no links to cut"));
     Party alone = Party.node(node);
-    Set<Cuts.OneWay> ways = new LinkedHashSet<>();
+    Set<CutLinks.OneWay> ways = new LinkedHashSet<>();
     for (NodeId other : cluster.nodes()) {
       if (!other.equals(node)) {
         both(ways, alone, Party.node(other));
@@ -106,11 +106,11 @@ public final class Harm {
         both(ways, alone, other);
       }
     }
-    return Cuts.of("cut-from-servers [" + node + "]", links, ways, CutStyle.SILENCE);
+    return CutLinks.of("cut-from-servers [" + node + "]", links, ways, CutStyle.SILENCE);
   }
 
-  private static void both(Set<Cuts.OneWay> ways, Party a, Party b) {
-    ways.add(new Cuts.OneWay(a, b));
-    ways.add(new Cuts.OneWay(b, a));
+  private static void both(Set<CutLinks.OneWay> ways, Party a, Party b) {
+    ways.add(new CutLinks.OneWay(a, b));
+    ways.add(new CutLinks.OneWay(b, a));
   }
 }

@@ -35,13 +35,13 @@ public final class Health {
    */
   public Optional<String> await(Duration patience) {
     long deadline = System.nanoTime() + patience.toNanos();
-    TopicLooks looks = new TopicLooks();
+    TopicPoller looks = new TopicPoller();
     Optional<String> complaint = complaint(looks);
     if (complaint.isPresent()) {
       complaint = complaint(looks); // The first look had none before it.
     }
     while (complaint.isPresent() && deadline - System.nanoTime() > 0) {
-      Pause.millis(POLL_MS);
+      PollDelay.millis(POLL_MS);
       complaint = complaint(looks);
     }
     return complaint;
@@ -52,7 +52,7 @@ public final class Health {
     return await(Duration.ZERO);
   }
 
-  private Optional<String> complaint(TopicLooks looks) {
+  private Optional<String> complaint(TopicPoller looks) {
     for (NodeId node : cluster.nodes()) {
       NodeStatus status = cluster.status(node);
       if (status.state() != NodeStatus.State.RUNNING) {

@@ -23,7 +23,7 @@ record NodeFault(boolean orderly, Aim aim) implements Fault {
   @Override
   public Injected inject(Scene scene) {
     return orderly
-        ? Downed.stop(name(), scene.cluster(), aim.resolve(scene))
-        : Downed.kill(name(), scene.cluster(), aim.resolve(scene));
+        ? StoppedNodes.stop(name(), scene.cluster(), aim.resolve(scene))
+        : StoppedNodes.kill(name(), scene.cluster(), aim.resolve(scene));
   }
 }

@@ -68,7 +68,7 @@ record PartitionFault(Shape shape, Aim aim, Aim to, CutStyle style) implements F
 
   @Override
   public Injected inject(Scene scene) {
-    Set<Cuts.OneWay> ways = new LinkedHashSet<>();
+    Set<CutLinks.OneWay> ways = new LinkedHashSet<>();
     String what =
         switch (shape) {
           case CUT, CUT_ONE_WAY -> between(scene, ways);
@@ -76,7 +76,7 @@ record PartitionFault(Shape shape, Aim aim, Aim to, CutStyle style) implements F
           case RING -> ring(scene, ways);
           case BRIDGE -> bridge(scene, ways);
         };
-    return Cuts.of(
+    return CutLinks.of(
         name() + " " + what,
         scene
             .cluster()
@@ -86,7 +86,7 @@ record PartitionFault(Shape shape, Aim aim, Aim to, CutStyle style) implements F
         style);
   }
 
-  private String between(Scene scene, Set<Cuts.OneWay> ways) {
+  private String between(Scene scene, Set<CutLinks.OneWay> ways) {
     List<NodeId> one = aim.resolve(scene);
     List<NodeId> other = new ArrayList<>(to.resolve(scene));
     other.removeAll(one);
@@ -98,7 +98,7 @@ record PartitionFault(Shape shape, Aim aim, Aim to, CutStyle style) implements F
     return one + " from " + other;
   }
 
-  private String isolate(Scene scene, Set<Cuts.OneWay> ways) {
+  private String isolate(Scene scene, Set<CutLinks.OneWay> ways) {
     List<NodeId> alone = aim.resolve(scene);
     List<Party> inside = alone.stream().map(Party::node).toList();
     List<Party> all = scene.cluster().connections().map(links -> links.parties()).orElse(List.of());
@@ -112,7 +112,7 @@ record PartitionFault(Shape shape, Aim aim, Aim to, CutStyle style) implements F
     return alone.toString();
   }
 
-  private static String ring(Scene scene, Set<Cuts.OneWay> ways) {
+  private static String ring(Scene scene, Set<CutLinks.OneWay> ways) {
     List<NodeId> ring = scene.pick(scene.cluster().nodes(), scene.cluster().nodes().size());
     for (int i = 0; i < ring.size(); i++) {
       for (int j = i + 2; j < ring.size(); j++) {
@@ -125,7 +125,7 @@ record PartitionFault(Shape shape, Aim aim, Aim to, CutStyle style) implements F
     return ring.toString();
   }
 
-  private static String bridge(Scene scene, Set<Cuts.OneWay> ways) {
+  private static String bridge(Scene scene, Set<CutLinks.OneWay> ways) {
     List<NodeId> all = scene.pick(scene.cluster().nodes(), scene.cluster().nodes().size());
     int half = all.size() / 2;
     List<NodeId> left = all.subList(0, half);
@@ -138,10 +138,10 @@ record PartitionFault(Shape shape, Aim aim, Aim to, CutStyle style) implements F
     return left + " and " + right + " by " + all.get(half);
   }
 
-  private static void cut(Set<Cuts.OneWay> ways, Party a, Party b, boolean bothWays) {
-    ways.add(new Cuts.OneWay(a, b));
+  private static void cut(Set<CutLinks.OneWay> ways, Party a, Party b, boolean bothWays) {
+    ways.add(new CutLinks.OneWay(a, b));
     if (bothWays) {
-      ways.add(new Cuts.OneWay(b, a));
+      ways.add(new CutLinks.OneWay(b, a));
     }
   }
 }

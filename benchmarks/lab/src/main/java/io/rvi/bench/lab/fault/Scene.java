@@ -86,7 +86,7 @@ public record Scene(Cluster cluster, String topic, int partition, RandomGenerato
       if (found.isPresent()) {
         return found.get();
       }
-      Pause.millis(POLL_MS);
+      PollDelay.millis(POLL_MS);
     }
     throw new LabException("no " + what + " to aim at for " + LEADER_WAIT_MS + " ms");
   }

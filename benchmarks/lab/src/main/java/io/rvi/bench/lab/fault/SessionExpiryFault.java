@@ -55,7 +55,7 @@ record SessionExpiryFault(Aim aim) implements Fault {
         heal(links, ensemble, node);
         throw new LabException("the session of " + node + " did not expire in " + EXPIRY_WAIT_MS);
       }
-      Pause.millis(POLL_MS);
+      PollDelay.millis(POLL_MS);
     }
     long expired = before.getAsLong();
     return new Injected() {
@@ -90,7 +90,7 @@ record SessionExpiryFault(Aim aim) implements Fault {
                 + REGISTRATION_WAIT_MS
                 + " ms");
       }
-      Pause.millis(POLL_MS);
+      PollDelay.millis(POLL_MS);
       session = session(ensemble, node);
     }
     return session;

@@ -43,16 +43,16 @@ record SlowLinkFault(Aim aim, LinkShape shape) implements Fault {
   /** Changes how bytes are carried between some nodes and all others. */
   static Injected of(String name, Cluster cluster, List<NodeId> slow, LinkShape shape) {
     Links links = cluster.links().orElseThrow(() -> new LabException("the cluster has no links"));
-    Set<Cuts.OneWay> ways = new LinkedHashSet<>();
+    Set<CutLinks.OneWay> ways = new LinkedHashSet<>();
     for (NodeId a : slow) {
       for (NodeId b : cluster.nodes()) {
         if (!a.equals(b)) {
-          ways.add(new Cuts.OneWay(Party.node(a), Party.node(b)));
-          ways.add(new Cuts.OneWay(Party.node(b), Party.node(a)));
+          ways.add(new CutLinks.OneWay(Party.node(a), Party.node(b)));
+          ways.add(new CutLinks.OneWay(Party.node(b), Party.node(a)));
         }
       }
     }
-    Map<Cuts.OneWay, Long> before = new LinkedHashMap<>();
+    Map<CutLinks.OneWay, Long> before = new LinkedHashMap<>();
     ways.forEach(way -> before.put(way, delayed(links, way)));
     ways.forEach(way -> links.shape(way.from(), way.to(), shape));
     return new Injected() {
@@ -67,7 +67,7 @@ record SlowLinkFault(Aim aim, LinkShape shape) implements Fault {
         Set<Party> untouched = new LinkedHashSet<>();
         slow.forEach(node -> untouched.add(Party.node(node)));
         Set<Party> unheard = new LinkedHashSet<>(untouched);
-        for (Cuts.OneWay way : ways) {
+        for (CutLinks.OneWay way : ways) {
           long more = delayed(links, way) - Objects.requireNonNull(before.get(way));
           bytes += more;
           if (more > 0) {
@@ -91,7 +91,7 @@ record SlowLinkFault(Aim aim, LinkShape shape) implements Fault {
     };
   }
 
-  private static long delayed(Links links, Cuts.OneWay way) {
+  private static long delayed(Links links, CutLinks.OneWay way) {
     return links.traffic(way.from(), way.to()).delayedBytes();
   }
 }

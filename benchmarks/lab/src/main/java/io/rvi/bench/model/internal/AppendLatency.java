@@ -19,8 +19,10 @@ public final class AppendLatency {
    */
   public static Latency of(
       Load load, Delays delays, int replicas, AckWait followers, boolean isPolled) {
-    Spread fsync =
-        load.persistence() == Persistence.NONE ? Spread.none() : Spread.of(delays.fsync());
+    DiscreteDistribution fsync =
+        load.persistence() == Persistence.NONE
+            ? DiscreteDistribution.none()
+            : DiscreteDistribution.of(delays.fsync());
     double leaderMax = 1 / delays.serviceS();
     double linkMax =
         replicas == 1
@@ -34,7 +36,7 @@ public final class AppendLatency {
     if (load.ratePerSecond() >= rateMax) {
       return new Latency(null, null, rateMax, tightest);
     }
-    Spread persisted = fsync;
+    DiscreteDistribution persisted = fsync;
     double queued = new LeaderQueue(delays.serviceS()).waitConstantS(load.ratePerSecond());
     if (load.persistence() == Persistence.GROUP) {
       persisted = fsync.behindOneUnderWay(load.ratePerSecond());
@@ -43,9 +45,9 @@ public final class AppendLatency {
       double busy = load.ratePerSecond() * fsync.mean();
       queued += load.ratePerSecond() * fsync.meanSquare() / (2 * (1 - busy));
     }
-    Spread answer = persisted;
+    DiscreteDistribution answer = persisted;
     if (replicas > 1) {
-      Spread trip = Spread.of(delays.linkRtt());
+      DiscreteDistribution trip = DiscreteDistribution.of(delays.linkRtt());
       answer = (isPolled ? trip.behindOneUnderWay(load.ratePerSecond()) : trip).plus(persisted);
     }
     double own = delays.clientRtt() + delays.serviceS() + queued;
@@ -55,7 +57,9 @@ public final class AppendLatency {
   }
 
   /** The leader's own copy and enough followers'. */
-  private static double wait(Spread leader, Spread follower, AckWait followers, double p) {
-    return Spread.quantile(leader, follower, (own, one) -> own * followers.cdf(one), p);
+  private static double wait(
+      DiscreteDistribution leader, DiscreteDistribution follower, AckWait followers, double p) {
+    return DiscreteDistribution.quantile(
+        leader, follower, (own, one) -> own * followers.cdf(one), p);
   }
 }

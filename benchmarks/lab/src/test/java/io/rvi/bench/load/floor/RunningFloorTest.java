@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.rvi.api.Flush;
 import io.rvi.bench.lab.internal.host.Child;
+import io.rvi.bench.lab.internal.host.HostDirectory;
 import io.rvi.bench.lab.internal.host.LocalHost;
-import io.rvi.bench.lab.internal.host.Place;
 import io.rvi.bench.lab.internal.host.Posix;
 import io.rvi.bench.lab.link.Delay;
 import io.rvi.bench.load.Arrivals;
@@ -39,7 +39,7 @@ final class RunningFloorTest {
     local.close();
   }
 
-  private List<Place> places() {
+  private List<HostDirectory> places() {
     return List.of(local.place(base));
   }
 

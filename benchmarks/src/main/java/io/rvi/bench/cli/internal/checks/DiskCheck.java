@@ -1,8 +1,8 @@
 package io.rvi.bench.cli.internal.checks;
 
 import io.rvi.api.Flush;
-import io.rvi.bench.cli.internal.checks.Checkup.Grade;
-import io.rvi.bench.cli.internal.checks.Checkup.Result;
+import io.rvi.bench.cli.internal.checks.PreflightChecks.Grade;
+import io.rvi.bench.cli.internal.checks.PreflightChecks.Result;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;

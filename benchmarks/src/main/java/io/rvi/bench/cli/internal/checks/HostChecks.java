@@ -1,15 +1,15 @@
 package io.rvi.bench.cli.internal.checks;
 
 import io.rvi.api.Flush;
-import io.rvi.bench.cli.internal.checks.Checkup.Grade;
-import io.rvi.bench.cli.internal.checks.Checkup.Result;
+import io.rvi.bench.cli.internal.checks.PreflightChecks.Grade;
+import io.rvi.bench.cli.internal.checks.PreflightChecks.Result;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.internal.trial.survey.FleetRecord;
 import io.rvi.bench.internal.trial.survey.Survey;
 import io.rvi.bench.lab.internal.fleet.Fleet;
 import io.rvi.bench.lab.internal.fleet.RemoteHost;
 import io.rvi.bench.lab.internal.ssh.HostSpec;
-import io.rvi.bench.report.internal.Bases;
+import io.rvi.bench.report.internal.BasisBuilder;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -52,7 +52,7 @@ record HostChecks(RunConfig config, Fleet fleet, MemoryCheck memory) {
   }
 
   static Optional<Result> mixedJava(List<JsonNode> environments) {
-    List<String> releases = Bases.javaReleases(environments);
+    List<String> releases = BasisBuilder.javaReleases(environments);
     String text =
         "hosts mix Java "
             + String.join(" and ", releases)
@@ -117,7 +117,7 @@ record HostChecks(RunConfig config, Fleet fleet, MemoryCheck memory) {
       flaws.add("other work there will distort the results");
     }
     if (found.path("machine").has("cpuQuota")) {
-      flaws.add(Checkup.throttled(found.at("/machine/cpuQuota").asDouble()));
+      flaws.add(PreflightChecks.throttled(found.at("/machine/cpuQuota").asDouble()));
     }
     if (found.at("/network/ephemeralPorts").asBoolean(false)) {
       flaws.add(StartChecks.EPHEMERAL);

@@ -1,13 +1,13 @@
 package io.rvi.bench.cli.internal.checks;
 
 import io.rvi.bench.analysis.internal.CellFilter;
-import io.rvi.bench.cli.internal.checks.Checkup.Grade;
-import io.rvi.bench.cli.internal.checks.Checkup.Result;
+import io.rvi.bench.cli.internal.checks.PreflightChecks.Grade;
+import io.rvi.bench.cli.internal.checks.PreflightChecks.Result;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellCluster;
 import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.internal.engine.PlannedRun;
-import io.rvi.bench.internal.trial.Room;
+import io.rvi.bench.internal.trial.MemoryBudget;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.lab.internal.host.Host;
@@ -51,12 +51,14 @@ public record MemoryCheck(PlannedRun run) {
   }
 
   /** Empty if every paired set fits. */
-  public Optional<Result> pairing(Room room) {
-    List<List<Room.Need>> tooLarge = pairedSets().stream().filter(set -> !room.fit(set)).toList();
+  public Optional<Result> pairing(MemoryBudget memory) {
+    List<List<MemoryBudget.Need>> tooLarge =
+        pairedSets().stream().filter(set -> !memory.fit(set)).toList();
     if (tooLarge.isEmpty()) {
       return Optional.empty();
     }
-    boolean isOwnHeap = tooLarge.stream().flatMap(List::stream).anyMatch(Room.Need::isEmbedded);
+    boolean isOwnHeap =
+        tooLarge.stream().flatMap(List::stream).anyMatch(MemoryBudget.Need::isEmbedded);
     return Optional.of(
         new Result(
             "pairing",
@@ -64,7 +66,7 @@ public record MemoryCheck(PlannedRun run) {
             "memory is too short to keep a paired set of clusters alive together"
                 + (isOwnHeap
                     ? " in this JVM"
-                    : ", which takes a machine of about " + (mostNeeded(room) >> 20) + " MiB")
+                    : ", which takes a machine of about " + (mostNeeded(memory) >> 20) + " MiB")
                 + "; the run will measure them apart, so ratios include the machine's drift; lower "
                 + (isOwnHeap ? "" : "nodeHeap or ")
                 + "replicas"));
@@ -72,10 +74,10 @@ public record MemoryCheck(PlannedRun run) {
 
   /** What pairing takes of hosts whose memory is unknown; empty if the run pairs nothing. */
   public Optional<String> neededOfHosts(int hosts) {
-    Room room =
-        new Room(
+    MemoryBudget memory =
+        new MemoryBudget(
             IntStream.range(0, hosts).mapToObj(i -> new Host.Kernel("" + i, 1, 0)).toList(), 0);
-    long needed = mostNeeded(room);
+    long needed = mostNeeded(memory);
     return needed == 0
         ? Optional.empty()
         : Optional.of(
@@ -84,13 +86,13 @@ public record MemoryCheck(PlannedRun run) {
                 + " MiB per host, paired clusters may be measured apart; rvi doctor checks that");
   }
 
-  private long mostNeeded(Room room) {
+  private long mostNeeded(MemoryBudget memory) {
     return pairedSets().stream()
-        .flatMap(set -> room.memoryNeeded(set).values().stream())
+        .flatMap(set -> memory.memoryNeeded(set).values().stream())
         .reduce(0L, Math::max);
   }
 
-  private List<List<Room.Need>> pairedSets() {
+  private List<List<MemoryBudget.Need>> pairedSets() {
     return run.trials().stream()
         .flatMap(trial -> Experiments.of(trial).pairedSets(run.plan(), trial, this::spec).stream())
         .filter(set -> set.size() > 1)
@@ -109,15 +111,15 @@ public record MemoryCheck(PlannedRun run) {
   }
 
   private long nodeBytes(Cell cell) {
-    return Room.Need.ownEstimate(cell).orElse(jvmBytes());
+    return MemoryBudget.Need.ownEstimate(cell).orElse(jvmBytes());
   }
 
   private long jvmBytes() {
-    return run.config().heapBytes() + Room.BESIDE_HEAP_BYTES;
+    return run.config().heapBytes() + MemoryBudget.BESIDE_HEAP_BYTES;
   }
 
   private static String keys(@Nullable Cell cell) {
-    return cell == null || Room.Need.ownEstimate(cell).isEmpty()
+    return cell == null || MemoryBudget.Need.ownEstimate(cell).isEmpty()
         ? "nodeHeap"
         : "batchBytes and recordBytes, which decide the memory of " + cell.backend();
   }

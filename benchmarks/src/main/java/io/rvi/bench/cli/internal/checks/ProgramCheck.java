@@ -1,7 +1,7 @@
 package io.rvi.bench.cli.internal.checks;
 
-import io.rvi.bench.cli.internal.checks.Checkup.Grade;
-import io.rvi.bench.cli.internal.checks.Checkup.Result;
+import io.rvi.bench.cli.internal.checks.PreflightChecks.Grade;
+import io.rvi.bench.cli.internal.checks.PreflightChecks.Result;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.spi.StartException;

@@ -1,8 +1,8 @@
 package io.rvi.bench.cli.internal.checks;
 
 import com.sun.management.OperatingSystemMXBean;
-import io.rvi.bench.cli.internal.checks.Checkup.Grade;
-import io.rvi.bench.cli.internal.checks.Checkup.Result;
+import io.rvi.bench.cli.internal.checks.PreflightChecks.Grade;
+import io.rvi.bench.cli.internal.checks.PreflightChecks.Result;
 import io.rvi.bench.lab.internal.host.CpuTicks;
 import java.io.IOException;
 import java.util.Locale;

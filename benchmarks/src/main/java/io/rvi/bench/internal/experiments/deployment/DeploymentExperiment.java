@@ -22,7 +22,7 @@ import io.rvi.bench.internal.experiments.deployment.analysis.DeploymentFinding;
 import io.rvi.bench.internal.experiments.deployment.analysis.DeploymentPlan;
 import io.rvi.bench.internal.experiments.deployment.analysis.DeploymentPlan.Event;
 import io.rvi.bench.internal.trial.Estimates;
-import io.rvi.bench.internal.trial.Room;
+import io.rvi.bench.internal.trial.MemoryBudget;
 import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.Topology;
@@ -54,7 +54,7 @@ public final class DeploymentExperiment implements Experiment {
           EVERY,
           "Limits backends to some flush classes in the deployment experiment, such as raft/group."
               + " A backend that is not named runs every class.",
-          KeyChecks::complainOfList);
+          KeyChecks::validateList);
 
   private static final Setting<Duration> PAUSE =
       new Setting<>(
@@ -185,11 +185,11 @@ public final class DeploymentExperiment implements Experiment {
   }
 
   @Override
-  public List<List<Room.Need>> pairedSets(
+  public List<List<MemoryBudget.Need>> pairedSets(
       Plan plan, Trial trial, Function<Cell, ClusterSpec> specs) {
     return List.of(
         trial.cells().stream()
-            .map(cell -> Room.Need.of(DeploymentRun.spec(specs.apply(cell)), cell))
+            .map(cell -> MemoryBudget.Need.of(DeploymentRun.spec(specs.apply(cell)), cell))
             .toList());
   }
 
@@ -245,7 +245,8 @@ public final class DeploymentExperiment implements Experiment {
 
   private static double seconds(Cell cell, Shape shape, DeploymentPlan plan) {
     double watched =
-        Disturbances.DETECTIONS_WATCHED * Estimates.seconds(CellSettings.failureDetection(cell));
+        DeploymentFaults.DETECTIONS_WATCHED
+            * Estimates.seconds(CellSettings.failureDetection(cell));
     return Estimates.start(cell, Layouts.zooKeeperServers(cell.replicas()))
         + Estimates.warmUp(shape, cell)
         + Estimates.furtherWarmUp(shape)
@@ -260,7 +261,7 @@ public final class DeploymentExperiment implements Experiment {
     List<DeploymentFinding> found =
         DeploymentRun.run(
             places.stream().map(place -> new DeploymentRun(trial, place, shape, plan)).toList(),
-            Room.here(),
+            MemoryBudget.here(),
             new Random(trial.seed()));
     List<String> lines = new ArrayList<>();
     for (int i = 0; i < places.size(); i++) {

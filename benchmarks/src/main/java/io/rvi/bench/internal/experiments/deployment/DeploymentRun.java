@@ -19,16 +19,16 @@ import io.rvi.bench.internal.experiments.deployment.analysis.DeploymentFinding;
 import io.rvi.bench.internal.experiments.deployment.analysis.DeploymentFinding.CrossZoneBytes;
 import io.rvi.bench.internal.experiments.deployment.analysis.DeploymentPlan;
 import io.rvi.bench.internal.experiments.deployment.analysis.DeploymentPlan.Event;
+import io.rvi.bench.internal.trial.BoundedWait;
 import io.rvi.bench.internal.trial.ClusterWarmUp;
-import io.rvi.bench.internal.trial.Held;
 import io.rvi.bench.internal.trial.LoadTrial;
 import io.rvi.bench.internal.trial.LoadedCluster;
-import io.rvi.bench.internal.trial.Room;
-import io.rvi.bench.internal.trial.Together;
+import io.rvi.bench.internal.trial.MemoryBudget;
+import io.rvi.bench.internal.trial.OpenResources;
+import io.rvi.bench.internal.trial.PairedGroup;
 import io.rvi.bench.internal.trial.TopicClients;
 import io.rvi.bench.internal.trial.Topics;
 import io.rvi.bench.internal.trial.TrialContext;
-import io.rvi.bench.internal.trial.Waiting;
 import io.rvi.bench.internal.trial.audit.CheckedLoad;
 import io.rvi.bench.internal.trial.recovery.RecoveryWatch;
 import io.rvi.bench.lab.Cluster;
@@ -52,7 +52,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** One fresh cluster: warm-up, steady load, pauses, then failures. */
-final class DeploymentRun implements Together.Member {
+final class DeploymentRun implements PairedGroup.Member {
   private final TrialContext context;
   private final Plan.Extra place;
   private final Cell cell;
@@ -60,7 +60,7 @@ final class DeploymentRun implements Together.Member {
   private final DeploymentPlan plan;
 
   private final List<DeploymentFinding.Trial> trials = new ArrayList<>();
-  private final Held held = new Held();
+  private final OpenResources held = new OpenResources();
   private @Nullable Started started;
   private @Nullable WarmUpCurve curve;
   private long serverBytes;
@@ -86,13 +86,13 @@ final class DeploymentRun implements Together.Member {
    * turn; then each is disturbed while the others are idle. A failure keeps what was measured
    * before it.
    */
-  static List<DeploymentFinding> run(List<DeploymentRun> runs, Room room, Random order)
+  static List<DeploymentFinding> run(List<DeploymentRun> runs, MemoryBudget memory, Random order)
       throws InterruptedException {
     Map<DeploymentRun, String> failures =
-        Together.runInTurn(
-            room.split(
+        PairedGroup.runInTurn(
+            memory.split(
                 runs,
-                run -> Room.Need.of(run.spec(), run.cell),
+                run -> MemoryBudget.Need.of(run.spec(), run.cell),
                 List.of(run -> run.cell.replicas())),
             order,
             number ->
@@ -207,13 +207,13 @@ final class DeploymentRun implements Together.Member {
             cell.recordBytes(),
             logs,
             new CheckedLoad.Schedule(shape.ratePerSecond(), lengthMax()))) {
-      Disturbances faults =
-          new Disturbances(
+      DeploymentFaults faults =
+          new DeploymentFaults(
               cluster,
               clients,
               zones,
               load,
-              new Serving(load.loop(), plan),
+              new PartitionAvailability(load.loop(), plan),
               CellSettings.failureDetection(cell),
               random);
       try {
@@ -244,7 +244,7 @@ final class DeploymentRun implements Together.Member {
     List<CheckedLoad.Partition> suffixes = new ArrayList<>();
     for (ReplicatedLog log : clients.partitions()) {
       long start =
-          Waiting.result(
+          BoundedWait.result(
               log.highWatermark(Consistency.COMMITTED),
               CheckedLoad.READ_BACK_MAX,
               "finding a log's end");

@@ -14,12 +14,12 @@ import io.rvi.bench.internal.experiments.distance.analysis.Distance;
 import io.rvi.bench.internal.experiments.distance.analysis.DistanceFinding;
 import io.rvi.bench.internal.trial.ClusterWarmUp;
 import io.rvi.bench.internal.trial.Clusters;
-import io.rvi.bench.internal.trial.Contender;
 import io.rvi.bench.internal.trial.FindingsLog;
-import io.rvi.bench.internal.trial.Held;
+import io.rvi.bench.internal.trial.LoadTarget;
 import io.rvi.bench.internal.trial.LoadTrial;
 import io.rvi.bench.internal.trial.LoadedCluster;
-import io.rvi.bench.internal.trial.Room;
+import io.rvi.bench.internal.trial.MemoryBudget;
+import io.rvi.bench.internal.trial.OpenResources;
 import io.rvi.bench.internal.trial.StepWork;
 import io.rvi.bench.internal.trial.TopicClients;
 import io.rvi.bench.internal.trial.Topics;
@@ -49,11 +49,11 @@ import org.jspecify.annotations.Nullable;
  * One fresh cluster with a topic for each distance and a common leader. Its links have a topic's
  * delay only during that topic's slices.
  */
-final class DistanceCluster implements Contender {
+final class DistanceCluster implements LoadTarget {
   private final TrialContext context;
   private final Plan.Extra place;
   private final Map<Distance, Shape> shapes;
-  private final Held held = new Held();
+  private final OpenResources held = new OpenResources();
   private final List<Topic> topics = new ArrayList<>();
   private final List<DistanceFinding.Load> loads = new ArrayList<>();
   private @Nullable Started started;
@@ -94,8 +94,8 @@ final class DistanceCluster implements Contender {
   }
 
   @Override
-  public Room.Need need() {
-    return Room.Need.of(spec(context.spec(place.cell())), place.cell());
+  public MemoryBudget.Need need() {
+    return MemoryBudget.Need.of(spec(context.spec(place.cell())), place.cell());
   }
 
   @Override

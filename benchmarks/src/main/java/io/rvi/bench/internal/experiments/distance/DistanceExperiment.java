@@ -14,7 +14,7 @@ import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.internal.engine.Trial;
 import io.rvi.bench.internal.experiments.distance.analysis.Distance;
 import io.rvi.bench.internal.trial.Estimates;
-import io.rvi.bench.internal.trial.Room;
+import io.rvi.bench.internal.trial.MemoryBudget;
 import io.rvi.bench.internal.trial.Slicing;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.spi.CommonSettings;
@@ -40,7 +40,7 @@ public final class DistanceExperiment implements Experiment {
           KeyChecks.listOf(SettingType.DURATION),
           "0.5ms, 2ms, 20ms",
           "Median round trips, with jitter, that the distance experiment adds between nodes.",
-          DistanceExperiment::complainOfRoundTrips);
+          DistanceExperiment::validateRoundTrips);
 
   private static final long ROUND_TRIP_MIN_NS = 100_000;
 
@@ -70,11 +70,11 @@ public final class DistanceExperiment implements Experiment {
     return List.of(ROUND_TRIPS);
   }
 
-  private static String complainOfRoundTrips(List<Duration> trips) {
+  private static String validateRoundTrips(List<Duration> trips) {
     return Collections.max(trips).toMinutes() > 0
             || Collections.min(trips).toNanos() < ROUND_TRIP_MIN_NS
         ? "must be from 0.1ms and below 1min"
-        : KeyChecks.complainOfList(trips.stream().map(trip -> Distance.of(trip).label()).toList());
+        : KeyChecks.validateList(trips.stream().map(trip -> Distance.of(trip).label()).toList());
   }
 
   @Override
@@ -123,7 +123,7 @@ public final class DistanceExperiment implements Experiment {
         run.shapes().size() + " round trips",
         run.seconds(),
         run.scalableSeconds(),
-        trial -> run.run(trial, Room.here()));
+        trial -> run.run(trial, MemoryBudget.here()));
   }
 
   /**
@@ -156,15 +156,15 @@ public final class DistanceExperiment implements Experiment {
   }
 
   @Override
-  public List<List<Room.Need>> pairedSets(
+  public List<List<MemoryBudget.Need>> pairedSets(
       Plan plan, Trial trial, Function<Cell, ClusterSpec> specs) {
-    List<Room.Need> needs = new ArrayList<>();
-    trial.cells().forEach(cell -> needs.add(Room.Need.of(specs.apply(cell), cell)));
+    List<MemoryBudget.Need> needs = new ArrayList<>();
+    trial.cells().forEach(cell -> needs.add(MemoryBudget.Need.of(specs.apply(cell), cell)));
     // The plan does not hold the distances, so this counts the baselines of the default ones.
     needs.addAll(
         Collections.nCopies(
             ROUND_TRIPS.parse(ROUND_TRIPS.defaultText()).size(),
-            Room.Need.ofBaseline(trial.cells().get(0).replicas())));
+            MemoryBudget.Need.ofBaseline(trial.cells().get(0).replicas())));
     return List.of(needs);
   }
 }

@@ -6,12 +6,12 @@ import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.internal.experiments.distance.analysis.Distance;
-import io.rvi.bench.internal.trial.BaselineContender;
-import io.rvi.bench.internal.trial.Contender;
+import io.rvi.bench.internal.trial.BaselineTarget;
 import io.rvi.bench.internal.trial.Estimates;
-import io.rvi.bench.internal.trial.Room;
+import io.rvi.bench.internal.trial.LoadTarget;
+import io.rvi.bench.internal.trial.MemoryBudget;
+import io.rvi.bench.internal.trial.PairedGroup;
 import io.rvi.bench.internal.trial.SlicedBaseline;
-import io.rvi.bench.internal.trial.Together;
 import io.rvi.bench.internal.trial.TrialContext;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,21 +40,21 @@ record DistanceRun(List<Plan.Extra> places, Map<Distance, Shape> shapes) {
   }
 
   /** Measures, and returns a progress line. */
-  String run(TrialContext context, Room room) throws InterruptedException {
+  String run(TrialContext context, MemoryBudget memory) throws InterruptedException {
     List<DistanceCluster> clusters =
         places.stream().map(place -> new DistanceCluster(context, place, shapes)).toList();
-    List<Contender> all = new ArrayList<>(clusters);
+    List<LoadTarget> all = new ArrayList<>(clusters);
     baselines(context.seed())
-        .forEach(one -> all.add(new BaselineContender(one, context.work(), places.get(0).fork())));
-    Map<Contender, String> failures =
-        Together.runInTurn(
-            room.split(all, Contender::need, List.of(Contender::getClass)),
+        .forEach(one -> all.add(new BaselineTarget(one, context.work(), places.get(0).fork())));
+    Map<LoadTarget, String> failures =
+        PairedGroup.runInTurn(
+            memory.split(all, LoadTarget::need, List.of(LoadTarget::getClass)),
             new Random(context.seed()),
             number ->
                 together -> {
-                  Contender.measureLatency(
+                  LoadTarget.measureLatency(
                       together, number, Loads.rounds(shape()), context.phases());
-                  together.each(Contender::finish);
+                  together.each(LoadTarget::finish);
                 });
     all.forEach(one -> one.record(context.found(), failures.get(one)));
     return clusters.stream()

@@ -7,7 +7,7 @@ import io.rvi.api.ReplicatedLog;
 import io.rvi.bench.check.Payload;
 import io.rvi.bench.experiment.TrialException;
 import io.rvi.bench.internal.experiments.durability.analysis.AckFile;
-import io.rvi.bench.internal.trial.Waiting;
+import io.rvi.bench.internal.trial.BoundedWait;
 import io.rvi.spi.OfflineLog;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -49,12 +49,13 @@ public final class AckLedger {
       throws InterruptedException {
     try {
       long end =
-          Waiting.result(log.highWatermark(consistency), patience, "asking for the high watermark");
+          BoundedWait.result(
+              log.highWatermark(consistency), patience, "asking for the high watermark");
       long untilNs = System.nanoTime() + patience.toNanos();
       long next = 0;
       while (next < end && System.nanoTime() < untilNs) {
         Batch batch =
-            Waiting.result(
+            BoundedWait.result(
                 log.read(next, READ_BYTES, Consistency.COMMITTED), patience, "reading the log");
         for (LogRecord record : batch.records()) {
           Payload.decode(record.payload()).ifPresent(told -> served.add(told.sequence()));

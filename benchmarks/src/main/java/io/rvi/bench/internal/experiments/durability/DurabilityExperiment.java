@@ -13,8 +13,8 @@ import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Replication;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
+import io.rvi.bench.experiment.internal.cell.BackendSupport;
 import io.rvi.bench.experiment.internal.cell.CellSettings;
-import io.rvi.bench.experiment.internal.cell.Support;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.internal.engine.PlanDraft;
@@ -50,7 +50,7 @@ public final class DurabilityExperiment implements Experiment {
           KeyChecks.listOf(SettingType.oneOf(Flush.class)),
           "none, group, each",
           "Flush classes for durability trials.",
-          KeyChecks::complainOfList);
+          KeyChecks::validateList);
 
   public static final Setting<List<String>> EVENTS =
       new Setting<>(
@@ -59,7 +59,7 @@ public final class DurabilityExperiment implements Experiment {
           ExperimentChoice.EVERY_EVENT,
           "Durability events: every, or any of follower, leader, ack-set, all,"
               + " acker-with-laggards, last-standing, unclean-election, truncation.",
-          KeyChecks::complainOfList);
+          KeyChecks::validateList);
 
   private static final String KERNEL = "kernel";
 
@@ -131,7 +131,8 @@ public final class DurabilityExperiment implements Experiment {
     }
     List<Cell> cells = new ArrayList<>();
     chosen.flushes().forEach(flush -> cells.addAll(draft.designs(chosen.replicas(), flush)));
-    cells.removeIf(cell -> draft.skips(cell.backend(), name(), Support::lacksOfflineReading));
+    cells.removeIf(
+        cell -> draft.skips(cell.backend(), name(), BackendSupport::lacksOfflineReading));
     for (Cell cell : cells) {
       if (!cell.declaresProtocol()) {
         draft.note(cell.backend() + " skips durability: it needs a declared protocol");

@@ -23,12 +23,12 @@ import io.rvi.bench.experiment.TrialException;
 import io.rvi.bench.experiment.internal.audit.Audits;
 import io.rvi.bench.experiment.internal.cell.CellSettings;
 import io.rvi.bench.internal.experiments.durability.analysis.AckFile;
+import io.rvi.bench.internal.trial.BoundedWait;
 import io.rvi.bench.internal.trial.Clusters;
 import io.rvi.bench.internal.trial.Topics;
-import io.rvi.bench.internal.trial.Waiting;
 import io.rvi.bench.internal.trial.recovery.Recovery;
 import io.rvi.bench.internal.trial.recovery.RecoveryWatch;
-import io.rvi.bench.internal.trial.recovery.Retried;
+import io.rvi.bench.internal.trial.recovery.RetriedRequest;
 import io.rvi.bench.internal.trial.recovery.StopTheory;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.fault.Harm;
@@ -75,7 +75,7 @@ final class DurabilityTrial {
   private final int trial;
   private final int trials;
   private final Duration resumeMax;
-  private final Comeback comeback;
+  private final RestartProbe comeback;
   private final Path directory;
   private final Random random;
   private final AckLedger count = new AckLedger();
@@ -106,7 +106,7 @@ final class DurabilityTrial {
     this.trial = step.fork();
     this.trials = plan.trials();
     this.resumeMax = resumeMax.plus(CellSettings.recoveryWait(cell));
-    this.comeback = new Comeback(new RecoveryWatch(cluster, TOPIC, this.resumeMax), event);
+    this.comeback = new RestartProbe(new RecoveryWatch(cluster, TOPIC, this.resumeMax), event);
     this.directory = directory;
     this.random = new Random(seed);
   }
@@ -129,7 +129,7 @@ final class DurabilityTrial {
       requireLevel();
       seen = harm(client, history);
       LogScan scan = new LogScan(history, HistoryClock::nowNs);
-      readBack(scan, Comeback.forReads(event, cell, seen.outageMs() == null));
+      readBack(scan, RestartProbe.forReads(event, cell, seen.outageMs() == null));
       readDisks(scan);
     }
     Path ledger = directory.resolve("acked.csv");
@@ -195,13 +195,14 @@ final class DurabilityTrial {
       List<NodeId> last = comesLast(acknowledging, victims);
       start(cluster.nodes().stream().filter(node -> isDown(node) && !last.contains(node)).toList());
       Long ackNs =
-          comeback.awaitAppends(() -> appendOne(producer), Comeback.withFirstBack(event, cell));
+          comeback.awaitAppends(() -> appendOne(producer), RestartProbe.withFirstBack(event, cell));
       Boolean servedWithoutRest = last.isEmpty() ? null : ackNs != null;
       if (!last.isEmpty()) {
         start(last);
         if (ackNs == null) {
           ackNs =
-              comeback.awaitAppends(() -> appendOne(producer), Comeback.withAllBack(event, cell));
+              comeback.awaitAppends(
+                  () -> appendOne(producer), RestartProbe.withAllBack(event, cell));
         }
       }
       if (ackNs != null) {
@@ -244,7 +245,7 @@ final class DurabilityTrial {
       pending.add(appendOne(producer));
     }
     for (CompletableFuture<?> append : pending) {
-      Object unused = Waiting.result(append, ACK_MAX, "an append before " + event.label());
+      Object unused = BoundedWait.result(append, ACK_MAX, "an append before " + event.label());
     }
   }
 
@@ -332,7 +333,9 @@ final class DurabilityTrial {
         cluster.connect("reader", Map.of(CommonSettings.REQUEST_DEADLINE.key(), deadline))) {
       ReplicatedLog log = reader.open(TOPIC, 0);
       Duration patience =
-          comeback.await(new Retried(() -> log.highWatermark(level)), theory).patienceForReading();
+          comeback
+              .await(new RetriedRequest(() -> log.highWatermark(level)), theory)
+              .patienceForReading();
       String complaint = scan.live(log, "reader", level, patience);
       isServed = complaint.isEmpty();
       remark(complaint);

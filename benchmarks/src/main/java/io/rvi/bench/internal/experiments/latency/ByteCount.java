@@ -5,9 +5,9 @@ import io.rvi.api.NodeId;
 import io.rvi.api.ReplicatedLog;
 import io.rvi.bench.experiment.LoadBytes;
 import io.rvi.bench.experiment.TrialException;
+import io.rvi.bench.internal.trial.BoundedWait;
 import io.rvi.bench.internal.trial.TopicClients;
 import io.rvi.bench.internal.trial.Topics;
-import io.rvi.bench.internal.trial.Waiting;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.LabException;
 import io.rvi.bench.lab.Links;
@@ -44,7 +44,7 @@ record ByteCount(long records, long storedBytes, @Nullable Long sentBytes) {
     try {
       for (ReplicatedLog log : clients.partitions()) {
         records +=
-            Waiting.result(
+            BoundedWait.result(
                 log.highWatermark(Consistency.COMMITTED), PATIENCE, "asking for the log's end");
       }
     } catch (TrialException e) {

@@ -19,7 +19,7 @@ import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.Workload;
-import io.rvi.bench.experiment.internal.cell.Support;
+import io.rvi.bench.experiment.internal.cell.BackendSupport;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.internal.engine.PlanDraft;
@@ -28,7 +28,7 @@ import io.rvi.bench.internal.engine.Trial;
 import io.rvi.bench.internal.experiments.latency.analysis.LatencyAnalysis;
 import io.rvi.bench.internal.trial.Baselines;
 import io.rvi.bench.internal.trial.Estimates;
-import io.rvi.bench.internal.trial.Room;
+import io.rvi.bench.internal.trial.MemoryBudget;
 import io.rvi.bench.internal.trial.Slicing;
 import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.lab.ClusterSpec;
@@ -57,7 +57,7 @@ public final class LatencyExperiment implements Experiment {
           KeyChecks.listOf(SettingType.NAME),
           EVERY,
           "Replica counts for the latency experiment, or every.",
-          LatencyExperiment::complainOfReplicas);
+          LatencyExperiment::validateReplicas);
 
   public static final Setting<Integer> REPETITIONS =
       KeyChecks.range(
@@ -103,7 +103,7 @@ public final class LatencyExperiment implements Experiment {
           "0ms",
           "One-way delay between nodes in the latency and deployment experiments, such as 2ms,"
               + " uniform(1ms, 5ms) or lognormal(10ms, 0.6).",
-          LatencyExperiment::complainOfDelay);
+          LatencyExperiment::validateDelay);
 
   /** Delayed round trips that a failure detection has room for, at the least. */
   private static final int TRIPS_A_DETECTION = 4;
@@ -141,14 +141,14 @@ public final class LatencyExperiment implements Experiment {
     return List.of(SATURATION, LINK_DELAY, REPLICAS, REPETITIONS, ROUNDS, OneJvm.KEY, ARRIVALS);
   }
 
-  private static String complainOfReplicas(List<String> values) {
+  private static String validateReplicas(List<String> values) {
     boolean areKnown =
         values.equals(List.of(EVERY))
             || values.stream().allMatch(text -> text.strip().matches("[1-9]"));
-    return areKnown ? KeyChecks.complainOfList(values) : "must be numbers from 1 to 9, or every";
+    return areKnown ? KeyChecks.validateList(values) : "must be numbers from 1 to 9, or every";
   }
 
-  private static String complainOfDelay(String text) {
+  private static String validateDelay(String text) {
     try {
       return Delay.parse(text) instanceof Delay.Recorded
           ? "does not accept recorded delays, because a bundle must be verifiable without"
@@ -186,7 +186,7 @@ public final class LatencyExperiment implements Experiment {
     if (config.value(OneJvm.KEY)
         && (config.topology() == Topology.HOSTS
             || config.grid().backends().stream()
-                .anyMatch(name -> Support.of(name).lacks(Topology.EMBEDDED).isPresent()))) {
+                .anyMatch(name -> BackendSupport.of(name).lacks(Topology.EMBEDDED).isPresent()))) {
       throw config.refusal(
           OneJvm.KEY, "these hosts or backends need processes of their own; drop the key");
     }
@@ -282,7 +282,7 @@ public final class LatencyExperiment implements Experiment {
   }
 
   @Override
-  public List<List<Room.Need>> pairedSets(
+  public List<List<MemoryBudget.Need>> pairedSets(
       Plan plan, Trial trial, Function<Cell, ClusterSpec> specs) {
     return trial.step() instanceof Step.LoadStep own
         ? new LatencyRun(plan, own).needs(specs)

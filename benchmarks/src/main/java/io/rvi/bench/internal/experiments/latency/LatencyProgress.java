@@ -5,7 +5,7 @@ import io.rvi.bench.experiment.CellFinding;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.internal.marks.AuditMarks;
 import io.rvi.bench.experiment.internal.marks.Warning;
-import io.rvi.bench.internal.trial.Room;
+import io.rvi.bench.internal.trial.MemoryBudget;
 import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.stats.Mark;
 import java.util.LinkedHashSet;
@@ -20,7 +20,7 @@ final class LatencyProgress {
   /** Runs the repetition and describes what it found. */
   static String run(TrialContext trial, LatencyRun run) throws InterruptedException {
     int floorsBefore = trial.found().floors.size();
-    List<String> sequels = run.run(trial, Room.here());
+    List<String> followUps = run.run(trial, MemoryBudget.here());
     Set<String> parts = new LinkedHashSet<>();
     for (Cell cell : run.step().cells()) {
       trial.found().cells.stream()
@@ -31,7 +31,7 @@ final class LatencyProgress {
         .skip(floorsBefore)
         .filter(found -> found.failure() != null)
         .forEach(found -> parts.add(found.floor() + " FAILED: " + found.failure()));
-    parts.addAll(sequels);
+    parts.addAll(followUps);
     return String.join("; ", parts);
   }
 

@@ -10,13 +10,13 @@ import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.internal.engine.Experiments;
-import io.rvi.bench.internal.trial.BaselineContender;
-import io.rvi.bench.internal.trial.Contender;
+import io.rvi.bench.internal.trial.BaselineTarget;
 import io.rvi.bench.internal.trial.Estimates;
-import io.rvi.bench.internal.trial.Room;
-import io.rvi.bench.internal.trial.Sequel;
+import io.rvi.bench.internal.trial.FollowUp;
+import io.rvi.bench.internal.trial.LoadTarget;
+import io.rvi.bench.internal.trial.MemoryBudget;
+import io.rvi.bench.internal.trial.PairedGroup;
 import io.rvi.bench.internal.trial.SlicedBaseline;
-import io.rvi.bench.internal.trial.Together;
 import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.Topology;
@@ -39,33 +39,33 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
   /** Several heartbeats of every topic. */
   private static final Duration IDLE_MAX = Duration.ofSeconds(2);
 
-  /** Measures, adds the findings to the context's, and returns the sequels' progress lines. */
-  List<String> run(TrialContext context, Room room) throws InterruptedException {
-    List<Contender> all = new ArrayList<>();
-    clusters().forEach(cells -> all.add(new ClusterContender(context, plan, cells, step.fork())));
+  /** Measures, adds the findings to the context's, and returns the follow-ups' progress lines. */
+  List<String> run(TrialContext context, MemoryBudget memory) throws InterruptedException {
+    List<LoadTarget> all = new ArrayList<>();
+    clusters().forEach(cells -> all.add(new ClusterTarget(context, plan, cells, step.fork())));
     baselines(context.seed())
-        .forEach(baseline -> all.add(new BaselineContender(baseline, context.work(), step.fork())));
+        .forEach(baseline -> all.add(new BaselineTarget(baseline, context.work(), step.fork())));
     Random order = new Random(context.seed());
-    Sequels sequels = new Sequels(context, plan, sequels());
+    FollowUpRunner followUps = new FollowUpRunner(context, plan, followUps());
     int number = 0;
-    for (List<Contender> set : sets(all, room)) {
+    for (List<LoadTarget> set : sets(all, memory)) {
       int own = number++;
-      Map<Contender, String> failures =
-          Together.run(
+      Map<LoadTarget, String> failures =
+          PairedGroup.run(
               set,
               order,
               together -> {
                 measure(together, own, context.phases());
-                together.shuffled(sequels::runAfter);
+                together.shuffled(followUps::runAfter);
               });
       set.forEach(one -> one.record(context.found(), failures.get(one)));
     }
-    return sequels.finish();
+    return followUps.finish();
   }
 
   /** The work of other experiments that follows in this repetition's JVMs. */
-  List<Sequel> sequels() {
-    return Experiments.collect(experiment -> experiment.sequels(plan, step));
+  List<FollowUp> followUps() {
+    return Experiments.collect(experiment -> experiment.followUps(plan, step));
   }
 
   /** The cells of each set of JVMs, the widest first. The sets take turns at being warmed first. */
@@ -80,23 +80,23 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
   /** None for several partitions or clients: the baseline replicates one log for one sender. */
   private List<SlicedBaseline> baselines(long seed) {
     return Pairing.applies(plan) && Layouts.isSingle(plan.shape())
-        ? BaselineContender.under(step.cells(), plan.shape(), seed)
+        ? BaselineTarget.under(step.cells(), plan.shape(), seed)
         : List.of();
   }
 
   /** The memory of each set that {@link #run} would like to keep alive together. */
-  List<List<Room.Need>> needs(Function<Cell, ClusterSpec> specs) {
-    List<List<Room.Need>> sets = new ArrayList<>();
+  List<List<MemoryBudget.Need>> needs(Function<Cell, ClusterSpec> specs) {
+    List<List<MemoryBudget.Need>> sets = new ArrayList<>();
     for (List<List<Cell>> together :
         wanted(clusters(), cells -> List.of(cells.get(0).replicas(), cells.get(0).flush()))) {
-      List<Room.Need> set = new ArrayList<>();
+      List<MemoryBudget.Need> set = new ArrayList<>();
       for (List<Cell> cells : together) {
         Cell widest = cells.get(0);
-        set.add(
-            ClusterContender.need(ClusterContender.spec(plan, widest, specs.apply(widest)), cells));
+        set.add(ClusterTarget.need(ClusterTarget.spec(plan, widest, specs.apply(widest)), cells));
       }
       // There are baselines only with one partition, and thus with one set.
-      baselines(plan.seed()).forEach(one -> set.add(Room.Need.ofBaseline(one.widest().replicas())));
+      baselines(plan.seed())
+          .forEach(one -> set.add(MemoryBudget.Need.ofBaseline(one.widest().replicas())));
       sets.add(set);
     }
     return sets;
@@ -110,36 +110,36 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
   }
 
   /** Backends are parted last. */
-  private List<List<Contender>> sets(List<Contender> all, Room room) {
+  private List<List<LoadTarget>> sets(List<LoadTarget> all, MemoryBudget memory) {
     return wanted(all, one -> List.of(one.replicas(), one.flush())).stream()
         .flatMap(
             set ->
-                room
+                memory
                     .split(
                         set,
-                        Contender::need,
-                        List.of(Contender::flush, Contender::getClass, Contender::replicas))
+                        LoadTarget::need,
+                        List.of(LoadTarget::flush, LoadTarget::getClass, LoadTarget::replicas))
                     .stream())
         .toList();
   }
 
-  private void measure(Together<Contender> set, int number, Consumer<String> phases)
+  private void measure(PairedGroup<LoadTarget> set, int number, Consumer<String> phases)
       throws InterruptedException {
     Shape shape = plan.shape();
-    Contender.measureLatency(set, number, Loads.rounds(shape), phases);
+    LoadTarget.measureLatency(set, number, Loads.rounds(shape), phases);
     if (!idle().isZero()) {
-      set.each(Contender::beginIdle);
+      set.each(LoadTarget::beginIdle);
       Thread.sleep(idle().toMillis());
-      set.each(Contender::endIdle);
+      set.each(LoadTarget::endIdle);
     }
     phases.accept(shape.saturation().isZero() ? "reading back" : "warming up for bursts");
-    set.each(Contender::endLatency);
+    set.each(LoadTarget::endLatency);
     if (!shape.saturation().isZero()) {
       phases.accept("measuring bursts");
-      set.each(Contender::level);
-      set.inRounds(Loads.throughputRounds(shape), Contender::bursts);
+      set.each(LoadTarget::level);
+      set.inRounds(Loads.throughputRounds(shape), LoadTarget::bursts);
     }
-    set.each(Contender::finish);
+    set.each(LoadTarget::finish);
   }
 
   /** How long the nodes' idle CPU time is measured; not at all where they have no processes. */
@@ -155,7 +155,7 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
 
   /** What {@code rvi plan} says of it. */
   String size() {
-    return sequels().stream().map(one -> "then " + one.name()).collect(Collectors.joining(", "));
+    return followUps().stream().map(one -> "then " + one.name()).collect(Collectors.joining(", "));
   }
 
   /** The expected duration. */
@@ -163,7 +163,7 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
     Shape shape = plan.shape();
     double seconds =
         Estimates.seconds(idle())
-            + sequels().stream().mapToDouble(Sequel::seconds).sum()
+            + followUps().stream().mapToDouble(FollowUp::seconds).sum()
             + baselines(0).stream().mapToDouble(SlicedBaseline::seconds).sum();
     for (List<Cell> cells : clusters()) {
       seconds +=

@@ -1,7 +1,7 @@
 package io.rvi.bench.internal.experiments.outage;
 
 import io.rvi.api.TopicDescription;
-import io.rvi.bench.internal.trial.Looks;
+import io.rvi.bench.internal.trial.PartitionPoller;
 import io.rvi.bench.lab.Cluster;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +14,7 @@ final class LeaderWatch implements AutoCloseable {
   private static final long BETWEEN_LOOKS_MS = 10;
 
   private final long epochBefore;
-  private final Looks looks;
+  private final PartitionPoller looks;
   private volatile @Nullable Long epochSeenNs;
   private volatile @Nullable Long leaderSeenNs;
 
@@ -27,7 +27,7 @@ final class LeaderWatch implements AutoCloseable {
   @SuppressWarnings("ThisEscapedInObjectConstruction") // The fields that looks use are set.
   LeaderWatch(Cluster cluster, String topic, long epochBefore, LongSupplier clockNs) {
     this.epochBefore = epochBefore;
-    this.looks = Looks.start(cluster, topic, BETWEEN_LOOKS_MS, clockNs, this::note);
+    this.looks = PartitionPoller.start(cluster, topic, BETWEEN_LOOKS_MS, clockNs, this::note);
   }
 
   private boolean note(TopicDescription.Partition partition, long nowNs) {

@@ -73,7 +73,7 @@ public final class OutageCluster implements AutoCloseable {
   private final Scene scene;
   private final Duration detection;
   private final Timers timers;
-  private final Settling settling;
+  private final QuiescenceWait settling;
   private final SplittableRandom phases;
 
   private OutageCluster(
@@ -86,7 +86,7 @@ public final class OutageCluster implements AutoCloseable {
     this.scene = loaded.scene(seed);
     this.timers = Timers.of(cell);
     long quietNs = Math.max(timers.quiet().toNanos(), OutageTiming.BASE_NS);
-    this.settling = new Settling(loaded, client, Duration.ofNanos(quietNs));
+    this.settling = new QuiescenceWait(loaded, client, Duration.ofNanos(quietNs));
     this.phases = new SplittableRandom(seed).split();
   }
 
@@ -146,7 +146,7 @@ public final class OutageCluster implements AutoCloseable {
    */
   public OutageFinding.Trial trial(OutageEvent event)
       throws TrialException, StartException, InterruptedException {
-    Settling.Settled settled = settling.await("before " + event.label());
+    QuiescenceWait.Settled settled = settling.await("before " + event.label());
     Timers.Timer timer = timers.governing(event, settled.state().leaderControls());
     OutageFinding.Setup setup =
         new OutageFinding.Setup(settled.restarts(), awaitPhase(), timer.name(), timer.meanMs());
@@ -174,7 +174,7 @@ public final class OutageCluster implements AutoCloseable {
   }
 
   private OutageFinding.Trial single(
-      OutageEvent event, Settling.State before, OutageFinding.Setup setup)
+      OutageEvent event, QuiescenceWait.State before, OutageFinding.Setup setup)
       throws TrialException, StartException, InterruptedException {
     OpenLoop loop = loaded.loop();
     try (Watched watched = watch(event, before.epoch())) {

@@ -63,7 +63,7 @@ public final class OutageExperiment implements Experiment {
               + " controller-kill, leader-isolated, leader-cut-off, leader-paused,"
               + " zookeeper-server-lost, zookeeper-quorum-lost, quorum-and-follower-lost,"
               + " leader-stop, rolling-restart.",
-          KeyChecks::complainOfList);
+          KeyChecks::validateList);
 
   public static final Setting<List<String>> EVENTS_ELSEWHERE =
       new Setting<>(
@@ -71,7 +71,7 @@ public final class OutageExperiment implements Experiment {
           KeyChecks.listOf(SettingType.NAME),
           ExperimentChoice.EVERY_EVENT,
           "Subset of outageEvents to run at other replica counts.",
-          KeyChecks::complainOfList);
+          KeyChecks::validateList);
 
   /**
    * Trials of a class on one cluster before a fresh one is taken: a replica of the majority log

@@ -17,7 +17,7 @@ import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.internal.experiments.rate.analysis.RateAnalysis;
 import io.rvi.bench.internal.experiments.rate.analysis.RateClimb;
 import io.rvi.bench.internal.trial.Estimates;
-import io.rvi.bench.internal.trial.Sequel;
+import io.rvi.bench.internal.trial.FollowUp;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingType;
 import java.time.Duration;
@@ -43,7 +43,7 @@ public final class RateExperiment implements Experiment {
           "100, 200, 500, 1000, 2000, 5000, 10000",
           "Appends per second for the rate sweep, ascending. The sweep stops at the first"
               + " missed rate.",
-          RateExperiment::complainOfRates);
+          RateExperiment::validateRates);
 
   public static final Setting<Duration> TIME =
       new Setting<>(
@@ -98,7 +98,7 @@ public final class RateExperiment implements Experiment {
     return Map.of("replicas", REPLICAS.key(), "ratePerSecond", RATES.key(), "duration", TIME.key());
   }
 
-  private static String complainOfRates(List<Integer> rates) {
+  private static String validateRates(List<Integer> rates) {
     for (int i = 0; i < rates.size(); i++) {
       if (rates.get(i) < RATE_MIN || rates.get(i) > RATE_MAX) {
         return "must be " + RATE_MIN + " to " + RATE_MAX + " appends a second";
@@ -150,7 +150,7 @@ public final class RateExperiment implements Experiment {
     if (!(step instanceof Step.RateStep own)) {
       return Optional.empty();
     }
-    RateSequel sweep = new RateSequel(plan, own);
+    RateFollowUp sweep = new RateFollowUp(plan, own);
     if (plan.steps().stream().anyMatch(sweep::follows)) {
       return Optional.empty();
     }
@@ -163,12 +163,12 @@ public final class RateExperiment implements Experiment {
   }
 
   @Override
-  public List<Sequel> sequels(Plan plan, Step.LoadStep step) {
+  public List<FollowUp> followUps(Plan plan, Step.LoadStep step) {
     return plan.steps().stream()
         .filter(Step.RateStep.class::isInstance)
-        .map(one -> new RateSequel(plan, (Step.RateStep) one))
+        .map(one -> new RateFollowUp(plan, (Step.RateStep) one))
         .filter(sweep -> sweep.follows(step))
-        .map(Sequel.class::cast)
+        .map(FollowUp.class::cast)
         .toList();
   }
 

@@ -15,15 +15,15 @@ import io.rvi.bench.experiment.TrialException;
 import io.rvi.bench.experiment.Workload.Layout;
 import io.rvi.bench.experiment.internal.marks.SliceMarks;
 import io.rvi.bench.internal.experiments.rate.analysis.RateClimb;
+import io.rvi.bench.internal.trial.BoundedWait;
 import io.rvi.bench.internal.trial.ClusterWarmUp;
+import io.rvi.bench.internal.trial.FollowUp;
 import io.rvi.bench.internal.trial.LoadTrial;
 import io.rvi.bench.internal.trial.LoadedCluster;
-import io.rvi.bench.internal.trial.Sequel;
 import io.rvi.bench.internal.trial.StepWork;
 import io.rvi.bench.internal.trial.TopicClients;
 import io.rvi.bench.internal.trial.Topics;
 import io.rvi.bench.internal.trial.TrialContext;
-import io.rvi.bench.internal.trial.Waiting;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.DirtyPages;
 import io.rvi.bench.load.OperationLog;
@@ -70,7 +70,7 @@ final class RateRun {
    *
    * @param jvms null to start a fresh cluster
    */
-  RateFinding run(Sequel.@Nullable WarmJvms jvms) throws InterruptedException {
+  RateFinding run(FollowUp.@Nullable WarmJvms jvms) throws InterruptedException {
     String failure =
         StepWork.failure(
             jvms == null ? this::onFreshCluster : () -> climb(jvms.topic(step.cell()), false));
@@ -93,12 +93,12 @@ final class RateRun {
       Topics.create(client, LoadTrial.TOPIC, layout.partitions(), step.cell().replicas());
       WarmUpLimits limits = run.shape().warmUpLimits(plan.warmUp());
       ClusterWarmUp warmUp = new ClusterWarmUp(cluster, limits, clients.partitions().subList(0, 1));
-      climb(new Sequel.WarmTopic(cluster, clients, warmUp), true);
+      climb(new FollowUp.WarmTopic(cluster, clients, warmUp), true);
     }
   }
 
   /** JVMs that have carried bursts need a whole warm-up only for the first rate. */
-  private void climb(Sequel.WarmTopic topic, boolean isFresh)
+  private void climb(FollowUp.WarmTopic topic, boolean isFresh)
       throws StartException, TrialException, IOException, InterruptedException {
     RateClimb climb = new RateClimb(plan.ladder(), plan.steps());
     for (OptionalInt next = climb.next(); next.isPresent(); next = climb.next()) {
@@ -109,7 +109,7 @@ final class RateRun {
     }
   }
 
-  private RungVerdict offer(Sequel.WarmTopic topic, int rate, boolean isStep, boolean warmsFully)
+  private RungVerdict offer(FollowUp.WarmTopic topic, int rate, boolean isStep, boolean warmsFully)
       throws StartException, TrialException, IOException, InterruptedException {
     String prefix = RateFinding.Rung.raw(rate);
     Cluster cluster = topic.cluster();
@@ -138,7 +138,7 @@ final class RateRun {
       DirtyPages.writeBack(cluster);
       OperationLog operations = trial.latencyRound();
       // What ends late is counted as it ended, in findings and raw files alike.
-      boolean ended = Waiting.until(() -> haveEnded(operations), END_MAX);
+      boolean ended = BoundedWait.until(() -> haveEnded(operations), END_MAX);
       LoadFinding load =
           trial.finish(
               context.raw(),

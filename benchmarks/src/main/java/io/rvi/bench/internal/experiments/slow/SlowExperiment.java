@@ -23,7 +23,7 @@ import io.rvi.bench.internal.experiments.slow.analysis.SlowSteps;
 import io.rvi.bench.internal.trial.Baselines;
 import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.bench.internal.trial.LoadedCluster;
-import io.rvi.bench.internal.trial.Room;
+import io.rvi.bench.internal.trial.MemoryBudget;
 import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.spi.Feature;
@@ -50,7 +50,7 @@ public final class SlowExperiment implements Experiment {
           KeyChecks.listOf(SettingType.DURATION),
           "1ms, 5ms, 20ms, 100ms",
           "One-way delays to apply in turn to a slow follower's links.",
-          SlowExperiment::complainOfDelays);
+          SlowExperiment::validateDelays);
 
   public static final Setting<List<Integer>> FOLLOWERS =
       KeyChecks.counts(
@@ -119,10 +119,10 @@ public final class SlowExperiment implements Experiment {
         "replicas", REPLICAS.key(), "ratePerSecond", "outageRatePerSecond", "duration", TIME.key());
   }
 
-  private static String complainOfDelays(List<Duration> delays) {
+  private static String validateDelays(List<Duration> delays) {
     return delays.stream().anyMatch(delay -> delay.toMillis() < 1 || delay.toMillis() > 10_000)
         ? "must be 1ms to 10s"
-        : KeyChecks.complainOfList(delays);
+        : KeyChecks.validateList(delays);
   }
 
   @Override
@@ -216,7 +216,7 @@ public final class SlowExperiment implements Experiment {
                               slow,
                               shape.warmUpLimits()))
                   .toList();
-          List<SlowFinding> found = SlowRun.run(runs, Room.here(), random);
+          List<SlowFinding> found = SlowRun.run(runs, MemoryBudget.here(), random);
           for (int i = 0; i < extras.size(); i++) {
             trial.store(extras.get(i), found.get(i));
           }
@@ -231,13 +231,14 @@ public final class SlowExperiment implements Experiment {
   }
 
   @Override
-  public List<List<Room.Need>> pairedSets(
+  public List<List<MemoryBudget.Need>> pairedSets(
       Plan plan, Trial trial, Function<Cell, ClusterSpec> specs) {
     List<Cell> cells =
         trial.step() instanceof Step.SlowStep own
             ? SlowSteps.together(plan, own).stream().map(Step.SlowStep::cell).toList()
             : trial.cells();
-    return List.of(cells.stream().map(cell -> Room.Need.of(specs.apply(cell), cell)).toList());
+    return List.of(
+        cells.stream().map(cell -> MemoryBudget.Need.of(specs.apply(cell), cell)).toList());
   }
 
   /** The first step of a repetition runs the others with it. */
@@ -295,7 +296,7 @@ public final class SlowExperiment implements Experiment {
             steps.stream()
                 .map(step -> new SlowRun(trial, step, slow, plan.shape().warmUpLimits()))
                 .toList(),
-            Room.here(),
+            MemoryBudget.here(),
             new Random(trial.seed()));
     trial.found().slow.addAll(found);
     for (List<Step.SlowStep> alike : Groups.by(steps, one -> Floors.under(one.cell()))) {

@@ -15,12 +15,12 @@ import io.rvi.bench.experiment.internal.cell.CellSettings;
 import io.rvi.bench.experiment.internal.cell.SlowLevels;
 import io.rvi.bench.internal.experiments.slow.analysis.SlowSet;
 import io.rvi.bench.internal.trial.ClusterWarmUp;
-import io.rvi.bench.internal.trial.Held;
 import io.rvi.bench.internal.trial.LoadTrial;
 import io.rvi.bench.internal.trial.LoadedCluster;
-import io.rvi.bench.internal.trial.Looks;
-import io.rvi.bench.internal.trial.Room;
-import io.rvi.bench.internal.trial.Together;
+import io.rvi.bench.internal.trial.MemoryBudget;
+import io.rvi.bench.internal.trial.OpenResources;
+import io.rvi.bench.internal.trial.PairedGroup;
+import io.rvi.bench.internal.trial.PartitionPoller;
 import io.rvi.bench.internal.trial.Topics;
 import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.internal.trial.audit.CheckedLoad;
@@ -55,7 +55,7 @@ import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
 /** One step of levels: a fresh cluster, its levels in order, the verdict, and the raw files. */
-public final class SlowRun implements Together.Member {
+public final class SlowRun implements PairedGroup.Member {
   private static final String TOPIC = "slow";
 
   /** Sets and leaders change by detection times; more looks would be a load of their own. */
@@ -72,7 +72,7 @@ public final class SlowRun implements Together.Member {
   private @Nullable AckAudit audit;
   private @Nullable OutcomeCounts counts;
   private @Nullable WarmUpCurve curve;
-  private final Held held = new Held();
+  private final OpenResources held = new OpenResources();
   private @Nullable Primed primed;
   private @Nullable LoadedCluster loaded;
   private @Nullable Scene scene;
@@ -122,22 +122,22 @@ public final class SlowRun implements Together.Member {
 
   /** Runs the step; whatever fails is in the finding, beside the levels made before. */
   public SlowFinding run() throws InterruptedException {
-    return run(List.of(this), Room.here(), new Random(context.seed())).get(0);
+    return run(List.of(this), MemoryBudget.here(), new Random(context.seed())).get(0);
   }
 
   /**
    * Runs steps on clusters that are alive together. Each level is applied to one after the other,
    * while the others are idle, so that it meets about the same host on all of them.
    */
-  static List<SlowFinding> run(List<SlowRun> runs, Room room, Random order)
+  static List<SlowFinding> run(List<SlowRun> runs, MemoryBudget memory, Random order)
       throws InterruptedException {
     List<SlowLevel> levels =
         runs.stream().flatMap(run -> run.step.levels().stream()).distinct().toList();
     Map<SlowRun, String> failures =
-        Together.runInTurn(
-            room.split(
+        PairedGroup.runInTurn(
+            memory.split(
                 runs,
-                run -> Room.Need.of(run.spec(), run.step.cell()),
+                run -> MemoryBudget.Need.of(run.spec(), run.step.cell()),
                 List.of(run -> run.step.cell().replicas())),
             order,
             number ->
@@ -238,8 +238,8 @@ public final class SlowRun implements Together.Member {
     LoadedCluster.awaitAck(
         loop, loop.elapsedNs(), "no append was acknowledged before " + level.label());
     RoleCount roles = new RoleCount();
-    try (Looks looks =
-        Looks.start(
+    try (PartitionPoller looks =
+        PartitionPoller.start(
             loaded.cluster(),
             TOPIC,
             BETWEEN_LOOKS_MS,

@@ -30,7 +30,7 @@ public final class CrashSeries {
   private final RepeatedCrashes trials;
 
   /** Further work on the last trial's cluster, whose nodes are all running. */
-  interface Sequel {
+  interface FollowUp {
     void run(Cluster cluster)
         throws StartException, TrialException, IOException, InterruptedException;
   }
@@ -44,18 +44,18 @@ public final class CrashSeries {
   }
 
   /** Runs trials until the count is settled or undecided. */
-  void run(ClusterSpec spec, Sequel sequel)
+  void run(ClusterSpec spec, FollowUp followUp)
       throws StartException, TrialException, IOException, InterruptedException {
     try {
       while (!trials.isOver()) {
-        runOnFreshCluster(spec, sequel);
+        runOnFreshCluster(spec, followUp);
       }
     } finally {
       giveLastTrialTheBaseName();
     }
   }
 
-  private void runOnFreshCluster(ClusterSpec spec, Sequel sequel)
+  private void runOnFreshCluster(ClusterSpec spec, FollowUp followUp)
       throws StartException, TrialException, IOException, InterruptedException {
     String name = CrashFiles.trialName(isColocated, trials.size() + 1);
     try (Cluster cluster = context.lab().start(spec)) {
@@ -69,7 +69,7 @@ public final class CrashSeries {
         keepLogs(cluster, name);
       }
       if (trials.isOver()) {
-        sequel.run(cluster);
+        followUp.run(cluster);
       }
     }
   }

@@ -46,10 +46,11 @@ public record CrashTrial(
             ratePerSecond, Duration.ofSeconds(Math.min(LOAD_MAX.toSeconds(), fittingS)));
     try (LogClient client = cluster.connect("crash", Map.of());
         LoadedCluster loaded = new LoadedCluster(cluster, client, cell, TOPIC, load, historyFile)) {
-      CrashScene scene = new CrashScene(machines, loaded, cell, shape, TOPIC, seed);
+      CrashedCluster scene = new CrashedCluster(machines, loaded, cell, shape, TOPIC, seed);
       FollowerCrash follower = new FollowerCrash(scene);
       KillSequence sequence = new KillSequence(scene, variant == CrashVariant.IN_TURN_LEADER_FIRST);
-      KillCrowds crowds = new KillCrowds(scene, variant == CrashVariant.AT_ONCE_WITH_LEADER);
+      SimultaneousKills crowds =
+          new SimultaneousKills(scene, variant == CrashVariant.AT_ONCE_WITH_LEADER);
       boolean timesFollower = !machines.hostZooKeeper() && FollowerCrash.precedes(variant, cell);
       if (Variants.atOnce(variant)) {
         crowds.run();

@@ -20,11 +20,11 @@ import org.jspecify.annotations.Nullable;
  * from the same cluster with all of its replicas.
  */
 final class FollowerCrash {
-  private final CrashScene scene;
-  private CrashScene.@Nullable Crash crash;
+  private final CrashedCluster scene;
+  private CrashedCluster.@Nullable Crash crash;
   private long untilNs;
 
-  FollowerCrash(CrashScene scene) {
+  FollowerCrash(CrashedCluster scene) {
     this.scene = scene;
   }
 

@@ -43,12 +43,12 @@ final class KillSequence {
 
   private static final int READ_BYTES = 1 << 16;
 
-  private final CrashScene scene;
+  private final CrashedCluster scene;
   private final boolean leaderFirst;
   private final List<PendingKill> kills = new ArrayList<>();
   private CrashFinding.@Nullable Refusal refusal;
 
-  KillSequence(CrashScene scene, boolean leaderFirst) {
+  KillSequence(CrashedCluster scene, boolean leaderFirst) {
     this.scene = scene;
     this.leaderFirst = leaderFirst;
   }
@@ -61,7 +61,7 @@ final class KillSequence {
         return;
       }
       NodeId victim = victim(leader.get());
-      CrashScene.Crash crash = scene.killAndWatch(List.of(victim));
+      CrashedCluster.Crash crash = scene.killAndWatch(List.of(victim));
       kills.add(new PendingKill(crash, victim.equals(leader.get())));
       if (crash.recovery() == Recovery.STOPPED && !leaderFirst) {
         refusal = askWhatIsRefused(crash.down());
@@ -142,5 +142,5 @@ final class KillSequence {
     return findings;
   }
 
-  private record PendingKill(CrashScene.Crash crash, boolean leader) {}
+  private record PendingKill(CrashedCluster.Crash crash, boolean leader) {}
 }

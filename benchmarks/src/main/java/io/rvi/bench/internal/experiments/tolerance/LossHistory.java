@@ -11,8 +11,8 @@ import io.rvi.bench.check.LogScan;
 import io.rvi.bench.check.RecordedProducer;
 import io.rvi.bench.check.Verdict;
 import io.rvi.bench.experiment.TrialException;
+import io.rvi.bench.internal.trial.BoundedWait;
 import io.rvi.bench.internal.trial.OfflineData;
-import io.rvi.bench.internal.trial.Waiting;
 import io.rvi.bench.internal.trial.audit.CheckedLoad;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.spi.OfflineLog;
@@ -54,7 +54,7 @@ record LossHistory(Cluster cluster, String topic, Path directory) {
         appends.add(producer.append(HistoryClock.nowNs()));
       }
       for (CompletableFuture<?> append : appends) {
-        Object acked = Waiting.result(append, ACK_MAX, "an append to " + topic);
+        Object acked = BoundedWait.result(append, ACK_MAX, "an append to " + topic);
         if (acked == null) {
           throw new TrialException("an append to " + topic + " ended without an offset", null);
         }

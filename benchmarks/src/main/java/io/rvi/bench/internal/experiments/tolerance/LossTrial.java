@@ -19,7 +19,7 @@ import io.rvi.bench.internal.trial.Topics;
 import io.rvi.bench.internal.trial.audit.CheckedLoad;
 import io.rvi.bench.internal.trial.recovery.Recovery;
 import io.rvi.bench.internal.trial.recovery.RecoveryWatch;
-import io.rvi.bench.internal.trial.recovery.Retried;
+import io.rvi.bench.internal.trial.recovery.RetriedRequest;
 import io.rvi.bench.internal.trial.recovery.StopTheory;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.fault.Harm;
@@ -193,7 +193,8 @@ public final class LossTrial {
     Verdict verdict;
     try (LogClient reader = patientClient(name)) {
       ReplicatedLog log = reader.open(LEAST, 0);
-      Retried end = new Retried(() -> log.highWatermark(CheckedLoad.strongestRead(cluster)));
+      RetriedRequest end =
+          new RetriedRequest(() -> log.highWatermark(CheckedLoad.strongestRead(cluster)));
       // An in-sync set needs a replica that acknowledged, and a quorum needs a majority.
       boolean isLeftBehind = losses == 0 && replicas.size() < cell.replicas();
       boolean mayStop =

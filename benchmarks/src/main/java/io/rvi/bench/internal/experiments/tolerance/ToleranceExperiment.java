@@ -14,8 +14,8 @@ import io.rvi.bench.experiment.LossVariant;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
+import io.rvi.bench.experiment.internal.cell.BackendSupport;
 import io.rvi.bench.experiment.internal.cell.CellSettings;
-import io.rvi.bench.experiment.internal.cell.Support;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.Task;
@@ -50,7 +50,7 @@ public final class ToleranceExperiment implements Experiment {
           AS_SET,
           "Values of min.insync.replicas for tolerance, which outage (at outageReplicas), slow, rate and durability"
               + " add to the backend's own: numbers, majority, or as-set for that alone.",
-          ToleranceExperiment::complainOfMinInSync);
+          ToleranceExperiment::validateMinInSync);
 
   public static final Setting<Integer> LOSS_RECORDS =
       KeyChecks.range(
@@ -70,7 +70,7 @@ public final class ToleranceExperiment implements Experiment {
           "3",
           "Replica counts at which crashes are also measured with ZooKeeper on the replicas'"
               + " machines: numbers, every or none.",
-          ToleranceExperiment::complainOfColocated);
+          ToleranceExperiment::validateColocated);
 
   private static final double COLD_RATE_PER_SECOND_MAX = 150;
 
@@ -108,13 +108,13 @@ public final class ToleranceExperiment implements Experiment {
     return Set.of(OneJvm.KEY.key());
   }
 
-  private static String complainOfColocated(List<String> values) {
+  private static String validateColocated(List<String> values) {
     boolean areKnown =
         values.equals(List.of(NONE))
             || values.equals(List.of(EVERY))
             || values.stream().allMatch(text -> text.matches("[1-9]"));
     return areKnown
-        ? KeyChecks.complainOfList(values)
+        ? KeyChecks.validateList(values)
         : "must be numbers from 1 to 9, every, or none";
   }
 
@@ -130,13 +130,13 @@ public final class ToleranceExperiment implements Experiment {
         : values.stream().filter(text -> !text.equals(NONE)).map(Integer::valueOf).toList();
   }
 
-  private static String complainOfMinInSync(List<String> values) {
+  private static String validateMinInSync(List<String> values) {
     boolean areKnown =
         values.equals(List.of(AS_SET))
             || values.stream()
                 .allMatch(text -> text.equals(ExperimentChoice.MAJORITY) || text.matches("[1-9]"));
     return areKnown
-        ? KeyChecks.complainOfList(values)
+        ? KeyChecks.validateList(values)
         : "must be numbers from 1 to 9, majority, or as-set";
   }
 
@@ -155,7 +155,7 @@ public final class ToleranceExperiment implements Experiment {
               point.backend(), "crashes in turn above 3 replicas", Feature.FIXED_MEMBERSHIP);
         }
         if (config.experiments().lossRecords() > 0
-            && !draft.skips(point.backend(), "disk losses", Support::lacksOfflineReading)
+            && !draft.skips(point.backend(), "disk losses", BackendSupport::lacksOfflineReading)
             && !cells.get(0).declaresProtocol()) {
           draft.note(point.backend() + " skips disk losses: they need a declared protocol");
         }

@@ -1,7 +1,7 @@
 package io.rvi.bench.internal.trial.recovery;
 
 import io.rvi.api.NodeId;
-import io.rvi.bench.internal.trial.Waiting;
+import io.rvi.bench.internal.trial.BoundedWait;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.spi.CommonSettings;
 import java.time.Duration;
@@ -51,10 +51,11 @@ public final class RecoveryWatch {
     long faultNs = System.nanoTime();
     boolean isStopPredicted = theory == StopTheory.PREDICTED;
     StopEvidence evidence = new StopEvidence(window, isStopPredicted);
-    Survivors survivors = new Survivors(cluster, topic, victims, theory != StopTheory.EXCLUDED);
+    SurvivorProbe survivors =
+        new SurvivorProbe(cluster, topic, victims, theory != StopTheory.EXCLUDED);
     // Probes take CPU time, so a recovery that is expected, and timed, runs without them at first.
     Duration pause = isStopPredicted ? Duration.ZERO : window;
-    while (!Waiting.until(serves, pause)) {
+    while (!BoundedWait.until(serves, pause)) {
       boolean isPrompt = survivors.arePrompt();
       Optional<Recovery> verdict = evidence.probed(System.nanoTime() - faultNs, isPrompt);
       if (verdict.isPresent() && !serves.getAsBoolean()) {

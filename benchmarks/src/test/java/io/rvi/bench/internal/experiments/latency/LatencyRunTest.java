@@ -8,8 +8,8 @@ import io.rvi.api.LogClient;
 import io.rvi.api.TopicDescription;
 import io.rvi.bench.analysis.internal.Repetitions;
 import io.rvi.bench.analysis.internal.RunData;
+import io.rvi.bench.analysis.internal.engine.RunVerdict;
 import io.rvi.bench.analysis.internal.engine.StepOrder;
-import io.rvi.bench.analysis.internal.engine.Verdict;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellCluster;
 import io.rvi.bench.experiment.CellFinding;
@@ -28,7 +28,7 @@ import io.rvi.bench.internal.experiments.latency.analysis.LatencyAnalysis;
 import io.rvi.bench.internal.trial.ClusterWarmUp;
 import io.rvi.bench.internal.trial.FindingsLog;
 import io.rvi.bench.internal.trial.LoadTrial;
-import io.rvi.bench.internal.trial.Room;
+import io.rvi.bench.internal.trial.MemoryBudget;
 import io.rvi.bench.internal.trial.TopicClients;
 import io.rvi.bench.internal.trial.Topics;
 import io.rvi.bench.internal.trial.TrialContext;
@@ -181,9 +181,9 @@ final class LatencyRunTest {
           .run(
               new TrialContext(
                   lab, directory, UnaryOperator.identity(), this::raw, 1, found, phase -> {}),
-              new Room(Room.here().kernels(), 150 << 20));
+              new MemoryBudget(MemoryBudget.here().kernels(), 150 << 20));
     }
-    Verdict verdict = new Verdict();
+    RunVerdict verdict = new RunVerdict();
 
     new LatencyAnalysis().judge(new RunData(plan, found.snapshot(true), null), verdict);
 

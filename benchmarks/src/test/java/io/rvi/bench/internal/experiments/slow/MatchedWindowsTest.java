@@ -3,7 +3,7 @@ package io.rvi.bench.internal.experiments.slow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.analysis.internal.RunData;
-import io.rvi.bench.analysis.internal.engine.Verdict;
+import io.rvi.bench.analysis.internal.engine.RunVerdict;
 import io.rvi.bench.config.ConfigSources;
 import io.rvi.bench.config.RunConfigReader;
 import io.rvi.bench.experiment.Cell;
@@ -17,7 +17,7 @@ import io.rvi.bench.internal.experiments.slow.analysis.SlowAnalysis;
 import io.rvi.bench.internal.experiments.slow.analysis.SlowReporter;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.report.RunJson;
-import io.rvi.bench.report.internal.Described;
+import io.rvi.bench.report.internal.DescribedFigure;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.Validity;
 import java.io.IOException;
@@ -115,7 +115,7 @@ final class MatchedWindowsTest {
     SlowFinding failed =
         new SlowFinding(cell.name(), 0, 7, 600, List.of(), null, null, "no leader");
     RunData run = run(cell, SlowFindings.delay(100, 1), 469, failed);
-    Verdict verdict = new Verdict();
+    RunVerdict verdict = new RunVerdict();
 
     new SlowAnalysis().judge(run, verdict);
 
@@ -128,7 +128,7 @@ final class MatchedWindowsTest {
   private static List<CitedFigure> split(RunData run) {
     return new SlowReporter()
         .figures(run).stream()
-            .map(Described::figure)
+            .map(DescribedFigure::figure)
             .filter(figure -> figure.id().metric().contains(".added"))
             .toList();
   }

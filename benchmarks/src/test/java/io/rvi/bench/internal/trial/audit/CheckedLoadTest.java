@@ -7,7 +7,7 @@ import io.rvi.api.LogClient;
 import io.rvi.api.ReplicatedLog;
 import io.rvi.bench.check.Checker;
 import io.rvi.bench.experiment.AckAudit;
-import io.rvi.bench.internal.trial.Waiting;
+import io.rvi.bench.internal.trial.BoundedWait;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.Lab;
@@ -64,7 +64,8 @@ final class CheckedLoadTest {
     sender.start();
 
     assertThat(
-            Waiting.until(() -> sender.getState() == Thread.State.WAITING, Duration.ofMinutes(1)))
+            BoundedWait.until(
+                () -> sender.getState() == Thread.State.WAITING, Duration.ofMinutes(1)))
         .isTrue();
     assertThat(clock.nowNs()).isEqualTo(heldNs);
     long realNs = System.nanoTime();

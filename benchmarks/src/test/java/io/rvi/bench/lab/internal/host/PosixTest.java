@@ -3,7 +3,7 @@ package io.rvi.bench.lab.internal.host;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.rvi.bench.internal.trial.Waiting;
+import io.rvi.bench.internal.trial.BoundedWait;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -22,7 +22,8 @@ final class PosixTest {
       Posix.signal(pid, Posix.Signal.STOP);
 
       assertThat(
-              Waiting.until(() -> Posix.isStopped(pid, Optional.empty()), Duration.ofSeconds(30)))
+              BoundedWait.until(
+                  () -> Posix.isStopped(pid, Optional.empty()), Duration.ofSeconds(30)))
           .isTrue();
     } finally {
       process.destroyForcibly().waitFor();

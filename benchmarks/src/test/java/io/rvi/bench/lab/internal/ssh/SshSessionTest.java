@@ -138,7 +138,8 @@ final class SshSessionTest {
   @Test
   void shouldNameTheStageThatTheAgentReports() throws IOException {
     Path java =
-        program("java", "echo '" + SshSession.failed(Stage.FIREWALL, "no nft; install it") + "'");
+        program(
+            "java", "echo '" + SshSession.failed(SetupStage.FIREWALL, "no nft; install it") + "'");
 
     try (SshSession session = session(at("~", java.toString()), "true")) {
       var unused = session.cache(List.of());

@@ -38,7 +38,7 @@ public final class MysqlStore implements Store {
   private final Map<NodeId, Server> servers = new HashMap<>();
   private final Map<NodeId, Long> epochs = new ConcurrentHashMap<>();
   private final ExecutorService threads = threads("mysql-client");
-  private final Operator operator;
+  private final GroupAdministrator operator;
 
   /** Connects on first use. */
   public MysqlStore(ClientSpec spec) throws ClassNotFoundException {
@@ -47,7 +47,7 @@ public final class MysqlStore implements Store {
     // Later than the caller gives up, so this only frees the thread.
     Duration timeout = KvBackend.attemptTimeout(spec.settings()).multipliedBy(2);
     spec.nodes().forEach((node, endpoint) -> servers.put(node, new Server(endpoint, timeout)));
-    operator = Operator.acquire(spec);
+    operator = GroupAdministrator.acquire(spec);
   }
 
   static ExecutorService threads(String name) {

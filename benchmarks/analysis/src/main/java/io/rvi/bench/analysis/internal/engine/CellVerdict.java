@@ -13,11 +13,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Records the problems of one cell in one experiment. */
 public final class CellVerdict {
-  private final Verdict verdict;
+  private final RunVerdict verdict;
   private final Problem.Scope scope;
   private final String where;
 
-  CellVerdict(Verdict verdict, Problem.Scope scope, String where) {
+  CellVerdict(RunVerdict verdict, Problem.Scope scope, String where) {
     this.verdict = verdict;
     this.scope = scope;
     this.where = where;

@@ -44,7 +44,7 @@ public interface ExperimentAnalysis {
   }
 
   /** Records what limits the run's validity or decides its exit code. */
-  default void judge(RunData run, Verdict verdict) {}
+  default void judge(RunData run, RunVerdict verdict) {}
 
   /** Its figures, tables, charts and raw checks. */
   ExperimentReport report();

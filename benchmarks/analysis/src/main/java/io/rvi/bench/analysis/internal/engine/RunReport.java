@@ -10,9 +10,9 @@ import io.rvi.bench.experiment.internal.marks.Warning;
 import io.rvi.bench.report.Conditions;
 import io.rvi.bench.report.Derived;
 import io.rvi.bench.report.DerivedTables;
-import io.rvi.bench.report.internal.Bases;
+import io.rvi.bench.report.internal.BasisBuilder;
 import io.rvi.bench.report.internal.DecisionView;
-import io.rvi.bench.report.internal.Described;
+import io.rvi.bench.report.internal.DescribedFigure;
 import io.rvi.bench.report.internal.ExperimentReport;
 import io.rvi.bench.report.internal.ReportData;
 import io.rvi.bench.report.internal.ReportDocument;
@@ -51,8 +51,8 @@ import tools.jackson.databind.node.ObjectNode;
 public final class RunReport {
   private final List<ExperimentReport> reports = reports();
   private final RunData run;
-  private @Nullable List<Described> headline;
-  private @Nullable List<Described> others;
+  private @Nullable List<DescribedFigure> headline;
+  private @Nullable List<DescribedFigure> others;
   private @Nullable ReportDocument document;
 
   /** The report of a finished run. */
@@ -93,12 +93,15 @@ public final class RunReport {
   /** The figures and tables of {@code derived/}. */
   public Derived derive() throws IOException {
     return new Derived(
-        run.table(), Described.figures(headline()), Described.figures(others()), files());
+        run.table(),
+        DescribedFigure.figures(headline()),
+        DescribedFigure.figures(others()),
+        files());
   }
 
   /** The basis of every figure. */
   public Map<FigureId, Basis> bases() throws IOException {
-    Bases bases = new Bases(run);
+    BasisBuilder bases = new BasisBuilder(run);
     Map<FigureId, Basis> all = new LinkedHashMap<>();
     Stream.concat(headline().stream(), others().stream())
         .forEach(one -> all.put(one.figure().id(), bases.of(one)));
@@ -116,27 +119,27 @@ public final class RunReport {
     return new Qualifiers(
         Qualifiers.VERSION,
         DecisionTables.isPreview(run.plan()),
-        new Bases(run).isCold(),
+        new BasisBuilder(run).isCold(),
         run.read(Interruptions.PATH, Interruptions.class)
             .map(all -> all.interruptions().size())
             .orElse(0),
         marks,
-        Described.pooled(
+        DescribedFigure.pooled(
             Stream.concat(headline().stream(), others().stream())
                 .filter(one -> figures.test(one.figure().id()))
                 .toList()));
   }
 
-  private List<Described> headline() {
+  private List<DescribedFigure> headline() {
     if (headline == null) {
       headline = reports.stream().flatMap(report -> report.headlineFigures(run).stream()).toList();
     }
     return headline;
   }
 
-  private List<Described> others() throws IOException {
+  private List<DescribedFigure> others() throws IOException {
     if (others == null) {
-      List<Described> all = new ArrayList<>();
+      List<DescribedFigure> all = new ArrayList<>();
       for (ExperimentReport report : reports) {
         all.addAll(report.figures(run));
       }

@@ -1,9 +1,9 @@
 package io.rvi.bench.lab.internal.fleet;
 
 import io.rvi.bench.lab.internal.host.Host;
-import io.rvi.bench.lab.internal.host.Place;
+import io.rvi.bench.lab.internal.host.HostDirectory;
 import io.rvi.bench.lab.internal.host.Remote;
-import io.rvi.bench.lab.internal.rpc.Caller;
+import io.rvi.bench.lab.internal.rpc.RpcClient;
 import io.rvi.bench.lab.internal.rpc.Wire;
 import io.rvi.bench.lab.internal.ssh.HostSpec;
 import io.rvi.bench.lab.internal.ssh.SshSession;
@@ -30,8 +30,8 @@ public final class RemoteHost implements AutoCloseable {
   private final String name;
   private final HostSpec spec;
   private final SshSession session;
-  private final Caller caller;
-  private final Place place;
+  private final RpcClient caller;
+  private final HostDirectory place;
   private final Path workRoot;
   private final Map<Path, Path> copies = new HashMap<>();
 
@@ -52,9 +52,9 @@ public final class RemoteHost implements AutoCloseable {
       session.abort();
       throw new IOException("its agent speaks version " + ready[0] + "; rebuild rvi");
     }
-    caller = new Caller(name, session.output(), session.input(), Wire.LEASE, Fleet::redact);
+    caller = new RpcClient(name, session.output(), session.input(), Wire.LEASE, Fleet::redact);
     caller.whenLost(session::abort);
-    place = new Place(caller.root(Host.class), ready[1], Path.of(ready[2]));
+    place = new HostDirectory(caller.root(Host.class), ready[1], Path.of(ready[2]));
   }
 
   /** Such as {@code host2}. */
@@ -73,7 +73,7 @@ public final class RemoteHost implements AutoCloseable {
   }
 
   /** The directory of this connection, which goes when the connection does. */
-  public Place place() {
+  public HostDirectory place() {
     return place;
   }
 

@@ -37,8 +37,8 @@ public final class LocalHost implements Host, AutoCloseable {
   }
 
   /** One of its directories. */
-  public Place place(Path directory) {
-    return new Place(this, address.getHostAddress(), directory);
+  public HostDirectory place(Path directory) {
+    return new HostDirectory(this, address.getHostAddress(), directory);
   }
 
   @Override

@@ -57,7 +57,7 @@ public final class ClassArchive {
                     "-Dlogback.configurationFile=io/rvi/bench/lab/server-logback.xml",
                     "-cp",
                     classPath,
-                    Rehearsal.class.getName(),
+                    ClassArchiveTraining.class.getName(),
                     base.toString()))
             .redirectErrorStream(true)
             .redirectOutput(log.toFile())

@@ -2,7 +2,7 @@ package io.rvi.bench.lab.internal.server;
 
 import io.rvi.bench.lab.LabException;
 import io.rvi.bench.lab.internal.RunDirectory;
-import io.rvi.bench.lab.internal.Timings;
+import io.rvi.bench.lab.internal.Timeouts;
 import io.rvi.bench.lab.internal.host.Posix;
 import io.rvi.spi.Endpoint;
 import io.rvi.spi.NodeStatus;
@@ -88,7 +88,7 @@ public final class ProcessServer implements Server {
    * @throws StartException what the server says instead, or how it ended
    */
   public void awaitReady() throws StartException {
-    ServerLine line = nextLine(Timings.READY_WAIT);
+    ServerLine line = nextLine(Timeouts.READY_WAIT);
     if (line == null) {
       throw notReady();
     }
@@ -99,7 +99,7 @@ public final class ProcessServer implements Server {
 
   /** Waits until a server that prints no ready line accepts connections. */
   public void awaitOpen(Endpoint port) throws StartException {
-    long deadline = System.nanoTime() + Timings.READY_WAIT.toNanos();
+    long deadline = System.nanoTime() + Timeouts.READY_WAIT.toNanos();
     while (!accepts(port)) {
       if (ended(Duration.ofMillis(POLL_MS))
           || deadline - System.nanoTime() < 0
@@ -112,7 +112,7 @@ public final class ProcessServer implements Server {
   private static boolean accepts(Endpoint port) {
     try (Socket socket = new Socket()) {
       InetSocketAddress address = new InetSocketAddress(port.host(), port.port());
-      socket.connect(address, (int) Timings.STATUS_WAIT.toMillis());
+      socket.connect(address, (int) Timeouts.STATUS_WAIT.toMillis());
       return true;
     } catch (IOException notYet) {
       return false;
@@ -121,7 +121,7 @@ public final class ProcessServer implements Server {
 
   /** Waits until a one-time command has succeeded. */
   public void awaitSuccess() throws StartException {
-    if (!ended(Timings.READY_WAIT) || process.exitValue() != 0) {
+    if (!ended(Timeouts.READY_WAIT) || process.exitValue() != 0) {
       throw notReady();
     }
     finish();
@@ -130,7 +130,7 @@ public final class ProcessServer implements Server {
   private StartException notReady() {
     String why =
         process.isAlive()
-            ? "was not ready after " + Timings.READY_WAIT.toSeconds() + " s"
+            ? "was not ready after " + Timeouts.READY_WAIT.toSeconds() + " s"
             : "ended with exit code " + process.exitValue() + " before it was ready";
     return new StartException(
         StartException.Kind.MACHINE, "process of " + name + " " + why + lastWords(), null);
@@ -181,7 +181,7 @@ public final class ProcessServer implements Server {
     }
     ServerLine line;
     try {
-      line = ask(ServerLine.ASK_STATUS, Timings.STATUS_WAIT);
+      line = ask(ServerLine.ASK_STATUS, Timeouts.STATUS_WAIT);
     } catch (IOException e) {
       return new NodeStatus(NodeStatus.State.FAILED, "its process is ending: " + e.getMessage());
     }
@@ -189,14 +189,14 @@ public final class ProcessServer implements Server {
     return line == null
         ? new NodeStatus(
             NodeStatus.State.FAILED,
-            "its process did not answer within " + Timings.STATUS_WAIT.toMillis() + " ms")
+            "its process did not answer within " + Timeouts.STATUS_WAIT.toMillis() + " ms")
         : line.toStatus();
   }
 
   @Override
   public synchronized Optional<String> askJvm(String request) {
     try {
-      ServerLine line = ask(request, Timings.READY_WAIT);
+      ServerLine line = ask(request, Timeouts.READY_WAIT);
       if (line == null) {
         throw new LabException("process of " + name + " does not respond" + lastWords());
       }
@@ -236,10 +236,10 @@ public final class ProcessServer implements Server {
   }
 
   private void awaitStop() {
-    if (!ended(Timings.STOP_WAIT)) {
+    if (!ended(Timeouts.STOP_WAIT)) {
       kill();
       throw new LabException(
-          name + " did not stop within " + Timings.STOP_WAIT.toSeconds() + " s and was killed");
+          name + " did not stop within " + Timeouts.STOP_WAIT.toSeconds() + " s and was killed");
     }
     finish();
   }
@@ -252,7 +252,7 @@ public final class ProcessServer implements Server {
   @Override
   public void kill() {
     signalKill();
-    if (!ended(Timings.KILL_WAIT)) {
+    if (!ended(Timeouts.KILL_WAIT)) {
       throw new LabException(
           "process " + process.pid() + " of " + name + " is still there after SIGKILL");
     }
@@ -292,7 +292,7 @@ public final class ProcessServer implements Server {
   public synchronized void pause() {
     Posix.signal(process.pid(), Posix.Signal.STOP);
     paused = true;
-    long deadline = System.nanoTime() + Timings.KILL_WAIT.toNanos();
+    long deadline = System.nanoTime() + Timeouts.KILL_WAIT.toNanos();
     while (!Posix.isStopped(process.pid())) {
       if (deadline - System.nanoTime() < 0 || !process.isAlive()) {
         throw new LabException("process " + process.pid() + " of " + name + " does not freeze");

@@ -1,7 +1,7 @@
 package io.rvi.bench.lab.internal.server;
 
 import io.rvi.bench.lab.LabException;
-import io.rvi.bench.lab.internal.Timings;
+import io.rvi.bench.lab.internal.Timeouts;
 import io.rvi.bench.lab.internal.host.Remote;
 import io.rvi.spi.NodeStatus;
 import java.util.Optional;
@@ -15,10 +15,10 @@ public interface Server extends Remote {
   /** Whether it runs, paused or not. */
   boolean alive();
 
-  /** How it says it is; within {@link Timings#STATUS_WAIT}, also when it does not answer. */
+  /** How it says it is; within {@link Timeouts#STATUS_WAIT}, also when it does not answer. */
   NodeStatus status();
 
-  /** Stops it in order and waits for it; past {@link Timings#STOP_WAIT} it is killed. */
+  /** Stops it in order and waits for it; past {@link Timeouts#STOP_WAIT} it is killed. */
   void stop();
 
   /** Stops it as SIGKILL does and waits until it is gone. */

@@ -1,6 +1,6 @@
 package io.rvi.bench.lab.internal.server;
 
-import io.rvi.bench.lab.internal.Timings;
+import io.rvi.bench.lab.internal.Timeouts;
 import io.rvi.spi.Endpoint;
 import io.rvi.spi.StartException;
 import java.io.IOException;
@@ -67,7 +67,7 @@ public final class ZooKeeperHost implements AutoCloseable {
 
   private static ZooKeeperHost started(ZooKeeperHost host) throws Exception {
     try {
-      host.server.start(Timings.READY_WAIT.toMillis());
+      host.server.start(Timeouts.READY_WAIT.toMillis());
       return host;
     } catch (Exception e) {
       host.close();
@@ -135,7 +135,7 @@ public final class ZooKeeperHost implements AutoCloseable {
       Field field = server.getClass().getDeclaredField("thread");
       field.setAccessible(true);
       if (field.get(server) instanceof Thread main) {
-        main.join(Timings.STOP_WAIT.toMillis());
+        main.join(Timeouts.STOP_WAIT.toMillis());
         if (main.isAlive()) {
           System.getLogger(ZooKeeperHost.class.getName())
               .log(

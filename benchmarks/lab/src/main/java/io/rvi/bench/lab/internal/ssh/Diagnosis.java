@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 record Diagnosis(
     HostSpec host,
-    Stage reached,
+    SetupStage reached,
     String java,
     String word,
     String output,
@@ -61,9 +61,9 @@ record Diagnosis(
   String text() {
     if (word.startsWith(SshCommand.ERROR)) {
       String[] parts = word.substring(SshCommand.ERROR.length()).split(" ", 2);
-      return text(Stage.valueOf(parts[0]), parts[1]);
+      return text(SetupStage.valueOf(parts[0]), parts[1]);
     }
-    if (reached == Stage.CONNECTION) {
+    if (reached == SetupStage.CONNECTION) {
       return beforeLogin();
     }
     // What precedes the script's mark is a banner or comes from a login script.
@@ -73,20 +73,21 @@ record Diagnosis(
     return switch (word) {
       case "no-java" ->
           text(
-              Stage.JAVA,
+              SetupStage.JAVA,
               "no JDK: " + java + " was not found",
               said,
               SET_JAVA + " (login profiles are not read)");
-      case "old-java" -> text(Stage.JAVA, "its Java is too old", said, SET_JAVA);
-      case "bad-java" -> text(Stage.JAVA, java + " does not start", said, SET_JAVA);
+      case "old-java" -> text(SetupStage.JAVA, "its Java is too old", said, SET_JAVA);
+      case "bad-java" -> text(SetupStage.JAVA, java + " does not start", said, SET_JAVA);
       case "no-directory" ->
           text(
-              Stage.WORK_DIRECTORY,
+              SetupStage.WORK_DIRECTORY,
               "cannot create a directory rvi-work of its own in " + host.work(),
               said,
               SET_WORK);
       case "no-space" ->
-          text(Stage.WORK_DIRECTORY, "cannot store the jars in " + host.work(), said, SET_WORK);
+          text(
+              SetupStage.WORK_DIRECTORY, "cannot store the jars in " + host.work(), said, SET_WORK);
       default -> withoutLastWord(said);
     };
   }
@@ -94,10 +95,13 @@ record Diagnosis(
   private String withoutLastWord(List<String> said) {
     if (exitCode == null || exitCode == SSH_FAILED) {
       return text(
-          Stage.CONNECTION, "it ended or stalled after login", said, "check the network and retry");
+          SetupStage.CONNECTION,
+          "it ended or stalled after login",
+          said,
+          "check the network and retry");
     }
-    return reached == Stage.JAVA
-        ? text(Stage.JAVA, "rvi's agent exited with code " + exitCode, said, SET_JAVA)
+    return reached == SetupStage.JAVA
+        ? text(SetupStage.JAVA, "rvi's agent exited with code " + exitCode, said, SET_JAVA)
         : text(reached, "the shell exited with code " + exitCode, said, "check the host");
   }
 
@@ -115,9 +119,13 @@ record Diagnosis(
     List<String> all = lines(errors + "\n" + output);
     List<String> last = all.subList(Math.max(0, all.size() - QUOTED_LINES_MAX), all.size());
     return exitCode != null && exitCode == SSH_FAILED
-        ? text(Stage.CONNECTION, "ssh gave up", last, "check the SSH configuration and sshd's log")
+        ? text(
+            SetupStage.CONNECTION,
+            "ssh gave up",
+            last,
+            "check the SSH configuration and sshd's log")
         : text(
-            Stage.LOGIN,
+            SetupStage.LOGIN,
             "the account ran no command",
             last,
             "use one with a Linux shell whose login scripts neither wait nor exit");
@@ -128,36 +136,37 @@ record Diagnosis(
     return switch (complaint) {
       case CHANGED_KEY ->
           text(
-              Stage.CONNECTION,
+              SetupStage.CONNECTION,
               "its host key has changed",
               said,
               "if you expected that, remove the old key with ssh-keygen -R and " + once);
       case UNKNOWN_KEY ->
           text(
-              Stage.CONNECTION,
+              SetupStage.CONNECTION,
               "its host key is not known",
               said,
               once + " and check the fingerprint");
       case REFUSED ->
-          text(Stage.LOGIN, "refused", said, "check the user, and load your key with ssh-add");
+          text(SetupStage.LOGIN, "refused", said, "check the user, and load your key with ssh-add");
       case UNREACHABLE ->
           text(
-              Stage.CONNECTION,
+              SetupStage.CONNECTION,
               "unreachable",
               said,
               "check its name and port, the network and that sshd runs");
       case NO_USER ->
           text(
-              Stage.CONNECTION,
+              SetupStage.CONNECTION,
               "ssh does not know the local user",
               said,
               "add this user id to /etc/passwd");
       case NO_CLIENT ->
-          text(Stage.CONNECTION, "this machine has no ssh", said, "install the OpenSSH client");
+          text(
+              SetupStage.CONNECTION, "this machine has no ssh", said, "install the OpenSSH client");
     };
   }
 
-  private String text(Stage stage, String cause, List<String> said, String remedy) {
+  private String text(SetupStage stage, String cause, List<String> said, String remedy) {
     String quote = String.join(" / ", said.stream().limit(QUOTED_LINES_MAX).toList());
     if (quote.length() > QUOTED_CHARACTERS_MAX) {
       quote = quote.substring(0, QUOTED_CHARACTERS_MAX) + "...";
@@ -165,7 +174,7 @@ record Diagnosis(
     return text(stage, cause + (quote.isEmpty() ? "" : " (" + quote + ")") + "; " + remedy);
   }
 
-  private String text(Stage stage, String causeAndRemedy) {
+  private String text(SetupStage stage, String causeAndRemedy) {
     return stage.label()
         + ": "
         + causeAndRemedy

@@ -16,7 +16,7 @@ final class SshCommand {
   /** The script prints this first on both streams, which separates its output from the login's. */
   static final String LOGGED_IN = MARK + "login";
 
-  /** Starts the word by which the agent reports a {@link Stage}, a cause and a remedy. */
+  /** Starts the word by which the agent reports a {@link SetupStage}, a cause and a remedy. */
   static final String ERROR = "error ";
 
   /**
@@ -101,7 +101,7 @@ final class SshCommand {
   }
 
   /** What a user types to see a stage fail. */
-  static String reproducing(HostSpec host, Stage stage, String java) {
+  static String reproducing(HostSpec host, SetupStage stage, String java) {
     String work = remote(anchored(host.work()).replaceFirst("/?$", "/rvi-work"));
     String command =
         switch (stage) {

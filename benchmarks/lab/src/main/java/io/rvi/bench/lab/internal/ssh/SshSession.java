@@ -30,7 +30,7 @@ public final class SshSession implements AutoCloseable {
   private final CompletableFuture<String> errors;
   private final StringBuilder loginOutput = new StringBuilder();
   private volatile List<ProcessHandle> proxies = List.of();
-  private Stage reached = Stage.CONNECTION;
+  private SetupStage reached = SetupStage.CONNECTION;
   private String java = "";
   private String word = "";
 
@@ -59,10 +59,10 @@ public final class SshSession implements AutoCloseable {
           // Reading comes first, so that a login that runs no command is heard out.
           expect("login");
           proxies = process.descendants().toList();
-          reached = Stage.LOGIN;
+          reached = SetupStage.LOGIN;
           say(SshCommand.settings(host));
           java = expect("java ");
-          reached = Stage.WORK_DIRECTORY;
+          reached = SetupStage.WORK_DIRECTORY;
           Path cache = Path.of(expect("cache "));
           for (Upload upload : uploads) {
             long size = Files.size(upload.file());
@@ -94,7 +94,7 @@ public final class SshSession implements AutoCloseable {
     return within(
         SETUP_MAX_S,
         () -> {
-          reached = Stage.JAVA;
+          reached = SetupStage.JAVA;
           say(mainClass);
           return expect("ready ");
         });
@@ -106,7 +106,7 @@ public final class SshSession implements AutoCloseable {
   }
 
   /** The line by which it reports a cause and a remedy instead. */
-  public static String failed(Stage stage, String text) {
+  public static String failed(SetupStage stage, String text) {
     return SshCommand.MARK + SshCommand.ERROR + stage + " " + text.replaceAll("\\s+", " ");
   }
 
@@ -177,9 +177,11 @@ public final class SshSession implements AutoCloseable {
     for (String line = output.readLine(); line != null; line = output.readLine()) {
       int mark = line.indexOf(SshCommand.MARK);
       // A login script may print anything, even the mark.
-      if (reached == Stage.CONNECTION ? line.endsWith(SshCommand.LOGGED_IN) : mark >= 0) {
+      if (reached == SetupStage.CONNECTION ? line.endsWith(SshCommand.LOGGED_IN) : mark >= 0) {
         word =
-            reached == Stage.CONNECTION ? "login" : line.substring(mark + SshCommand.MARK.length());
+            reached == SetupStage.CONNECTION
+                ? "login"
+                : line.substring(mark + SshCommand.MARK.length());
         return;
       }
       if (loginOutput.length() < LOGIN_OUTPUT_MAX) {

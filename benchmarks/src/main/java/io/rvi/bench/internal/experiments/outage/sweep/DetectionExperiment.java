@@ -38,7 +38,7 @@ public final class DetectionExperiment implements Experiment {
           KeyChecks.listOf(SettingType.DURATION),
           "200ms, 300ms, 400ms, 600ms, 1200ms",
           "Values of failureDetection that the detection experiment compares, at outageReplicas.",
-          DetectionExperiment::complainOfTimes);
+          DetectionExperiment::validateTimes);
 
   static final Setting<Duration> PAUSE =
       new Setting<>(
@@ -66,14 +66,14 @@ public final class DetectionExperiment implements Experiment {
   /** Polls and catching up around one pause. */
   private static final double PAUSE_S = 0.2;
 
-  private static String complainOfTimes(List<Duration> times) {
+  private static String validateTimes(List<Duration> times) {
     return times.stream()
             .allMatch(
                 time ->
                     time.toMillis() >= 100
                         && time.toMillis() <= 60_000
                         && time.equals(Duration.ofMillis(time.toMillis())))
-        ? KeyChecks.complainOfList(times)
+        ? KeyChecks.validateList(times)
         : "must be whole milliseconds from 100ms to 60s";
   }
 

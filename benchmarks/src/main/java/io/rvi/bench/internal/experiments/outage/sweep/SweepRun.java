@@ -15,12 +15,12 @@ import io.rvi.bench.internal.experiments.outage.OutageCluster;
 import io.rvi.bench.internal.experiments.outage.Timers;
 import io.rvi.bench.internal.experiments.outage.sweep.analysis.SweepFinding;
 import io.rvi.bench.internal.experiments.outage.sweep.analysis.SweepFinding.Role;
+import io.rvi.bench.internal.trial.BoundedWait;
 import io.rvi.bench.internal.trial.Clusters;
 import io.rvi.bench.internal.trial.LoadedCluster;
-import io.rvi.bench.internal.trial.Looks;
+import io.rvi.bench.internal.trial.PartitionPoller;
 import io.rvi.bench.internal.trial.StepWork;
 import io.rvi.bench.internal.trial.TrialContext;
-import io.rvi.bench.internal.trial.Waiting;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.fault.Harm;
 import io.rvi.bench.lab.fault.Injected;
@@ -126,7 +126,8 @@ final class SweepRun {
     LoadedCluster.awaitAck(loop, loop.elapsedNs(), "no append was acknowledged before a pause");
     long phaseNs = session.awaitPhase();
     NodeId victim = Clusters.leaderFirst(cluster, TOPIC, random).get(role == Role.LEADER ? 0 : 1);
-    Alarms alarms = new Alarms(victim, partition(cluster.observer().describe(TOPIC)).epoch());
+    PauseReaction alarms =
+        new PauseReaction(victim, partition(cluster.observer().describe(TOPIC)).epoch());
 
     session.loaded().faultBegins();
     long pausedNs = loop.elapsedNs();
@@ -143,8 +144,8 @@ final class SweepRun {
     }
     long resumedNs = loop.elapsedNs();
     // A session can still expire after the pause, while its owner reconnects.
-    Looks polls =
-        Looks.start(
+    PartitionPoller polls =
+        PartitionPoller.start(
             cluster,
             TOPIC,
             BETWEEN_POLLS_MS,
@@ -177,7 +178,7 @@ final class SweepRun {
 
   private static TopicDescription.Partition partition(CompletableFuture<TopicDescription> poll)
       throws TrialException, InterruptedException {
-    return Waiting.result(poll, LoadedCluster.SERVING_MAX, "a poll")
+    return BoundedWait.result(poll, LoadedCluster.SERVING_MAX, "a poll")
         .partitions()
         .get(LoadedCluster.PARTITION);
   }

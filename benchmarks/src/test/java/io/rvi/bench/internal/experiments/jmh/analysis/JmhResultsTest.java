@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.rvi.api.Flush;
 import io.rvi.bench.analysis.internal.RunData;
-import io.rvi.bench.analysis.internal.engine.Verdict;
+import io.rvi.bench.analysis.internal.engine.RunVerdict;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
@@ -147,11 +147,11 @@ final class JmhResultsTest {
         .isEqualTo(Stream.ofNullable(severity).toList());
   }
 
-  private Verdict judge(List<Double> lost) throws IOException {
+  private RunVerdict judge(List<Double> lost) throws IOException {
     return judge(Map.of("lost", lost));
   }
 
-  private Verdict judge(Map<String, List<Double>> secondary) throws IOException {
+  private RunVerdict judge(Map<String, List<Double>> secondary) throws IOException {
     Files.writeString(
         Files.createDirectories(bundle.resolve("config")).resolve(JmhPlan.FILE),
         RunFiles.write(new JmhPlan(JmhPlan.VERSION, List.of(FAILURES))));
@@ -160,7 +160,7 @@ final class JmhResultsTest {
         "[" + entry(FAILURES, secondary) + "]");
     Shape shape = new Shape(1, Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ZERO, 0);
     Plan plan = Plan.of("jmh", 1, 1, shape, List.of(), null);
-    Verdict verdict = new Verdict();
+    RunVerdict verdict = new RunVerdict();
     new JmhAnalysis()
         .judge(
             new RunData(plan, new Findings(List.of(), List.of(), List.of(), true), bundle),

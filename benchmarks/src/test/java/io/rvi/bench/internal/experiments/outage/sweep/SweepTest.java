@@ -19,8 +19,8 @@ import io.rvi.bench.internal.experiments.outage.sweep.analysis.SweepFinding.Role
 import io.rvi.bench.internal.experiments.outage.sweep.analysis.SweepReporter;
 import io.rvi.bench.internal.experiments.outage.sweep.analysis.SweepRow;
 import io.rvi.bench.lab.Topology;
-import io.rvi.bench.report.internal.Described;
-import io.rvi.bench.report.internal.FigureBook;
+import io.rvi.bench.report.internal.DescribedFigure;
+import io.rvi.bench.report.internal.FigureIndex;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
 import java.time.Duration;
@@ -70,7 +70,7 @@ final class SweepTest {
   }
 
   private static CitedFigure figure(List<SweepFinding> found, String metric) {
-    return new FigureBook(Described.figures(SweepReporter.figures(SweepRow.of(found, 1))))
+    return new FigureIndex(DescribedFigure.figures(SweepReporter.figures(SweepRow.of(found, 1))))
         .find(new FigureId("detection", CELL.name(), metric))
         .orElseThrow();
   }
@@ -134,7 +134,7 @@ final class SweepTest {
   })
   void shouldRememberAnAlarmThatALaterPollNoLongerShows(
       boolean hasLeader, long epoch, boolean isInSync, boolean failover, boolean eviction) {
-    Alarms alarms = new Alarms(new NodeId(2), 4);
+    PauseReaction alarms = new PauseReaction(new NodeId(2), 4);
 
     alarms.see(poll(hasLeader, epoch, isInSync));
     alarms.see(poll(true, 4, true));

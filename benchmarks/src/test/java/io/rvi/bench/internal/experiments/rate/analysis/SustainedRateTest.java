@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.api.Flush;
 import io.rvi.bench.analysis.internal.RunData;
-import io.rvi.bench.analysis.internal.engine.Verdict;
+import io.rvi.bench.analysis.internal.engine.RunVerdict;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.experiment.Findings;
@@ -136,9 +136,9 @@ final class SustainedRateTest {
         .anyMatch(reason -> reason.contains("PROMISE BROKEN"));
   }
 
-  private static Verdict afterOneRate(boolean isMissed, LoadFinding.Audit audit) {
+  private static RunVerdict afterOneRate(boolean isMissed, LoadFinding.Audit audit) {
     LoadFinding load = SampleLoads.with(isMissed ? MISSED : HELD, Map.of("audit", audit));
-    Verdict verdict = new Verdict();
+    RunVerdict verdict = new RunVerdict();
     new RateAnalysis()
         .judge(
             new RunData(RUN, findings(List.of(cluster(0, new Rung(2_000, false, load)))), null),

@@ -3,7 +3,7 @@ package io.rvi.bench.internal.experiments.deployment.analysis;
 import io.rvi.bench.analysis.internal.RunData;
 import io.rvi.bench.analysis.internal.engine.CellVerdict;
 import io.rvi.bench.analysis.internal.engine.ExperimentAnalysis;
-import io.rvi.bench.analysis.internal.engine.Verdict;
+import io.rvi.bench.analysis.internal.engine.RunVerdict;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.report.internal.ExperimentReport;
 import java.util.stream.Stream;
@@ -22,7 +22,7 @@ public final class DeploymentAnalysis implements ExperimentAnalysis {
   }
 
   @Override
-  public void judge(RunData run, Verdict verdict) {
+  public void judge(RunData run, RunVerdict verdict) {
     for (DeploymentFinding found : run.stored(name(), DeploymentFinding.class)) {
       CellVerdict cell = verdict.cell(name(), found.cell(), name() + ", " + found.cell());
       cell.addTrial(found.failure(), null);
@@ -30,7 +30,7 @@ public final class DeploymentAnalysis implements ExperimentAnalysis {
       cell.addAudits(Stream.ofNullable(found.load()).toList(), "loads");
       found.audits().forEach(audit -> cell.addTrial(null, audit));
     }
-    for (Deployed row : Deployed.of(run)) {
+    for (DeploymentFigures row : DeploymentFigures.of(run)) {
       verdict.addIfPreview(name(), run.plan());
       String cell = row.cell().name();
       verdict
@@ -38,7 +38,7 @@ public final class DeploymentAnalysis implements ExperimentAnalysis {
           .addMarks(row.latency(LoadFinding::p50).marks());
       verdict
           .cell(name(), cell, name() + ", " + cell)
-          .addIfApart(Deployed.of(run).stream().anyMatch(row::wasApartFrom));
+          .addIfApart(DeploymentFigures.of(run).stream().anyMatch(row::wasApartFrom));
     }
   }
 

@@ -1,16 +1,16 @@
 package io.rvi.bench.internal.experiments.deployment.analysis;
 
 import io.rvi.bench.experiment.DecisionTable.Row;
+import io.rvi.bench.report.internal.ConditionsText;
 import io.rvi.bench.report.internal.Contrast;
 import io.rvi.bench.report.internal.DecisionView;
 import io.rvi.bench.report.internal.EndToEnd;
+import io.rvi.bench.report.internal.MetricByBackend;
+import io.rvi.bench.report.internal.MetricByBackend.Reading;
 import io.rvi.bench.report.internal.Outline;
 import io.rvi.bench.report.internal.Outline.Cause;
 import io.rvi.bench.report.internal.Outline.Topic;
-import io.rvi.bench.report.internal.Readings;
-import io.rvi.bench.report.internal.Readings.Reading;
 import io.rvi.bench.report.internal.ReportData;
-import io.rvi.bench.report.internal.Setup;
 import io.rvi.bench.report.internal.document.BarPlot;
 import io.rvi.bench.report.internal.document.Chart;
 import io.rvi.bench.report.internal.document.Sentence;
@@ -130,7 +130,7 @@ record DeploymentAnswers(ReportData data, Outline outline) {
   /** Each configuration's value of a metric, and between two texts that of a second, if any. */
   private Sentence values(
       String metric, String before, String second, String after, String sample) {
-    Readings stated = readings(metric);
+    MetricByBackend stated = readings(metric);
     List<Sentence> parts = new ArrayList<>();
     for (Reading one : stated.all()) {
       Sentence part = new Sentence().show(one.figure());
@@ -165,20 +165,20 @@ record DeploymentAnswers(ReportData data, Outline outline) {
       return Optional.empty();
     }
 
-    Setup setup = new Setup(data);
+    ConditionsText setup = new ConditionsText(data);
     String conditions =
-        Setup.join(setup.latencyLoad(), sample.equals(TRIAL) ? setup.detection() : "");
+        ConditionsText.join(setup.latencyLoad(), sample.equals(TRIAL) ? setup.detection() : "");
     return Optional.of(setup.chart(NAME + "-" + id, finding, title, plot, sample, conditions));
   }
 
-  private Readings readings(String metric) {
+  private MetricByBackend readings(String metric) {
     List<Reading> found = new ArrayList<>();
     for (Row row : data.table().rows()) {
       data.book()
           .measured(NAME, row.cell(), metric)
           .ifPresent(one -> found.add(new Reading(row, one)));
     }
-    return new Readings(data, found);
+    return new MetricByBackend(data, found);
   }
 
   /** Always names the durability, because these configurations differ in what they promise. */
@@ -186,10 +186,10 @@ record DeploymentAnswers(ReportData data, Outline outline) {
     boolean severalCounts = DecisionView.varies(data.table().rows(), Row::replicas);
     return row.backend()
         + " ("
-        + Setup.join(
+        + ConditionsText.join(
             severalCounts ? "n = " + row.replicas() : "",
             data.minIsr(row),
-            row.flush().equals("none") ? "no fsync" : Setup.flush(row))
+            row.flush().equals("none") ? "no fsync" : ConditionsText.flush(row))
         + ")";
   }
 }

@@ -12,7 +12,7 @@ import io.rvi.bench.experiment.Workload;
 import io.rvi.bench.internal.experiments.deployment.analysis.DeploymentFinding.CrossZoneBytes;
 import io.rvi.bench.internal.experiments.deployment.analysis.DeploymentFinding.Victim;
 import io.rvi.bench.report.internal.Columns;
-import io.rvi.bench.report.internal.Described;
+import io.rvi.bench.report.internal.DescribedFigure;
 import io.rvi.bench.report.internal.EndToEnd;
 import io.rvi.bench.report.internal.ExperimentReport;
 import io.rvi.bench.report.internal.ExportedLoad;
@@ -37,14 +37,14 @@ import java.util.stream.Stream;
 public final class DeploymentReporter implements ExperimentReport {
   private static final String NAME = DeploymentPlan.NAME;
 
-  private static Columns<Deployed> steady() {
-    Columns<Deployed> c = new Columns<>(row -> prefix(row));
+  private static Columns<DeploymentFigures> steady() {
+    Columns<DeploymentFigures> c = new Columns<>(row -> prefix(row));
     c.show("cell", row -> row.cell().name());
-    c.show("acknowledged when", Deployed::durability);
+    c.show("acknowledged when", DeploymentFigures::durability);
     c.show("p50", row -> row.latency(LoadFinding::p50))
         .cite("append.p50")
         .means("Median append latency without a disturbance.");
-    c.show("p99", Deployed::p99)
+    c.show("p99", DeploymentFigures::p99)
         .measured((row, how) -> how.pooledOver(PooledPercentile.operations(0.99, row.loads())))
         .cite("append.p99")
         .means("The p99 of append latency without a disturbance.");
@@ -71,13 +71,14 @@ public final class DeploymentReporter implements ExperimentReport {
     return c;
   }
 
-  private static Columns<Failures> failures() {
-    Columns<Failures> c = new Columns<>(row -> prefix(row.deployed()) + row.event().label() + ".");
+  private static Columns<FailureStalls> failures() {
+    Columns<FailureStalls> c =
+        new Columns<>(row -> prefix(row.deployed()) + row.event().label() + ".");
     c.about(row -> row.event().label().replace('-', ' '));
     c.show("cell", row -> row.deployed().cell().name());
     c.show("event", row -> row.event().label());
-    c.show("trials", Failures::trials).number();
-    c.show("stalled", Failures::share)
+    c.show("trials", FailureStalls::trials).number();
+    c.show("stalled", FailureStalls::share)
         .cite("stalled")
         .means("Median share of partitions that stalled.");
     c.show("led", row -> row.stall(Victim::led))
@@ -90,14 +91,14 @@ public final class DeploymentReporter implements ExperimentReport {
         .cite("any")
         .means("Median of the longest stall among partitions that lost a replica.")
         .wide();
-    c.show("worst", Failures::worst)
+    c.show("worst", FailureStalls::worst)
         .cite("worst")
         .means("The longest stall of any partition in any trial.");
     return c;
   }
 
-  private static Columns<Deployed> losses() {
-    Columns<Deployed> c = new Columns<>(row -> prefix(row) + "records.");
+  private static Columns<DeploymentFigures> losses() {
+    Columns<DeploymentFigures> c = new Columns<>(row -> prefix(row) + "records.");
     c.show("cell", row -> row.cell().name());
     c.show("acknowledged before the last failure", row -> sum(row, AckAudit::atRisk))
         .cite("at-risk")
@@ -108,7 +109,7 @@ public final class DeploymentReporter implements ExperimentReport {
     return c;
   }
 
-  private static Figure sum(Deployed row, ToLongFunction<AckAudit> count) {
+  private static Figure sum(DeploymentFigures row, ToLongFunction<AckAudit> count) {
     List<DeploymentFinding> audited =
         row.found().stream().filter(one -> !one.audits().isEmpty()).toList();
     long total = audited.stream().flatMap(one -> one.audits().stream()).mapToLong(count).sum();
@@ -117,24 +118,24 @@ public final class DeploymentReporter implements ExperimentReport {
         : Figure.of((double) total, "records", audited.size());
   }
 
-  private static String prefix(Deployed row) {
+  private static String prefix(DeploymentFigures row) {
     return NAME + "/" + row.cell().name() + "/";
   }
 
-  private static List<Failures> failures(RunData run) {
-    return Deployed.of(run).stream().flatMap(row -> row.failures().stream()).toList();
+  private static List<FailureStalls> failures(RunData run) {
+    return DeploymentFigures.of(run).stream().flatMap(row -> row.failures().stream()).toList();
   }
 
-  private static List<Deployed> failed(RunData run) {
-    return Deployed.of(run).stream().filter(row -> row.plan().trials() > 0).toList();
+  private static List<DeploymentFigures> failed(RunData run) {
+    return DeploymentFigures.of(run).stream().filter(row -> row.plan().trials() > 0).toList();
   }
 
-  private static Measurement loads(Deployed row) {
+  private static Measurement loads(DeploymentFigures row) {
     return Measurement.ofLoads(NAME, row.cell().name(), row.loads().size())
         .with(Basis.Trait.OWN_MARKS);
   }
 
-  private static Measurement trials(Failures row) {
+  private static Measurement trials(FailureStalls row) {
     return Measurement.ofTrials(NAME, row.deployed().cell().name(), row.trials())
         .onClusters(row.clusters().stream().filter(trials -> !trials.isEmpty()).count())
         .atPlannedRate()
@@ -147,7 +148,7 @@ public final class DeploymentReporter implements ExperimentReport {
 
   private static EndToEnd endToEnd(RunData run) {
     EndToEnd table = new EndToEnd(run.plan());
-    Deployed.of(run)
+    DeploymentFigures.of(run)
         .forEach(row -> table.add(prefix(row), row.cell().name(), row.loads(), () -> loads(row)));
     return table;
   }
@@ -155,12 +156,12 @@ public final class DeploymentReporter implements ExperimentReport {
   /** Each deployment against every earlier one of its size. */
   private static RatioTable ratios(RunData run) {
     RatioTable table = new RatioTable();
-    List<Deployed> rows =
-        Deployed.of(run).stream()
+    List<DeploymentFigures> rows =
+        DeploymentFigures.of(run).stream()
             .filter(row -> row.latency(LoadFinding::p50).value() != null)
             .toList();
-    for (Deployed row : rows) {
-      for (Deployed other : rows.subList(0, rows.indexOf(row))) {
+    for (DeploymentFigures row : rows) {
+      for (DeploymentFigures other : rows.subList(0, rows.indexOf(row))) {
         String name = other.cell().name();
         if (other.cell().replicas() == row.cell().replicas()) {
           table.add(
@@ -182,9 +183,9 @@ public final class DeploymentReporter implements ExperimentReport {
   }
 
   @Override
-  public List<Described> figures(RunData run) {
+  public List<DescribedFigure> figures(RunData run) {
     return Stream.of(
-            steady().described(Deployed.of(run), DeploymentReporter::loads),
+            steady().described(DeploymentFigures.of(run), DeploymentReporter::loads),
             ratios(run).figures(),
             endToEnd(run).figures(),
             failures().described(failures(run), DeploymentReporter::trials),
@@ -201,7 +202,7 @@ public final class DeploymentReporter implements ExperimentReport {
 
   @Override
   public List<Section> tables(RunData run) {
-    List<Deployed> rows = Deployed.of(run);
+    List<DeploymentFigures> rows = DeploymentFigures.of(run);
     if (rows.isEmpty()) {
       return List.of();
     }
@@ -222,7 +223,7 @@ public final class DeploymentReporter implements ExperimentReport {
             .sections(
                 "Deployments in pairs", "Median append latency, one deployment over the other"));
     sections.addAll(endToEnd(run).sections("End-to-end latency of deployments"));
-    List<Failures> failures = failures(run);
+    List<FailureStalls> failures = failures(run);
     if (!failures.isEmpty()) {
       String legend =
           "Medians over trials. stalled: partitions with a wait above a quarter of failureDetection."
@@ -234,7 +235,7 @@ public final class DeploymentReporter implements ExperimentReport {
     return sections;
   }
 
-  private static String lost(List<Deployed> rows) {
+  private static String lost(List<DeploymentFigures> rows) {
     List<DeploymentFinding> found = rows.stream().flatMap(row -> row.found().stream()).toList();
     if (found.stream().anyMatch(one -> one.audits().isEmpty())) {
       return "Not every cluster was checked for lost records";
@@ -250,7 +251,7 @@ public final class DeploymentReporter implements ExperimentReport {
 
   @Override
   public List<Section> supportingTables(RunData run) {
-    List<Deployed> rows = failed(run);
+    List<DeploymentFigures> rows = failed(run);
     return rows.isEmpty()
         ? List.of()
         : List.of(

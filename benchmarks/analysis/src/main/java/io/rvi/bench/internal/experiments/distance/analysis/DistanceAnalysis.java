@@ -4,7 +4,7 @@ import io.rvi.bench.analysis.internal.Floors;
 import io.rvi.bench.analysis.internal.RunData;
 import io.rvi.bench.analysis.internal.engine.CellVerdict;
 import io.rvi.bench.analysis.internal.engine.ExperimentAnalysis;
-import io.rvi.bench.analysis.internal.engine.Verdict;
+import io.rvi.bench.analysis.internal.engine.RunVerdict;
 import io.rvi.bench.report.internal.ExperimentReport;
 import io.rvi.bench.result.internal.meaning.Severity;
 import java.util.List;
@@ -18,14 +18,14 @@ public final class DistanceAnalysis implements ExperimentAnalysis {
   }
 
   @Override
-  public void judge(RunData run, Verdict verdict) {
+  public void judge(RunData run, RunVerdict verdict) {
     for (DistanceFinding found : run.stored(name(), DistanceFinding.class)) {
       CellVerdict cell = verdict.cell(name(), found.cell(), name() + ", " + found.cell());
       cell.addTrial(found.failure(), null);
       cell.addAudits(found.loads().stream().map(DistanceFinding.Load::found).toList(), "loads");
     }
-    List<AtDistance> rows = AtDistance.of(run);
-    for (AtDistance row : rows) {
+    List<DistanceFigures> rows = DistanceFigures.of(run);
+    for (DistanceFigures row : rows) {
       verdict.addIfPreview(name(), run.plan());
       String label = row.distance().label();
       CellVerdict cell =

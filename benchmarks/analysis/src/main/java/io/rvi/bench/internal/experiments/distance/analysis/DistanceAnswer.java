@@ -4,13 +4,13 @@ import io.rvi.api.Flush;
 import io.rvi.bench.analysis.internal.Floors;
 import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.experiment.Replication;
+import io.rvi.bench.report.internal.ConditionsText;
 import io.rvi.bench.report.internal.Figures;
+import io.rvi.bench.report.internal.MetricByBackend;
 import io.rvi.bench.report.internal.Outline;
 import io.rvi.bench.report.internal.Outline.Cause;
 import io.rvi.bench.report.internal.Outline.Topic;
-import io.rvi.bench.report.internal.Readings;
 import io.rvi.bench.report.internal.ReportData;
-import io.rvi.bench.report.internal.Setup;
 import io.rvi.bench.report.internal.document.LinePlot;
 import io.rvi.bench.report.internal.document.Plot.Point;
 import io.rvi.bench.report.internal.document.Sentence;
@@ -40,7 +40,7 @@ record DistanceAnswer(ReportData data, Outline outline) {
       return;
     }
     Distance longest = distances.get(distances.size() - 1);
-    Readings medians = medians(longest);
+    MetricByBackend medians = medians(longest);
     Row first = medians.rows().get(0);
     LinePlot plot =
         new LinePlot(
@@ -70,7 +70,7 @@ record DistanceAnswer(ReportData data, Outline outline) {
                 + Figures.plain(longest.millis())
                 + " ms added to a round trip, median latency was",
             "cluster");
-    Setup setup = new Setup(data);
+    ConditionsText setup = new ConditionsText(data);
     outline.answer(
         Topic.LATENCY,
         "What does distance cost?",
@@ -111,8 +111,8 @@ record DistanceAnswer(ReportData data, Outline outline) {
             " of added round trip");
   }
 
-  private Readings medians(Distance distance) {
-    return Readings.of(data, NAME, distance.label() + ".p50").where(one -> one.value() > 0);
+  private MetricByBackend medians(Distance distance) {
+    return MetricByBackend.of(data, NAME, distance.label() + ".p50").where(one -> one.value() > 0);
   }
 
   private static String baseline(Replication rule, Row row) {

@@ -13,7 +13,7 @@ import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Workload;
 import io.rvi.bench.load.floor.FloorSpec;
 import io.rvi.bench.report.internal.Columns;
-import io.rvi.bench.report.internal.Described;
+import io.rvi.bench.report.internal.DescribedFigure;
 import io.rvi.bench.report.internal.ExperimentReport;
 import io.rvi.bench.report.internal.ExportedLoad;
 import io.rvi.bench.report.internal.Figures;
@@ -42,7 +42,7 @@ public final class DistanceReporter implements ExperimentReport {
       "added: the median round trip added between nodes, with lognormal jitter on each way. The proxies add some more. Clients and ZooKeeper are not delayed.";
 
   /** A baseline under one rule; {@code beside} is a backend that took turns with it. */
-  private record Rule(FloorSpec spec, AtDistance beside) {
+  private record Rule(FloorSpec spec, DistanceFigures beside) {
     List<FloorFinding> found() {
       return beside.baseline(spec).stream().filter(one -> one.failure() == null).toList();
     }
@@ -65,15 +65,15 @@ public final class DistanceReporter implements ExperimentReport {
     }
   }
 
-  private static String prefix(String subject, AtDistance row) {
+  private static String prefix(String subject, DistanceFigures row) {
     return NAME + "/" + subject + "/" + row.distance().label();
   }
 
-  private static String added(AtDistance row) {
+  private static String added(DistanceFigures row) {
     return Figures.plain(row.distance().millis()) + " ms";
   }
 
-  private static Measurement how(String subject, AtDistance row, long forks) {
+  private static Measurement how(String subject, DistanceFigures row, long forks) {
     return Measurement.ofLoads(NAME, subject, forks)
         .atRate(row.run().plan().shape().ratePerSecond())
         .with(Basis.Trait.OWN_MARKS)
@@ -82,17 +82,17 @@ public final class DistanceReporter implements ExperimentReport {
         .under("links delayed by " + row.distance().linkDelay() + " each way");
   }
 
-  private static Measurement how(AtDistance row) {
+  private static Measurement how(DistanceFigures row) {
     return how(row.cell().name(), row, row.loads().size());
   }
 
-  private static Columns<AtDistance> backends() {
-    Columns<AtDistance> c = new Columns<>(row -> prefix(row.cell().name(), row) + ".");
+  private static Columns<DistanceFigures> backends() {
+    Columns<DistanceFigures> c = new Columns<>(row -> prefix(row.cell().name(), row) + ".");
     c.about(row -> added(row) + " added to a round trip");
     c.show("cell", row -> row.cell().name());
     c.show("added", DistanceReporter::added).number();
-    c.show("p50", AtDistance::p50).cite("p50").means("Median append latency.");
-    c.show("p99", AtDistance::p99)
+    c.show("p50", DistanceFigures::p50).cite("p50").means("Median append latency.");
+    c.show("p99", DistanceFigures::p99)
         .cite("p99")
         .means("The p99 of append latency.")
         .measured((row, how) -> how.pooledOver(PooledPercentile.operations(0.99, row.loads())));
@@ -119,7 +119,8 @@ public final class DistanceReporter implements ExperimentReport {
    * The one or two rules of each replica count, flush class and distance, waiting for all first.
    */
   private static List<List<Rule>> rules(RunData run) {
-    return Groups.by(AtDistance.of(run), row -> List.of(Floors.rules(row.cell()), row.distance()))
+    return Groups.by(
+            DistanceFigures.of(run), row -> List.of(Floors.rules(row.cell()), row.distance()))
         .stream()
         .map(rows -> rows.get(0))
         .map(row -> Floors.rules(row.cell()).stream().map(spec -> new Rule(spec, row)).toList())
@@ -147,9 +148,9 @@ public final class DistanceReporter implements ExperimentReport {
             all::how);
       }
     }
-    List<AtDistance> rows =
-        AtDistance.of(run).stream().filter(row -> row.p50().value() != null).toList();
-    for (AtDistance row : rows) {
+    List<DistanceFigures> rows =
+        DistanceFigures.of(run).stream().filter(row -> row.p50().value() != null).toList();
+    for (DistanceFigures row : rows) {
       rows.stream()
           .takeWhile(other -> !other.cell().equals(row.cell()))
           .filter(row::isCounterpart)
@@ -158,7 +159,7 @@ public final class DistanceReporter implements ExperimentReport {
     return table;
   }
 
-  private static void addBackends(RatioTable table, AtDistance row, AtDistance other) {
+  private static void addBackends(RatioTable table, DistanceFigures row, DistanceFigures other) {
     table.add(
         new RatioTable.Terms(
             prefix(row.cell().name(), row) + ".p50.against-" + other.cell().backend(),
@@ -172,9 +173,9 @@ public final class DistanceReporter implements ExperimentReport {
   }
 
   @Override
-  public List<Described> figures(RunData run) {
+  public List<DescribedFigure> figures(RunData run) {
     return Stream.of(
-            backends().described(AtDistance.of(run), DistanceReporter::how),
+            backends().described(DistanceFigures.of(run), DistanceReporter::how),
             baselines().described(eachRule(run), rule -> rule.how(rule.found().size())),
             ratios(run).figures())
         .flatMap(List::stream)
@@ -193,7 +194,7 @@ public final class DistanceReporter implements ExperimentReport {
     notes.add(LEGEND);
     List<Section> sections = new ArrayList<>();
     sections.add(
-        backends().section("Network distance", "Append latency", AtDistance.of(run), notes));
+        backends().section("Network distance", "Append latency", DistanceFigures.of(run), notes));
     sections.add(
         baselines()
             .section(

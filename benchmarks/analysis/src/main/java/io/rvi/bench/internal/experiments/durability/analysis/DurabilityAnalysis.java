@@ -3,8 +3,8 @@ package io.rvi.bench.internal.experiments.durability.analysis;
 import io.rvi.bench.analysis.internal.RunData;
 import io.rvi.bench.analysis.internal.engine.CellVerdict;
 import io.rvi.bench.analysis.internal.engine.ExperimentAnalysis;
+import io.rvi.bench.analysis.internal.engine.RunVerdict;
 import io.rvi.bench.analysis.internal.engine.StepOrder;
-import io.rvi.bench.analysis.internal.engine.Verdict;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Claims.Claim;
 import io.rvi.bench.experiment.DurabilityEvent;
@@ -54,7 +54,7 @@ public final class DurabilityAnalysis implements ExperimentAnalysis {
   }
 
   @Override
-  public void judge(RunData run, Verdict verdict) {
+  public void judge(RunData run, RunVerdict verdict) {
     for (DurabilityFinding found : run.findings().durability()) {
       verdict
           .cell(name(), found.cell(), found.directory())

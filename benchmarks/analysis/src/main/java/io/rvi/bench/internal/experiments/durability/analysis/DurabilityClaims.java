@@ -1,6 +1,6 @@
 package io.rvi.bench.internal.experiments.durability.analysis;
 
-import io.rvi.bench.analysis.internal.Tally;
+import io.rvi.bench.analysis.internal.ClaimTally;
 import io.rvi.bench.analysis.internal.Verdicts;
 import io.rvi.bench.experiment.Claims.Claim;
 import io.rvi.bench.experiment.Claims.Status;
@@ -163,7 +163,10 @@ final class DurabilityClaims {
             ? Status.REFUTED
             : isLostWithout && countsAgree(seen) ? Status.CONFIRMED : Status.INCONCLUSIVE,
         none(with)
-            ? "none lost with an fsync in " + Tally.trials(trials) + ", " + Tally.excluded(trials)
+            ? "none lost with an fsync in "
+                + ClaimTally.trials(trials)
+                + ", "
+                + ClaimTally.excluded(trials)
             : "");
   }
 
@@ -197,7 +200,7 @@ final class DurabilityClaims {
       return Verdicts.notRun(
           id, claim, "power loss of one follower and of the leader not both tried");
     }
-    Tally tally = new Tally(Replication.IN_SYNC_SET);
+    ClaimTally tally = new ClaimTally(Replication.IN_SYNC_SET);
     seen.forEach(
         row -> tally.add(Replication.IN_SYNC_SET, row.trials(), isLost(row) ? row.losing() : 0));
     boolean isSure = countsAgree(seen) && seen.stream().allMatch(row -> row.unavailable() == 0);

@@ -10,7 +10,7 @@ import io.rvi.bench.experiment.DurabilityPlan;
 import io.rvi.bench.experiment.DurabilityTable;
 import io.rvi.bench.experiment.Replication;
 import io.rvi.bench.report.DerivedTables;
-import io.rvi.bench.report.internal.Described;
+import io.rvi.bench.report.internal.DescribedFigure;
 import io.rvi.bench.report.internal.ExperimentReport;
 import io.rvi.bench.report.internal.Figures;
 import io.rvi.bench.report.internal.Headlines.Role;
@@ -46,7 +46,7 @@ public final class DurabilityReporter implements ExperimentReport {
   }
 
   @Override
-  public List<Described> figures(RunData run) {
+  public List<DescribedFigure> figures(RunData run) {
     return DurabilityColumns.events(run)
         .described(
             rows(run).stream().filter(row -> row.trials() > 0).toList(),

@@ -2,14 +2,14 @@ package io.rvi.bench.internal.experiments.durability.analysis;
 
 import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.experiment.DurabilityEvent;
+import io.rvi.bench.report.internal.ConditionsText;
 import io.rvi.bench.report.internal.DecisionView;
 import io.rvi.bench.report.internal.Figures;
+import io.rvi.bench.report.internal.MetricByBackend;
 import io.rvi.bench.report.internal.Outline;
 import io.rvi.bench.report.internal.Outline.Cause;
 import io.rvi.bench.report.internal.Outline.Topic;
-import io.rvi.bench.report.internal.Readings;
 import io.rvi.bench.report.internal.ReportData;
-import io.rvi.bench.report.internal.Setup;
 import io.rvi.bench.report.internal.document.BarPlot;
 import io.rvi.bench.report.internal.document.Sentence;
 import io.rvi.bench.result.CitedFigure;
@@ -101,7 +101,7 @@ record LossAnswer(ReportData data, Outline outline) {
     outline.answer(
         Topic.POWER_LOSS,
         "Can acknowledged records be lost?",
-        new Setup(data)
+        new ConditionsText(data)
             .chart(
                 "data-loss",
                 finding,
@@ -179,7 +179,7 @@ record LossAnswer(ReportData data, Outline outline) {
     String power =
         Sentence.names(
             data.rows(lost.stream().filter(LossAnswer::isPowerLoss).toList()).stream()
-                .map(row -> row.backend() + " with " + Setup.flush(row)));
+                .map(row -> row.backend() + " with " + ConditionsText.flush(row)));
     String unsafe =
         Sentence.names(
             data.rows(lost.stream().filter(one -> !isPowerLoss(one)).toList()).stream()
@@ -194,7 +194,7 @@ record LossAnswer(ReportData data, Outline outline) {
     boolean isShared =
         losing.stream()
             .filter(one -> Figures.value(one) > 0)
-            .map(one -> Readings.of(data, DURABILITY, one.id().metric()))
+            .map(one -> MetricByBackend.of(data, DURABILITY, one.id().metric()))
             .anyMatch(event -> event.all().size() == data.backends().size());
     return isShared ? "" : ", only in events that were not run on every backend";
   }
@@ -210,12 +210,13 @@ record LossAnswer(ReportData data, Outline outline) {
       Optional<CitedFigure> seconds =
           data.book().positive(DURABILITY, row.cell(), prefix + ".lost-seconds.max");
       String text =
-          Setup.join(
+          ConditionsText.join(
               losing.bareText() + " of " + trials.bareText(),
               seconds.map(one -> "up to " + one.shortText()).orElse(""),
               isOffline(row, event) ? "offline" : "");
       List<CitedFigure> shown = Stream.concat(figures.stream(), seconds.stream()).toList();
-      String name = Setup.join(row.backend(), data.minIsr(row), ReportData.differences(row, rows));
+      String name =
+          ConditionsText.join(row.backend(), data.minIsr(row), ReportData.differences(row, rows));
       plot.add(
           new BarPlot.Bar(name(event), row.backend(), name, Figures.value(losing), text, shown));
     }

@@ -3,7 +3,7 @@ package io.rvi.bench.internal.experiments.faults.analysis;
 import io.rvi.bench.analysis.internal.RunData;
 import io.rvi.bench.analysis.internal.engine.CellVerdict;
 import io.rvi.bench.analysis.internal.engine.ExperimentAnalysis;
-import io.rvi.bench.analysis.internal.engine.Verdict;
+import io.rvi.bench.analysis.internal.engine.RunVerdict;
 import io.rvi.bench.campaign.FaultFinding;
 import io.rvi.bench.report.internal.ExperimentReport;
 import io.rvi.bench.result.internal.meaning.Severity;
@@ -20,7 +20,7 @@ public final class FaultsAnalysis implements ExperimentAnalysis {
   }
 
   @Override
-  public void judge(RunData run, Verdict verdict) {
+  public void judge(RunData run, RunVerdict verdict) {
     for (FaultFinding found : FaultTrials.judged(run)) {
       String name = found.trial().cell();
       CellVerdict cell = verdict.cell(name(), name, name + ": faults");

@@ -1,8 +1,8 @@
 package io.rvi.bench.internal.experiments.jmh.analysis;
 
 import io.rvi.bench.lab.Topology;
+import io.rvi.bench.report.internal.ConditionsText;
 import io.rvi.bench.report.internal.Figures;
-import io.rvi.bench.report.internal.Setup;
 import io.rvi.bench.report.internal.document.Block;
 import io.rvi.bench.report.internal.document.Block.Paragraph;
 import io.rvi.bench.report.internal.document.Table;
@@ -56,7 +56,7 @@ record ByReplicas(List<Score> scores, String varied) {
   }
 
   String title() {
-    return Setup.join(
+    return ConditionsText.join(
         isLatency() ? "Append latency by replica count" : "Failures tolerated by replica count",
         varied);
   }
@@ -130,7 +130,7 @@ record ByReplicas(List<Score> scores, String varied) {
     int forks = first.entry().forks();
     List<String> notes = new ArrayList<>();
     notes.add(
-        Setup.join(
+        ConditionsText.join(
                 first.entry().combination().params().get("ratePerSecond") + " appends/s",
                 first.cell().topology() == Topology.EMBEDDED
                     ? "all nodes in one JVM (not citable)"

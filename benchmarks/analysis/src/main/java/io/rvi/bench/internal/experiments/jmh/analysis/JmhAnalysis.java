@@ -4,7 +4,7 @@ import io.rvi.bench.analysis.internal.Predictions;
 import io.rvi.bench.analysis.internal.RunData;
 import io.rvi.bench.analysis.internal.engine.CellVerdict;
 import io.rvi.bench.analysis.internal.engine.ExperimentAnalysis;
-import io.rvi.bench.analysis.internal.engine.Verdict;
+import io.rvi.bench.analysis.internal.engine.RunVerdict;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.internal.marks.Warning;
@@ -28,7 +28,7 @@ public final class JmhAnalysis implements ExperimentAnalysis {
   }
 
   @Override
-  public void judge(RunData run, Verdict verdict) {
+  public void judge(RunData run, RunVerdict verdict) {
     JmhResults results = JmhResults.of(run);
     for (Combination one : results.planned()) {
       List<JmhEntry> entries =
@@ -47,7 +47,7 @@ public final class JmhAnalysis implements ExperimentAnalysis {
     results.scores().forEach(score -> judge(score, verdict));
   }
 
-  private static void judge(JmhEntry entry, Verdict verdict) {
+  private static void judge(JmhEntry entry, RunVerdict verdict) {
     for (Cell measured : entry.combination().cells()) {
       CellVerdict cell = of(verdict, measured, entry.name());
       cell.addIf(entry.isSet(Labels.VIOLATIONS), Severity.UNSAFE, new Warning(Mark.PROMISE_BROKEN));
@@ -77,7 +77,7 @@ public final class JmhAnalysis implements ExperimentAnalysis {
         && measured != expected;
   }
 
-  private static void judge(Score score, Verdict verdict) {
+  private static void judge(Score score, RunVerdict verdict) {
     CellVerdict cell = of(verdict, score.cell(), score.entry().name());
     MainFigure.Kind kind = score.main().kind();
     if (kind != MainFigure.Kind.TAIL) {
@@ -99,7 +99,7 @@ public final class JmhAnalysis implements ExperimentAnalysis {
     }
   }
 
-  private static CellVerdict of(Verdict verdict, Cell cell, String benchmark) {
+  private static CellVerdict of(RunVerdict verdict, Cell cell, String benchmark) {
     return verdict.cell(NAME, cell.name(), cell.name() + " under " + benchmark).part(benchmark);
   }
 

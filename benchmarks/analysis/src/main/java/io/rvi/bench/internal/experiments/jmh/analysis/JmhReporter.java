@@ -2,7 +2,7 @@ package io.rvi.bench.internal.experiments.jmh.analysis;
 
 import io.rvi.bench.analysis.internal.Layouts;
 import io.rvi.bench.analysis.internal.RunData;
-import io.rvi.bench.report.internal.Described;
+import io.rvi.bench.report.internal.DescribedFigure;
 import io.rvi.bench.report.internal.ExperimentReport;
 import io.rvi.bench.report.internal.Headlines.Role;
 import io.rvi.bench.report.internal.Measurement;
@@ -39,11 +39,11 @@ final class JmhReporter implements ExperimentReport {
           Role.P99, "LatencyByReplicas.p99");
 
   @Override
-  public List<Described> headlineFigures(RunData run) {
+  public List<DescribedFigure> headlineFigures(RunData run) {
     return JmhResults.of(run).scores().stream().map(JmhReporter::describe).toList();
   }
 
-  private static Described describe(Score score) {
+  private static DescribedFigure describe(Score score) {
     Combination combination = score.entry().combination();
     String rate = combination.params().get("ratePerSecond");
     Measurement how =

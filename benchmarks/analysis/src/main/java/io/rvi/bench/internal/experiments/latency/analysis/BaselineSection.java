@@ -6,7 +6,7 @@ import io.rvi.bench.analysis.internal.RunData;
 import io.rvi.bench.experiment.SlowLevel;
 import io.rvi.bench.experiment.SlowPlan;
 import io.rvi.bench.report.internal.Columns;
-import io.rvi.bench.report.internal.Described;
+import io.rvi.bench.report.internal.DescribedFigure;
 import io.rvi.bench.report.internal.Figures;
 import io.rvi.bench.report.internal.Measurement;
 import io.rvi.bench.report.internal.document.Section;
@@ -51,8 +51,8 @@ final class BaselineSection {
         : List.of(c.section("Baseline and overhead", FINDING, table.rows(), notes));
   }
 
-  static List<Described> figures(RunData run) {
-    List<Described> figures = new ArrayList<>();
+  static List<DescribedFigure> figures(RunData run) {
+    List<DescribedFigure> figures = new ArrayList<>();
     for (Row row : run.derived(BaselineTable.class, BaselineTable::of).rows()) {
       // Without a slow follower, the baseline is already a figure of the decision table.
       if (row.level() != null) {

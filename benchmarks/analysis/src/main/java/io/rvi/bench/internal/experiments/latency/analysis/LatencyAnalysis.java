@@ -9,7 +9,7 @@ import io.rvi.bench.analysis.internal.RunData;
 import io.rvi.bench.analysis.internal.Verdicts;
 import io.rvi.bench.analysis.internal.engine.CellVerdict;
 import io.rvi.bench.analysis.internal.engine.ExperimentAnalysis;
-import io.rvi.bench.analysis.internal.engine.Verdict;
+import io.rvi.bench.analysis.internal.engine.RunVerdict;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellFinding;
 import io.rvi.bench.experiment.Claims.Claim;
@@ -47,7 +47,7 @@ public final class LatencyAnalysis implements ExperimentAnalysis {
   }
 
   @Override
-  public void judge(RunData run, Verdict verdict) {
+  public void judge(RunData run, RunVerdict verdict) {
     run.derived(LatencyVerdicts.class, LatencyVerdicts::new).problems().forEach(verdict::add);
     for (CellFinding found : run.findings().cells()) {
       verdict.cell(name(), found.cell(), found.cell()).addConsumers(found.load());

@@ -2,13 +2,13 @@ package io.rvi.bench.internal.experiments.latency.analysis;
 
 import io.rvi.bench.analysis.internal.PairedRatio;
 import io.rvi.bench.experiment.DecisionTable.Row;
+import io.rvi.bench.report.internal.ConditionsText;
 import io.rvi.bench.report.internal.EndToEnd;
 import io.rvi.bench.report.internal.Figures;
+import io.rvi.bench.report.internal.MetricByBackend;
 import io.rvi.bench.report.internal.Outline;
 import io.rvi.bench.report.internal.Outline.Topic;
-import io.rvi.bench.report.internal.Readings;
 import io.rvi.bench.report.internal.ReportData;
-import io.rvi.bench.report.internal.Setup;
 import io.rvi.bench.report.internal.document.Chart;
 import io.rvi.bench.report.internal.document.LinePlot;
 import io.rvi.bench.report.internal.document.Plot;
@@ -39,8 +39,8 @@ record LatencyAnswers(ReportData data, Outline outline) {
   private static final String SATURATION = "append.saturation";
 
   void add() {
-    Readings medians =
-        Readings.of(data, "latency", LatencyReporter.P50).where(one -> one.value() > 0);
+    MetricByBackend medians =
+        MetricByBackend.of(data, "latency", LatencyReporter.P50).where(one -> one.value() > 0);
     List<Row> saturated =
         data.table().rows().stream()
             .filter(row -> data.marks(row).contains(Mark.SATURATED))
@@ -68,16 +68,21 @@ record LatencyAnswers(ReportData data, Outline outline) {
   }
 
   private Chart chart(String id, Sentence finding, String title, Plot plot) {
-    Setup setup = new Setup(data);
+    ConditionsText setup = new ConditionsText(data);
     return setup.chart(
-        id, finding, title, plot, CLUSTER, Setup.join(setup.latencyLoad(), setup.oneJvm()));
+        id,
+        finding,
+        title,
+        plot,
+        CLUSTER,
+        ConditionsText.join(setup.latencyLoad(), setup.oneJvm()));
   }
 
-  private static String under(Readings readings) {
-    return " with " + readings.replicas() + " and " + Setup.flush(readings.rows().get(0));
+  private static String under(MetricByBackend readings) {
+    return " with " + readings.replicas() + " and " + ConditionsText.flush(readings.rows().get(0));
   }
 
-  private void overview(Readings medians) {
+  private void overview(MetricByBackend medians) {
     LinePlot plot = new LinePlot(data.backends(), REPLICAS, TIME);
     for (List<Row> rows : byConditions("latency", LatencyReporter.P50)) {
       curves(plot, "Backends", rows, "latency", LatencyReporter.P50);
@@ -94,12 +99,12 @@ record LatencyAnswers(ReportData data, Outline outline) {
     if (data.rows(plot.figures()).stream().allMatch(row -> row.flush().equals("none"))) {
       outline.unmeasured("Latency with fsync", RUN + " -P flush=group");
     }
-    String links = new Setup(data).linkDelay().isEmpty() ? "" : " over delayed links";
+    String links = new ConditionsText(data).linkDelay().isEmpty() ? "" : " over delayed links";
     Sentence finding =
         medians.statement("Median append latency" + links + under(medians) + " was", CLUSTER);
-    Optional<Readings> other = otherFlush(medians);
+    Optional<MetricByBackend> other = otherFlush(medians);
     if (other.isPresent()) {
-      String flush = Setup.flush(other.get().rows().get(0));
+      String flush = ConditionsText.flush(other.get().rows().get(0));
       finding = finding.append(other.get().statement("; with " + flush + " it was", CLUSTER));
     }
     String title =
@@ -128,20 +133,21 @@ record LatencyAnswers(ReportData data, Outline outline) {
   }
 
   /** The medians of the same replica count and record size in the next flush class. */
-  private Optional<Readings> otherFlush(Readings medians) {
+  private Optional<MetricByBackend> otherFlush(MetricByBackend medians) {
     Row shown = medians.rows().get(0);
     Predicate<Row> isSibling =
         row ->
             row.replicas() == shown.replicas()
                 && row.recordBytes() == shown.recordBytes()
                 && !row.flush().equals(shown.flush());
-    return Optional.of(Readings.of(data, "latency", LatencyReporter.P50, isSibling))
+    return Optional.of(MetricByBackend.of(data, "latency", LatencyReporter.P50, isSibling))
         .map(other -> other.where(one -> one.value() > 0))
         .filter(other -> !other.isEmpty());
   }
 
   private void endToEnd() {
-    Readings medians = Readings.of(data, "latency", EndToEnd.P50).where(one -> one.value() > 0);
+    MetricByBackend medians =
+        MetricByBackend.of(data, "latency", EndToEnd.P50).where(one -> one.value() > 0);
     if (medians.isEmpty()) {
       return;
     }
@@ -175,7 +181,7 @@ record LatencyAnswers(ReportData data, Outline outline) {
   }
 
   private String panel(String title, Row row) {
-    return Setup.join(title, ReportData.differences(row, data.table().rows()));
+    return ConditionsText.join(title, ReportData.differences(row, data.table().rows()));
   }
 
   private void curves(
@@ -201,7 +207,7 @@ record LatencyAnswers(ReportData data, Outline outline) {
     return List.copyOf(points.values());
   }
 
-  private void percentiles(Readings medians) {
+  private void percentiles(MetricByBackend medians) {
     LinePlot plot = new LinePlot(data.backends(), new LinePlot.Axis("Percentile", true), TIME);
     List<Row> rows = new ArrayList<>(medians.rows());
     otherFlush(medians).ifPresent(other -> rows.addAll(other.rows()));
@@ -215,7 +221,7 @@ record LatencyAnswers(ReportData data, Outline outline) {
                     points.add(
                         new Point(1 / (1 - quantile), "p" + Figures.percent(quantile), one)));
       }
-      String panel = Setup.join("Latency", ReportData.differences(row, rows));
+      String panel = ConditionsText.join("Latency", ReportData.differences(row, rows));
       plot.curve(panel, row.backend(), row.backend(), points);
     }
     double highest =
@@ -229,7 +235,7 @@ record LatencyAnswers(ReportData data, Outline outline) {
                             .equals(medians.rows()))
             .reduce(0.5, Math::max);
     if (highest > 0.5) {
-      Readings tail = medians.with("latency", PercentileFigures.metric(highest));
+      MetricByBackend tail = medians.with("latency", PercentileFigures.metric(highest));
       Sentence finding =
           tail.statement(
               "The p" + Figures.percent(highest) + " latency" + under(tail) + " was", CLUSTER);
@@ -241,7 +247,8 @@ record LatencyAnswers(ReportData data, Outline outline) {
   }
 
   private void throughput() {
-    Readings rates = Readings.of(data, "throughput", SATURATION).where(one -> one.value() > 0);
+    MetricByBackend rates =
+        MetricByBackend.of(data, "throughput", SATURATION).where(one -> one.value() > 0);
     if (rates.isEmpty()) {
       outline.unmeasured("Burst throughput", RUN + " -P saturation=4s");
       return;
@@ -254,7 +261,7 @@ record LatencyAnswers(ReportData data, Outline outline) {
             .value("saturation")
             .map(time -> " in bursts that total " + time + " with their lead-ins")
             .orElse("");
-    Setup setup = new Setup(data);
+    ConditionsText setup = new ConditionsText(data);
     boolean isSingle = setup.workload().isEmpty();
     Chart chart =
         setup.chart(
@@ -263,7 +270,7 @@ record LatencyAnswers(ReportData data, Outline outline) {
             isSingle ? "Burst throughput of one producer" : "Burst throughput",
             plot,
             CLUSTER,
-            Setup.join(
+            ConditionsText.join(
                 "full speed" + length + " (not a capacity)",
                 setup.workload(),
                 setup.linkDelay(),

@@ -5,15 +5,15 @@ import io.rvi.bench.analysis.internal.Floors;
 import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.experiment.Replication;
 import io.rvi.bench.load.floor.FloorSpec;
+import io.rvi.bench.report.internal.ConditionsText;
 import io.rvi.bench.report.internal.Contrast;
 import io.rvi.bench.report.internal.Figures;
+import io.rvi.bench.report.internal.MetricByBackend;
 import io.rvi.bench.report.internal.Outline;
 import io.rvi.bench.report.internal.Outline.Cause;
 import io.rvi.bench.report.internal.Outline.Topic;
 import io.rvi.bench.report.internal.RatioTable;
-import io.rvi.bench.report.internal.Readings;
 import io.rvi.bench.report.internal.ReportData;
-import io.rvi.bench.report.internal.Setup;
 import io.rvi.bench.report.internal.document.Sentence;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.spi.ReplicationProtocol;
@@ -29,8 +29,9 @@ record LatencyConclusion(ReportData data, Outline outline) {
   /** Medians that are closer than this count as equal. */
   private static final double DIFFERENT = 1.1;
 
-  void add(Readings medians) {
-    String under = " with " + medians.replicas() + " and " + Setup.flush(medians.rows().get(0));
+  void add(MetricByBackend medians) {
+    String under =
+        " with " + medians.replicas() + " and " + ConditionsText.flush(medians.rows().get(0));
     Optional<Contrast> split = Contrast.of(medians, DIFFERENT);
     if (split.isEmpty()) {
       List<Sentence> ratios = clearRatios(medians);
@@ -74,7 +75,7 @@ record LatencyConclusion(ReportData data, Outline outline) {
   /**
    * A paired ratio can be clear although the host's noise makes both medians' intervals overlap.
    */
-  private List<Sentence> clearRatios(Readings medians) {
+  private List<Sentence> clearRatios(MetricByBackend medians) {
     List<Sentence> clear = new ArrayList<>();
     for (Row over : medians.rows()) {
       for (Row under : medians.rows()) {
@@ -91,14 +92,14 @@ record LatencyConclusion(ReportData data, Outline outline) {
     return clear;
   }
 
-  private static boolean hasDistinctExtremes(Readings medians) {
-    List<CitedFigure> all = medians.all().stream().map(Readings.Reading::figure).toList();
+  private static boolean hasDistinctExtremes(MetricByBackend medians) {
+    List<CitedFigure> all = medians.all().stream().map(MetricByBackend.Reading::figure).toList();
     return all.stream().mapToDouble(Figures::low).max().orElseThrow()
         >= DIFFERENT * all.stream().mapToDouble(Figures::high).min().orElseThrow();
   }
 
   /** Appends the evidence for the cause that it returns. */
-  private Cause explain(Readings medians, Contrast contrast, Sentence words) {
+  private Cause explain(MetricByBackend medians, Contrast contrast, Sentence words) {
     if (contrast.cause(ReplicationProtocol.IN_SYNC_SET) == Cause.IMPLEMENTATION) {
       return Cause.IMPLEMENTATION;
     }
@@ -116,8 +117,8 @@ record LatencyConclusion(ReportData data, Outline outline) {
       return least > half ? Cause.PROTOCOL : most < half ? Cause.IMPLEMENTATION : Cause.UNKNOWN;
     }
 
-    Readings single =
-        Readings.of(
+    MetricByBackend single =
+        MetricByBackend.of(
             data,
             LatencyReporter.NAME,
             LatencyReporter.P50,
@@ -140,7 +141,7 @@ record LatencyConclusion(ReportData data, Outline outline) {
   }
 
   /** The baseline's latency when it waits for all replicas over that for a majority. */
-  private Optional<CitedFigure> rules(Readings medians) {
+  private Optional<CitedFigure> rules(MetricByBackend medians) {
     Row row = medians.rows().get(0);
     FloorSpec all =
         Floors.of(

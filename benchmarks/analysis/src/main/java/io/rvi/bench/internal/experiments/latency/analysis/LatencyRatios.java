@@ -12,7 +12,7 @@ import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.load.floor.FloorSpec;
-import io.rvi.bench.report.internal.Described;
+import io.rvi.bench.report.internal.DescribedFigure;
 import io.rvi.bench.report.internal.Measurement;
 import io.rvi.bench.report.internal.RatioTable;
 import io.rvi.bench.report.internal.RatioTable.Terms;
@@ -220,7 +220,7 @@ final class LatencyRatios {
     return series;
   }
 
-  List<Described> figures() {
+  List<DescribedFigure> figures() {
     return Stream.of(backends, rules, others).flatMap(table -> table.figures().stream()).toList();
   }
 

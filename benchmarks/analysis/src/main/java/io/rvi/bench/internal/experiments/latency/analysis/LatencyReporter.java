@@ -21,11 +21,11 @@ import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.report.internal.Column;
 import io.rvi.bench.report.internal.Columns;
 import io.rvi.bench.report.internal.DecisionView;
-import io.rvi.bench.report.internal.Described;
+import io.rvi.bench.report.internal.DescribedFigure;
 import io.rvi.bench.report.internal.EndToEnd;
 import io.rvi.bench.report.internal.ExperimentReport;
 import io.rvi.bench.report.internal.ExportedLoad;
-import io.rvi.bench.report.internal.FigureBook;
+import io.rvi.bench.report.internal.FigureIndex;
 import io.rvi.bench.report.internal.Figures;
 import io.rvi.bench.report.internal.Headlines;
 import io.rvi.bench.report.internal.Headlines.Role;
@@ -52,11 +52,11 @@ public final class LatencyReporter implements ExperimentReport {
   private static final String NOISY = "noisy repetitions";
 
   /** The figures of a row of the decision table; {@code isNoisy} takes a percentile such as p50. */
-  public static List<Described> rowFigures(Row row, Predicate<String> isNoisy) {
+  public static List<DescribedFigure> rowFigures(Row row, Predicate<String> isNoisy) {
     return rowFigures(row, isNoisy, 0);
   }
 
-  private static List<Described> rowFigures(Row row, Predicate<String> isNoisy, long pooled) {
+  private static List<DescribedFigure> rowFigures(Row row, Predicate<String> isNoisy, long pooled) {
     String cell = "/" + row.cell() + "/";
     DecisionTable.Load load = row.load();
     Supplier<Measurement> how = () -> loads(row.cell(), load.achievedPerSecond().forks());
@@ -102,7 +102,7 @@ public final class LatencyReporter implements ExperimentReport {
   }
 
   @Override
-  public List<Described> headlineFigures(RunData run) {
+  public List<DescribedFigure> headlineFigures(RunData run) {
     LatencyVerdicts verdicts = run.derived(LatencyVerdicts.class, LatencyVerdicts::new);
     return run.table().rows().stream()
         .flatMap(
@@ -116,8 +116,8 @@ public final class LatencyReporter implements ExperimentReport {
   }
 
   @Override
-  public List<Described> figures(RunData run) throws IOException {
-    List<Described> figures = new ArrayList<>(PercentileFigures.of(run));
+  public List<DescribedFigure> figures(RunData run) throws IOException {
+    List<DescribedFigure> figures = new ArrayList<>(PercentileFigures.of(run));
     figures.addAll(endToEnd(run).figures());
     figures.addAll(BaselineSection.figures(run));
     figures.addAll(WorkSection.figures(run));
@@ -163,7 +163,7 @@ public final class LatencyReporter implements ExperimentReport {
 
   @Override
   public void decisionColumns(
-      DecisionView view, Columns<Row> c, FigureBook book, List<String> withControllers) {
+      DecisionView view, Columns<Row> c, FigureIndex book, List<String> withControllers) {
     c.show("p50", row -> row.load().p50())
         .links(row -> book.find("latency", row, P50))
         .legend("median response time of an append from its intended start, open loop");

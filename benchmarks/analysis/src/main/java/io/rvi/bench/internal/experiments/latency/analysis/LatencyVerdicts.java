@@ -11,7 +11,7 @@ import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.report.internal.CellName;
 import io.rvi.bench.report.internal.Columns;
-import io.rvi.bench.report.internal.Described;
+import io.rvi.bench.report.internal.DescribedFigure;
 import io.rvi.bench.report.internal.Figures;
 import io.rvi.bench.report.internal.document.Section;
 import io.rvi.bench.result.FigureId;
@@ -194,7 +194,7 @@ public final class LatencyVerdicts {
   }
 
   /** The ratios. Each inherits the marks that its two terms have in the table. */
-  public List<Described> figures(DecisionTable table) {
+  public List<DescribedFigure> figures(DecisionTable table) {
     return columns(table)
         .described(
             ratios,

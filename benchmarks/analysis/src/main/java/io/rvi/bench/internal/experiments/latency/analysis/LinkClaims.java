@@ -108,11 +108,11 @@ record LinkClaims(Plan plan, Findings findings) {
     if (unfit.isPresent()) {
       return Verdicts.notRun(id, claim, unfit.get());
     }
-    List<Measured> p50 = measured(two, "p50", LoadFinding::p50);
-    List<Measured> p99 = measured(two, "p99", LoadFinding::p99);
-    List<Measured> all = Stream.of(p50, p99).flatMap(List::stream).toList();
+    List<UndisturbedPercentile> p50 = measured(two, "p50", LoadFinding::p50);
+    List<UndisturbedPercentile> p99 = measured(two, "p99", LoadFinding::p99);
+    List<UndisturbedPercentile> all = Stream.of(p50, p99).flatMap(List::stream).toList();
     List<String> disturbed = all.stream().flatMap(one -> one.disturbed().stream()).toList();
-    if (!all.stream().allMatch(Measured::isSeen)) {
+    if (!all.stream().allMatch(UndisturbedPercentile::isSeen)) {
       return Verdicts.notRun(id, claim, noFigure(disturbed));
     }
     int repetitions = all.stream().mapToInt(one -> one.ms().size()).min().orElseThrow();
@@ -124,18 +124,20 @@ record LinkClaims(Plan plan, Findings findings) {
         decided(repetitions, disturbed, isEqual ? Status.CONFIRMED : Status.INCONCLUSIVE),
         "p50 and p99 of the two within 10 % of each other in every repetition; what they differ by"
             + " beyond that is the implementations' own",
-        words(all.stream().map(Measured::words).toList(), disturbed),
+        words(all.stream().map(UndisturbedPercentile::words).toList(), disturbed),
         repetitions,
         DATA);
   }
 
-  private List<Measured> measured(
+  private List<UndisturbedPercentile> measured(
       List<Cell> cells, String metric, Function<LoadFinding, Percentile> which) {
-    return cells.stream().map(cell -> Measured.of(plan, findings, cell, metric, which)).toList();
+    return cells.stream()
+        .map(cell -> UndisturbedPercentile.of(plan, findings, cell, metric, which))
+        .toList();
   }
 
   /** Whether two figures are within the band of each other, whichever repetitions are compared. */
-  private static boolean areEqual(List<Measured> two) {
+  private static boolean areEqual(List<UndisturbedPercentile> two) {
     return two.get(0).least() / two.get(1).most() >= 1 - BAND
         && two.get(0).most() / two.get(1).least() <= 1 + BAND;
   }
@@ -166,7 +168,8 @@ record LinkClaims(Plan plan, Findings findings) {
       if (theory.isEmpty()) {
         return Verdicts.notRun(id, claim, "nothing is predicted of " + cell.name());
       }
-      Measured found = Measured.of(plan, findings, cell, "p99", LoadFinding::p99);
+      UndisturbedPercentile found =
+          UndisturbedPercentile.of(plan, findings, cell, "p99", LoadFinding::p99);
       disturbed.addAll(found.disturbed());
       if (!found.isSeen()) {
         return Verdicts.notRun(
@@ -247,8 +250,10 @@ record LinkClaims(Plan plan, Findings findings) {
     if (small.isEmpty() || large.isEmpty()) {
       return Verdicts.notRun(id, claim, "no cells of three and of four replicas, flush none");
     }
-    Measured three = Measured.of(plan, findings, small.get(), "p50", LoadFinding::p50);
-    Measured four = Measured.of(plan, findings, large.get(), "p50", LoadFinding::p50);
+    UndisturbedPercentile three =
+        UndisturbedPercentile.of(plan, findings, small.get(), "p50", LoadFinding::p50);
+    UndisturbedPercentile four =
+        UndisturbedPercentile.of(plan, findings, large.get(), "p50", LoadFinding::p50);
     List<String> disturbed = new ArrayList<>(three.disturbed());
     disturbed.addAll(four.disturbed());
     if (!three.isSeen() || !four.isSeen()) {
@@ -266,7 +271,7 @@ record LinkClaims(Plan plan, Findings findings) {
   }
 
   /** Confirmed or refuted only where no two repetitions say different things. */
-  private static Status isAbove(Measured one, Measured other) {
+  private static Status isAbove(UndisturbedPercentile one, UndisturbedPercentile other) {
     return one.least() > other.most()
         ? Status.CONFIRMED
         : one.most() < other.least() ? Status.REFUTED : Status.INCONCLUSIVE;
@@ -276,7 +281,7 @@ record LinkClaims(Plan plan, Findings findings) {
     if (bySize.status() == Status.NOT_RUN) {
       return bySize;
     }
-    List<Measured> p99 = measured(cells(3), "p99", LoadFinding::p99);
+    List<UndisturbedPercentile> p99 = measured(cells(3), "p99", LoadFinding::p99);
     List<String> disturbed = p99.stream().flatMap(one -> one.disturbed().stream()).toList();
     Status longer = p99.size() < 2 ? Status.INCONCLUSIVE : isAbove(p99.get(0), p99.get(1));
     return Verdicts.withDirection(

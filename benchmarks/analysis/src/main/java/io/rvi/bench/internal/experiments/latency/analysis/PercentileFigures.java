@@ -13,7 +13,7 @@ import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.internal.marks.SliceMarks;
 import io.rvi.bench.load.Percentile;
 import io.rvi.bench.load.SlowestTimes;
-import io.rvi.bench.report.internal.Described;
+import io.rvi.bench.report.internal.DescribedFigure;
 import io.rvi.bench.report.internal.Figures;
 import io.rvi.bench.stats.Mark;
 import io.rvi.bench.stats.SampleSize;
@@ -39,8 +39,8 @@ final class PercentileFigures {
         + " of the time from an append's intended start to its acknowledgement.";
   }
 
-  static List<Described> of(RunData run) throws IOException {
-    List<Described> figures = new ArrayList<>();
+  static List<DescribedFigure> of(RunData run) throws IOException {
+    List<DescribedFigure> figures = new ArrayList<>();
     for (Cell cell : run.plan().cells()) {
       List<OperationTimes> forks = new ArrayList<>();
       List<LoadFinding> loads = new ArrayList<>();

@@ -4,7 +4,7 @@ import io.rvi.bench.analysis.internal.RunData;
 import io.rvi.bench.experiment.BytesTable;
 import io.rvi.bench.experiment.ProcessorTable;
 import io.rvi.bench.report.internal.Columns;
-import io.rvi.bench.report.internal.Described;
+import io.rvi.bench.report.internal.DescribedFigure;
 import io.rvi.bench.report.internal.Measurement;
 import io.rvi.bench.report.internal.document.Section;
 import java.util.ArrayList;
@@ -57,8 +57,8 @@ final class ResourceSections {
     return c;
   }
 
-  static List<Described> figures(RunData run) {
-    List<Described> figures = new ArrayList<>();
+  static List<DescribedFigure> figures(RunData run) {
+    List<DescribedFigure> figures = new ArrayList<>();
     figures.addAll(
         bytes()
             .described(

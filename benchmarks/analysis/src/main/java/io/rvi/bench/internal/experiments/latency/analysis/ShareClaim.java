@@ -89,12 +89,14 @@ record ShareClaim(Plan plan, Findings findings) {
                 one -> {
                   added.add(
                       new Added(
-                          Measured.of(plan, findings, one, "p50", LoadFinding::p50),
-                          Measured.of(plan, findings, three, "p50", LoadFinding::p50)));
+                          UndisturbedPercentile.of(plan, findings, one, "p50", LoadFinding::p50),
+                          UndisturbedPercentile.of(
+                              plan, findings, three, "p50", LoadFinding::p50)));
                   added.add(
                       new Added(
-                          Measured.of(plan, findings, one, "p99", LoadFinding::p99),
-                          Measured.of(plan, findings, three, "p99", LoadFinding::p99)));
+                          UndisturbedPercentile.of(plan, findings, one, "p99", LoadFinding::p99),
+                          UndisturbedPercentile.of(
+                              plan, findings, three, "p99", LoadFinding::p99)));
                 });
       }
     }
@@ -102,7 +104,7 @@ record ShareClaim(Plan plan, Findings findings) {
   }
 
   /** A percentile with one replica and with three. */
-  private record Added(Measured one, Measured three) {
+  private record Added(UndisturbedPercentile one, UndisturbedPercentile three) {
     boolean isSeen() {
       return one.isSeen() && three.isSeen();
     }

@@ -10,7 +10,7 @@ import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Slices;
 import io.rvi.bench.report.internal.Columns;
-import io.rvi.bench.report.internal.Described;
+import io.rvi.bench.report.internal.DescribedFigure;
 import io.rvi.bench.report.internal.Measurement;
 import io.rvi.bench.report.internal.document.Section;
 import java.util.ArrayList;
@@ -72,7 +72,7 @@ final class WorkSection {
     return c;
   }
 
-  static List<Described> figures(RunData run) {
+  static List<DescribedFigure> figures(RunData run) {
     return columns()
         .described(lines(run), line -> ofProcesses(run, line.cell(), line.idle().forks()));
   }

@@ -1,6 +1,6 @@
 package io.rvi.bench.internal.experiments.outage.analysis;
 
-import io.rvi.bench.analysis.internal.Tally;
+import io.rvi.bench.analysis.internal.ClaimTally;
 import io.rvi.bench.analysis.internal.Verdicts;
 import io.rvi.bench.experiment.AckAudit;
 import io.rvi.bench.experiment.Cell;
@@ -114,7 +114,7 @@ record OldLeaderClaims(Plan plan, Findings findings) {
             + " is not in the final log",
         words(affected)
             + "; but in these "
-            + Tally.trials(trials)
+            + ClaimTally.trials(trials)
             + " clients had gone to the new leader before the old one went on: nobody wrote to it,"
             + " and what it would have acknowledged was not seen",
         trials,
@@ -128,7 +128,7 @@ record OldLeaderClaims(Plan plan, Findings findings) {
     if (affected.isEmpty()) {
       return Verdicts.notRun(id, claim, "no trial of " + OutageEvent.LEADER_CUT_OFF.label());
     }
-    Tally tally = new Tally(Replication.values());
+    ClaimTally tally = new ClaimTally(Replication.values());
     affected.stream()
         .filter(one -> one.open() == 0)
         .forEach(one -> tally.add(one.protocol(), one.trials(), one.lost() > 0 ? 1 : 0));

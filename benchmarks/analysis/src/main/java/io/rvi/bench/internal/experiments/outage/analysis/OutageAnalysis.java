@@ -4,8 +4,8 @@ import io.rvi.bench.analysis.internal.Predictions;
 import io.rvi.bench.analysis.internal.RunData;
 import io.rvi.bench.analysis.internal.engine.CellVerdict;
 import io.rvi.bench.analysis.internal.engine.ExperimentAnalysis;
+import io.rvi.bench.analysis.internal.engine.RunVerdict;
 import io.rvi.bench.analysis.internal.engine.StepOrder;
-import io.rvi.bench.analysis.internal.engine.Verdict;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Claims.Claim;
 import io.rvi.bench.experiment.OutageEvent;
@@ -104,7 +104,7 @@ public final class OutageAnalysis implements ExperimentAnalysis {
   }
 
   @Override
-  public void judge(RunData run, Verdict verdict) {
+  public void judge(RunData run, RunVerdict verdict) {
     for (OutageFinding found : run.findings().outages()) {
       String where = "outages of " + found.cell() + ", cluster " + (found.fork() + 1);
       verdict.cell(name(), found.cell(), where).addTrial(found.failure(), found.audit());

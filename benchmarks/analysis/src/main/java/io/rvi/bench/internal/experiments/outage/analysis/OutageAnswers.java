@@ -3,15 +3,15 @@ package io.rvi.bench.internal.experiments.outage.analysis;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.experiment.OutageEvent;
+import io.rvi.bench.report.internal.ConditionsText;
 import io.rvi.bench.report.internal.Contrast;
 import io.rvi.bench.report.internal.Figures;
+import io.rvi.bench.report.internal.MetricByBackend;
+import io.rvi.bench.report.internal.MetricByBackend.Reading;
 import io.rvi.bench.report.internal.Outline;
 import io.rvi.bench.report.internal.Outline.Cause;
 import io.rvi.bench.report.internal.Outline.Topic;
-import io.rvi.bench.report.internal.Readings;
-import io.rvi.bench.report.internal.Readings.Reading;
 import io.rvi.bench.report.internal.ReportData;
-import io.rvi.bench.report.internal.Setup;
 import io.rvi.bench.report.internal.document.BarPlot;
 import io.rvi.bench.report.internal.document.Chart;
 import io.rvi.bench.report.internal.document.Plot;
@@ -96,8 +96,9 @@ record OutageAnswers(ReportData data, Outline outline) {
 
   /** A follower crash is where the protocols differ by design. */
   private void concludeFollower() {
-    Readings medians = medians(OutageEvent.FOLLOWER_KILL);
-    Readings gaps = medians.isEmpty() ? comparable(OutageEvent.FOLLOWER_KILL.label()) : medians;
+    MetricByBackend medians = medians(OutageEvent.FOLLOWER_KILL);
+    MetricByBackend gaps =
+        medians.isEmpty() ? comparable(OutageEvent.FOLLOWER_KILL.label()) : medians;
     if (gaps.isEmpty()) {
       return;
     }
@@ -118,7 +119,7 @@ record OutageAnswers(ReportData data, Outline outline) {
             .between(
                 opening + gaps.replicas() + ", the gap in writes was ",
                 split.isPresent() ? gaps.limits(TRIAL) : gaps.reservations(TRIAL));
-    String detection = new Setup(data).detection();
+    String detection = new ConditionsText(data).detection();
     Cause cause = split.map(one -> one.cause(ReplicationProtocol.IN_SYNC_SET)).orElse(Cause.NONE);
     if (cause == Cause.PROTOCOL && !detection.isEmpty()) {
       words.say("; the longer gap follows from " + detection);
@@ -130,12 +131,12 @@ record OutageAnswers(ReportData data, Outline outline) {
     return events.stream().filter(event -> !medians(event).isEmpty()).findFirst();
   }
 
-  private Readings medians(OutageEvent event) {
+  private MetricByBackend medians(OutageEvent event) {
     return comparable(event.label() + ".p50");
   }
 
-  private Readings comparable(String metric) {
-    return Readings.of(data, OUTAGE, metric, row -> isComparable(row.backend()));
+  private MetricByBackend comparable(String metric) {
+    return MetricByBackend.of(data, OUTAGE, metric, row -> isComparable(row.backend()));
   }
 
   /** A backend with a fixed detection time appears only in tables, unless it ran alone. */
@@ -144,10 +145,10 @@ record OutageAnswers(ReportData data, Outline outline) {
   }
 
   private Sentence finding(OutageEvent event) {
-    Readings medians = medians(event);
+    MetricByBackend medians = medians(event);
     Sentence finding =
         medians.statement(after(event, medians) + ", the median gap in writes was", TRIAL);
-    Readings usual = medians.where(this::isLikeControl);
+    MetricByBackend usual = medians.where(this::isLikeControl);
     finding.say(
         usual.isEmpty() ? "" : "; " + usual.backends() + " had similar gaps without a failure");
     // The note counts the trials that resumed, if some did not. A median hides a minority of them.
@@ -157,7 +158,7 @@ record OutageAnswers(ReportData data, Outline outline) {
     return finding;
   }
 
-  private static String after(OutageEvent event, Readings readings) {
+  private static String after(OutageEvent event, MetricByBackend readings) {
     return "After a " + words(event) + " with " + readings.replicas();
   }
 
@@ -176,7 +177,7 @@ record OutageAnswers(ReportData data, Outline outline) {
 
   /** Bundles under earlier rules have no timers, and so no such answer. */
   private void overheads(OutageEvent main) {
-    Readings overheads = medians(main).with(OUTAGE, main.label() + ".overhead");
+    MetricByBackend overheads = medians(main).with(OUTAGE, main.label() + ".overhead");
     if (overheads.isEmpty()) {
       return;
     }
@@ -190,7 +191,7 @@ record OutageAnswers(ReportData data, Outline outline) {
     Sentence finding =
         overheads.statement(
             after(main, overheads) + ", the mean outage exceeded the detection timer by", TRIAL);
-    Setup setup = new Setup(data);
+    ConditionsText setup = new ConditionsText(data);
     String title = "Mean write outage: detection timer (left) + overhead (right)";
     outline.answer(
         Topic.OTHER,
@@ -215,15 +216,15 @@ record OutageAnswers(ReportData data, Outline outline) {
     return new BarPlot.Bar(
         name(event),
         row.backend(),
-        Setup.join(row.backend(), data.minIsr(row)),
+        ConditionsText.join(row.backend(), data.minIsr(row)),
         Figures.value(figures.get(0)),
         text,
         figures,
         Figures.value(figures.get(1)));
   }
 
-  private static String conditions(Setup setup) {
-    return Setup.join(setup.rate("outageRatePerSecond"), setup.detection(), "cold JVMs");
+  private static String conditions(ConditionsText setup) {
+    return ConditionsText.join(setup.rate("outageRatePerSecond"), setup.detection(), "cold JVMs");
   }
 
   private void zooKeeper(OutageEvent main) {
@@ -249,13 +250,13 @@ record OutageAnswers(ReportData data, Outline outline) {
             new BarPlot.Bar(
                 name(event),
                 one.row().backend(),
-                Setup.join(one.row().backend(), data.minIsr(one.row())),
+                ConditionsText.join(one.row().backend(), data.minIsr(one.row())),
                 one.value(),
                 text,
                 figures));
       }
     }
-    Setup setup = new Setup(data);
+    ConditionsText setup = new ConditionsText(data);
     String bound =
         plot.figures().stream().anyMatch(CitedFigure::atLeast) ? "; ≥ means not resumed" : "";
     return setup.chart(
@@ -264,26 +265,30 @@ record OutageAnswers(ReportData data, Outline outline) {
 
   /** Without outage trials, the leader kills of the crash trials give a first impression. */
   private void crashTrials() {
-    Readings gaps = comparable("leader-kill");
+    MetricByBackend gaps = comparable("leader-kill");
     if (gaps.isEmpty()) {
       return;
     }
     BarPlot plot = new BarPlot(data.backends(), AXIS);
     for (Row row : data.table().rows()) {
       String group =
-          Setup.join(
+          ConditionsText.join(
               row.replicas() + " replicas", ReportData.differences(row, data.table().rows()));
       data.book()
           .measured(OUTAGE, row.cell(), "leader-kill")
           .filter(gap -> isComparable(row.backend()))
           .ifPresent(
               gap ->
-                  plot.add(group, row.backend(), Setup.join(row.backend(), data.minIsr(row)), gap));
+                  plot.add(
+                      group,
+                      row.backend(),
+                      ConditionsText.join(row.backend(), data.minIsr(row)),
+                      gap));
     }
     Sentence finding =
         gaps.statement(
             "After a leader crash with " + gaps.replicas() + ", the gap in writes was", TRIAL);
-    Setup setup = new Setup(data);
+    ConditionsText setup = new ConditionsText(data);
     outline.answer(
         Topic.STALLS,
         QUESTION,
@@ -293,6 +298,6 @@ record OutageAnswers(ReportData data, Outline outline) {
             "Write outage after a leader crash",
             plot,
             TRIAL,
-            Setup.join(setup.detection(), "cold JVMs")));
+            ConditionsText.join(setup.detection(), "cold JVMs")));
   }
 }

@@ -1,8 +1,8 @@
 package io.rvi.bench.internal.experiments.outage.analysis;
 
+import io.rvi.bench.analysis.internal.ClaimTally;
 import io.rvi.bench.analysis.internal.Rules;
 import io.rvi.bench.analysis.internal.RunData;
-import io.rvi.bench.analysis.internal.Tally;
 import io.rvi.bench.analysis.internal.Verdicts;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Claims.Claim;
@@ -327,8 +327,8 @@ final class OutageClaims {
     String claim =
         "without a ZooKeeper quorum, ISR keeps writing until its membership must"
             + " change; a majority is unaffected";
-    Tally goesOn = new Tally(Replication.IN_SYNC_SET);
-    Tally stops = new Tally(Replication.IN_SYNC_SET);
+    ClaimTally goesOn = new ClaimTally(Replication.IN_SYNC_SET);
+    ClaimTally stops = new ClaimTally(Replication.IN_SYNC_SET);
     List<String> names = cells(OutageClaims::isInSync).stream().map(Cell::name).toList();
     for (OutageFinding finding : findings.outages()) {
       for (OutageFinding.Trial trial : finding.trials()) {

@@ -12,9 +12,9 @@ import io.rvi.bench.experiment.Tables;
 import io.rvi.bench.report.DerivedTables;
 import io.rvi.bench.report.internal.Columns;
 import io.rvi.bench.report.internal.DecisionView;
-import io.rvi.bench.report.internal.Described;
+import io.rvi.bench.report.internal.DescribedFigure;
 import io.rvi.bench.report.internal.ExperimentReport;
-import io.rvi.bench.report.internal.FigureBook;
+import io.rvi.bench.report.internal.FigureIndex;
 import io.rvi.bench.report.internal.Figures;
 import io.rvi.bench.report.internal.Headlines;
 import io.rvi.bench.report.internal.Headlines.Role;
@@ -66,8 +66,8 @@ public final class OutageReporter implements ExperimentReport {
   }
 
   @Override
-  public List<Described> headlineFigures(RunData run) {
-    List<Described> figures =
+  public List<DescribedFigure> headlineFigures(RunData run) {
+    List<DescribedFigure> figures =
         new ArrayList<>(
             OutageColumns.events()
                 .described(rows(run), row -> trials(run, row.cell(), row.event())));
@@ -78,7 +78,7 @@ public final class OutageReporter implements ExperimentReport {
   }
 
   @Override
-  public List<Described> figures(RunData run) {
+  public List<DescribedFigure> figures(RunData run) {
     return TrialRow.of(run.findings().outages(), OutageFinding::trials).stream()
         .map(
             row ->
@@ -177,7 +177,7 @@ public final class OutageReporter implements ExperimentReport {
 
   @Override
   public void decisionColumns(
-      DecisionView view, Columns<Row> c, FigureBook book, List<String> withControllers) {
+      DecisionView view, Columns<Row> c, FigureIndex book, List<String> withControllers) {
     // Without outage trials, the first kills of the crash trials take their place.
     Function<Row, List<CitedFigure>> leader =
         row -> book.first("outage", row, "leader-kill.p50", "leader-kill");

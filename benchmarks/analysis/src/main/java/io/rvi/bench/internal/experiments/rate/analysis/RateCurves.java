@@ -1,12 +1,12 @@
 package io.rvi.bench.internal.experiments.rate.analysis;
 
 import io.rvi.bench.experiment.DecisionTable.Row;
+import io.rvi.bench.report.internal.ConditionsText;
+import io.rvi.bench.report.internal.MetricByBackend;
 import io.rvi.bench.report.internal.Outline;
 import io.rvi.bench.report.internal.Outline.Cause;
 import io.rvi.bench.report.internal.Outline.Topic;
-import io.rvi.bench.report.internal.Readings;
 import io.rvi.bench.report.internal.ReportData;
-import io.rvi.bench.report.internal.Setup;
 import io.rvi.bench.report.internal.document.Chart;
 import io.rvi.bench.report.internal.document.LinePlot;
 import io.rvi.bench.report.internal.document.Plot.Point;
@@ -19,7 +19,7 @@ record RateCurves(ReportData data, Outline outline) {
   private static final String RATE = "rate";
 
   void add() {
-    Readings limits = Readings.of(data, RATE, RateReporter.BOUND);
+    MetricByBackend limits = MetricByBackend.of(data, RATE, RateReporter.BOUND);
     if (limits.isEmpty()) {
       outline.unmeasured("Latency at higher rates", "-P experiment=rate");
       return;
@@ -43,15 +43,15 @@ record RateCurves(ReportData data, Outline outline) {
         "Append latency "
             + (plot.hasOnePosition() ? "at " + only + " appends/s" : "by offered rate");
     String length = data.conditions().value("rateTime").map(time -> time + " per rate").orElse("");
-    Setup setup = new Setup(data);
-    String load = Setup.join(length, setup.workload());
+    ConditionsText setup = new ConditionsText(data);
+    String load = ConditionsText.join(length, setup.workload());
     Chart chart = setup.chart("offered-rate", finding(limits), title, plot, "cluster", load);
     outline.answer(Topic.OTHER, "What rate can it sustain?", chart);
   }
 
-  private static Sentence finding(Readings limits) {
-    Readings sustained = limits.with(RATE, RateReporter.SUSTAINED);
-    Readings others = limits.where(one -> !sustained.rows().contains(one.row()));
+  private static Sentence finding(MetricByBackend limits) {
+    MetricByBackend sustained = limits.with(RATE, RateReporter.SUSTAINED);
+    MetricByBackend others = limits.where(one -> !sustained.rows().contains(one.row()));
     Sentence words = sustained.statement("the sustained rate was", "cluster");
     words.append(
         limits

@@ -15,7 +15,7 @@ import io.rvi.bench.experiment.RateTable;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.Workload.Layout;
 import io.rvi.bench.report.DerivedTables;
-import io.rvi.bench.report.internal.Described;
+import io.rvi.bench.report.internal.DescribedFigure;
 import io.rvi.bench.report.internal.EndToEnd;
 import io.rvi.bench.report.internal.ExperimentReport;
 import io.rvi.bench.report.internal.ExportedLoad;
@@ -63,15 +63,15 @@ public final class RateReporter implements ExperimentReport {
           + " rate is sustained if every trial held it or, not having been offered it, a"
           + " higher one.";
 
-  private static final String SEQUEL =
+  private static final String FOLLOW_UP =
       "Where it could, a trial took over the cluster or the JVMs of a latency repetition after its bursts, beside that repetition's idle clusters.";
 
   private static final String GROUPS =
       "Above 10,000/s, appends are sent in groups, about one per millisecond. A group's appends count with the time and outcome of the whole group.";
 
   @Override
-  public List<Described> figures(RunData run) {
-    List<Described> figures =
+  public List<DescribedFigure> figures(RunData run) {
+    List<DescribedFigure> figures =
         new ArrayList<>(figures(run.derived(RateTable.class, RateTables::of)));
     SustainedRate.medians(run.plan(), run.findings())
         .forEach(
@@ -103,8 +103,8 @@ public final class RateReporter implements ExperimentReport {
   }
 
   /** The figures of a table. */
-  public static List<Described> figures(RateTable table) {
-    List<Described> figures =
+  public static List<DescribedFigure> figures(RateTable table) {
+    List<DescribedFigure> figures =
         new ArrayList<>(RateColumns.rates(table).described(table.rows(), RateReporter::how));
     Figure bound =
         Figure.of(table.latencyMaxMs(), "ms", 0).withRemark("as asked for, not measured");
@@ -185,7 +185,7 @@ public final class RateReporter implements ExperimentReport {
     String warmed = Rules.of(run.plan()).adaptsWarmUp() ? "warmed up" : "warmed at full speed";
     notes.addAll(List.of("Each trial uses a fresh cluster, " + warmed + METHOD, HELD));
     if (followsLatency(run.plan())) {
-      notes.add(SEQUEL);
+      notes.add(FOLLOW_UP);
     }
     if (table.rows().stream().anyMatch(row -> RateGroups.size(run.plan(), row.rate()) > 1)) {
       notes.add(GROUPS);

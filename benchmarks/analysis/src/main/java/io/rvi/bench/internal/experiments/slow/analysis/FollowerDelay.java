@@ -1,12 +1,12 @@
 package io.rvi.bench.internal.experiments.slow.analysis;
 
 import io.rvi.bench.experiment.DecisionTable.Row;
+import io.rvi.bench.report.internal.ConditionsText;
 import io.rvi.bench.report.internal.Contrast;
+import io.rvi.bench.report.internal.MetricByBackend;
 import io.rvi.bench.report.internal.Outline;
 import io.rvi.bench.report.internal.Outline.Topic;
-import io.rvi.bench.report.internal.Readings;
 import io.rvi.bench.report.internal.ReportData;
-import io.rvi.bench.report.internal.Setup;
 import io.rvi.bench.report.internal.document.Chart;
 import io.rvi.bench.report.internal.document.LinePlot;
 import io.rvi.bench.report.internal.document.Plot.Point;
@@ -32,7 +32,7 @@ record FollowerDelay(ReportData data, Outline outline) {
       return;
     }
     int longest = Collections.max(delays);
-    Readings medians = medians(longest);
+    MetricByBackend medians = medians(longest);
     LinePlot plot =
         new LinePlot(
             data.backends(),
@@ -69,7 +69,7 @@ record FollowerDelay(ReportData data, Outline outline) {
                             + ". ",
                         "")));
 
-    Setup setup = new Setup(data);
+    ConditionsText setup = new ConditionsText(data);
     Chart chart =
         setup.chart(
             "slow-follower",
@@ -81,14 +81,15 @@ record FollowerDelay(ReportData data, Outline outline) {
     outline.answer(Topic.STALLS, "What does one slow follower do?", chart);
   }
 
-  private static Sentence finding(Readings medians, int delay) {
+  private static Sentence finding(MetricByBackend medians, int delay) {
     String opening =
         "With "
             + medians.replicas()
             + " and "
             + 2 * delay
             + " ms added to one follower's round trip, median latency was";
-    Readings matched = medians.with(SLOW, metric(delay, SlowReporter.MATCHED + ".p50.settled"));
+    MetricByBackend matched =
+        medians.with(SLOW, metric(delay, SlowReporter.MATCHED + ".p50.settled"));
     if (matched.isEmpty()) {
       return medians.statement(opening, "cluster");
     }
@@ -100,8 +101,9 @@ record FollowerDelay(ReportData data, Outline outline) {
     return first.append(matched.statement("; with matched windows,", "cluster"));
   }
 
-  private Readings medians(int delay) {
-    return Readings.of(data, SLOW, metric(delay, ".p50.settled")).where(one -> one.value() > 0);
+  private MetricByBackend medians(int delay) {
+    return MetricByBackend.of(data, SLOW, metric(delay, ".p50.settled"))
+        .where(one -> one.value() > 0);
   }
 
   private static String metric(int delay, String statistic) {

@@ -4,8 +4,8 @@ import io.rvi.bench.analysis.internal.Rules;
 import io.rvi.bench.analysis.internal.RunData;
 import io.rvi.bench.analysis.internal.engine.CellVerdict;
 import io.rvi.bench.analysis.internal.engine.ExperimentAnalysis;
+import io.rvi.bench.analysis.internal.engine.RunVerdict;
 import io.rvi.bench.analysis.internal.engine.StepOrder;
-import io.rvi.bench.analysis.internal.engine.Verdict;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Claims.Claim;
 import io.rvi.bench.experiment.Plan;
@@ -56,7 +56,7 @@ public final class SlowAnalysis implements ExperimentAnalysis {
   }
 
   @Override
-  public void judge(RunData run, Verdict verdict) {
+  public void judge(RunData run, RunVerdict verdict) {
     for (SlowFinding found : run.findings().slow()) {
       CellVerdict cell =
           verdict.cell(

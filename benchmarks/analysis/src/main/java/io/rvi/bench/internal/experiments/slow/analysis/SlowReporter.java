@@ -10,7 +10,7 @@ import io.rvi.bench.experiment.SlowLevel;
 import io.rvi.bench.experiment.SlowPlan;
 import io.rvi.bench.experiment.SlowTable;
 import io.rvi.bench.report.DerivedTables;
-import io.rvi.bench.report.internal.Described;
+import io.rvi.bench.report.internal.DescribedFigure;
 import io.rvi.bench.report.internal.ExperimentReport;
 import io.rvi.bench.report.internal.Figures;
 import io.rvi.bench.report.internal.Measurement;
@@ -61,9 +61,9 @@ public final class SlowReporter implements ExperimentReport {
   }
 
   @Override
-  public List<Described> figures(RunData run) {
+  public List<DescribedFigure> figures(RunData run) {
     List<SlowTable.Row> matched = matchedRows(run);
-    List<Described> figures =
+    List<DescribedFigure> figures =
         new ArrayList<>(SlowColumns.levels("").described(counted(rows(run)), row -> how(run, row)));
     figures.addAll(
         SlowColumns.levels(MATCHED)

@@ -10,8 +10,8 @@ import io.rvi.bench.experiment.DecisionTable.Tolerance;
 import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.report.internal.Colocated;
 import io.rvi.bench.report.internal.Columns;
-import io.rvi.bench.report.internal.Described;
-import io.rvi.bench.report.internal.FigureBook;
+import io.rvi.bench.report.internal.DescribedFigure;
+import io.rvi.bench.report.internal.FigureIndex;
 import io.rvi.bench.report.internal.Figures;
 import io.rvi.bench.report.internal.Measurement;
 import io.rvi.bench.report.internal.document.Section;
@@ -29,7 +29,7 @@ final class ColocatedColumns {
 
   private ColocatedColumns() {}
 
-  static Colocated of(FigureBook book, DecisionTable.Row row) {
+  static Colocated of(FigureIndex book, DecisionTable.Row row) {
     return new Colocated(
         book.find(new FigureId(ToleranceFigures.NAME, row.cell(), METRIC + ".measured")),
         book.find(new FigureId(ToleranceFigures.NAME, row.cell(), METRIC + ".theory")));
@@ -63,7 +63,7 @@ final class ColocatedColumns {
         .toList();
   }
 
-  static List<Described> figures(RunData run) {
+  static List<DescribedFigure> figures(RunData run) {
     return columns()
         .described(
             rows(run),

@@ -6,7 +6,7 @@ import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Replication;
 import io.rvi.bench.model.Cost;
 import io.rvi.bench.model.Tolerance;
-import io.rvi.bench.report.internal.Described;
+import io.rvi.bench.report.internal.DescribedFigure;
 import io.rvi.bench.report.internal.Figures;
 import io.rvi.bench.report.internal.Measurement;
 import java.util.ArrayList;
@@ -22,8 +22,8 @@ final class CopyCost {
 
   private CopyCost() {}
 
-  static List<Described> figures(Plan plan) {
-    List<Described> figures = new ArrayList<>();
+  static List<DescribedFigure> figures(Plan plan) {
+    List<DescribedFigure> figures = new ArrayList<>();
     for (Cell cell : plan.cells().stream().filter(Cell::declaresProtocol).toList()) {
       int losses =
           (Replication.of(cell) == Replication.IN_SYNC_SET
@@ -47,7 +47,7 @@ final class CopyCost {
     return figures;
   }
 
-  private static List<Described> figures(String cell, Cost cost) {
+  private static List<DescribedFigure> figures(String cell, Cost cost) {
     return List.of(
         theory(
             cell,
@@ -59,7 +59,7 @@ final class CopyCost {
         theory(cell, "copies.sent", cost.egressCopies(), "bytes/byte", SENT));
   }
 
-  private static Described theory(
+  private static DescribedFigure theory(
       String cell, String metric, double value, String unit, String meaning) {
     Figure figure = Figure.of(value, unit, 0).withRemark("theory, not measured");
     return Measurement.ofTrials(ToleranceFigures.NAME, cell, 0)

@@ -7,14 +7,14 @@ import io.rvi.bench.report.internal.Column;
 import io.rvi.bench.report.internal.Columns;
 import io.rvi.bench.report.internal.DecisionView;
 import io.rvi.bench.report.internal.Deployments;
-import io.rvi.bench.report.internal.FigureBook;
+import io.rvi.bench.report.internal.FigureIndex;
 import io.rvi.bench.result.CitedFigure;
 import java.util.List;
 import java.util.function.Function;
 
 /** The tolerance experiment's columns of the decision table. */
 record DecisionColumns(
-    DecisionView view, Columns<Row> c, FigureBook book, List<String> withControllers) {
+    DecisionView view, Columns<Row> c, FigureIndex book, List<String> withControllers) {
   void add() {
 
     tolerance("W", "writes-resume", 0, row -> row.faults().writesResume())

@@ -5,7 +5,7 @@ import io.rvi.bench.analysis.internal.raw.OperationTimes;
 import io.rvi.bench.analysis.internal.raw.RawCheck;
 import io.rvi.bench.experiment.CellFinding;
 import io.rvi.bench.experiment.Figure;
-import io.rvi.bench.report.internal.Described;
+import io.rvi.bench.report.internal.DescribedFigure;
 import io.rvi.bench.report.internal.Figures;
 import io.rvi.bench.report.internal.Measurement;
 import java.io.IOException;
@@ -20,7 +20,7 @@ final class Timeline {
 
   private Timeline() {}
 
-  static List<Described> figures(RunData run, CellFinding finding) throws IOException {
+  static List<DescribedFigure> figures(RunData run, CellFinding finding) throws IOException {
     String path = RawCheck.directory(finding.cell(), 0) + "crash.csv.gz";
     if (finding.fork() != 0 || !run.has(path)) {
       return List.of();
@@ -34,7 +34,7 @@ final class Timeline {
         acked[last]++;
       }
     }
-    List<Described> figures = new ArrayList<>();
+    List<DescribedFigure> figures = new ArrayList<>();
     Measurement how = ToleranceFigures.crashes(finding.cell(), 1);
     for (int i = 0; i <= last; i++) {
       String id = String.format(Locale.ROOT, "timeline/%s/f00.acked.%03d", finding.cell(), i);

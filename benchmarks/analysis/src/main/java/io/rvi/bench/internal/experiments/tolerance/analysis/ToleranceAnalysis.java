@@ -5,7 +5,7 @@ import io.rvi.bench.analysis.internal.Repetitions;
 import io.rvi.bench.analysis.internal.RunData;
 import io.rvi.bench.analysis.internal.engine.CellVerdict;
 import io.rvi.bench.analysis.internal.engine.ExperimentAnalysis;
-import io.rvi.bench.analysis.internal.engine.Verdict;
+import io.rvi.bench.analysis.internal.engine.RunVerdict;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Claims.Claim;
 import io.rvi.bench.experiment.DecisionTable;
@@ -60,7 +60,7 @@ public final class ToleranceAnalysis implements ExperimentAnalysis {
   }
 
   @Override
-  public void judge(RunData run, Verdict verdict) {
+  public void judge(RunData run, RunVerdict verdict) {
     for (ToleranceTable.Row row : ToleranceTables.of(run.plan(), run.findings()).rows()) {
       CellVerdict cell = verdict.cell(name(), row.cell(), row.cell());
       cell.addIf(row.lost() > 0, Severity.UNSAFE, new Warning(Mark.PROMISE_BROKEN));

@@ -3,15 +3,15 @@ package io.rvi.bench.internal.experiments.tolerance.analysis;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.experiment.DecisionTable.Tolerance;
+import io.rvi.bench.report.internal.ConditionsText;
 import io.rvi.bench.report.internal.Contrast;
 import io.rvi.bench.report.internal.Figures;
+import io.rvi.bench.report.internal.MetricByBackend;
+import io.rvi.bench.report.internal.MetricByBackend.Reading;
 import io.rvi.bench.report.internal.Outline;
 import io.rvi.bench.report.internal.Outline.Cause;
 import io.rvi.bench.report.internal.Outline.Topic;
-import io.rvi.bench.report.internal.Readings;
-import io.rvi.bench.report.internal.Readings.Reading;
 import io.rvi.bench.report.internal.ReportData;
-import io.rvi.bench.report.internal.Setup;
 import io.rvi.bench.report.internal.document.BarPlot;
 import io.rvi.bench.report.internal.document.Sentence;
 import io.rvi.bench.result.CitedFigure;
@@ -35,7 +35,7 @@ record ToleranceAnswers(ReportData data, Outline outline) {
 
   void add() {
     warnings();
-    Readings crashes = Readings.of(data, NAME, CRASHES);
+    MetricByBackend crashes = MetricByBackend.of(data, NAME, CRASHES);
     if (crashes.isEmpty()) {
       outline.unmeasured("Crashes and disk losses tolerated", RUN);
       return;
@@ -81,7 +81,7 @@ record ToleranceAnswers(ReportData data, Outline outline) {
   }
 
   /** Names backends together where they survived equally many crashes. */
-  private Sentence survived(Readings crashes) {
+  private Sentence survived(MetricByBackend crashes) {
     Sentence words = new Sentence();
     for (double count :
         crashes.all().stream()
@@ -89,7 +89,7 @@ record ToleranceAnswers(ReportData data, Outline outline) {
             .distinct()
             .sorted(Comparator.reverseOrder())
             .toList()) {
-      Readings alike = crashes.where(one -> one.value() == count);
+      MetricByBackend alike = crashes.where(one -> one.value() == count);
       words
           .separate("; ")
           .say(alike.subject("survives", "survive"))
@@ -143,7 +143,7 @@ record ToleranceAnswers(ReportData data, Outline outline) {
           .filter(one -> Figures.value(one) >= need)
           .ifPresent(one -> smallest.putIfAbsent(row.backend(), new Reading(row, one)));
     }
-    Readings all = new Readings(data, List.copyOf(smallest.values()));
+    MetricByBackend all = new MetricByBackend(data, List.copyOf(smallest.values()));
     // A cell that survived more, or an undecided one, could hide a smaller cluster that suffices.
     if (!smallest.keySet().containsAll(data.backends())
         || all.all().stream().anyMatch(one -> one.value() > need)
@@ -153,8 +153,8 @@ record ToleranceAnswers(ReportData data, Outline outline) {
     }
 
     int fewest = all.rows().stream().mapToInt(Row::replicas).min().orElseThrow();
-    Readings few = all.where(one -> one.row().replicas() == fewest);
-    Readings more = all.where(one -> one.row().replicas() > fewest);
+    MetricByBackend few = all.where(one -> one.row().replicas() == fewest);
+    MetricByBackend more = all.where(one -> one.row().replicas() > fewest);
     Sentence words =
         Sentence.of(few.subject("survives", "survive"))
             .show(few.all().get(0).figure(), Figures.count(need, "crash", "crashes"))
@@ -183,7 +183,7 @@ record ToleranceAnswers(ReportData data, Outline outline) {
   }
 
   /** What the smaller cluster needs besides its replicas; may be empty. */
-  private Sentence service(Readings cells) {
+  private Sentence service(MetricByBackend cells) {
     String services =
         Sentence.names(
             cells.rows().stream()
@@ -199,8 +199,8 @@ record ToleranceAnswers(ReportData data, Outline outline) {
     return words;
   }
 
-  private void concludeDisks(Readings worst) {
-    Readings inSync = worst.with(NAME, LOSSES_IN_SYNC);
+  private void concludeDisks(MetricByBackend worst) {
+    MetricByBackend inSync = worst.with(NAME, LOSSES_IN_SYNC);
     if (worst.isEmpty() || !inSync.rows().equals(worst.rows())) {
       return;
     }
@@ -238,7 +238,7 @@ record ToleranceAnswers(ReportData data, Outline outline) {
     BarPlot plot = new BarPlot(data.backends(), "Crashes survived");
     for (Row row : rows.stream().sorted(Comparator.comparingInt(Row::replicas)).toList()) {
       String group = Figures.count(row.replicas(), "replica", "replicas");
-      String name = Setup.join(row.backend(), data.minIsr(row));
+      String name = ConditionsText.join(row.backend(), data.minIsr(row));
       find(row, CRASHES).ifPresent(one -> plot.add(group, row.backend(), name, one));
       find(row, COLOCATED)
           .ifPresent(one -> plot.add(group + ", ZooKeeper co-located", row.backend(), name, one));
@@ -249,7 +249,7 @@ record ToleranceAnswers(ReportData data, Outline outline) {
     outline.answer(
         Topic.CRASHES,
         "How many crashes does a cluster survive?",
-        new Setup(data)
+        new ConditionsText(data)
             .chart(NAME, finding, "Crashes after which writes resumed", plot, "trial", conditions));
   }
 }

@@ -1,7 +1,7 @@
 package io.rvi.bench.internal.experiments.tolerance.analysis;
 
 import io.rvi.bench.analysis.internal.CellFilter;
-import io.rvi.bench.analysis.internal.Tally;
+import io.rvi.bench.analysis.internal.ClaimTally;
 import io.rvi.bench.analysis.internal.Verdicts;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellFinding;
@@ -87,7 +87,7 @@ record ToleranceClaims(Plan plan, Findings findings) {
   /** A claim about each trial of some protocols. */
   private Claim ofEach(
       String id, String claim, String expected, Reading reading, Replication... about) {
-    Tally tally = new Tally(about);
+    ClaimTally tally = new ClaimTally(about);
     List<String> seen = new ArrayList<>();
     for (Cell cell : cellsOfSeveral(about)) {
       List<Shown> shown =
@@ -97,14 +97,14 @@ record ToleranceClaims(Plan plan, Findings findings) {
       shown.forEach(one -> tally.add(Replication.of(cell), one.holds()));
       if (!shown.isEmpty()) {
         String figures = distinct(shown.stream().map(Shown::figure).toList());
-        seen.add(cell.name() + ": " + figures + " (" + Tally.trials(shown.size()) + ")");
+        seen.add(cell.name() + ": " + figures + " (" + ClaimTally.trials(shown.size()) + ")");
       }
     }
     return claim(id, claim, expected, tally, seen);
   }
 
   private static Claim claim(
-      String id, String claim, String expected, Tally tally, List<String> seen) {
+      String id, String claim, String expected, ClaimTally tally, List<String> seen) {
     return seen.isEmpty()
         ? Verdicts.notRun(id, claim, "no trial of this run could have contradicted it")
         : new Claim(
@@ -225,7 +225,7 @@ record ToleranceClaims(Plan plan, Findings findings) {
 
   /** One repetition of a set beside one of a majority is a trial. */
   private Claim equalAtMajority() {
-    Tally tally = new Tally(Replication.IN_SYNC_SET);
+    ClaimTally tally = new ClaimTally(Replication.IN_SYNC_SET);
     List<String> seen = new ArrayList<>();
     for (Cell set : cellsOfSeveral(Replication.IN_SYNC_SET)) {
       // Of two, a majority is both: there nothing is left to compare.

@@ -11,7 +11,7 @@ import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.experiment.DecisionTable.Tolerance;
 import io.rvi.bench.experiment.Figure;
-import io.rvi.bench.report.internal.Described;
+import io.rvi.bench.report.internal.DescribedFigure;
 import io.rvi.bench.report.internal.Figures;
 import io.rvi.bench.report.internal.Measurement;
 import java.util.ArrayList;
@@ -35,8 +35,8 @@ public final class ToleranceFigures {
   private ToleranceFigures() {}
 
   /** Those of a row of the decision table. */
-  public static List<Described> of(Row row) {
-    List<Described> figures = new ArrayList<>();
+  public static List<DescribedFigure> of(Row row) {
+    List<DescribedFigure> figures = new ArrayList<>();
     DecisionTable.Faults faults = row.faults();
     String prefix = "tolerance/" + row.cell() + "/";
     Supplier<Measurement> crashes = () -> crashes(row.cell(), faults.trials());
@@ -111,7 +111,7 @@ public final class ToleranceFigures {
   }
 
   private static void add(
-      String id, Tolerance of, Measurement how, String meaning, List<Described> figures) {
+      String id, Tolerance of, Measurement how, String meaning, List<DescribedFigure> figures) {
     if (of.hasTheory()) {
       figures.add(
           how.theory(
@@ -132,8 +132,8 @@ public final class ToleranceFigures {
   }
 
   /** The time of each kill of a trial, and the outage that followed. */
-  static List<Described> kills(CellFinding finding, CrashFinding crash) {
-    List<Described> figures = new ArrayList<>();
+  static List<DescribedFigure> kills(CellFinding finding, CrashFinding crash) {
+    List<DescribedFigure> figures = new ArrayList<>();
     Measurement how = crashes(finding.cell(), 1);
     int number = 1;
     for (CrashFinding.Kill kill : crash.kills()) {
@@ -162,7 +162,7 @@ public final class ToleranceFigures {
   }
 
   /** The median stall after the follower kills of a cell's crash trials; empty without any. */
-  static Optional<Described> followerStall(RunData run, Cell cell) {
+  static Optional<DescribedFigure> followerStall(RunData run, Cell cell) {
     List<Long> stalls =
         CellFilter.found(run.findings(), cell, CellFinding::crash).stream()
             .flatMap(trial -> Stream.ofNullable(trial.follower()))

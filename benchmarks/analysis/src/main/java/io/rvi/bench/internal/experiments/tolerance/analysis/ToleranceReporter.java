@@ -12,9 +12,9 @@ import io.rvi.bench.experiment.ToleranceTable;
 import io.rvi.bench.report.DerivedTables;
 import io.rvi.bench.report.internal.Columns;
 import io.rvi.bench.report.internal.DecisionView;
-import io.rvi.bench.report.internal.Described;
+import io.rvi.bench.report.internal.DescribedFigure;
 import io.rvi.bench.report.internal.ExperimentReport;
-import io.rvi.bench.report.internal.FigureBook;
+import io.rvi.bench.report.internal.FigureIndex;
 import io.rvi.bench.report.internal.Headlines;
 import io.rvi.bench.report.internal.Headlines.Role;
 import io.rvi.bench.report.internal.Outline;
@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
 /** Reports the crashes and disk losses that each cell tolerated, and what that costs. */
 public final class ToleranceReporter implements ExperimentReport {
   @Override
-  public List<Described> headlineFigures(RunData run) {
-    List<Described> figures = new ArrayList<>();
+  public List<DescribedFigure> headlineFigures(RunData run) {
+    List<DescribedFigure> figures = new ArrayList<>();
     run.table().rows().forEach(row -> figures.addAll(ToleranceFigures.of(row)));
     figures.addAll(ColocatedColumns.figures(run));
     run.plan()
@@ -53,8 +53,8 @@ public final class ToleranceReporter implements ExperimentReport {
   }
 
   @Override
-  public List<Described> figures(RunData run) throws IOException {
-    List<Described> figures = new ArrayList<>(CopyCost.figures(run.plan()));
+  public List<DescribedFigure> figures(RunData run) throws IOException {
+    List<DescribedFigure> figures = new ArrayList<>(CopyCost.figures(run.plan()));
     for (CellFinding finding : run.findings().cells()) {
       if (finding.crash() != null) {
         figures.addAll(ToleranceFigures.kills(finding, finding.crash()));
@@ -87,7 +87,7 @@ public final class ToleranceReporter implements ExperimentReport {
 
   @Override
   public void decisionColumns(
-      DecisionView view, Columns<Row> c, FigureBook book, List<String> withControllers) {
+      DecisionView view, Columns<Row> c, FigureIndex book, List<String> withControllers) {
     if (view != DecisionView.SUMMARY) {
       new DecisionColumns(view, c, book, withControllers).add();
     }

@@ -2,7 +2,7 @@ package io.rvi.bench.internal.experiments.outage.sweep.analysis;
 
 import io.rvi.bench.analysis.internal.RunData;
 import io.rvi.bench.analysis.internal.engine.ExperimentAnalysis;
-import io.rvi.bench.analysis.internal.engine.Verdict;
+import io.rvi.bench.analysis.internal.engine.RunVerdict;
 import io.rvi.bench.experiment.Claims.Claim;
 import io.rvi.bench.report.internal.ExperimentReport;
 import io.rvi.bench.result.internal.meaning.Severity;
@@ -25,7 +25,7 @@ public final class DetectionAnalysis implements ExperimentAnalysis {
   }
 
   @Override
-  public void judge(RunData run, Verdict verdict) {
+  public void judge(RunData run, RunVerdict verdict) {
     for (SweepFinding found : run.stored(NAME, SweepFinding.class)) {
       for (SweepFinding.Level level : found.levels()) {
         String where = "detection " + level.detectionMs() + " ms of " + found.cell();

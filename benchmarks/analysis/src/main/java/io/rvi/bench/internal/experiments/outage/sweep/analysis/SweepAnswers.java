@@ -4,13 +4,13 @@ import static io.rvi.bench.internal.experiments.outage.sweep.analysis.DetectionA
 
 import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.internal.experiments.outage.sweep.analysis.SweepFinding.Role;
+import io.rvi.bench.report.internal.ConditionsText;
 import io.rvi.bench.report.internal.Figures;
+import io.rvi.bench.report.internal.MetricByBackend;
+import io.rvi.bench.report.internal.MetricByBackend.Reading;
 import io.rvi.bench.report.internal.Outline;
 import io.rvi.bench.report.internal.Outline.Topic;
-import io.rvi.bench.report.internal.Readings;
-import io.rvi.bench.report.internal.Readings.Reading;
 import io.rvi.bench.report.internal.ReportData;
-import io.rvi.bench.report.internal.Setup;
 import io.rvi.bench.report.internal.document.BarPlot;
 import io.rvi.bench.report.internal.document.LinePlot;
 import io.rvi.bench.report.internal.document.Plot;
@@ -28,9 +28,11 @@ record SweepAnswers(ReportData data, Outline outline) {
 
   void add() {
     List<Integer> times = data.book().levels(NAME, "(\\d+)ms\\.leader\\." + ALARMS);
-    Optional<Readings> cells =
+    Optional<MetricByBackend> cells =
         times.stream()
-            .map(ms -> Readings.of(data, NAME, SweepReporter.metric(ms, Role.LEADER) + ALARMS))
+            .map(
+                ms ->
+                    MetricByBackend.of(data, NAME, SweepReporter.metric(ms, Role.LEADER) + ALARMS))
             .reduce((a, b) -> b.all().size() > a.all().size() ? b : a)
             .filter(found -> !found.isEmpty());
     if (cells.isEmpty()) {
@@ -41,7 +43,7 @@ record SweepAnswers(ReportData data, Outline outline) {
     tradeOff(cells.get(), times);
   }
 
-  private void alarms(Readings cells, List<Integer> times) {
+  private void alarms(MetricByBackend cells, List<Integer> times) {
     LinePlot plot =
         new LinePlot(
             data.backends(),
@@ -61,12 +63,12 @@ record SweepAnswers(ReportData data, Outline outline) {
     outline.answer(
         Topic.OTHER,
         "How short can failure detection be?",
-        new Setup(data).chart(NAME, shortest(cells), title, plot, CLUSTER, conditions()));
+        new ConditionsText(data).chart(NAME, shortest(cells), title, plot, CLUSTER, conditions()));
   }
 
-  private Sentence shortest(Readings cells) {
-    Readings clean = cells.with(NAME, SweepReporter.SHORTEST);
-    Readings never = cells.where(one -> !clean.rows().contains(one.row()));
+  private Sentence shortest(MetricByBackend cells) {
+    MetricByBackend clean = cells.with(NAME, SweepReporter.SHORTEST);
+    MetricByBackend never = cells.where(one -> !clean.rows().contains(one.row()));
     Sentence finding =
         clean.isEmpty()
             ? new Sentence()
@@ -82,7 +84,7 @@ record SweepAnswers(ReportData data, Outline outline) {
     return finding.say(pauses().isEmpty() ? "" : ", under " + pauses());
   }
 
-  private void tradeOff(Readings cells, List<Integer> times) {
+  private void tradeOff(MetricByBackend cells, List<Integer> times) {
     BarPlot plot = new BarPlot(data.backends(), "Mean gap in writes after a kill (ms)");
     for (Role role : Role.values()) {
       for (int ms : times) {
@@ -93,7 +95,7 @@ record SweepAnswers(ReportData data, Outline outline) {
     }
     Sentence finding = new Sentence();
     for (int ms : Stream.of(times.get(0), times.get(times.size() - 1)).distinct().toList()) {
-      Readings outages = cells.with(NAME, SweepReporter.metric(ms, Role.LEADER) + "outage");
+      MetricByBackend outages = cells.with(NAME, SweepReporter.metric(ms, Role.LEADER) + "outage");
       if (!outages.isEmpty()) {
         finding.append(
             outages.statement(
@@ -110,7 +112,8 @@ record SweepAnswers(ReportData data, Outline outline) {
     outline.answer(
         Topic.OTHER,
         "What does a longer detection time cost?",
-        new Setup(data).chart("detection-outage", finding, title, plot, CLUSTER, conditions()));
+        new ConditionsText(data)
+            .chart("detection-outage", finding, title, plot, CLUSTER, conditions()));
   }
 
   private BarPlot.Bar bar(Reading outage, int ms, Role role) {
@@ -132,7 +135,7 @@ record SweepAnswers(ReportData data, Outline outline) {
   }
 
   private String name(Row row) {
-    return Setup.join(row.backend(), data.minIsr(row));
+    return ConditionsText.join(row.backend(), data.minIsr(row));
   }
 
   private String pauses() {
@@ -148,6 +151,7 @@ record SweepAnswers(ReportData data, Outline outline) {
             .value(DetectionAnalysis.PAUSES_KEY)
             .map(pauses -> pauses + " " + pauses() + " per role and cluster")
             .orElse("");
-    return Setup.join(count, new Setup(data).rate("outageRatePerSecond"), "cold JVMs");
+    return ConditionsText.join(
+        count, new ConditionsText(data).rate("outageRatePerSecond"), "cold JVMs");
   }
 }

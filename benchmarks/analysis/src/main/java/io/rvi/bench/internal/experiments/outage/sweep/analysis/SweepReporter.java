@@ -13,7 +13,7 @@ import io.rvi.bench.internal.experiments.outage.sweep.analysis.SweepFinding.Paus
 import io.rvi.bench.report.Conditions;
 import io.rvi.bench.report.internal.Column;
 import io.rvi.bench.report.internal.Columns;
-import io.rvi.bench.report.internal.Described;
+import io.rvi.bench.report.internal.DescribedFigure;
 import io.rvi.bench.report.internal.ExperimentReport;
 import io.rvi.bench.report.internal.Figures;
 import io.rvi.bench.report.internal.Measurement;
@@ -129,12 +129,12 @@ public final class SweepReporter implements ExperimentReport {
   }
 
   @Override
-  public List<Described> figures(RunData run) {
+  public List<DescribedFigure> figures(RunData run) {
     return figures(rows(run));
   }
 
-  public static List<Described> figures(List<SweepRow> rows) {
-    List<Described> figures =
+  public static List<DescribedFigure> figures(List<SweepRow> rows) {
+    List<DescribedFigure> figures =
         new ArrayList<>(columns().described(rows, row -> how(row, row.pauses().size())));
     for (String cell : rows.stream().map(SweepRow::cell).distinct().toList()) {
       List<SweepRow> own = rows.stream().filter(row -> row.cell().equals(cell)).toList();

@@ -1,0 +1,92 @@
+package io.rvi.bench.experiment.internal.cell;
+
+import io.rvi.api.Flush;
+import io.rvi.bench.experiment.Cell.Trait;
+import io.rvi.bench.lab.Lab;
+import io.rvi.bench.lab.Topology;
+import io.rvi.spi.Capability;
+import io.rvi.spi.CommonSettings;
+import io.rvi.spi.Feature;
+import io.rvi.spi.LogBackend;
+import io.rvi.spi.server.ServerBackend;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What a backend cannot do, and why. Plans skip such work; JMH refuses it. */
+public record BackendSupport(LogBackend backend) {
+  /** The support of a backend on the class path. */
+  public static BackendSupport of(String backend) {
+    return new BackendSupport(Lab.backend(backend));
+  }
+
+  /** What a plan stores of a backend, so that a bundle opens without it. */
+  public static List<Trait> traits(LogBackend backend) {
+    return Stream.of(Trait.values()).filter(new BackendSupport(backend)::has).toList();
+  }
+
+  private boolean has(Trait trait) {
+    return switch (trait) {
+      case EXTERNAL -> backend instanceof ServerBackend;
+      case NATIVE -> backend instanceof ServerBackend servers && !servers.runsOnJvm();
+      case KEY_VALUE_STORE -> backend instanceof ServerBackend servers && servers.isKeyValueStore();
+      case CONTROLLERS -> backend instanceof ServerBackend servers && servers.hasCoordinators();
+      case NOTICES_KILLS -> backend instanceof ServerBackend servers && servers.noticesKills();
+      case NO_LINK_FAULTS -> lacks(Feature.LINK_FAULTS).isPresent();
+      case NO_PLACEMENT -> lacks(Feature.PLACEMENT).isPresent();
+      case FIXED_DETECTION ->
+          backend instanceof ServerBackend servers && servers.fixedFailureDetection().isPresent();
+      case NO_FIXED_MEMBERSHIP -> lacks(Feature.FIXED_MEMBERSHIP).isPresent();
+      case NEEDS_OWN_JVM -> !has(Trait.EXTERNAL) && lacks(Feature.EMBEDDED).isPresent();
+      case NO_OFFLINE_READING -> lacksOfflineReading().isPresent();
+    };
+  }
+
+  /** Why it lacks a feature; empty if it has it. */
+  public Optional<String> lacks(Feature feature) {
+    return Optional.ofNullable(backend.missingFeatures().get(feature));
+  }
+
+  /** Why it cannot run in a flush class, and which classes it supports. */
+  public Optional<String> lacks(Flush flush) {
+    String others =
+        Stream.of(Flush.values())
+            .filter(one -> lacks(Feature.of(one)).isEmpty())
+            .map(CommonSettings.FLUSH.type().writer())
+            .collect(Collectors.joining(" or "));
+    return lacks(Feature.of(flush))
+        .map(why -> why.contains("; use ") ? why : why + "; use flush " + others);
+  }
+
+  /** Why it cannot run in a topology, and which to use. */
+  public Optional<String> lacks(Topology topology) {
+    if (topology == Topology.HOSTS) {
+      return lacks(Feature.REMOTE_HOSTS).map(why -> why + "; use topology=processes");
+    }
+    return lacks(Feature.EMBEDDED)
+        .or(
+            () ->
+                Optional.of("its servers are separate programs").filter(why -> has(Trait.EXTERNAL)))
+        .filter(why -> topology == Topology.EMBEDDED)
+        .map(why -> why + "; use topology=processes");
+  }
+
+  /** Why it cannot run an experiment. */
+  public Optional<String> lacksExperiment(String name) {
+    return Optional.ofNullable(backend.unsupportedExperiments().get(name));
+  }
+
+  /** Why the harness cannot check what its disks hold. */
+  public Optional<String> lacksOfflineReading() {
+    return backend.capabilities().contains(Capability.OFFLINE_READING)
+        ? Optional.empty()
+        : Optional.of("rvi cannot read the log of a stopped node");
+  }
+
+  /** The given flush classes that it supports. */
+  public List<Flush> among(Collection<Flush> flushes) {
+    return flushes.stream().filter(flush -> lacks(flush).isEmpty()).toList();
+  }
+}

@@ -1,0 +1,188 @@
+package io.rvi.bench.report.internal;
+
+import io.rvi.bench.analysis.internal.Layouts;
+import io.rvi.bench.experiment.DecisionTable.Row;
+import io.rvi.bench.experiment.Workload;
+import io.rvi.bench.report.internal.document.Chart;
+import io.rvi.bench.report.internal.document.Plot;
+import io.rvi.bench.report.internal.document.Sentence;
+import io.rvi.bench.result.CitedFigure;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Puts the conditions of a run into words, for its first screen and the footers of its charts. */
+public record ConditionsText(ReportData data) {
+  /** The rate that a configuration key sets, such as {@code 150 appends/s}; may be empty. */
+  public String rate(String key) {
+    return data.conditions().value(key).map(rate -> rate + " appends/s").orElse("");
+  }
+
+  /** The load of the latency experiment, with the link delay that applies to it alone. */
+  public String latencyLoad() {
+    return join(rate("ratePerSecond"), workload(), linkDelay());
+  }
+
+  /** Says so if the latency experiment's nodes shared the client's JVM; otherwise empty. */
+  public String oneJvm() {
+    return data.conditions().value("latencyInOneJvm").equals(Optional.of("true"))
+        ? "all nodes in one JVM"
+        : "";
+  }
+
+  /** Such as {@code 12 partitions, 2 producers}; empty for one of each and no consumer. */
+  public String workload() {
+    return Layouts.inWords(
+        new Workload.Layout(
+            number("partitions", 1), number("producers", 1), number("consumers", 0)));
+  }
+
+  private int number(String key, int absent) {
+    return data.conditions().value(key).map(Integer::parseInt).orElse(absent);
+  }
+
+  /** The delay of links during the latency experiment; empty if there was none. */
+  public String linkDelay() {
+    return data.conditions()
+        .value("linkDelay")
+        .filter(delay -> !delay.matches("0[a-z]*"))
+        .map(delay -> "links delayed by " + delay + " each way")
+        .orElse("");
+  }
+
+  /** Such as {@code failure detection 600ms}, as in effect on each backend; may be empty. */
+  public String detection() {
+    return data.parity().stream()
+        .filter(row -> row.key().equals("failureDetection"))
+        .map(
+            row ->
+                row.isProductsLimit()
+                    ? row.withExceptions()
+                    : row.isEqual()
+                        ? row.byBackend().get(row.byBackend().firstKey())
+                        : row.values())
+        .findFirst()
+        .or(() -> data.conditions().value("failureDetection"))
+        .map(time -> "failure detection " + time)
+        .orElse("");
+  }
+
+  /** The parts that are not empty, separated by commas. */
+  public static String join(String... parts) {
+    return Stream.of(parts).filter(part -> !part.isEmpty()).collect(Collectors.joining(", "));
+  }
+
+  /** The main conditions of the whole run. */
+  String line(Outline outline) {
+    List<Row> rows = data.table().rows();
+    boolean hasLatency =
+        rows.stream().anyMatch(row -> row.load().p50().value() != null) || outline.hasSteadyLoad;
+
+    return "Conditions: "
+        + join(
+            host(),
+            hasLatency && !latencyLoad().isEmpty()
+                ? "latency test at "
+                    + latencyLoad()
+                    + (oneJvm().isEmpty() ? "" : " with " + oneJvm())
+                : "",
+            records(rows),
+            minInSync(rows),
+            detection()
+                + (outline.variesDetection && !detection().isEmpty() ? " except where swept" : ""))
+        + ".";
+  }
+
+  /** The setting of these cells; where it varies, the one that labels and cell names may omit. */
+  private String minInSync(List<Row> rows) {
+    List<Integer> values =
+        rows.stream()
+            .filter(row -> !data.minIsr(row).isEmpty())
+            .map(row -> CellName.of(row).minInSync())
+            .distinct()
+            .toList();
+    return values.isEmpty()
+        ? ""
+        : "min.insync.replicas=" + (values.size() == 1 ? values.get(0) : "1 unless stated");
+  }
+
+  private String host() {
+    return data.conditions().value("placement").orElseGet(this::oneHost);
+  }
+
+  private String oneHost() {
+    int processors = data.conditions().processors();
+    String cpus = processors == 0 ? "" : " with " + Figures.count(processors, "CPU", "CPUs");
+    String disk = data.conditions().value("disk").orElse("");
+    return join("one host" + cpus, "loopback", disk);
+  }
+
+  private static String records(List<Row> rows) {
+    return rows.isEmpty()
+        ? ""
+        : Sentence.names(rows.stream().map(row -> row.recordBytes() + " B"))
+            + " records, "
+            + rows.stream()
+                .map(ConditionsText::flush)
+                .distinct()
+                .collect(Collectors.joining(" or "));
+  }
+
+  /** A cell's flush class in words. */
+  public static String flush(Row row) {
+    return switch (row.flush()) {
+      case "none" -> "no fsync wait";
+      case "each" -> "fsync per request";
+      default -> row.flush() + " fsync";
+    };
+  }
+
+  /**
+   * A chart of a plot that is not empty, with its warning and footer.
+   *
+   * @param sample what the figures' sample size counts, such as {@code cluster}; empty to omit it
+   * @param conditions those of the experiment, such as its rate; may be empty
+   */
+  public Chart chart(
+      String id, Sentence finding, String title, Plot plot, String sample, String conditions) {
+    plot.colourAs(Palette.of(data));
+    List<CitedFigure> figures = plot.figures();
+    List<CitedFigure> drawn = plot.drawn().filter(one -> one.forks() > 0).toList();
+    List<Row> rows = data.rows(figures);
+    String intervals =
+        drawn.stream().anyMatch(Figures::hasInterval)
+            ? "whiskers are 95% confidence intervals"
+            : "no intervals";
+    String size =
+        sample.isEmpty() || drawn.isEmpty()
+            ? ""
+            : Figures.sample(drawn, sample) + " per value; " + intervals + ". ";
+    String replicas =
+        DecisionView.varies(rows, Row::replicas)
+            ? ""
+            : Figures.count(rows.get(0).replicas(), "replica", "replicas");
+    String more = figures.size() > 1 ? " and " + (figures.size() - 1) + " more" : "";
+    List<String> footer =
+        List.of(
+            size
+                + pooling(figures)
+                + "Conditions: "
+                + join(replicas, conditions, records(rows), minInSync(rows), host())
+                + ".",
+            data.conditions().standing().citation() + "#" + figures.get(0).id() + more);
+    return new Chart(id, finding, title, new Caveats(data).warning(figures), footer, plot);
+  }
+
+  /** Such as {@code "p98 and p99: pooled over 6600 operations. "}; may be empty. */
+  private String pooling(List<CitedFigure> figures) {
+    Stream<String> names =
+        figures.stream()
+            .filter(one -> data.book().pooling(List.of(one)).isPresent())
+            .map(one -> one.id().metric().replace("append.response.", ""));
+    return data.book()
+        .pooling(figures)
+        .map(words -> Sentence.names(names) + ": " + words + ". ")
+        .orElse("");
+  }
+}

@@ -1,0 +1,120 @@
+package io.rvi.bench.lab;
+
+import io.rvi.api.NodeId;
+import io.rvi.bench.lab.internal.Addresses;
+import io.rvi.bench.lab.internal.Cleanup;
+import io.rvi.bench.lab.internal.Placement;
+import io.rvi.spi.Endpoint;
+import io.rvi.spi.StartException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** How the parts of one cluster reach each other, by its {@link Wiring}. */
+final class ClusterNetwork implements AutoCloseable {
+  private final ClusterSpec spec;
+  private final Placement placement;
+  private final @Nullable Links links;
+  private final @Nullable Namespaces namespaces;
+
+  /**
+   * The wires of a cluster.
+   *
+   * @param spec the cluster
+   * @param directory its directory
+   * @param placement where its servers run
+   */
+  ClusterNetwork(ClusterSpec spec, Path directory, Placement placement) {
+    this.spec = spec;
+    this.placement = placement;
+    long seed = 31L * spec.backend().hashCode() + spec.nodes();
+    this.links = spec.wiring() == Wiring.PROXIED ? new Links(seed, placement) : null;
+    this.namespaces =
+        spec.wiring() == Wiring.NAMESPACES
+            ? new Namespaces(directory, new SplittableRandom())
+            : null;
+  }
+
+  /** Refuses a wiring that the cluster's topology cannot have. */
+  void requirePossible() throws StartException {
+    if (namespaces != null && spec.topology() == Topology.EMBEDDED) {
+      throw new StartException(
+          StartException.Kind.CONFIGURATION,
+          "wiring namespaces needs topology processes: a process is in one namespace",
+          null);
+    }
+  }
+
+  /** Where servers find addresses. */
+  Addresses addresses() {
+    Namespaces own = namespaces;
+    return own == null ? party -> placement.of(party).host().takePort() : own::take;
+  }
+
+  /**
+   * What the command line of a server begins with.
+   *
+   * @param server its name
+   */
+  List<String> entering(String server) {
+    return namespaces == null ? List.of() : namespaces.entering(server);
+  }
+
+  /** The proxies, if there are any. */
+  @Nullable Links links() {
+    return links;
+  }
+
+  /** What can be cut, if anything can. */
+  Optional<Connections> connections() {
+    return Optional.ofNullable(links == null ? namespaces : links);
+  }
+
+  /**
+   * The nodes as one party reaches them; a node reaches itself where it listens.
+   *
+   * @param dialer who
+   * @param endpoints where nodes listen
+   */
+  Map<NodeId, Endpoint> view(Party dialer, Map<NodeId, Endpoint> endpoints) throws StartException {
+    Map<NodeId, Endpoint> view = new TreeMap<>();
+    for (Map.Entry<NodeId, Endpoint> entry : endpoints.entrySet()) {
+      view.put(entry.getKey(), route(dialer, Party.node(entry.getKey()), entry.getValue()));
+    }
+    return view;
+  }
+
+  /** Where a dialer reaches the port at which a target listens. */
+  Endpoint route(Party dialer, Party target, Endpoint real) throws StartException {
+    return links == null || target.equals(dialer) ? real : links.route(dialer, target, real);
+  }
+
+  /**
+   * Hears of a server's start and end by the lab's hand.
+   *
+   * @param party whose
+   * @param up whether it runs now
+   */
+  void changed(Party party, boolean up) {
+    if (links != null) {
+      links.targetDown(party, !up);
+    }
+  }
+
+  /** Takes all away; no server may run any more. */
+  @Override
+  public void close() {
+    Cleanup closing = new Cleanup();
+    if (links != null) {
+      closing.attempt(links::close);
+    }
+    if (namespaces != null) {
+      closing.attempt(namespaces::close);
+    }
+    closing.finish("wires");
+  }
+}

@@ -1,0 +1,130 @@
+package io.rvi.bench.lab.internal.rpc;
+
+import io.rvi.bench.lab.internal.host.Remote;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicLong;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+
+/** The agent's end of a connection. Everything that it hands out is closed when its lease ends. */
+public final class RpcServer {
+  private static final int CHECKS_PER_LEASE = 20;
+
+  private final OutputStream out;
+  // Kept until the lease ends: a few objects per server and link that a run starts.
+  private final Map<String, Target> targets = new ConcurrentHashMap<>();
+  private final Deque<AutoCloseable> newestFirst = new ConcurrentLinkedDeque<>();
+  // One thread per waiting thread of the harness.
+  private final ExecutorService workers = Executors.newCachedThreadPool(Wire.daemons("agent-call"));
+  private final AtomicLong references = new AtomicLong();
+  private volatile long heardNs;
+
+  private record Target(Class<?> type, Object object) {}
+
+  /** Replies go to {@code out}. */
+  public RpcServer(OutputStream out) {
+    this.out = out;
+  }
+
+  /** Offers an object to {@link RpcClient#root}. */
+  public <T extends Remote> RpcServer offer(Class<T> type, T root) {
+    targets.put(type.getName(), new Target(type, root));
+    return this;
+  }
+
+  /** Serves until the input ends or is silent for the length of the lease, and then cleans up. */
+  public void serve(BufferedReader in, Duration lease) throws InterruptedException {
+    heardNs = System.nanoTime();
+    Thread reader = Wire.daemons("agent-input").newThread(() -> receive(in));
+    reader.start();
+    try {
+      while (reader.isAlive() && System.nanoTime() - heardNs < lease.toNanos()) {
+        reader.join(lease.toMillis() / CHECKS_PER_LEASE);
+      }
+    } finally {
+      workers.shutdownNow();
+      newestFirst.forEach(RpcServer::close);
+    }
+  }
+
+  private static void close(AutoCloseable resource) {
+    try {
+      resource.close();
+    } catch (Exception e) {
+      System.getLogger(RpcServer.class.getName())
+          .log(System.Logger.Level.WARNING, "cleanup failed", e);
+    }
+  }
+
+  private void receive(BufferedReader in) {
+    try {
+      for (String line = in.readLine(); line != null; line = in.readLine()) {
+        heardNs = System.nanoTime();
+        Wire.Call call = Wire.MAPPER.readValue(line, Wire.Call.class);
+        workers.execute(() -> answer(call));
+      }
+    } catch (IOException | JacksonException | RejectedExecutionException e) {
+      System.getLogger(RpcServer.class.getName())
+          .log(System.Logger.Level.WARNING, "input ended: " + e);
+    }
+  }
+
+  private void answer(Wire.Call call) {
+    JsonNode value = Wire.MAPPER.nullNode();
+    Wire.Failure failure = null;
+    try {
+      value = call.id() == Wire.HEARTBEAT ? value : invoke(call);
+    } catch (InvocationTargetException e) {
+      failure = Wire.Failure.of(Objects.requireNonNullElse(e.getCause(), e));
+    } catch (ReflectiveOperationException | RuntimeException e) {
+      failure = Wire.Failure.of(e);
+    }
+    try {
+      Wire.send(out, new Wire.Reply(call.id(), value, failure));
+    } catch (IOException harnessGone) {
+      // The input ends or falls silent too, which ends the lease.
+    }
+  }
+
+  private JsonNode invoke(Wire.Call call) throws ReflectiveOperationException {
+    Target target = Objects.requireNonNull(targets.get(call.target()), call.target());
+    Method method =
+        Arrays.stream(target.type().getMethods())
+            .filter(candidate -> candidate.getName().equals(call.method()))
+            .findFirst()
+            .orElseThrow(() -> new NoSuchMethodException(call.method()));
+    Object[] arguments = new Object[method.getParameterCount()];
+    for (int i = 0; i < arguments.length; i++) {
+      arguments[i] =
+          Wire.MAPPER.treeToValue(
+              call.arguments().get(i),
+              Wire.MAPPER.constructType(method.getGenericParameterTypes()[i]));
+    }
+    // The lab's interfaces are not public.
+    method.setAccessible(true);
+    Object result = method.invoke(target.object(), arguments);
+    if (!Remote.class.isAssignableFrom(method.getReturnType())) {
+      return Wire.MAPPER.valueToTree(result);
+    }
+    String reference = Long.toString(references.incrementAndGet());
+    targets.put(reference, new Target(method.getReturnType(), result));
+    if (result instanceof AutoCloseable resource) {
+      newestFirst.addFirst(resource);
+    }
+    return Wire.MAPPER.valueToTree(reference);
+  }
+}

@@ -1,0 +1,135 @@
+package io.rvi.bench.lab.internal.server;
+
+import io.rvi.api.Consistency;
+import io.rvi.api.LogClient;
+import io.rvi.api.NodeId;
+import io.rvi.api.ReplicatedLog;
+import io.rvi.bench.lab.Cluster;
+import io.rvi.bench.lab.ClusterSpec;
+import io.rvi.bench.lab.Lab;
+import io.rvi.bench.lab.ServerProcess;
+import io.rvi.bench.lab.Topology;
+import io.rvi.spi.LogBackend;
+import io.rvi.spi.StartException;
+import io.rvi.spi.server.ServerBackend;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+
+/**
+ * What a server may do in its life, done once: a cluster of each backend is started in this JVM,
+ * appended to, read, and loses its leader, by a crash and by an orderly stop. The classes that this
+ * loads are the ones that servers load.
+ */
+final class ClassArchiveTraining {
+  private static final String TOPIC = "rehearsal";
+  private static final int NODES = 3;
+  private static final int APPENDS = 50;
+  private static final int READ_BYTES = 1 << 16;
+
+  private ClassArchiveTraining() {}
+
+  /**
+   * Runs it.
+   *
+   * @param arguments the base directory of its lab
+   * @throws StartException when the lab cannot be opened there
+   * @throws IOException when nothing can be written there
+   */
+  public static void main(String[] arguments) throws StartException, IOException {
+    Thread parent = new Thread(ClassArchiveTraining::endWithParent, "parent");
+    parent.setDaemon(true);
+    parent.start();
+    refuse(Path.of(arguments[0]));
+    try (Lab lab = Lab.open(Path.of(arguments[0]))) {
+      for (LogBackend backend : Lab.backends()) {
+        if (!(backend instanceof ServerBackend)) {
+          attempt(lab, backend.name());
+        }
+      }
+    }
+    // Also when a library's thread would keep the JVM alive.
+    System.exit(ServerProcess.EXIT_FINE);
+  }
+
+  /**
+   * Goes as far as it gets: on a busy machine an append may miss its deadline. The classes that
+   * were loaded until then are worth archiving; servers load the others as ever.
+   */
+  private static void attempt(Lab lab, String backend) {
+    try {
+      rehearse(lab, backend);
+    } catch (StartException | RuntimeException e) {
+      System.err.println("the rehearsal of " + backend + " ended early: " + e);
+    }
+  }
+
+  /**
+   * What a server does only as a process: it reads its spec, and prints a line. No backend has this
+   * one's name, so nothing is started.
+   */
+  private static void refuse(Path directory) throws IOException {
+    String address = "127.0.0.1:1";
+    NodeFile spec =
+        new NodeFile(
+            "none",
+            TOPIC,
+            1,
+            address,
+            Map.of(1, address),
+            directory.toString(),
+            Map.of("zookeeper", address),
+            Map.of("flush", "none"));
+    Path file =
+        Files.writeString(
+            directory.resolve("none.json"), ServerJson.MAPPER.writeValueAsString(spec));
+    PrintStream nowhere =
+        new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
+    int exit = new ServerProcess(InputStream.nullInputStream(), nowhere).runNode(file);
+    if (exit != ServerProcess.EXIT_CONFIGURATION) {
+      throw new IllegalStateException("a node of no backend ended with " + exit);
+    }
+  }
+
+  private static void endWithParent() {
+    try {
+      while (System.in.read() >= 0) {
+        // Nothing is sent.
+      }
+    } catch (IOException e) {
+      // As if it had ended.
+    }
+    Runtime.getRuntime().halt(ServerProcess.EXIT_INTERNAL);
+  }
+
+  private static void rehearse(Lab lab, String backend) throws StartException {
+    try (Cluster cluster = lab.start(ClusterSpec.of(backend, NODES, Topology.EMBEDDED));
+        LogClient client = cluster.connect("rehearsal", Map.of())) {
+      client.createTopic(TOPIC, 1, NODES).join();
+      ReplicatedLog log = client.open(TOPIC, 0);
+      append(log);
+      NodeId leader = cluster.leader(TOPIC, 0).orElse(cluster.nodes().get(0));
+      cluster.kill(leader);
+      append(log);
+      cluster.start(leader);
+      append(log);
+      NodeId next = cluster.leader(TOPIC, 0).orElse(leader);
+      cluster.stop(next);
+      append(log);
+      cluster.start(next);
+      append(log);
+      log.read(0, READ_BYTES, Consistency.LINEARIZABLE).join();
+    }
+  }
+
+  private static void append(ReplicatedLog log) {
+    for (int i = 0; i < APPENDS; i++) {
+      log.append(new byte[i]).join();
+    }
+  }
+}

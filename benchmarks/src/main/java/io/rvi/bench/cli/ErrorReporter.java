@@ -1,0 +1,118 @@
+package io.rvi.bench.cli;
+
+import io.rvi.bench.cli.internal.CliException;
+import io.rvi.bench.cli.internal.ExitCode;
+import io.rvi.bench.cli.internal.Terminal;
+import io.rvi.bench.config.ConfigException;
+import io.rvi.bench.config.internal.Problems;
+import io.rvi.bench.lab.LabException;
+import io.rvi.bench.result.BundleException;
+import io.rvi.bench.result.NoSuchBundleException;
+import io.rvi.spi.SettingException;
+import io.rvi.spi.StartException;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.Arrays;
+import picocli.CommandLine;
+import picocli.CommandLine.IExecutionExceptionHandler;
+import picocli.CommandLine.IParameterExceptionHandler;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.UnmatchedArgumentException;
+
+/** Says in one line per problem why a command failed, and which exit code that is. */
+final class ErrorReporter implements IExecutionExceptionHandler, IParameterExceptionHandler {
+  private final Terminal terminal;
+
+  ErrorReporter(Terminal terminal) {
+    this.terminal = terminal;
+  }
+
+  @Override
+  public int handleExecutionException(Exception e, CommandLine command, ParseResult parsed) {
+    return report(e, parsed.originalArgs().contains("--verbose"));
+  }
+
+  @Override
+  public int handleParseException(ParameterException e, String[] arguments) {
+    String hint =
+        e instanceof UnmatchedArgumentException unmatched ? ArgumentHints.of(unmatched) : "";
+    terminal.complain(firstLine(e) + Problems.oneLine(hint));
+    terminal.say("See \"" + e.getCommandLine().getCommandSpec().qualifiedName() + " --help\".");
+    if (Arrays.asList(arguments).contains("--verbose")) {
+      e.printStackTrace(terminal.err());
+    }
+    return ExitCode.USAGE;
+  }
+
+  /** Converts an argument. picocli's own converter would quote the exception. */
+  static Path path(String text) {
+    try {
+      return Path.of(text);
+    } catch (InvalidPathException e) {
+      throw new CommandLine.TypeConversionException(firstLine(e));
+    }
+  }
+
+  int report(Throwable e, boolean isVerbose) {
+    int exitCode = exitCode(e);
+    if (e instanceof ConfigException invalid) {
+      invalid.problems().forEach(terminal::complain);
+    } else {
+      terminal.complain(
+          exitCode == ExitCode.INTERNAL
+              ? "internal error: " + e + (isVerbose ? "" : " (--verbose shows the stack trace)")
+              : firstLine(e));
+    }
+    if (isVerbose) {
+      e.printStackTrace(terminal.err());
+    }
+    return exitCode;
+  }
+
+  private static int exitCode(Throwable e) {
+    if (e instanceof CliException cliException) {
+      return cliException.exitCode();
+    }
+    if (e instanceof ConfigException || e instanceof SettingException) {
+      return ExitCode.CONFIGURATION;
+    }
+    if (e instanceof StartException start) {
+      return start.kind() == StartException.Kind.CONFIGURATION
+          ? ExitCode.CONFIGURATION
+          : ExitCode.MACHINE;
+    }
+    if (e instanceof LabException lab) {
+      return exitCodeOfLab(lab);
+    }
+    if (e instanceof NoSuchBundleException || e instanceof InvalidPathException) {
+      return ExitCode.USAGE;
+    }
+    if (e instanceof BundleException bundle) {
+      return bundle.isDamaged() ? ExitCode.VERIFICATION : ExitCode.MACHINE;
+    }
+    return ExitCode.INTERNAL;
+  }
+
+  /** The host refused or was too slow, unless something else led to it. */
+  private static int exitCodeOfLab(LabException e) {
+    Throwable cause = e.getCause();
+    if (cause instanceof InterruptedException) {
+      return ExitCode.INTERRUPTED;
+    }
+    if (cause instanceof StartException start) {
+      return exitCode(start);
+    }
+    return cause instanceof LabException lab ? exitCodeOfLab(lab) : ExitCode.MACHINE;
+  }
+
+  private static String firstLine(Throwable e) {
+    String message =
+        e instanceof InvalidPathException path
+            ? path.getInput()
+                + ": not a usable file name; use a UTF-8 locale, such as LC_ALL=C.UTF-8"
+            : e.getMessage();
+    return Problems.oneLine(
+        message == null ? e.toString() : message.lines().findFirst().orElse(e.toString()));
+  }
+}

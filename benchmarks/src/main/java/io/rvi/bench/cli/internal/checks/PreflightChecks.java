@@ -1,0 +1,227 @@
+package io.rvi.bench.cli.internal.checks;
+
+import com.sun.management.OperatingSystemMXBean;
+import com.sun.management.UnixOperatingSystemMXBean;
+import io.rvi.bench.cli.internal.CliException;
+import io.rvi.bench.cli.internal.Context;
+import io.rvi.bench.cli.internal.ExitCode;
+import io.rvi.bench.cli.internal.Terminal;
+import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.internal.engine.PlanDraft;
+import io.rvi.bench.internal.trial.MemoryBudget;
+import io.rvi.bench.lab.ExternalZooKeeper;
+import io.rvi.bench.lab.LoopVolume;
+import io.rvi.bench.lab.Topology;
+import io.rvi.bench.lab.internal.backend.BackendPath;
+import io.rvi.bench.lab.internal.fleet.Fleet;
+import io.rvi.bench.lab.internal.host.ChildJvm;
+import io.rvi.bench.lab.internal.host.CpuQuota;
+import io.rvi.bench.lab.internal.host.LocalHost;
+import io.rvi.bench.result.BundleException;
+import io.rvi.bench.result.BundleWriter;
+import io.rvi.spi.LogBackend;
+import io.rvi.spi.Service;
+import io.rvi.spi.SettingType;
+import io.rvi.spi.StartException;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Looks at what a run needs of a machine; starts no server. */
+public final class PreflightChecks {
+  /** How bad. */
+  public enum Grade {
+    /** Good. */
+    FINE,
+    /** A run works; its figures suffer. */
+    POOR,
+    /** A run would fail. */
+    UNFIT
+  }
+
+  /** One thing that was looked at. */
+  public record Result(String check, Grade grade, String text) {}
+
+  /** Sockets, segments and libraries of one node; a low limit shows as odd failures later. */
+  private static final long OPEN_FILES_MIN = 1_024;
+
+  private final RunConfig config;
+  private final Context context;
+
+  public PreflightChecks(RunConfig config, Context context) {
+    this.config = config;
+    this.context = context;
+  }
+
+  public List<Result> results() {
+    List<Result> results = new ArrayList<>();
+    boolean isOnHosts = config.topology() == Topology.HOSTS;
+    MemoryCheck memory = new MemoryCheck(PlanDraft.plan(config));
+    int cpus = Runtime.getRuntime().availableProcessors();
+    if (isOnHosts) {
+      results.addAll(new HostChecks(config, Fleet.current(), memory).results());
+      results.add(processors(cpus, quota(), "the client"));
+    } else {
+      results.add(processors(cpus, quota(), servers() + " server processes and the client"));
+      results.add(memory.local(new LocalHost().kernel().memoryBytes()));
+    }
+    if (Fleet.current().problems().isEmpty()) {
+      memory.pairing(MemoryBudget.here()).ifPresent(results::add);
+    }
+    if (ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system) {
+      results.add(QuietCheck.result(system));
+      if (system instanceof UnixOperatingSystemMXBean unix) {
+        results.add(openFiles(unix));
+      }
+    }
+    results.add(output());
+    results.add(new DiskCheck(config).result());
+    results.add(volumes());
+    results.add(StartChecks.loopback());
+    Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
+    results.add(StartChecks.temporary(temporary));
+    results.add(
+        StartChecks.nativeLibraries(
+            isOnHosts ? temporary : BundleWriter.nearestExisting(config.work())));
+    results.add(zooKeeper());
+    results.add(jvmOptions());
+    ProgramCheck.result(config).ifPresent(results::add);
+    return results;
+  }
+
+  /**
+   * Tells of what is poor, before a run.
+   *
+   * @throws CliException when a run would fail
+   */
+  public void requireFit(Terminal terminal) {
+    List<Result> results = results();
+    for (Result result : results) {
+      if (result.grade() == Grade.UNFIT) {
+        throw new CliException(ExitCode.MACHINE, result.check() + ": " + result.text());
+      }
+    }
+    for (Result result : results) {
+      if (result.grade() == Grade.POOR) {
+        terminal.say("note: " + result.check() + ": " + result.text());
+      }
+    }
+  }
+
+  private int servers() {
+    int nodes = config.grid().replicas().stream().mapToInt(Integer::intValue).max().orElse(1);
+    return nodes + 1; // and one ZooKeeper server
+  }
+
+  private static @Nullable Double quota() {
+    try {
+      return CpuQuota.now().cores();
+    } catch (IOException e) {
+      throw new CliException(ExitCode.MACHINE, "cannot read this cgroup's CPU quota: " + e);
+    }
+  }
+
+  static Result processors(int count, @Nullable Double quota, String users) {
+    String text = count + " for " + users;
+    return quota == null
+        ? new Result("processors", count < 2 ? Grade.POOR : Grade.FINE, text)
+        : new Result("processors", Grade.POOR, text + "; " + throttled(quota));
+  }
+
+  static String throttled(double quota) {
+    return String.format(
+        Locale.ROOT,
+        "a cgroup's quota of %.2f CPUs stalls processes that exceed it, so limit CPUs with a cpuset instead",
+        quota);
+  }
+
+  private static Result openFiles(UnixOperatingSystemMXBean unix) {
+    long limit = unix.getMaxFileDescriptorCount();
+    boolean isLow = limit < OPEN_FILES_MIN;
+    return new Result(
+        "open files",
+        isLow ? Grade.POOR : Grade.FINE,
+        limit + " allowed" + (isLow ? "; raise it with ulimit -n" : ""));
+  }
+
+  private Result output() {
+    try {
+      BundleWriter.checkPlace(config.output());
+      return new Result("output", Grade.FINE, config.output() + " is writable");
+    } catch (BundleException e) {
+      String text = String.valueOf(e.getMessage()).replaceFirst("^output directory ", "");
+      return new Result("output", Grade.UNFIT, text);
+    }
+  }
+
+  private Result jvmOptions() {
+    List<String> set =
+        ChildJvm.OPTION_VARIABLES.stream()
+            .filter(name -> !context.environment().getOrDefault(name, "").isBlank())
+            .toList();
+    return set.isEmpty()
+        ? new Result("jvm options", Grade.FINE, "none in the environment")
+        : new Result(
+            "jvm options",
+            Grade.POOR,
+            "those in "
+                + String.join(" and ", set)
+                + " reach only the client and embedded nodes, and are not recorded");
+  }
+
+  private Result volumes() {
+    String users = String.join(" and ", PlanDraft.plan(config).needVolumes());
+    if (users.isEmpty()) {
+      return new Result("volumes", Grade.FINE, "this run needs no loop devices");
+    }
+    Path place = BundleWriter.nearestExisting(config.work());
+    return LoopVolume.unavailable(place)
+        .map(
+            why ->
+                new Result(
+                    "volumes",
+                    Grade.UNFIT,
+                    "disk faults need loop devices: " + why + "; run without " + users))
+        .orElseGet(() -> new Result("volumes", Grade.FINE, "loop devices are available"));
+  }
+
+  private Result zooKeeper() {
+    List<LogBackend> users =
+        BackendPath.addTo(context.backends()).stream()
+            .filter(backend -> config.grid().backends().contains(backend.name()))
+            .filter(backend -> backend.services().contains(Service.ZOOKEEPER))
+            .toList();
+    if (users.isEmpty()) {
+      return new Result("zookeeper", Grade.FINE, "no backend of this run needs it");
+    }
+    if (config.ownsZooKeeper()) {
+      return new Result("zookeeper", Grade.FINE, "the run starts its own");
+    }
+    try {
+      for (LogBackend backend : users) {
+        new ExternalZooKeeper(config.zookeeper()).check(sessionTimeout(backend));
+      }
+      return new Result(
+          "zookeeper", Grade.FINE, config.zookeeper() + " grants a session and is writable");
+    } catch (StartException e) {
+      return new Result(
+          "zookeeper",
+          Grade.UNFIT,
+          e.getMessage() + "; or unset zookeeper so that the run starts its own");
+    }
+  }
+
+  private Optional<Duration> sessionTimeout(LogBackend backend) {
+    Map<String, String> derived =
+        backend.derivedSettings(config.settingsOf(backend.name()), servers() - 1);
+    return Optional.ofNullable(derived.get("zookeeper.session.timeout"))
+        .map(SettingType.DURATION::parse);
+  }
+}

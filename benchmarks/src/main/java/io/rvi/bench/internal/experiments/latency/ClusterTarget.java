@@ -1,0 +1,388 @@
+package io.rvi.bench.internal.experiments.latency;
+
+import io.rvi.api.Flush;
+import io.rvi.api.LogClient;
+import io.rvi.api.NodeId;
+import io.rvi.bench.analysis.internal.Groups;
+import io.rvi.bench.analysis.internal.Layouts;
+import io.rvi.bench.analysis.internal.Loads;
+import io.rvi.bench.analysis.internal.Pairing;
+import io.rvi.bench.analysis.internal.SharedClusters;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.CellFinding;
+import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.experiment.Step;
+import io.rvi.bench.experiment.TrialException;
+import io.rvi.bench.experiment.internal.marks.AuditMarks;
+import io.rvi.bench.internal.trial.ClusterWarmUp;
+import io.rvi.bench.internal.trial.Clusters;
+import io.rvi.bench.internal.trial.FindingsLog;
+import io.rvi.bench.internal.trial.FollowUp;
+import io.rvi.bench.internal.trial.LoadTarget;
+import io.rvi.bench.internal.trial.LoadTrial;
+import io.rvi.bench.internal.trial.LoadedCluster;
+import io.rvi.bench.internal.trial.MemoryBudget;
+import io.rvi.bench.internal.trial.OpenResources;
+import io.rvi.bench.internal.trial.StepWork;
+import io.rvi.bench.internal.trial.TopicClients;
+import io.rvi.bench.internal.trial.Topics;
+import io.rvi.bench.internal.trial.TrialContext;
+import io.rvi.bench.lab.Cluster;
+import io.rvi.bench.lab.ClusterSpec;
+import io.rvi.bench.lab.DirtyPages;
+import io.rvi.bench.lab.Lab;
+import io.rvi.bench.lab.Topology;
+import io.rvi.bench.lab.Wiring;
+import io.rvi.bench.lab.fault.Harm;
+import io.rvi.bench.lab.fault.Injected;
+import io.rvi.bench.lab.link.Delay;
+import io.rvi.bench.load.warmup.WarmUpCurve;
+import io.rvi.bench.load.warmup.WarmUpLoad;
+import io.rvi.bench.result.internal.stored.RunFiles;
+import io.rvi.spi.Capability;
+import io.rvi.spi.StartException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Fresh JVMs with a cluster for each flush class and a topic for each cell. The cells differ in
+ * nothing but those and their replica count. One JVM leads all topics, so that JVMs keep their
+ * roles and one warm-up serves every topic.
+ */
+final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
+
+  /** Long enough for a full pipeline to turn over several times. */
+  private static final Duration PRIMING_BURST = Duration.ofMillis(100);
+
+  private final TrialContext context;
+  private final Plan plan;
+  private final Shape shape;
+  private final List<Cell> cells;
+  private final int fork;
+  private final ClusterSpec spec;
+  private final OpenResources held = new OpenResources();
+  private final List<CellTopic> topics = new ArrayList<>();
+  private final Map<Cell, LoadFinding> loads = new HashMap<>();
+  private List<NodeId> placement = List.of();
+  private @Nullable ClusterWarmUp warmUp;
+  private final List<Cluster> clusters = new ArrayList<>();
+  private final List<Injected> delayed = new ArrayList<>();
+  private @Nullable WarmUpCurve latencyCurve;
+  private @Nullable WarmUpCurve throughputCurve;
+
+  /** {@code cells} start with the widest. */
+  ClusterTarget(TrialContext context, Plan plan, List<Cell> cells, int fork) {
+    this.context = context;
+    this.plan = plan;
+    this.shape = plan.shape();
+    this.cells = List.copyOf(cells);
+    this.fork = fork;
+    this.spec = spec(plan, cells.get(0), context.spec(cells.get(0)));
+  }
+
+  /** The widest cell's own cluster, as the plan's loads need it. */
+  static ClusterSpec spec(Plan plan, Cell widest, ClusterSpec own) {
+    return new ClusterSpec(
+        own.backend(),
+        own.nodes(),
+        Pairing.isInOneJvm(plan) ? Topology.EMBEDDED : own.topology(),
+        own.settings(),
+        own.services(),
+        own.jvm(),
+        Loads.delay(plan.shape(), widest).isPresent() ? Wiring.PROXIED : own.wiring(),
+        own.volumes());
+  }
+
+  /** The flush classes share their node JVMs, but each has its own services. */
+  static MemoryBudget.Need need(ClusterSpec spec, List<Cell> cells) {
+    MemoryBudget.Need one = MemoryBudget.Need.of(spec, cells.get(0));
+    long clusters = cells.stream().map(Cell::flush).distinct().count();
+    return new MemoryBudget.Need(
+        one.nodes(), one.nodeBytes(), clusters * one.serviceBytes(), one.isEmbedded());
+  }
+
+  private Optional<Delay> delay() {
+    return Loads.delay(shape, cells.get(0));
+  }
+
+  @Override
+  public String name() {
+    return cells.get(0).backend();
+  }
+
+  @Override
+  public Flush flush() {
+    return Collections.min(cells.stream().map(Cell::flush).toList());
+  }
+
+  @Override
+  public int replicas() {
+    return spec.nodes();
+  }
+
+  @Override
+  public MemoryBudget.Need need() {
+    return need(spec, cells);
+  }
+
+  @Override
+  public void start(int set) throws StartException, TrialException, InterruptedException {
+    List<LoadTrial> primed = new ArrayList<>();
+    for (List<Cell> flushClass : Groups.by(cells, Cell::flush)) {
+      List<CellTopic> own = startFlushClass(flushClass);
+      // With a common leader, the widest topic alone exercises every node in its role.
+      boolean hasCommonLeader =
+          clusters.get(0).backend().capabilities().contains(Capability.REASSIGNMENT);
+      own.subList(0, hasCommonLeader ? 1 : own.size()).forEach(topic -> primed.add(topic.trial()));
+    }
+    if (Pairing.applies(plan)) {
+      topics.forEach(topic -> topic.trial().joinSet(set));
+    }
+    warmUp =
+        new ClusterWarmUp(
+            clusters.get(0),
+            shape.warmUpLimits(),
+            topics.stream().map(topic -> topic.clients().partitions().get(0)).toList());
+    if (Pairing.isInOneJvm(plan)) {
+      warmUp.inOneJvm();
+    }
+    warmUp.prepare(
+        shapes(primed), WarmUpLoad.inTurn(primed.stream().map(LoadTrial::closedLoop).toList()));
+  }
+
+  /**
+   * What priming keeps in the JVMs' profiles. Code that was compiled without bursts is discarded at
+   * the first one, and compiled again while the bursts fill the CPUs. Other products are spared,
+   * because some keep their log in the heap.
+   */
+  private WarmUpLoad shapes(List<LoadTrial> primed) {
+    WarmUpLoad paced = onAllTopics(LoadTrial::openLoop);
+    if (shape.saturation().isZero() || !new SharedClusters(plan).sharesJvms(widest())) {
+      return paced;
+    }
+    List<WarmUpLoad> shapes = new ArrayList<>(List.of(paced));
+    primed.forEach(trial -> shapes.add(trial.saturation().lasting(PRIMING_BURST)));
+    return WarmUpLoad.inTurn(shapes);
+  }
+
+  /** Starts the cluster of one flush class, as wide as the first, and returns its topics. */
+  private List<CellTopic> startFlushClass(List<Cell> own)
+      throws StartException, TrialException, InterruptedException {
+    Cluster cluster = startCluster(own.get(0));
+    LogClient client = held.add(cluster.connect("load", Map.of()));
+
+    List<CellTopic> created = new ArrayList<>();
+    for (Cell cell : own) {
+      String name = created.isEmpty() ? LoadTrial.TOPIC : LoadTrial.TOPIC + "-" + created.size();
+      if (placement.isEmpty()) {
+        Topics.create(client, name, Layouts.of(shape).partitions(), cell.replicas());
+        placement = Topics.placement(client, name);
+        Topics.spreadLeaders(cluster, client, name);
+      } else {
+        Topics.createOn(cluster, client, name, placement.subList(0, cell.replicas()));
+      }
+      TopicClients clients = clients(cluster, client, name, cell);
+      LoadTrial trial = held.add(new LoadTrial(cluster, clients, cell, shape, context.seed()));
+      trial.keepSlowest();
+      created.add(new CellTopic(cell, cluster, client, clients, trial));
+    }
+    topics.addAll(created);
+    return created;
+  }
+
+  private Cluster startCluster(Cell cell) throws StartException {
+    ClusterSpec own = spec.withSettings(context.spec(cell).settings());
+    Lab lab = context.lab();
+    Cluster cluster =
+        held.add(clusters.isEmpty() ? lab.start(spec) : lab.startBeside(clusters.get(0), own));
+    clusters.add(cluster);
+    return cluster;
+  }
+
+  /** Its cell with the most replicas. */
+  Cell widest() {
+    return cells.get(0);
+  }
+
+  /** A new client or topic would deoptimize the code, so a loaded cell keeps its own. */
+  @Override
+  public FollowUp.WarmTopic topic(Cell cell)
+      throws StartException, TrialException, InterruptedException {
+    for (CellTopic topic : topics) {
+      if (topic.cell().name().equals(cell.name())) {
+        return new FollowUp.WarmTopic(
+            topic.cluster(), topic.clients(), Objects.requireNonNull(warmUp));
+      }
+    }
+    Cluster cluster = startCluster(cell);
+    LogClient client = held.add(cluster.connect("load", Map.of()));
+    Topics.createOn(cluster, client, cell.name(), placement.subList(0, cell.replicas()));
+    return new FollowUp.WarmTopic(
+        cluster, clients(cluster, client, cell.name(), cell), Objects.requireNonNull(warmUp));
+  }
+
+  private TopicClients clients(Cluster cluster, LogClient client, String topic, Cell cell)
+      throws StartException {
+    return held.add(
+        new TopicClients(
+            cluster, client, topic, Layouts.of(shape), cell.recordBytes(), context.seed()));
+  }
+
+  private WarmUpLoad onAllTopics(Function<LoadTrial, WarmUpLoad> load) {
+    return WarmUpLoad.inTurn(topics.stream().map(topic -> load.apply(topic.trial())).toList());
+  }
+
+  @Override
+  public void settle() throws TrialException, IOException, InterruptedException {
+    level();
+    if (delay().isPresent()) {
+      for (CellTopic topic : topics) {
+        if (Loads.delay(shape, topic.cell()).isPresent()) {
+          topic.trial().measureOwnTime();
+        }
+      }
+      clusters.forEach(cluster -> delayed.add(Harm.delayLinks(cluster, delay().get())));
+    }
+    latencyCurve = warm(onAllTopics(LoadTrial::openLoop), "warm-up.json");
+  }
+
+  /** A curve that several cells share is stored once, with the widest; findings get its stages. */
+  private WarmUpCurve warm(WarmUpLoad load, String file)
+      throws TrialException, IOException, InterruptedException {
+    WarmUpCurve curve = Objects.requireNonNull(warmUp).apply(load);
+    if (topics.size() == 1) {
+      return curve;
+    }
+    Files.writeString(
+        context.raw().file(new Step.CellStep(cells.get(0), fork), file), RunFiles.write(curve));
+    return curve.byStage();
+  }
+
+  @Override
+  public void level() throws TrialException, IOException, InterruptedException {
+    for (CellTopic topic : topics) {
+      LoadedCluster.awaitLevel(topic.cluster(), topic.clients().topic(), "after the warm-up");
+      Topics.spreadLeaders(topic.cluster(), topic.client(), topic.clients().topic());
+    }
+    writeBack();
+  }
+
+  @Override
+  public List<StepWork> latencySlices() {
+    return topics.stream().<StepWork>map(topic -> topic::slice).toList();
+  }
+
+  @Override
+  public void beginIdle() throws IOException {
+    for (CellTopic topic : topics) {
+      topic.trial().beginIdle();
+    }
+  }
+
+  @Override
+  public void endIdle() throws IOException {
+    for (CellTopic topic : topics) {
+      topic.trial().endIdle();
+    }
+  }
+
+  @Override
+  public void endLatency() throws TrialException, IOException, InterruptedException {
+    for (CellTopic topic : topics) {
+      // Recorded at once, in case the throughput load fails.
+      if (topic.trial().readLatencyBack().records().lost() > 0) {
+        finish(topic);
+      }
+    }
+    if (!shape.saturation().isZero()) {
+      level();
+      throughputCurve =
+          warm(writtenBack(onAllTopics(LoadTrial::saturation)), "throughput-warm-up.json");
+    }
+  }
+
+  /**
+   * Writes each window's data back, as measured bursts do. Otherwise the kernel writes half a
+   * minute of it at once, and that stall takes branches that deoptimize the nodes.
+   */
+  private WarmUpLoad writtenBack(WarmUpLoad load) {
+    return new WarmUpLoad(
+        load.name(),
+        length -> {
+          WarmUpLoad.Sample sample = load.driver().run(length);
+          try {
+            writeBack();
+          } catch (IOException e) {
+            throw new UncheckedIOException(e);
+          }
+          return sample;
+        });
+  }
+
+  private void writeBack() throws IOException {
+    for (Cluster cluster : clusters) {
+      DirtyPages.writeBack(cluster);
+    }
+  }
+
+  @Override
+  public List<StepWork> bursts() {
+    return topics.stream().<StepWork>map(topic -> topic::burst).toList();
+  }
+
+  @Override
+  public void finish() throws StartException, TrialException, IOException, InterruptedException {
+    for (CellTopic topic : topics) {
+      finish(topic);
+    }
+    for (Injected delay : delayed) {
+      Clusters.evidence(delay);
+      delay.heal();
+    }
+  }
+
+  private void finish(CellTopic topic) throws TrialException, IOException, InterruptedException {
+    Step place = new Step.CellStep(topic.cell(), fork);
+    loads.put(
+        topic.cell(),
+        topic
+            .trial()
+            .finish(
+                context.raw(),
+                place,
+                "latency",
+                name -> context.raw().file(place, name),
+                Objects.requireNonNull(latencyCurve),
+                throughputCurve,
+                topic.bytes().asLoadBytes(topic.cell().recordBytes())));
+  }
+
+  @Override
+  public void close() {
+    held.close();
+  }
+
+  /** The cells share their JVMs, so a failure fails them all. */
+  @Override
+  public void record(FindingsLog found, @Nullable String failure) {
+    for (Cell cell : cells) {
+      LoadFinding load = loads.get(cell);
+      // A later failure must not hide a broken promise.
+      boolean isKept = failure == null || (load != null && AuditMarks.hasLoss(load));
+      found.add(new CellFinding(cell.name(), fork, isKept ? load : null, null, null, failure));
+    }
+  }
+}

@@ -1,0 +1,78 @@
+package io.rvi.bench.internal.experiments.tolerance;
+
+import io.rvi.api.NodeId;
+import io.rvi.bench.experiment.CrashFinding;
+import io.rvi.bench.experiment.TrialException;
+import io.rvi.bench.load.OperationLog;
+import io.rvi.spi.StartException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Kills several replicas at once, sees whether writes resume, and brings them back; begins with as
+ * many as theory grants and looks for the number where writes stop, upwards while they resume, else
+ * downwards.
+ */
+final class SimultaneousKills {
+  private final CrashedCluster scene;
+  private final boolean withLeader;
+  private final List<PendingCrowd> crowds = new ArrayList<>();
+
+  SimultaneousKills(CrashedCluster scene, boolean withLeader) {
+    this.scene = scene;
+    this.withLeader = withLeader;
+  }
+
+  void run() throws TrialException, InterruptedException, StartException {
+    int most = scene.cell.replicas() - 1;
+    int theory = scene.machines.theory(scene.cell);
+    int size = Math.min(Math.max(theory, 1), most);
+    boolean resumed = kill(size);
+    int step = resumed ? 1 : -1;
+    for (int next = size + step; next >= 1 && next <= most; next += step) {
+      if (scene.undecided() != null || kill(next) != resumed) {
+        break;
+      }
+    }
+    if (scene.undecided() == null) {
+      // Every record that is read back must have survived a restart.
+      var unused = scene.kill(scene.alive());
+    }
+  }
+
+  /** Returns whether writes resumed. */
+  private boolean kill(int size) throws TrialException, InterruptedException, StartException {
+    Optional<NodeId> leader = scene.awaitReady();
+    if (leader.isEmpty()) {
+      return false;
+    }
+    List<NodeId> followers = new ArrayList<>(scene.followers(leader.get()));
+    Collections.shuffle(followers, scene.random);
+    List<NodeId> victims = new ArrayList<>(withLeader ? List.of(leader.get()) : List.of());
+    victims.addAll(followers.subList(0, size - victims.size()));
+    CrashedCluster.Crash crash = scene.killAndWatch(victims);
+    if (scene.undecided() == null) {
+      crowds.add(new PendingCrowd(crash, scene.nowNs()));
+      var unused = scene.heal();
+    }
+    return crash.resumed();
+  }
+
+  List<CrashFinding.Crowd> findings(OperationLog operations) {
+    return crowds.stream()
+        .map(
+            crowd ->
+                new CrashFinding.Crowd(
+                    crowd.crash().nodes(),
+                    withLeader,
+                    crowd.crash().atNs() / 1_000_000,
+                    crowd.crash().resumed(),
+                    crowd.crash().outageNs(operations, crowd.untilNs()),
+                    crowd.crash().proof()))
+        .toList();
+  }
+
+  private record PendingCrowd(CrashedCluster.Crash crash, long untilNs) {}
+}

@@ -1,0 +1,120 @@
+package io.rvi.bench.internal.trial;
+
+import io.rvi.api.Appended;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The offsets at which a load's records were acknowledged. Thread-safe.
+ *
+ * <p>This runs inside the measurement, so it only stores three numbers per record, in chunks that
+ * are never copied and that the garbage collector need not trace.
+ */
+final class AckedOffsets {
+  static final Comparator<Ack> BY_OFFSET = Comparator.comparingLong(Ack::offset);
+
+  private static final int FIELDS = 3;
+  private static final int CHUNK = 1_024;
+
+  /** A sample consists of blocks of consecutive appends, because one read returns a whole block. */
+  private static final int BLOCK_RECORDS_MAX = 64;
+
+  private static final int BLOCK_BYTES = 64 << 10;
+  private static final int ONE_BLOCK_IN = 16;
+
+  /** A log loses its tail first, so a sample always includes this many of the latest appends. */
+  private static final int TAIL = 64;
+
+  private final boolean isSample;
+  private final int blockRecords;
+  private final long seed;
+  private final AtomicLong sent = new AtomicLong();
+  private final AtomicReferenceArray<@Nullable Skipped> tail = new AtomicReferenceArray<>(TAIL);
+  private final List<long[]> chunks = new ArrayList<>();
+  private int size;
+  private long ended;
+  private long earlierProgress;
+
+  /** An acknowledged record, identified by the stamp in its payload. */
+  record Ack(long offset, long stamp) {}
+
+  private record Skipped(int partition, long stamp, CompletableFuture<Appended> append) {}
+
+  /** Tracks every append, or a seeded sample that includes the first and the last ones. */
+  AckedOffsets(boolean isSample, int recordBytes, long seed) {
+    this.isSample = isSample;
+    this.blockRecords =
+        Math.max(1, Math.min(BLOCK_RECORDS_MAX, BLOCK_BYTES / Math.max(1, recordBytes)));
+    this.seed = seed;
+  }
+
+  /** Returns a future that completes like {@code append}, once its outcome is noted. */
+  CompletableFuture<Appended> track(int partition, long stamp, CompletableFuture<Appended> append) {
+    long number = sent.getAndIncrement();
+    if (isSample && !isSampled(number / blockRecords)) {
+      tail.lazySet((int) (number % TAIL), new Skipped(partition, stamp, append));
+      return append;
+    }
+    return append.whenComplete((appended, error) -> add(partition, stamp, appended));
+  }
+
+  private boolean isSampled(long block) {
+    return block == 0 || new SplittableRandom(seed + block).nextInt(ONE_BLOCK_IN) == 0;
+  }
+
+  private synchronized void add(int partition, long stamp, @Nullable Appended appended) {
+    ended++;
+    if (appended == null) {
+      return;
+    }
+    int at = size % CHUNK * FIELDS;
+    if (at == 0) {
+      chunks.add(new long[CHUNK * FIELDS]);
+    }
+    long[] chunk = chunks.get(size / CHUNK);
+    chunk[at] = partition;
+    chunk[at + 1] = appended.offset();
+    chunk[at + 2] = stamp;
+    size++;
+  }
+
+  /**
+   * Whether appends are waiting and none has ended since the previous call. A sample does not see
+   * every end, so it notices a stall only in a closed loop, which sends when an append has ended.
+   */
+  synchronized boolean isStalled() {
+    long progress = isSample ? sent.get() : ended;
+    boolean isStalled = progress == earlierProgress && (isSample || sent.get() > ended);
+    earlierProgress = progress;
+    return isStalled;
+  }
+
+  /** The acknowledgements of a partition, by offset. */
+  synchronized List<Ack> of(int partition) {
+    List<Ack> acks = new ArrayList<>();
+    for (int i = 0; i < size; i++) {
+      long[] chunk = chunks.get(i / CHUNK);
+      int at = i % CHUNK * FIELDS;
+      if (chunk[at] == partition) {
+        acks.add(new Ack(chunk[at + 1], chunk[at + 2]));
+      }
+    }
+    for (int i = 0; i < TAIL; i++) {
+      Skipped late = tail.get(i);
+      if (late != null
+          && late.partition() == partition
+          && late.append().isDone()
+          && !late.append().isCompletedExceptionally()) {
+        acks.add(new Ack(late.append().join().offset(), late.stamp()));
+      }
+    }
+    acks.sort(BY_OFFSET);
+    return acks;
+  }
+}

@@ -1,0 +1,58 @@
+package io.rvi.bench.internal.trial;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.internal.cell.CellSettings;
+import io.rvi.bench.load.OperationLog;
+import java.time.Duration;
+import java.util.Arrays;
+
+/**
+ * Whether a cluster keeps up with an open loop. One that does not has a backlog and no CPU time to
+ * spare, so a fault would measure the overload and not the recovery.
+ *
+ * @param medianMax the limit of the median response time; the slowest may take three times as long
+ */
+record BacklogCheck(Duration medianMax) {
+  private static final long WINDOW_NS = Duration.ofMillis(500).toNanos();
+  private static final int APPENDS_MIN = 10;
+  private static final Duration MEDIAN_MAX_LEAST = Duration.ofMillis(100);
+  private static final int SLOWEST_FACTOR = 3;
+
+  /** No append may take half of the failure detection time, which would look like a failure. */
+  static BacklogCheck of(Cell cell) {
+    Duration share = CellSettings.failureDetection(cell).dividedBy(2 * SLOWEST_FACTOR);
+    return new BacklogCheck(
+        (share.compareTo(MEDIAN_MAX_LEAST) > 0 ? share : MEDIAN_MAX_LEAST)
+            .plus(CellSettings.linger(cell)));
+  }
+
+  /** Judges the appends of the last half second, and at least the last ten. */
+  boolean isKept(OperationLog operations, long nowNs) {
+    int size = operations.size();
+    int first = size - APPENDS_MIN;
+    if (first < 0 || nowNs < WINDOW_NS) {
+      return false;
+    }
+    while (first > 0 && operations.intendedNs(first - 1) >= nowNs - WINDOW_NS) {
+      first--;
+    }
+    long[] waitedNs = new long[size - first];
+    for (int i = first; i < size; i++) {
+      waitedNs[i - first] =
+          switch (operations.outcome(i)) {
+            case COMMITTED -> operations.responseNs(i);
+            // Still in flight.
+            case TIMED_OUT -> nowNs - operations.intendedNs(i);
+            default -> Long.MAX_VALUE;
+          };
+    }
+    return isKept(waitedNs);
+  }
+
+  /** Judges response times, or the ages of appends in flight. */
+  boolean isKept(long... waitedNs) {
+    long[] sorted = Arrays.stream(waitedNs).sorted().toArray();
+    return sorted[sorted.length / 2] <= medianMax.toNanos()
+        && sorted[sorted.length - 1] <= SLOWEST_FACTOR * medianMax.toNanos();
+  }
+}

@@ -1,0 +1,95 @@
+package io.rvi.bench.internal.trial;
+
+import io.rvi.api.NodeId;
+import io.rvi.api.TopicDescription;
+import io.rvi.api.TopicDescription.Partition;
+import io.rvi.api.TopicDescription.ReplicaState;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Finds replicas that dropped out, from successive descriptions of a topic. Thread-safe.
+ *
+ * <p>The in-sync set alone is not enough: a majority protocol keeps an absent replica as a voter.
+ */
+final class DropoutDetector {
+  /** The log end of a replica that did not respond. */
+  private static final long SILENT = -1;
+
+  private final Duration detection;
+  private final Map<Replica, Suspicion> suspects = new HashMap<>();
+  private final SortedMap<NodeId, Sign> dropouts = new TreeMap<>();
+
+  /** How a dropout showed. */
+  enum Sign {
+    LEFT("left the in-sync set"),
+    UNRESPONSIVE("stopped responding"),
+    STUCK("stopped replicating");
+
+    private final String text;
+
+    Sign(String text) {
+      this.text = text;
+    }
+
+    String text() {
+      return text;
+    }
+  }
+
+  private record Replica(int partition, NodeId node) {}
+
+  private record Suspicion(long logEnd, long sinceNs) {}
+
+  /** A replica may be silent or stand still for less than {@code detection}. */
+  DropoutDetector(Duration detection) {
+    this.detection = detection;
+  }
+
+  /** Takes the next description. */
+  synchronized void observe(TopicDescription topic, long nowNs) {
+    for (Partition partition : topic.partitions()) {
+      partition.replicas().forEach(node -> observe(partition, node, nowNs));
+    }
+  }
+
+  private void observe(Partition partition, NodeId node, long nowNs) {
+    if (partition.leader().isPresent() && !partition.inSync().contains(node)) {
+      dropouts.putIfAbsent(node, Sign.LEFT);
+    }
+    Optional<ReplicaState> state =
+        partition.replicaStates().stream().filter(one -> one.node().equals(node)).findAny();
+    long logEnd = state.map(ReplicaState::logEnd).orElse(SILENT);
+    Replica replica = new Replica(partition.partition(), node);
+    Suspicion earlier = suspects.get(replica);
+    if (logEnd >= partition.highWatermark()) {
+      suspects.remove(replica);
+    } else if (earlier == null || earlier.logEnd() != logEnd) {
+      // One late response, or lag while making progress, is normal on a busy machine.
+      suspects.put(replica, new Suspicion(logEnd, nowNs));
+    } else if (nowNs - earlier.sinceNs() >= detection.toNanos()) {
+      // Some clients remember one late response and omit the node from the next descriptions too.
+      dropouts.putIfAbsent(node, logEnd == SILENT ? Sign.UNRESPONSIVE : Sign.STUCK);
+    }
+  }
+
+  /** Whether a replica missed the latest description, so that further ones must decide. */
+  synchronized boolean awaitsResponse() {
+    return dropouts.isEmpty()
+        && suspects.values().stream().anyMatch(suspicion -> suspicion.logEnd() == SILENT);
+  }
+
+  /** Whether a dropout was found, or no replica is suspected of one. */
+  synchronized boolean isDecided() {
+    return !dropouts.isEmpty() || suspects.isEmpty();
+  }
+
+  /** Every node that has dropped out, even if it has returned since. */
+  synchronized SortedMap<NodeId, Sign> dropouts() {
+    return new TreeMap<>(dropouts);
+  }
+}

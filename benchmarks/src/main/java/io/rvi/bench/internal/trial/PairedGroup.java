@@ -1,0 +1,116 @@
+package io.rvi.bench.internal.trial;
+
+import io.rvi.bench.experiment.TrialException;
+import io.rvi.spi.StartException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+
+/**
+ * Clusters and baselines that are alive at the same time and work in turn, so that the host's
+ * changing speed meets them all. A member that fails is closed, and the others go on.
+ */
+public final class PairedGroup<T extends PairedGroup.Member> {
+  private final List<T> members;
+  private final Random order;
+  private final Set<T> closed = new HashSet<>();
+  private final Map<T, String> failures = new HashMap<>();
+
+  /** Something that holds processes or connections. */
+  public interface Member {
+    /** Releases whatever was started, which may be nothing. Called exactly once. */
+    void close() throws StartException, TrialException, IOException, InterruptedException;
+  }
+
+  /** What one member does. */
+  @FunctionalInterface
+  public interface Action<T> {
+    /** An exception fails that member alone. */
+    void on(T member) throws StartException, TrialException, IOException, InterruptedException;
+  }
+
+  /** What is done with a set. */
+  @FunctionalInterface
+  public interface Script<T extends Member> {
+    /** Runs in the calling thread. */
+    void run(PairedGroup<T> set) throws InterruptedException;
+  }
+
+  private PairedGroup(List<T> members, Random order) {
+    this.members = List.copyOf(members);
+    this.order = order;
+  }
+
+  /** Runs a script and closes every member. Returns why each of those that failed did. */
+  public static <T extends Member> Map<T, String> run(
+      List<T> members, Random order, Script<T> script) throws InterruptedException {
+    PairedGroup<T> set = new PairedGroup<>(members, order);
+    try {
+      script.run(set);
+    } finally {
+      for (T member : members) {
+        set.close(member);
+      }
+    }
+    return set.failures;
+  }
+
+  /** Runs sets one after another, each with the script for its number. Returns all failures. */
+  public static <T extends Member> Map<T, String> runInTurn(
+      List<List<T>> sets, Random order, IntFunction<Script<T>> scripts)
+      throws InterruptedException {
+    Map<T, String> failures = new HashMap<>();
+    for (int number = 0; number < sets.size(); number++) {
+      failures.putAll(run(sets.get(number), order, scripts.apply(number)));
+    }
+    return failures;
+  }
+
+  /** Each member that has not failed, in the given order. */
+  public void each(Action<T> action) throws InterruptedException {
+    for (T member : members) {
+      attempt(member, () -> action.on(member));
+    }
+  }
+
+  /** Each member that has not failed, in a new random order. */
+  public void shuffled(Action<T> action) throws InterruptedException {
+    inRounds(1, member -> List.of(() -> action.on(member)));
+  }
+
+  /** Each round gives every load of every member one turn, in a new random order. */
+  public void inRounds(int rounds, Function<T, List<StepWork>> loads) throws InterruptedException {
+    List<Map.Entry<T, StepWork>> turns = new ArrayList<>();
+    members.forEach(
+        member -> loads.apply(member).forEach(load -> turns.add(Map.entry(member, load))));
+    for (int round = 0; round < rounds; round++) {
+      Collections.shuffle(turns, order);
+      for (Map.Entry<T, StepWork> turn : turns) {
+        attempt(turn.getKey(), turn.getValue());
+      }
+    }
+  }
+
+  private void attempt(T member, StepWork work) throws InterruptedException {
+    String failure = closed.contains(member) ? null : StepWork.failure(work);
+    if (failure != null) {
+      failures.put(member, failure);
+      close(member);
+    }
+  }
+
+  private void close(T member) throws InterruptedException {
+    String failure = closed.add(member) ? StepWork.failure(member::close) : null;
+    if (failure != null) {
+      failures.putIfAbsent(member, failure);
+    }
+  }
+}

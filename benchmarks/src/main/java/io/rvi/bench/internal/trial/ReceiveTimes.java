@@ -1,0 +1,59 @@
+package io.rvi.bench.internal.trial;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.OptionalLong;
+
+/**
+ * When consumers received the records of one round. A record carries its round and index, because
+ * it can reach its consumer before the producer learns its offset, or although it never does.
+ */
+final class ReceiveTimes {
+  /** For loads that are not timed end to end. */
+  static final ReceiveTimes NONE = new ReceiveTimes(0);
+
+  private static final long NOT_RECEIVED = Long.MIN_VALUE;
+
+  private final int round;
+  private long[] receivedNs = {};
+
+  private ReceiveTimes(int round) {
+    this.round = round;
+  }
+
+  /** Those of the following round. */
+  ReceiveTimes next() {
+    return new ReceiveTimes(round + 1);
+  }
+
+  /** The first eight bytes of a record, which name this round and an index in it. */
+  long stamp(long index) {
+    return ((long) round << Integer.SIZE) | Integer.toUnsignedLong((int) index);
+  }
+
+  /** Notes a record's first receipt. Records of other rounds are ignored. */
+  void received(byte[] payload, long nowNs) {
+    ByteBuffer stamp = ByteBuffer.wrap(payload);
+    if (round != NONE.round && stamp.getInt() == round) {
+      put(stamp.getInt(), nowNs);
+    }
+  }
+
+  private synchronized void put(int index, long nowNs) {
+    int length = receivedNs.length;
+    if (index >= length) {
+      receivedNs = Arrays.copyOf(receivedNs, 2 * (index + 1));
+      Arrays.fill(receivedNs, length, receivedNs.length, NOT_RECEIVED);
+    }
+    if (receivedNs[index] == NOT_RECEIVED) {
+      receivedNs[index] = nowNs;
+    }
+  }
+
+  /** {@link System#nanoTime} when a record was received; empty if it was not. */
+  synchronized OptionalLong of(int index) {
+    return index < receivedNs.length && receivedNs[index] != NOT_RECEIVED
+        ? OptionalLong.of(receivedNs[index])
+        : OptionalLong.empty();
+  }
+}

@@ -1,0 +1,98 @@
+package io.rvi.bench.internal.trial;
+
+import io.rvi.api.Consistency;
+import io.rvi.api.LogClient;
+import io.rvi.api.ReplicatedLog;
+import io.rvi.bench.experiment.TrialException;
+import io.rvi.bench.experiment.Workload;
+import io.rvi.bench.lab.Cluster;
+import io.rvi.bench.load.Operation;
+import io.rvi.bench.load.Tail;
+import io.rvi.spi.StartException;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+
+/** The operations of a {@link Workload} on one topic, and the clients that they need. */
+record WorkloadOperations(Operation operation, Runnable end) implements Operation, AutoCloseable {
+  /** Records to read from, where a log has fewer. */
+  private static final int FILLED = 1_000;
+
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+  /**
+   * Prepares operations.
+   *
+   * @throws StartException when a consumer cannot be connected
+   * @throws TrialException when the log cannot be read or filled
+   */
+  static WorkloadOperations of(Workload.Kind kind, Cluster cluster, TopicClients clients)
+      throws StartException, TrialException, InterruptedException {
+    ReplicatedLog log = clients.partitions().get(0);
+    return switch (kind) {
+      case APPEND -> new WorkloadOperations(clients::append, () -> {});
+      case VISIBLE -> visible(cluster, log, clients);
+      case READ -> reads(log, clients);
+    };
+  }
+
+  /** Each operation starts so many appends at once, and ends when all have ended. */
+  static WorkloadOperations groups(int size, TopicClients clients) {
+    return new WorkloadOperations(
+        index -> {
+          CompletableFuture<?>[] appends = new CompletableFuture<?>[size];
+          Arrays.setAll(appends, i -> clients.append(index * size + i));
+          return CompletableFuture.allOf(appends);
+        },
+        () -> {});
+  }
+
+  /** The consumer has a client of its own, as one on another machine would. */
+  private static WorkloadOperations visible(
+      Cluster cluster, ReplicatedLog log, TopicClients clients)
+      throws StartException, TrialException, InterruptedException {
+    LogClient consumer = cluster.connect("consumer", Map.of());
+    try {
+      Tail tail = new Tail(consumer.open(log.topic(), log.partition()), records(log));
+      return new WorkloadOperations(
+          index ->
+              clients.appendToFirst(index).thenCompose(appended -> tail.read(appended.offset())),
+          () -> {
+            tail.close();
+            consumer.close();
+          });
+    } catch (TrialException | InterruptedException | RuntimeException e) {
+      consumer.close();
+      throw e;
+    }
+  }
+
+  private static WorkloadOperations reads(ReplicatedLog log, TopicClients clients)
+      throws TrialException, InterruptedException {
+    for (long i = records(log); i < FILLED; i++) {
+      var unused = BoundedWait.result(log.append(clients.stamped(i)), PATIENCE, "filling the log");
+    }
+    long records = records(log);
+    SplittableRandom random = new SplittableRandom(records);
+    // A bound of one byte is one record; only the sender draws.
+    return new WorkloadOperations(
+        index -> log.read(random.nextLong(records), 1, Consistency.COMMITTED), () -> {});
+  }
+
+  private static long records(ReplicatedLog log) throws TrialException, InterruptedException {
+    return BoundedWait.result(
+        log.highWatermark(Consistency.COMMITTED), PATIENCE, "asking for the log's end");
+  }
+
+  @Override
+  public CompletableFuture<?> start(long index) {
+    return operation.start(index);
+  }
+
+  @Override
+  public void close() {
+    end.run();
+  }
+}

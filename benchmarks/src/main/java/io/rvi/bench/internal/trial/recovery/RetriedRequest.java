@@ -1,0 +1,36 @@
+package io.rvi.bench.internal.trial.recovery;
+
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** A request that is sent again whenever a poll finds that it has failed. For one thread. */
+public final class RetriedRequest {
+  private static final Duration BETWEEN_ATTEMPTS = Duration.ofMillis(50);
+
+  private final Supplier<CompletableFuture<?>> request;
+  private @Nullable CompletableFuture<Long> attempt;
+  private long sentNs;
+
+  /** Sends nothing before the first poll. */
+  public RetriedRequest(Supplier<CompletableFuture<?>> request) {
+    this.request = request;
+  }
+
+  /** Polls without blocking. */
+  public boolean hasSucceeded() {
+    boolean mayRetry = System.nanoTime() - sentNs >= BETWEEN_ATTEMPTS.toNanos();
+    if (attempt == null || (attempt.isCompletedExceptionally() && mayRetry)) {
+      sentNs = System.nanoTime();
+      attempt = request.get().thenApply(response -> System.nanoTime());
+    }
+    return attempt.isDone() && !attempt.isCompletedExceptionally();
+  }
+
+  /** When it succeeded, by {@link System#nanoTime}. */
+  public long succeededNs() {
+    return Objects.requireNonNull(attempt).join();
+  }
+}

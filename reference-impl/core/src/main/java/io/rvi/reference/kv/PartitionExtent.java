@@ -1,0 +1,27 @@
+package io.rvi.reference.kv;
+
+import java.nio.ByteBuffer;
+import java.util.Optional;
+
+/**
+ * The extent of a partition. It is written once per batch, so its key's version is {@code
+ * end.index()}.
+ *
+ * @param deleted the number of batches deleted so far; it can trail {@code start}
+ */
+record PartitionExtent(long deleted, Position start, Position end) {
+  /** A partition has no head until its first batch. */
+  static PartitionExtent decode(Optional<byte[]> value) {
+    return value
+        .map(ByteBuffer::wrap)
+        .map(from -> new PartitionExtent(from.getLong(), Position.read(from), Position.read(from)))
+        .orElse(new PartitionExtent(0, Position.ZERO, Position.ZERO));
+  }
+
+  byte[] encode() {
+    ByteBuffer to = ByteBuffer.allocate(Long.BYTES + 2 * Position.BYTES).putLong(deleted);
+    start.write(to);
+    end.write(to);
+    return to.array();
+  }
+}
