@@ -63,7 +63,6 @@ public final class FaultTrial {
   /**
    * Runs it on a fresh cluster, which is gone when this returns.
    *
-   * @param lab where
    * @throws StartException when the cluster does not start, or a fault of the plan is not available
    *     on it
    * @throws IOException when the history cannot be written

@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * What an id names.
  *
- * @param bundle the bundle
  * @param figure the figure of it, or null for the whole bundle
  */
 record ResolvedId(Bundle bundle, @Nullable CitedFigure figure) {

@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record ConfigSources(
     @Nullable Path file, Map<String, String> environment, List<String> properties) {
-  /** Copies the collections. */
   public ConfigSources {
     environment = Map.copyOf(environment);
     properties = List.copyOf(properties);

@@ -53,7 +53,6 @@ public record ExperimentChoice(
    */
   public record Durability(
       int trials, List<Integer> replicas, List<Flush> flushes, List<String> events) {
-    /** Copies the lists. */
     public Durability {
       replicas = List.copyOf(replicas);
       flushes = List.copyOf(flushes);
@@ -78,7 +77,6 @@ public record ExperimentChoice(
       Duration time,
       List<Integer> replicas,
       Duration linkCut) {
-    /** Copies the lists. */
     public Slow {
       delays = List.copyOf(delays);
       followers = List.copyOf(followers);
@@ -97,7 +95,6 @@ public record ExperimentChoice(
    */
   public record Rate(
       List<Integer> rates, Duration time, Duration latencyMax, int steps, List<Integer> replicas) {
-    /** Copies the lists. */
     public Rate {
       rates = List.copyOf(rates);
       replicas = List.copyOf(replicas);
@@ -111,7 +108,6 @@ public record ExperimentChoice(
    * @param repetitions fresh clusters of each; 0 for as many as of any cell
    */
   public record Latency(List<Integer> replicas, int repetitions) {
-    /** Copies the list. */
     public Latency {
       replicas = List.copyOf(replicas);
     }
@@ -127,7 +123,6 @@ public record ExperimentChoice(
     }
   }
 
-  /** Copies the lists. */
   public ExperimentChoice {
     kinds = List.copyOf(kinds);
     minInSync = List.copyOf(minInSync);

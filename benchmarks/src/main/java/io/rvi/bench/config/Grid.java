@@ -17,7 +17,6 @@ public record Grid(
     List<Integer> replicas,
     List<Flush> flushes,
     List<Integer> furtherFlushReplicas) {
-  /** Copies the lists. */
   public Grid {
     backends = List.copyOf(backends);
     replicas = List.copyOf(replicas);

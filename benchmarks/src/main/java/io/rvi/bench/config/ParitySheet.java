@@ -40,7 +40,6 @@ import java.util.stream.Collectors;
 public record ParitySheet(List<Row> rows) {
   private static final String NOT_STATED = "not stated";
 
-  /** Copies the list. */
   public ParitySheet {
     rows = List.copyOf(rows);
   }
@@ -48,13 +47,11 @@ public record ParitySheet(List<Row> rows) {
   /**
    * One item.
    *
-   * @param key its name
    * @param values effective text by backend
    * @param isInherent whether backends may differ in it by their nature, or a product cannot match
    *     it
    */
   public record Row(String key, Map<String, String> values, boolean isInherent) {
-    /** Copies the map. */
     public Row {
       values = Collections.unmodifiableMap(new TreeMap<>(values));
     }

@@ -117,7 +117,6 @@ public record ScenarioFile(
 
   private static final List<Setting<?>> KEYS = keys();
 
-  /** Copies the collections. */
   public ScenarioFile {
     replicas = List.copyOf(replicas);
     effective = Map.copyOf(effective);

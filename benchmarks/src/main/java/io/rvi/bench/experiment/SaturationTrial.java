@@ -54,7 +54,6 @@ public final class SaturationTrial {
    *
    * @param batchRecords records whose bytes a payload of the floor has
    * @param floorBefore the floor, measured before the cell
-   * @param cell the cell
    * @param floorAfter the floor, measured after the cell
    */
   public record Result(int batchRecords, double floorBefore, double cell, double floorAfter) {

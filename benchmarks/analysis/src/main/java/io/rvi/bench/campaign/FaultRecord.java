@@ -19,7 +19,6 @@ public record FaultRecord(
     List<FaultOutcome.Event> events,
     @Nullable String voidBecause,
     @Nullable String failure) {
-  /** Copies the list. */
   public FaultRecord {
     events = List.copyOf(events);
   }

@@ -20,7 +20,6 @@ public record FaultTrialPlan(
     Duration length,
     int ratePerSecond,
     int recordBytes) {
-  /** Checks the ranges. */
   public FaultTrialPlan {
     if (ratePerSecond < 1 || ratePerSecond > 100_000) {
       throw new IllegalArgumentException("a rate is 1 to 100000 a second, not " + ratePerSecond);

@@ -44,7 +44,6 @@ public record AckAudit(
     this(acked, lost, unavailable, duplicated, unknownFound, violations, lines, null);
   }
 
-  /** Copies the collections. */
   public AckAudit {
     violations = Map.copyOf(violations);
     lines = List.copyOf(lines);

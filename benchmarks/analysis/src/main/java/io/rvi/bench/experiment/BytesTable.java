@@ -10,7 +10,6 @@ import java.util.List;
  */
 public record BytesTable(List<Row> rows) {
 
-  /** Copies the list. */
   public BytesTable {
     rows = List.copyOf(rows);
   }
@@ -18,7 +17,6 @@ public record BytesTable(List<Row> rows) {
   /**
    * One cell.
    *
-   * @param cell its name
    * @param replicas copies that it keeps, and one more than its leader sends
    * @param stored bytes on all disks for a byte of payload
    * @param sent bytes between nodes for a byte of payload

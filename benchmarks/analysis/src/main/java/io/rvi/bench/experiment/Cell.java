@@ -104,7 +104,6 @@ public record Cell(
         declared(backend, settings));
   }
 
-  /** Copies the map and checks the ranges. */
   public Cell {
     if (declaration == null) {
       // Plans stored before rules version 3 have none, and were judged by this rule.

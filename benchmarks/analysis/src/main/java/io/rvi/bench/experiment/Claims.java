@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
  * @param claims all of them, by id
  */
 public record Claims(List<Claim> claims) {
-  /** Copies the list. */
   public Claims {
     claims = List.copyOf(claims);
   }
@@ -57,7 +56,6 @@ public record Claims(List<Claim> claims) {
       List<String> data,
       @Nullable Part direction,
       @Nullable Part size) {
-    /** Copies the list. */
     public Claim {
       data = List.copyOf(data);
     }

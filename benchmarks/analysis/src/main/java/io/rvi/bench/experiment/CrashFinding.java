@@ -37,7 +37,6 @@ public record CrashFinding(
     @Nullable Double ratePerSecond,
     @Nullable String undecided,
     @Nullable List<CrashFinding> earlier) {
-  /** Copies the lists. */
   public CrashFinding {
     kills = List.copyOf(kills);
     crowds = crowds == null ? null : List.copyOf(crowds);
@@ -109,7 +108,6 @@ public record CrashFinding(
   /**
    * Replicas killed at once.
    *
-   * @param nodes which
    * @param leader whether the leader was among them
    * @param atMs when, after the begin of the load
    * @param resumed whether an append sent after it was committed in time
@@ -124,7 +122,6 @@ public record CrashFinding(
       boolean resumed,
       @Nullable Long outageNs,
       String proof) {
-    /** Copies the list. */
     public Crowd {
       nodes = List.copyOf(nodes);
     }
@@ -142,7 +139,6 @@ public record CrashFinding(
   /**
    * One replica killed.
    *
-   * @param node which
    * @param leader whether it led the partition
    * @param downAfter replicas down from then on
    * @param atMs when, after the begin of the load

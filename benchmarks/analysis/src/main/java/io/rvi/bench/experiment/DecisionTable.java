@@ -23,7 +23,6 @@ public record DecisionTable(String stamp, List<String> notes, List<Row> rows) {
   /** How a mark begins that names a condition of the cell which was asked for. */
   public static final String LINKS_DELAYED = "LINKS DELAYED";
 
-  /** Copies the lists. */
   public DecisionTable {
     notes = List.copyOf(notes);
     rows = List.copyOf(rows);
@@ -52,7 +51,6 @@ public record DecisionTable(String stamp, List<String> notes, List<Row> rows) {
       Load load,
       Faults faults,
       List<String> marks) {
-    /** Copies the marks. */
     public Row {
       marks = List.copyOf(marks);
     }

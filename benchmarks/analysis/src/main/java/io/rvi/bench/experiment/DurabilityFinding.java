@@ -102,7 +102,6 @@ public record DurabilityFinding(
           null);
     }
 
-    /** Copies the collections. */
     public Trial {
       acknowledging = List.copyOf(acknowledging);
       victims = List.copyOf(victims);

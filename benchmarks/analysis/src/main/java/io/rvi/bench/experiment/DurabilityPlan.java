@@ -31,7 +31,6 @@ public record DurabilityPlan(
     this(cells, events, trials, records, null);
   }
 
-  /** Copies the lists and checks the ranges. */
   public DurabilityPlan {
     cells = List.copyOf(cells);
     events = List.copyOf(events);

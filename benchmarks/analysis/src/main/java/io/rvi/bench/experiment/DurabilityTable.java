@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
  * @param rows by cell, in the plan's order, then by event
  */
 public record DurabilityTable(List<Row> rows) {
-  /** Copies the list. */
   public DurabilityTable {
     rows = List.copyOf(rows);
   }

@@ -67,7 +67,6 @@ public record LoadConditions(
    */
   public record Ticks(long stolen, long busy, long throttledPeriods, @Nullable Double quotaCores) {}
 
-  /** Copies the lists. */
   public LoadConditions {
     jvms = List.copyOf(jvms);
     processors = processors == null ? null : List.copyOf(processors);

@@ -17,8 +17,6 @@ import org.jspecify.annotations.Nullable;
  * @param targetPerSecond rate of the open loop
  * @param achievedPerSecond committed of it
  * @param p50 of the response time, over every intended operation
- * @param p99 likewise
- * @param p999 likewise
  * @param serviceP50Ns median from the actual send, committed operations
  * @param latenessP99Ns how late the sender was; by nearest rank where there are conditions
  * @param counts the open loop's operations by outcome
@@ -75,7 +73,6 @@ public record LoadFinding(
    * @param repeatedRounds for each round that was discarded, the replicas that dropped out of it
    */
   public record Audit(Records records, List<String> dropouts, List<String> repeatedRounds) {
-    /** Copies the lists. */
     public Audit {
       dropouts = List.copyOf(dropouts);
       repeatedRounds = List.copyOf(repeatedRounds);
@@ -92,7 +89,6 @@ public record LoadFinding(
    */
   public record Records(long intact, long lost, long expired, long unread, String detail) {}
 
-  /** Copies the list. */
   public LoadFinding {
     ownNs = ownNs == null ? null : List.copyOf(ownNs);
   }

@@ -21,7 +21,6 @@ public record LoadScope(
     this(cells, repetitions, null);
   }
 
-  /** Copies the list and checks the range. */
   public LoadScope {
     cells = List.copyOf(cells);
     if (repetitions < 1) {

@@ -34,7 +34,6 @@ public record LossFinding(
     List<String> proofs,
     @Nullable Revival leftBehind,
     @Nullable Revival revived) {
-  /** Copies the lists. */
   public LossFinding {
     ackSet = List.copyOf(ackSet);
     cutOff = List.copyOf(cutOff);
@@ -52,7 +51,6 @@ public record LossFinding(
    * @param lostLeast acked records of the second topic that none of them has
    */
   public record Stage(int losses, List<NodeId> read, long lostFull, long lostLeast) {
-    /** Copies the list. */
     public Stage {
       read = List.copyOf(read);
     }
@@ -61,7 +59,6 @@ public record LossFinding(
   /**
    * Some replicas brought back without the others.
    *
-   * @param started which
    * @param losses directories emptied before
    * @param served whether they served the whole log within the time given
    * @param lost acked records of the second topic that a finished scan did not find
@@ -69,7 +66,6 @@ public record LossFinding(
    */
   public record Revival(
       List<NodeId> started, int losses, boolean served, long lost, String complaint) {
-    /** Copies the list. */
     public Revival {
       started = List.copyOf(started);
     }

@@ -25,7 +25,6 @@ public record OutageFinding(
     @Nullable AckAudit audit,
     @Nullable OutcomeCounts counts,
     @Nullable String failure) {
-  /** Copies the list. */
   public OutageFinding {
     trials = List.copyOf(trials);
   }
@@ -33,7 +32,6 @@ public record OutageFinding(
   /**
    * One event.
    *
-   * @param event its class
    * @param what what was done to whom
    * @param proof how it is known that it landed
    * @param voidBecause why the trial does not count; null when it does

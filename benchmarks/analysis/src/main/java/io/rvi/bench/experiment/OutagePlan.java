@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record OutagePlan(
     List<Scope> cells, double ratePerSecond, @Nullable List<OutageEvent> events) {
-  /** Copies the lists. */
   public OutagePlan {
     cells = List.copyOf(cells);
     events = events == null ? null : List.copyOf(events);
@@ -26,14 +25,12 @@ public record OutagePlan(
   /**
    * The trials of a cell.
    *
-   * @param cell which
    * @param clusters fresh clusters, 1 or more; trials are spread over them
    * @param trials of each class of events that applies, 1 or more, on all clusters together; of the
    *     control and of a leader cut off a third
    * @param events those that happen here, of the plan's; null for all of them
    */
   public record Scope(Cell cell, int clusters, int trials, @Nullable List<OutageEvent> events) {
-    /** Copies the list and checks the ranges. */
     public Scope {
       events = events == null ? null : List.copyOf(events);
       if (clusters < 1 || trials < clusters) {

@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record OutageTable(List<Row> rows) {
 
-  /** Copies the list. */
   public OutageTable {
     rows = List.copyOf(rows);
   }

@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
  * @param seed of the order of steps and of every choice in them
  * @param repetitions fresh clusters per cell, 1 or more
  * @param shape how each cell is measured
- * @param cells the cells
  * @param outages outages to measure; null for none
  * @param durability what power losses and unsafe settings take; null for none
  * @param slow what slow followers and a cut link do; null for none
@@ -62,7 +61,6 @@ public record Plan(
   /** One trial of an experiment that has no {@link Step} type of its own. */
   public record Extra(String experiment, Cell cell, int fork) {}
 
-  /** Copies the lists. */
   public Plan {
     cells = List.copyOf(cells);
     steps = List.copyOf(steps);
@@ -133,7 +131,6 @@ public record Plan(
   /**
    * Trials that come after the cells, each kind null for none.
    *
-   * @param outages outages
    * @param durability durability trials, which come last
    * @param slow levels of slowness
    * @param rate rates offered one after the other

@@ -10,7 +10,6 @@ import java.util.List;
  */
 public record ProcessorTable(List<Row> rows) {
 
-  /** Copies the list. */
   public ProcessorTable {
     rows = List.copyOf(rows);
   }
@@ -18,7 +17,6 @@ public record ProcessorTable(List<Row> rows) {
   /**
    * One cell.
    *
-   * @param cell its name
    * @param perSecond the rate that it was loaded at: an idle node takes processor time too, which a
    *     lower rate has fewer operations to spread over
    * @param nodes processor time of all nodes for an operation

@@ -15,16 +15,13 @@ public interface Progress {
   /**
    * A step begins.
    *
-   * @param step which
    * @param number from 1
-   * @param of how many
    */
   void began(Step step, int number, int of);
 
   /**
    * A step has ended, well or not.
    *
-   * @param step which
    * @param summary its main figures or its failure, in one line
    */
   void ended(Step step, String summary);

@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  * @param failure why rungs are missing; null when the climb came to its end
  */
 public record RateFinding(String cell, int fork, List<Rung> rungs, @Nullable String failure) {
-  /** Copies the list. */
   public RateFinding {
     rungs = List.copyOf(rungs);
   }

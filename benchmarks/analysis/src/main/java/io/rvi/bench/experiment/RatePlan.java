@@ -8,7 +8,6 @@ import java.util.List;
  * Rates offered to one cluster after the other, on each from the lowest up: latency against offered
  * rate, and the highest rate that is sustained.
  *
- * @param cells where
  * @param ladder appends a second, ascending; the climb ends with the first one that is missed
  * @param length of the load at each rate; its first third does not count
  * @param warmUp the least length of the warm-up before each rate
@@ -30,7 +29,6 @@ public record RatePlan(
   /** One part in so many of a load does not count. */
   private static final int UNCOUNTED_PART = 3;
 
-  /** Copies the lists and checks the ranges. */
   public RatePlan {
     cells = List.copyOf(cells);
     ladder = List.copyOf(ladder);

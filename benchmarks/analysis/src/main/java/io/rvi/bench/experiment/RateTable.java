@@ -18,7 +18,6 @@ import java.util.TreeMap;
  */
 public record RateTable(double latencyMaxMs, List<Row> rows, List<Sustained> sustained) {
 
-  /** Copies the lists. */
   public RateTable {
     rows = List.copyOf(rows);
     sustained = List.copyOf(sustained);
@@ -37,7 +36,6 @@ public record RateTable(double latencyMaxMs, List<Row> rows, List<Sustained> sus
    * @param achieved appends a second that were acknowledged
    * @param p50 of the response time; none where a cluster missed the rate
    * @param p99 likewise, and none where the appends do not carry it
-   * @param p999 likewise
    * @param latenessP99 how late the sender was
    * @param outcomes appends by outcome, of all clusters
    * @param marks what went on besides
@@ -84,7 +82,6 @@ public record RateTable(double latencyMaxMs, List<Row> rows, List<Sustained> sus
    * @param marks what went on besides, over all loads
    */
   public record Sustained(String cell, Figure rate, Figure next, List<String> marks) {
-    /** Copies the list. */
     public Sustained {
       marks = List.copyOf(marks);
     }

@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record Slices(
     int set, List<Slice> each, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Cpu cpu) {
-  /** Copies the list. */
   public Slices {
     each = List.copyOf(each);
   }
@@ -27,7 +26,6 @@ public record Slices(
    *     half as large again
    */
   public record Slice(long operations, long p50Ns, List<Long> slowestNs) {
-    /** Copies the list. */
     public Slice {
       slowestNs = List.copyOf(slowestNs);
     }

@@ -31,7 +31,6 @@ public record SlowFinding(
     @Nullable OutcomeCounts counts,
     @Nullable String failure,
     @Nullable WarmUpCurve warmUp) {
-  /** Copies the list. */
   public SlowFinding {
     levels = List.copyOf(levels);
   }
@@ -62,7 +61,6 @@ public record SlowFinding(
   /**
    * One level.
    *
-   * @param level which
    * @param what what was done to whom
    * @param proof how it is known that it landed
    * @param voidBecause why it does not count; null when it does
@@ -114,12 +112,10 @@ public record SlowFinding(
   /**
    * Appends that were meant to start in a time.
    *
-   * @param intended how many
    * @param acked how many of them were acknowledged, ever
    * @param ackedWithin acknowledgements that came in that time, whenever they were meant to start
    * @param p50Ns the response time at that quantile of all intended ones; null where it lies among
    *     those that were not acknowledged
-   * @param p99Ns likewise
    */
   public record Window(
       long intended, long acked, long ackedWithin, @Nullable Long p50Ns, @Nullable Long p99Ns) {}

@@ -21,7 +21,6 @@ public record SlowLevel(Kind kind, long millis, int followers) {
     LINK_CUT
   }
 
-  /** Checks the ranges. */
   public SlowLevel {
     if (millis < 1 || followers < 1) {
       throw new IllegalArgumentException(

@@ -16,7 +16,6 @@ import java.util.List;
  */
 public record SlowPlan(
     List<Cell> cells, List<SlowLevel> levels, Duration length, int clusters, double ratePerSecond) {
-  /** Copies the lists and checks the ranges. */
   public SlowPlan {
     cells = List.copyOf(cells);
     levels = List.copyOf(levels);

@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record SlowTable(List<Row> rows) {
 
-  /** Copies the list. */
   public SlowTable {
     rows = List.copyOf(rows);
   }
@@ -22,7 +21,6 @@ public record SlowTable(List<Row> rows) {
    * start of an append to its acknowledgement.
    *
    * @param cell the cell's name
-   * @param level which
    * @param trials that count
    * @param voids that do not
    * @param addedRoundTripMs what a round trip to a slow follower takes more, by injection

@@ -17,7 +17,6 @@ public sealed interface Step {
   /**
    * Measure a cell on a fresh cluster.
    *
-   * @param cell which
    * @param fork repetition, from 0
    */
   record CellStep(Cell cell, int fork) implements Step {
@@ -41,7 +40,6 @@ public sealed interface Step {
    * @param cells all of them, {@code cell} first
    */
   record LoadStep(Cell cell, int fork, List<Cell> cells) implements Step {
-    /** Copies the list. */
     public LoadStep {
       cells = List.copyOf(cells);
     }
@@ -61,12 +59,10 @@ public sealed interface Step {
   /**
    * Measure outages on a fresh cluster.
    *
-   * @param cell which
    * @param fork which of the cell's clusters, from 0
    * @param events one after the other
    */
   record OutageStep(Cell cell, int fork, List<OutageEvent> events) implements Step {
-    /** Copies the list. */
     public OutageStep {
       events = List.copyOf(events);
     }
@@ -85,7 +81,6 @@ public sealed interface Step {
   /**
    * Take power from replicas, or try an unsafe setting, on a fresh cluster.
    *
-   * @param cell which
    * @param event what happens
    * @param fork which trial of it, from 0
    */
@@ -109,12 +104,10 @@ public sealed interface Step {
   /**
    * Make something slow or cut a link, while nothing dies, on a fresh cluster.
    *
-   * @param cell which
    * @param fork which of the cell's clusters, from 0
    * @param levels one after the other
    */
   record SlowStep(Cell cell, int fork, List<SlowLevel> levels) implements Step {
-    /** Copies the list. */
     public SlowStep {
       levels = List.copyOf(levels);
     }
@@ -138,7 +131,6 @@ public sealed interface Step {
   /**
    * Offer rates to a fresh cluster, one after the other.
    *
-   * @param cell which
    * @param fork which of the cell's clusters, from 0
    */
   record RateStep(Cell cell, int fork) implements Step {
@@ -161,7 +153,6 @@ public sealed interface Step {
   /**
    * Measure a floor, while no cluster runs.
    *
-   * @param spec which
    * @param fork repetition, from 0
    */
   record FloorStep(FloorSpec spec, int fork) implements Step {

@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
  * @param rows one for each cell with crashes, in the plan's order
  */
 public record ToleranceTable(List<Row> rows) {
-  /** Copies the list. */
   public ToleranceTable {
     rows = List.copyOf(rows);
   }
@@ -18,7 +17,6 @@ public record ToleranceTable(List<Row> rows) {
   /**
    * One cell.
    *
-   * @param cell its name
    * @param backend the backend's name
    * @param replicas n
    * @param minInSync m; 1 where the backend has no such setting

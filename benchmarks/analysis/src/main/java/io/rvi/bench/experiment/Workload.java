@@ -37,7 +37,6 @@ public record Workload(Kind kind, Rhythm rhythm, Layout layout) {
     /** One partition, one producer and no consumer. */
     public static final Layout SINGLE = new Layout(1, 1, 0);
 
-    /** Checks the ranges. */
     public Layout {
       if (partitions < 1 || producers < 1 || consumers < 0 || consumers > partitions) {
         throw new IllegalArgumentException(

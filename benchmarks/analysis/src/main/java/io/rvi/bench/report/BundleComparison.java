@@ -32,7 +32,6 @@ public record BundleComparison(List<String> differences, List<Row> rows) {
   /** Of the resampling: the same two bundles compare the same each time. */
   private static final long SEED = 1;
 
-  /** Copies the lists. */
   public BundleComparison {
     differences = List.copyOf(differences);
     rows = List.copyOf(rows);
@@ -41,7 +40,6 @@ public record BundleComparison(List<String> differences, List<Row> rows) {
   /**
    * One figure.
    *
-   * @param id which
    * @param a of the first bundle, null where it has none of this id
    * @param b of the second
    * @param comparison the second against the first, over their repetitions; null for a figure that

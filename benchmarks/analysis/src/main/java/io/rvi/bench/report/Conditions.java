@@ -30,7 +30,6 @@ public record Conditions(Standing standing, List<Fact> facts, String command, in
   /** Where a bundle holds its parity sheet. */
   public static final String PARITY_PATH = "config/parity.json";
 
-  /** Copies the list. */
   public Conditions {
     facts = List.copyOf(facts);
   }
@@ -48,14 +47,11 @@ public record Conditions(Standing standing, List<Fact> facts, String command, in
   /**
    * A bundle and what it is good for.
    *
-   * @param id its id
-   * @param digest its digest
    * @param validity what its figures are good for
    * @param reasons why not more
    */
   public record Standing(String id, String digest, Validity validity, List<String> reasons) {
 
-    /** Copies the list. */
     public Standing {
       reasons = List.copyOf(reasons);
     }

@@ -30,7 +30,6 @@ public record Derived(
     List<CitedFigure> figures,
     List<CitedFigure> curves,
     Map<String, String> tables) {
-  /** Copies the collections. */
   public Derived {
     figures = List.copyOf(figures);
     curves = List.copyOf(curves);

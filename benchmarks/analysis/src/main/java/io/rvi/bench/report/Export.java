@@ -53,7 +53,6 @@ public final class Export {
    * Exports.
    *
    * @param bundle a complete one
-   * @param format which
    * @return the files' texts by name; empty where the bundle recorded nothing of the kind
    * @throws BundleException when a raw file cannot be read
    */

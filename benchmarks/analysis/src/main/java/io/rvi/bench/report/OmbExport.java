@@ -39,7 +39,6 @@ final class OmbExport {
   /**
    * What a file is about.
    *
-   * @param workload its name
    * @param driver the backend
    * @param recordBytes payload bytes of a record
    * @param warmUpNs what was meant to start before this is left out

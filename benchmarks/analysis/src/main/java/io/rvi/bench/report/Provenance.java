@@ -20,7 +20,6 @@ import java.util.regex.Pattern;
  */
 public record Provenance(String derived, List<String> raw) {
 
-  /** Copies the list. */
   public Provenance {
     raw = List.copyOf(raw);
   }

@@ -13,8 +13,6 @@ import java.util.stream.Stream;
  * One file of a bundle as it lies on disk.
  *
  * @param path relative to the bundle, with slashes on every system
- * @param bytes its length
- * @param sha256 its digest
  */
 record BundleFile(String path, long bytes, String sha256) {
   /** Whether the bundle digest covers it. */

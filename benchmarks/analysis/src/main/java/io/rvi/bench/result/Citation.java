@@ -45,7 +45,6 @@ public record Citation(Bundle bundle) {
    * Cites one figure of the bundle.
    *
    * @param style in which form
-   * @param figure which
    * @throws BundleException when the bundle is incomplete
    */
   public String of(Style style, CitedFigure figure) throws BundleException {

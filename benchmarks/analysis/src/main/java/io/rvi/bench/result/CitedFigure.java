@@ -71,9 +71,7 @@ public record CitedFigure(
   /**
    * A figure as measured once, without an interval.
    *
-   * @param id which
    * @param value finite
-   * @param unit its unit
    */
   public static CitedFigure of(FigureId id, double value, String unit) {
     return new CitedFigure(id, value, null, null, false, 1, unit, "");
@@ -82,8 +80,6 @@ public record CitedFigure(
   /**
    * A figure that could not be had.
    *
-   * @param id which
-   * @param unit its unit
    * @param reason why not; not empty
    */
   public static CitedFigure missing(FigureId id, String unit, String reason) {

@@ -16,7 +16,6 @@ public record FigureId(String experiment, String cell, String metric) {
   private static final Pattern FORM =
       Pattern.compile("(" + PART + ")/(" + PART + ")/(" + PART + ")");
 
-  /** Checks each part. */
   public FigureId {
     if (!FORM.matcher(experiment + "/" + cell + "/" + metric).matches()) {
       throw new IllegalArgumentException(
@@ -33,7 +32,6 @@ public record FigureId(String experiment, String cell, String metric) {
   /**
    * Parses {@code experiment/cell/metric}.
    *
-   * @param text the text
    * @throws IllegalArgumentException naming the text when it is not of that form
    */
   public static FigureId parse(String text) {

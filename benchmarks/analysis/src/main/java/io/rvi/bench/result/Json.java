@@ -60,7 +60,6 @@ public final class Json {
   /**
    * Reads a text strictly: one value, no name twice, nothing after it.
    *
-   * @param text the JSON
    * @throws IllegalArgumentException naming the line when it is not that
    */
   public static JsonNode parse(String text) {

@@ -16,7 +16,6 @@ public record ResultId(String bundle, FigureId figure) {
 
   private static final Pattern FORM = Pattern.compile("rvi:([0-9a-f]{" + HEX_DIGITS + "})#(.+)");
 
-  /** Checks the form. */
   public ResultId {
     if (!bundle.matches("[0-9a-f]{" + HEX_DIGITS + "}")) {
       throw new IllegalArgumentException(
@@ -27,7 +26,6 @@ public record ResultId(String bundle, FigureId figure) {
   /**
    * Parses {@code rvi:<12 hex>#experiment/cell/metric}.
    *
-   * @param text the text
    * @throws IllegalArgumentException naming the text when it is not of that form
    */
   public static ResultId parse(String text) {

@@ -21,7 +21,6 @@ public final class Sha256 {
   /**
    * The digest of a file's bytes.
    *
-   * @param file which
    * @throws IOException when it cannot be read
    */
   public static String of(Path file) throws IOException {

@@ -16,7 +16,6 @@ public sealed interface HistoryEvent {
    * @param replicas the names of the replicas, as offline scans give them
    */
   record Begun(String log, List<String> replicas) implements HistoryEvent {
-    /** Copies the list. */
     public Begun {
       replicas = List.copyOf(replicas);
     }
@@ -31,7 +30,6 @@ public sealed interface HistoryEvent {
    * @param intendedNs when it was due
    * @param sentNs when it was sent
    * @param endedNs when it ended; {@link #NEVER_NS} if it had not when the history was closed
-   * @param outcome how
    * @param offset where it was acknowledged; -1 unless committed
    */
   record Append(
@@ -48,7 +46,6 @@ public sealed interface HistoryEvent {
   /**
    * A record that somebody saw.
    *
-   * @param offset where
    * @param producer who appended it; -1 if it does not say, or is damaged
    * @param sequence as which of its appends
    * @param hash of the payload
@@ -73,7 +70,6 @@ public sealed interface HistoryEvent {
       long highWatermark,
       List<Observed> records)
       implements HistoryEvent {
-    /** Copies the list. */
     public Read {
       records = List.copyOf(records);
     }
@@ -82,7 +78,6 @@ public sealed interface HistoryEvent {
   /**
    * A read that failed.
    *
-   * @param reader who
    * @param sentNs when it was sent
    * @param endedNs when it failed
    * @param code why
@@ -106,7 +101,6 @@ public sealed interface HistoryEvent {
    * @param source who reads or, for an offline one, the replica's name
    * @param highWatermark below it records are known to be committed: for a live scan its goal, for
    *     an offline one what the replica had noted
-   * @param startedNs when
    */
   record ScanBegun(int scan, ScanKind kind, String source, long highWatermark, long startedNs)
       implements HistoryEvent {}
@@ -114,11 +108,9 @@ public sealed interface HistoryEvent {
   /**
    * The next records of a scan.
    *
-   * @param scan its number
    * @param records in the order read
    */
   record Scanned(int scan, List<Observed> records) implements HistoryEvent {
-    /** Copies the list. */
     public Scanned {
       records = List.copyOf(records);
     }
@@ -127,7 +119,6 @@ public sealed interface HistoryEvent {
   /**
    * A scan ended.
    *
-   * @param scan its number
    * @param complaint empty when it read all there is, else what stopped it
    */
   record ScanEnded(int scan, String complaint) implements HistoryEvent {}

@@ -36,7 +36,6 @@ public final class LogScan {
   /**
    * Scans into a history; one of these for each history, as it numbers the scans.
    *
-   * @param history where
    * @param clockNs the clock of the history
    */
   public LogScan(HistoryWriter history, LongSupplier clockNs) {
@@ -47,7 +46,6 @@ public final class LogScan {
   /**
    * Reads what the cluster serves, after the load and once faults have healed.
    *
-   * @param log what
    * @param source who reads, for messages
    * @param consistency the level: linearizable where the backend can
    * @param patience how long all of it may take

@@ -41,8 +41,6 @@ public final class RecordedReader {
    * Reads.
    *
    * @param fromOffset as in {@link ReplicatedLog#read}
-   * @param maxBytes as there
-   * @param consistency as there
    * @return as there; recorded before it completes
    */
   public CompletableFuture<Batch> read(long fromOffset, int maxBytes, Consistency consistency) {

@@ -23,7 +23,6 @@ public record Verdict(
     List<Violation> examples,
     long unavailable,
     List<String> remarks) {
-  /** Copies the collections. */
   public Verdict {
     violations = Map.copyOf(violations);
     examples = List.copyOf(examples);

@@ -28,7 +28,6 @@ final class ClientRoster implements AutoCloseable {
   /**
    * Keeps a new client.
    *
-   * @param client the client
    * @return the same
    */
   LogClient add(LogClient client) {
@@ -61,7 +60,6 @@ final class ClientRoster implements AutoCloseable {
    * Describes a topic.
    *
    * @param client whom to ask
-   * @param topic the topic
    * @return empty when the cluster cannot say
    */
   static Optional<TopicDescription> describe(LogClient client, String topic) {

@@ -25,7 +25,6 @@ final class ClusterNetwork implements AutoCloseable {
    * The wires of a cluster.
    *
    * @param spec the cluster
-   * @param directory its directory
    * @param placement where its servers run
    */
   ClusterNetwork(ClusterSpec spec, Path directory, Placement placement) {
@@ -55,11 +54,7 @@ final class ClusterNetwork implements AutoCloseable {
     return own == null ? party -> placement.of(party).host().takePort() : own::take;
   }
 
-  /**
-   * What the command line of a server begins with.
-   *
-   * @param server its name
-   */
+  /** What the command line of a server begins with. */
   List<String> entering(String server) {
     return namespaces == null ? List.of() : namespaces.entering(server);
   }
@@ -77,7 +72,6 @@ final class ClusterNetwork implements AutoCloseable {
   /**
    * The nodes as one party reaches them; a node reaches itself where it listens.
    *
-   * @param dialer who
    * @param endpoints where nodes listen
    */
   Map<NodeId, Endpoint> view(Party dialer, Map<NodeId, Endpoint> endpoints) throws StartException {
@@ -96,7 +90,6 @@ final class ClusterNetwork implements AutoCloseable {
   /**
    * Hears of a server's start and end by the lab's hand.
    *
-   * @param party whose
    * @param up whether it runs now
    */
   void changed(Party party, boolean up) {

@@ -14,7 +14,6 @@ public interface Connections {
   /**
    * Whether anything joins two parties.
    *
-   * @param a one
    * @param b the other
    */
   boolean joined(Party a, Party b);
@@ -22,7 +21,6 @@ public interface Connections {
   /**
    * Cuts the bytes from one party to another by silence; those the other way still pass.
    *
-   * @param from one
    * @param to the other
    */
   void cutOneWay(Party from, Party to);
@@ -30,9 +28,7 @@ public interface Connections {
   /**
    * Cuts two parties off from each other.
    *
-   * @param a one
    * @param b the other
-   * @param style how
    * @throws LabException when connections of this kind cannot be cut in this style
    */
   void cut(Party a, Party b, CutStyle style);
@@ -40,7 +36,6 @@ public interface Connections {
   /**
    * Ends every cut between two parties.
    *
-   * @param a one
    * @param b the other
    */
   void heal(Party a, Party b);
@@ -48,7 +43,6 @@ public interface Connections {
   /**
    * The traffic from one party to another.
    *
-   * @param from one
    * @param to the other
    */
   Traffic traffic(Party from, Party to);

@@ -20,7 +20,6 @@ public record JvmSpec(int heapMiB, List<String> flags) {
   private static final String FIRST_COMPILER_ONLY = "-XX:TieredStopAtLevel=1";
   private static final String THRESHOLD_SCALING = "-XX:CompileThresholdScaling=";
 
-  /** Copies the list and checks the heap. */
   public JvmSpec {
     flags = List.copyOf(flags);
     if (heapMiB < 32) {

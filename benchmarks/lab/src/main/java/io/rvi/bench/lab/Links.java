@@ -80,12 +80,7 @@ public final class Links implements Connections, AutoCloseable {
     return link.listen();
   }
 
-  /**
-   * Refuses or takes dialers of a party, as its process is down or up.
-   *
-   * @param target whose
-   * @param down which
-   */
+  /** Refuses or takes dialers of a party, as its process is down or up. */
   synchronized void targetDown(Party target, boolean down) {
     links.forEach(
         (pair, link) -> {
@@ -147,9 +142,7 @@ public final class Links implements Connections, AutoCloseable {
   /**
    * Changes how bytes are carried from one party to another.
    *
-   * @param from one
    * @param to the other
-   * @param shape how
    */
   public synchronized void shape(Party from, Party to, LinkShape shape) {
     lanes(from, to).forEach(lane -> lane.link().shape(lane.direction(), shape));

@@ -312,7 +312,6 @@ public final class Namespaces implements Connections, AutoCloseable {
   /**
    * Where a party is.
    *
-   * @param namespace its namespace
    * @param address its address there
    * @param probe the lab's own socket at it
    * @param nextPort the first port that was not given away

@@ -32,11 +32,7 @@ final class NetworkNames {
 
   private NetworkNames() {}
 
-  /**
-   * What the names of a run begin with.
-   *
-   * @param run its directory
-   */
+  /** What the names of a run begin with. */
   static String token(Path run) {
     CRC32 hash = new CRC32();
     hash.update(run.toString().getBytes(StandardCharsets.UTF_8));
@@ -44,11 +40,7 @@ final class NetworkNames {
     return "rv" + "0".repeat(TOKEN_DIGITS - digits.length()) + digits + "x";
   }
 
-  /**
-   * Deletes what a run left: of all its clusters.
-   *
-   * @param run its directory
-   */
+  /** Deletes what a run left: of all its clusters. */
   static void deleteRun(Path run) {
     delete(token(run) + "c\\d+");
   }
@@ -62,11 +54,7 @@ final class NetworkNames {
     delete(Pattern.quote(name));
   }
 
-  /**
-   * The devices and namespaces of a run that are there now.
-   *
-   * @param run its directory
-   */
+  /** The devices and namespaces of a run that are there now. */
   static List<String> ofRun(Path run) {
     List<String> all = new ArrayList<>(devices(token(run) + "c\\d+"));
     all.addAll(namespaces(token(run) + "c\\d+"));

@@ -32,11 +32,7 @@ final class NodeDirectories implements AutoCloseable {
     this.kind = kind;
   }
 
-  /**
-   * Where a node keeps its data.
-   *
-   * @param node which
-   */
+  /** Where a node keeps its data. */
   Path dataDir(NodeId node) {
     return placement.path(Party.node(node), node.toString()).resolve("data");
   }
@@ -68,11 +64,7 @@ final class NodeDirectories implements AutoCloseable {
         e);
   }
 
-  /**
-   * Makes a node's directory, and the volume under it.
-   *
-   * @param node which
-   */
+  /** Makes a node's directory, and the volume under it. */
   synchronized void create(NodeId node) throws StartException {
     refuseWhenClosed();
     HostDirectory place = placement.of(node);
@@ -92,11 +84,7 @@ final class NodeDirectories implements AutoCloseable {
     }
   }
 
-  /**
-   * The volume of a node, if it has one.
-   *
-   * @param node which
-   */
+  /** The volume of a node, if it has one. */
   synchronized Optional<LoopVolume> volume(NodeId node) {
     return Optional.ofNullable(volumes.get(node));
   }

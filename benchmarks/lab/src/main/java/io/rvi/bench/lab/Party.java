@@ -21,11 +21,7 @@ public record Party(Kind kind, String name) implements Comparable<Party> {
     COORDINATOR
   }
 
-  /**
-   * A node.
-   *
-   * @param id which
-   */
+  /** A node. */
   public static Party node(NodeId id) {
     return new Party(Kind.NODE, id.toString());
   }
@@ -39,11 +35,7 @@ public record Party(Kind kind, String name) implements Comparable<Party> {
     return new Party(Kind.ZOOKEEPER, "zk" + id);
   }
 
-  /**
-   * A client.
-   *
-   * @param clientId its id
-   */
+  /** A client. */
   public static Party client(String clientId) {
     return new Party(Kind.CLIENT, clientId);
   }

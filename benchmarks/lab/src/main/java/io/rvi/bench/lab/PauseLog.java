@@ -11,7 +11,6 @@ public final class PauseLog {
    * Where it is; of the node's present life alone. In topology {@link Topology#EMBEDDED} there is
    * no such file.
    *
-   * @param cluster whose
    * @param node which of its nodes
    */
   public static Path of(Cluster cluster, NodeId node) {

@@ -77,8 +77,6 @@ public final class ServerProcess {
 
   /**
    * Entry point of the processes that the lab starts: {@code node FILE} or {@code zookeeper FILE}.
-   *
-   * @param arguments as said
    */
   public static void main(String[] arguments) {
     PrintStream lines = System.out;
@@ -109,7 +107,6 @@ public final class ServerProcess {
   /**
    * Runs a node until the input ends.
    *
-   * @param specFile its spec
    * @return the exit code
    */
   public int runNode(Path specFile) {
@@ -125,7 +122,6 @@ public final class ServerProcess {
   /**
    * Runs a ZooKeeper server until the input ends.
    *
-   * @param specFile its spec
    * @return the exit code
    */
   public int runZooKeeper(Path specFile) {

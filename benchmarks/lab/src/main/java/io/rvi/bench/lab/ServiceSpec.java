@@ -14,7 +14,6 @@ public record ServiceSpec(int zooKeeperServers, int tickMs, Optional<String> ext
   /** One server of the lab's own, with a tick that lets sub-second sessions expire on time. */
   public static final ServiceSpec DEFAULT = new ServiceSpec(1, 100, Optional.empty());
 
-  /** Checks the ranges. */
   public ServiceSpec {
     if (zooKeeperServers != 1 && zooKeeperServers != 3 && zooKeeperServers != 5) {
       throw new IllegalArgumentException(

@@ -37,7 +37,6 @@ public final class ThreadTimes {
   /**
    * A look at a process.
    *
-   * @param pid its number
    * @return empty when there is no such process, or the kernel does not count
    */
   public static Optional<ThreadTimes> of(long pid) {

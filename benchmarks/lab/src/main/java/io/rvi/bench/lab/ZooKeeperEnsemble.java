@@ -160,11 +160,7 @@ public final class ZooKeeperEnsemble {
     return slots.get(id - 1).alive();
   }
 
-  /**
-   * Kills a server.
-   *
-   * @param id its number
-   */
+  /** Kills a server. */
   public void kill(int id) {
     slots.get(id - 1).kill();
   }
@@ -188,7 +184,6 @@ public final class ZooKeeperEnsemble {
   /**
    * Starts a server that is down, on the data it left.
    *
-   * @param id its number
    * @throws StartException naming what is at fault
    */
   public void start(int id) throws StartException {
@@ -213,7 +208,6 @@ public final class ZooKeeperEnsemble {
   /**
    * The session that holds a node's registration.
    *
-   * @param node which
    * @return empty when none does
    * @throws StartException when the ensemble does not serve
    */

@@ -26,7 +26,6 @@ public sealed interface Arrivals {
    * @param ratePerSecond above 0, at most {@link #RATE_MAX}
    */
   record Constant(double ratePerSecond) implements Arrivals {
-    /** Checks the rate. */
     public Constant {
       Arrivals.requireRate(ratePerSecond);
     }
@@ -52,7 +51,6 @@ public sealed interface Arrivals {
    * @param seed fixes the gaps
    */
   record Poisson(double ratePerSecond, long seed) implements Arrivals {
-    /** Checks the rate. */
     public Poisson {
       Arrivals.requireRate(ratePerSecond);
     }
@@ -79,7 +77,6 @@ public sealed interface Arrivals {
    * @param size operations of one burst, 1 or more
    */
   record Bursts(double ratePerSecond, int size) implements Arrivals {
-    /** Checks the ranges. */
     public Bursts {
       Arrivals.requireRate(ratePerSecond);
       if (size < 1) {

@@ -34,7 +34,6 @@ public record Calibration(
    * @param quantilesUs the times at these shares, in microseconds
    */
   public record Sample(long count, List<Double> shares, List<Double> quantilesUs) {
-    /** Copies the lists. */
     public Sample {
       shares = List.copyOf(shares);
       quantilesUs = List.copyOf(quantilesUs);

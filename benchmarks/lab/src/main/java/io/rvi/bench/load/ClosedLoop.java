@@ -40,7 +40,6 @@ public final class ClosedLoop {
    * Prepares a load; it runs once.
    *
    * @param plan what to do
-   * @param operation the operation
    */
   public ClosedLoop(ClosedLoopPlan plan, Operation operation) {
     this(plan, operation, LoadClock.system());
@@ -50,7 +49,6 @@ public final class ClosedLoop {
    * Prepares a load on a clock of its own.
    *
    * @param plan what to do
-   * @param operation the operation
    * @param clock the time it runs by
    */
   ClosedLoop(ClosedLoopPlan plan, Operation operation, LoadClock clock) {

@@ -11,7 +11,6 @@ import java.time.Duration;
  * @param deadline within which each operation ends by the log's promise
  */
 public record ClosedLoopPlan(int inFlight, Duration warmUp, Duration measured, Duration deadline) {
-  /** Checks the ranges. */
   public ClosedLoopPlan {
     if (inFlight < 1) {
       throw new IllegalArgumentException("a closed loop keeps 1 or more in flight: " + inFlight);

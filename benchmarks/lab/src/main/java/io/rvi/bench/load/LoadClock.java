@@ -21,7 +21,6 @@ public interface LoadClock {
    * Waits for permits, no longer than until a time.
    *
    * @param permits where from
-   * @param count how many
    * @param untilNs when to give up, on this clock
    * @return whether they were taken
    * @throws InterruptedException when the thread is interrupted

@@ -42,7 +42,6 @@ public final class OpenLoop {
    * Prepares a load.
    *
    * @param plan what to do
-   * @param operation the operation
    * @param clock the time
    */
   public OpenLoop(OpenLoopPlan plan, Operation operation, LoadClock clock) {

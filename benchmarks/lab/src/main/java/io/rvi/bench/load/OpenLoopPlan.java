@@ -18,7 +18,6 @@ public record OpenLoopPlan(
   /** The most operations in one load: their lines take 26 bytes each, so about 200 MB. */
   public static final int OPERATIONS_MAX = 8_000_000;
 
-  /** Checks the ranges. */
   public OpenLoopPlan {
     if (warmUp.isNegative() || measured.isNegative() || measured.isZero()) {
       throw new IllegalArgumentException(

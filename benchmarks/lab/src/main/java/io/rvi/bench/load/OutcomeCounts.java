@@ -18,11 +18,7 @@ public record OutcomeCounts(Map<Outcome, Long> byOutcome) {
     byOutcome = Map.copyOf(all);
   }
 
-  /**
-   * Operations with an outcome.
-   *
-   * @param outcome which
-   */
+  /** Operations with an outcome. */
   public long of(Outcome outcome) {
     return byOutcome.getOrDefault(outcome, 0L);
   }

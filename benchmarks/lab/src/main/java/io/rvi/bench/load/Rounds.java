@@ -17,7 +17,6 @@ public record Rounds(List<LoadResult> results) {
   /** Of many short rounds, at most one in so many is ignored. */
   private static final int IGNORED_PART = 5;
 
-  /** Copies the list. */
   public Rounds {
     results = List.copyOf(results);
   }

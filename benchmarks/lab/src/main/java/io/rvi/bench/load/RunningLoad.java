@@ -22,7 +22,6 @@ public final class RunningLoad implements AutoCloseable {
    * Starts a load and returns when it has begun.
    *
    * @param plan what to do
-   * @param operation the operation
    * @throws InterruptedException when the calling thread is interrupted
    */
   public static RunningLoad start(OpenLoopPlan plan, Operation operation)

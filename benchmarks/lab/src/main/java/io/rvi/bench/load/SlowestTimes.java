@@ -17,7 +17,6 @@ public record SlowestTimes(
   /** The slowest 1% of twelve equally long loads fit into an eighth of any one of them. */
   private static final int KEPT_PART = 8;
 
-  /** Copies the lists. */
   public SlowestTimes {
     responseNs = List.copyOf(responseNs);
     serviceNs = List.copyOf(serviceNs);

@@ -45,7 +45,6 @@ public final class Tail implements AutoCloseable {
   /**
    * Tells when a record has been read.
    *
-   * @param offset its offset
    * @return completes then; at once when it has been; never when the consumer was closed before
    */
   public CompletableFuture<Void> read(long offset) {

@@ -111,7 +111,6 @@ public record Availability(double failureRate, double repairRate) {
    * Two things that are both needed.
    *
    * @param one share of time in which the one is down
-   * @param other likewise
    */
   public static double inSeries(double one, double other) {
     return 1 - (1 - one) * (1 - other);

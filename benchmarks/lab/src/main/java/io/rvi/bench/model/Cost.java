@@ -27,11 +27,7 @@ public record Cost(int replicas, int egressCopies) {
     return new Cost(2 * crashes + 1, 2 * crashes);
   }
 
-  /**
-   * How much more is stored than under another.
-   *
-   * @param other the other
-   */
+  /** How much more is stored than under another. */
   public double storageRatio(Cost other) {
     return (double) replicas / other.replicas;
   }

@@ -57,7 +57,6 @@ public record Detection(double minMs, double meanMs, double maxMs) {
    * The loop of Ratis 3.3.0, simulated: each follower sleeps a random timeout and then looks
    * whether the last message is at least that old.
    *
-   * @param loop its settings
    * @param runs simulated crashes
    * @param seed fixes the result
    */

@@ -21,7 +21,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record Trial(
     String experiment, List<Cell> cells, int fork, Task task, int position, @Nullable Step step) {
-  /** Copies the list. */
   public Trial {
     cells = List.copyOf(cells);
     if (cells.isEmpty()) {

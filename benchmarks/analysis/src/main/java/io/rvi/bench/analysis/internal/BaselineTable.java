@@ -22,7 +22,6 @@ import org.jspecify.annotations.Nullable;
  * @param failures one line per baseline run that failed
  */
 public record BaselineTable(List<Row> rows, List<String> failures) {
-  /** Copies the lists. */
   public BaselineTable {
     rows = List.copyOf(rows);
     failures = List.copyOf(failures);

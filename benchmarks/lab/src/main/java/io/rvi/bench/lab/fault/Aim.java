@@ -36,7 +36,6 @@ public record Aim(Role role, int number) {
     ALL
   }
 
-  /** Checks the range. */
   public Aim {
     if (number < 1) {
       throw new IllegalArgumentException("aim must select at least 1 node, not " + number);
@@ -47,7 +46,6 @@ public record Aim(Role role, int number) {
    * Reads an aim: {@code n2}, {@code leader}, {@code controller}, {@code all}, {@code follower},
    * {@code follower(2)}, {@code any}, {@code any(2)}.
    *
-   * @param text the text
    * @throws IllegalArgumentException with the text and what is expected
    */
   public static Aim parse(String text) {
@@ -97,7 +95,6 @@ public record Aim(Role role, int number) {
   /**
    * Who that is now.
    *
-   * @param scene where
    * @return at least one node, the running ones only
    * @throws io.rvi.bench.lab.LabException when there is nobody to aim at
    */

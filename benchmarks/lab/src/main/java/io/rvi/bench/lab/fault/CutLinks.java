@@ -77,7 +77,6 @@ final class CutLinks implements Injected {
   /**
    * One way between two parties.
    *
-   * @param from one
    * @param to the other
    */
   record OneWay(Party from, Party to) {

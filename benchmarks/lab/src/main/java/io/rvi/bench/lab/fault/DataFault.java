@@ -27,9 +27,6 @@ import java.util.stream.Stream;
  *
  * <p>The heal starts the node on the harmed files. A node may rightly refuse them; then they are
  * put back as they were, and it starts on those.
- *
- * @param kind how
- * @param aim whose
  */
 record DataFault(Kind kind, Aim aim) implements Fault {
   /** How files are harmed. */
@@ -78,7 +75,6 @@ record DataFault(Kind kind, Aim aim) implements Fault {
   /**
    * Empties the directory of one node that the caller has chosen.
    *
-   * @param cluster the cluster
    * @param node whose; killed if it runs
    */
   static Injected wipeOf(Cluster cluster, NodeId node) {
@@ -136,7 +132,6 @@ record DataFault(Kind kind, Aim aim) implements Fault {
   /**
    * A file that was harmed.
    *
-   * @param file the file
    * @param original its content before
    */
   @SuppressWarnings("ArrayRecordComponent") // Handed over once, never changed.

@@ -23,12 +23,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Hurts the disks of nodes, from below their file systems.
- *
- * @param kind how
- * @param aim whose
- */
+/** Hurts the disks of nodes, from below their file systems. */
 record DiskFault(Kind kind, Aim aim) implements Fault {
   /** How a disk is hurt. */
   enum Kind {

@@ -19,7 +19,6 @@ public interface Fault {
   /**
    * Does the harm and returns when it is done.
    *
-   * @param scene where
    * @throws io.rvi.bench.lab.LabException when it cannot be done now: nobody to aim at, or the host
    *     refuses; nothing stays hurt then
    */

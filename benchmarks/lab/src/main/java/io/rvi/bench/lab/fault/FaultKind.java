@@ -124,7 +124,6 @@ public enum FaultKind {
   /**
    * The fault that a spec means.
    *
-   * @param spec the spec
    * @throws IllegalArgumentException when it means none
    */
   public static Fault fault(FaultSpec spec) {
@@ -138,7 +137,6 @@ public enum FaultKind {
    *
    * @param key of the fault in configuration
    * @param spec the fault
-   * @param cluster the cluster
    * @return naming the key at fault; empty when it can
    */
   static Optional<SettingException> unavailable(String key, FaultSpec spec, ClusterSpec cluster) {

@@ -11,7 +11,6 @@ import java.util.Optional;
  *     that was not whole before or after
  */
 public record FaultOutcome(List<Event> events, Optional<String> voidBecause) {
-  /** Copies the list. */
   public FaultOutcome {
     events = List.copyOf(events);
   }

@@ -27,7 +27,6 @@ public final class FaultRunner {
   /**
    * A runner.
    *
-   * @param cluster the cluster
    * @param topic the topic under load; roles are those of its partition 0
    * @param patience how long the cluster may take to be whole, before and after
    */
@@ -40,7 +39,6 @@ public final class FaultRunner {
   /**
    * Why a schedule cannot be run on this cluster; to be asked before the load starts.
    *
-   * @param schedule the schedule
    * @return empty when it can
    */
   public Optional<String> unavailable(FaultSchedule schedule) {
@@ -51,7 +49,6 @@ public final class FaultRunner {
    * Runs a schedule and returns when every fault is healed and the cluster is whole again. Faults
    * are healed also when this is interrupted.
    *
-   * @param schedule the schedule
    * @param startNs the load's start, on the clock of {@link System#nanoTime}
    */
   public FaultOutcome run(FaultSchedule schedule, long startNs) {

@@ -64,7 +64,6 @@ public record FaultSchedule(List<Entry> entries, long seed) {
       this(at, lasting, spec, FAULTS);
     }
 
-    /** Checks the ranges. */
     public Entry {
       if (at.isNegative() || lasting.isNegative()) {
         throw new IllegalArgumentException("fault times must not be negative: " + spec.toText());
@@ -110,7 +109,6 @@ public record FaultSchedule(List<Entry> entries, long seed) {
   /**
    * Why a cluster cannot suffer it; told from the cluster's spec, so before it starts.
    *
-   * @param cluster the cluster
    * @return naming the entry and key at fault; empty when it can
    */
   public Optional<SettingException> unavailable(ClusterSpec cluster) {
@@ -205,7 +203,6 @@ public record FaultSchedule(List<Entry> entries, long seed) {
    *
    * @param seed decides it all; the same seed, menu and length draw the same schedule
    * @param menu what to draw from; not empty
-   * @param faults how many
    * @param length from the load's start to its end
    */
   public static FaultSchedule random(long seed, List<FaultSpec> menu, int faults, Duration length) {

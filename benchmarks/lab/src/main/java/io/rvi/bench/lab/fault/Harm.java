@@ -22,7 +22,6 @@ public final class Harm {
   /**
    * Kills nodes, all at once as far as that goes.
    *
-   * @param cluster the cluster
    * @param nodes which; all of them run
    */
   public static Injected kill(Cluster cluster, List<NodeId> nodes) {
@@ -44,7 +43,6 @@ public final class Harm {
   /**
    * Stops a node in order.
    *
-   * @param cluster the cluster
    * @param node which; it runs
    */
   public static Injected stop(Cluster cluster, NodeId node) {
@@ -65,7 +63,6 @@ public final class Harm {
   /**
    * Empties a node's directory, as the loss of its disk would. Its heal starts it on an empty one.
    *
-   * @param cluster the cluster
    * @param node which; killed if it runs
    * @throws LabException when its files cannot be deleted
    */
@@ -88,7 +85,6 @@ public final class Harm {
    * Cuts a node from all other servers, ZooKeeper's among them, and leaves clients their way to it.
    *
    * @param cluster wired with links
-   * @param node which
    * @throws LabException when the cluster has no links
    */
   public static Injected cutFromServers(Cluster cluster, NodeId node) {

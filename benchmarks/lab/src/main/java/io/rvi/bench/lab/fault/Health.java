@@ -19,7 +19,6 @@ public final class Health {
   /**
    * The health of a cluster.
    *
-   * @param cluster the cluster
    * @param topic the topic whose partitions are looked at
    */
   public Health(Cluster cluster, String topic) {
@@ -30,7 +29,6 @@ public final class Health {
   /**
    * Waits until the cluster is whole.
    *
-   * @param patience how long
    * @return empty when it is, else what was missing at the end
    */
   public Optional<String> await(Duration patience) {

@@ -19,7 +19,6 @@ import java.util.Set;
  * @param shape which links
  * @param aim whom; for {@link Shape#RING} and {@link Shape#BRIDGE} it is not asked
  * @param to for {@link Shape#CUT} and {@link Shape#CUT_ONE_WAY} the other side
- * @param style how
  */
 record PartitionFault(Shape shape, Aim aim, Aim to, CutStyle style) implements Fault {
   /** Which links are cut. */

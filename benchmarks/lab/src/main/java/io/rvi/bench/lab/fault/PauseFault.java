@@ -7,11 +7,7 @@ import io.rvi.bench.lab.Topology;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Freezes processes (SIGSTOP) and thaws them: long pauses of a collector or of a host.
- *
- * @param aim whose
- */
+/** Freezes processes (SIGSTOP) and thaws them: long pauses of a collector or of a host. */
 record PauseFault(Aim aim) implements Fault {
   @Override
   public String name() {
@@ -34,7 +30,6 @@ record PauseFault(Aim aim) implements Fault {
    * Freezes.
    *
    * @param name what this is called
-   * @param cluster the cluster
    * @param nodes whose processes
    */
   static Injected of(String name, Cluster cluster, List<NodeId> nodes) {

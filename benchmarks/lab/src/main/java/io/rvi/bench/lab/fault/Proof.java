@@ -5,7 +5,6 @@ import io.rvi.bench.lab.internal.fleet.Fleet;
 /**
  * Whether a fault landed, and how that is known.
  *
- * @param landed whether
  * @param evidence what was seen
  */
 public record Proof(boolean landed, String evidence) {

@@ -14,8 +14,6 @@ import java.util.random.RandomGenerator;
  * Where faults happen: a cluster, the partition whose roles are meant, and the chance that picks
  * among equals.
  *
- * @param cluster the cluster
- * @param topic the topic
  * @param partition the partition whose leader and followers are meant
  * @param random picks among equals
  */
@@ -63,7 +61,6 @@ public record Scene(Cluster cluster, String topic, int partition, RandomGenerato
    * Picks some of several.
    *
    * @param candidates whom to pick from
-   * @param count how many
    * @throws LabException when there are not so many
    */
   List<NodeId> pick(List<NodeId> candidates, int count) {

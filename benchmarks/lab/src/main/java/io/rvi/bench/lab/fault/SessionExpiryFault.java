@@ -16,8 +16,6 @@ import java.util.OptionalLong;
 /**
  * Lets a node's ZooKeeper session expire: the node's links to ZooKeeper are silent until the
  * ensemble has given its session up. All its other links go on.
- *
- * @param aim whose
  */
 record SessionExpiryFault(Aim aim) implements Fault {
   private static final long REGISTRATION_WAIT_MS = 10_000;

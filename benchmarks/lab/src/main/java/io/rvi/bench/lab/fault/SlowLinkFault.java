@@ -19,7 +19,6 @@ import java.util.Set;
 /**
  * Delays or limits the links between some nodes and all other nodes, both ways.
  *
- * @param aim whose
  * @param shape how bytes are carried meanwhile
  */
 record SlowLinkFault(Aim aim, LinkShape shape) implements Fault {

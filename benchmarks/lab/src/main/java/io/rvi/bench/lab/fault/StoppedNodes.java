@@ -26,8 +26,6 @@ final class StoppedNodes implements Injected {
    * Kills nodes, all at once as far as that goes.
    *
    * @param what the fault's name
-   * @param cluster the cluster
-   * @param nodes which
    */
   static StoppedNodes kill(String what, Cluster cluster, List<NodeId> nodes) {
     StoppedNodes downed = new StoppedNodes(what, cluster, nodes);
@@ -39,8 +37,6 @@ final class StoppedNodes implements Injected {
    * Stops nodes in order.
    *
    * @param what the fault's name
-   * @param cluster the cluster
-   * @param nodes which
    */
   static StoppedNodes stop(String what, Cluster cluster, List<NodeId> nodes) {
     StoppedNodes downed = new StoppedNodes(what, cluster, nodes);

@@ -7,11 +7,7 @@ import org.jspecify.annotations.Nullable;
 public final class Cleanup {
   private @Nullable LabException failure;
 
-  /**
-   * Runs a step and keeps its failure.
-   *
-   * @param step the step
-   */
+  /** Runs a step and keeps its failure. */
   public void attempt(Step step) {
     try {
       step.run();

@@ -76,7 +76,6 @@ public final class RunDirectory implements AutoCloseable {
   /**
    * A process as it is told from others that had or will have its number.
    *
-   * @param pid its number
    * @param start when it started
    */
   public record ProcessRecord(long pid, Instant start) {

@@ -36,7 +36,6 @@ public sealed interface Delay {
    * @param ns nanoseconds, 0 or more
    */
   record Constant(long ns) implements Delay {
-    /** Checks the range. */
     public Constant {
       requireRange(0, ns);
     }
@@ -59,7 +58,6 @@ public sealed interface Delay {
    * @param highNs the most, not below it
    */
   record Uniform(long lowNs, long highNs) implements Delay {
-    /** Checks the range. */
     public Uniform {
       requireRange(lowNs, highNs);
     }
@@ -85,7 +83,6 @@ public sealed interface Delay {
     /** Past this the mean is thousands of medians, and no experiment ends. */
     static final double SIGMA_MAX = 4;
 
-    /** Checks the ranges. */
     public Lognormal {
       requireRange(0, medianNs);
       if (!(sigma >= 0 && sigma <= SIGMA_MAX)) {
@@ -166,7 +163,6 @@ public sealed interface Delay {
    * Reads a delay: {@code 5ms}, {@code uniform(1ms, 5ms)}, {@code lognormal(5ms, 0.5)} with median
    * and sigma, or {@code recorded(FILE)} with a histogram log in nanoseconds.
    *
-   * @param text the text
    * @throws IllegalArgumentException with the text and what is expected
    */
   static Delay parse(String text) {

@@ -40,9 +40,7 @@ final class Lane {
   /**
    * When a burst that came now may be passed on, were it alone on its connection.
    *
-   * @param bytes its length
    * @param delay of its connection
-   * @param nowNs now
    */
   long dueNs(int bytes, HeldDelay delay, long nowNs) {
     long throughNs = nowNs;

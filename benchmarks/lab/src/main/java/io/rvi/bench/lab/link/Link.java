@@ -84,12 +84,7 @@ public final class Link implements AutoCloseable {
     }
   }
 
-  /**
-   * Changes how a direction carries bytes; those under way keep the times they have.
-   *
-   * @param direction which
-   * @param shape how
-   */
+  /** Changes how a direction carries bytes; those under way keep the times they have. */
   public void shape(Direction direction, LinkShape shape) {
     call(
         () -> {
@@ -101,8 +96,6 @@ public final class Link implements AutoCloseable {
   /**
    * Cuts one direction by silence: its bytes are held back, and sent after the heal. A connection
    * made meanwhile hears nothing in either direction.
-   *
-   * @param direction which
    */
   public void silence(Direction direction) {
     call(
@@ -124,7 +117,6 @@ public final class Link implements AutoCloseable {
    * reply, where each request waits for the last one's.
    *
    * @param n 1 or more
-   * @param style how
    */
   public void cutOnReply(int n, CutStyle style) {
     if (n < 1) {
@@ -154,8 +146,6 @@ public final class Link implements AutoCloseable {
   /**
    * Tells that the target's process is down or up, so that dialers are refused meanwhile as they
    * would be without a link.
-   *
-   * @param down which
    */
   public void targetDown(boolean down) {
     awaitBound(

@@ -10,7 +10,6 @@ public record LinkShape(Delay delay, long bytesPerSecond) {
   /** Passes bytes on as they come. */
   public static final LinkShape PLAIN = new LinkShape(Delay.NONE, 0);
 
-  /** Checks the range. */
   public LinkShape {
     if (bytesPerSecond < 0) {
       throw new IllegalArgumentException("a bandwidth is 0 or more, not " + bytesPerSecond);

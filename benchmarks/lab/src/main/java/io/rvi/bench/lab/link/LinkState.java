@@ -12,16 +12,11 @@ import java.util.Objects;
  */
 public record LinkState(
     boolean accepting, int connections, Map<Direction, DirectionState> directions) {
-  /** Copies the map. */
   public LinkState {
     directions = Map.copyOf(directions);
   }
 
-  /**
-   * One of its directions.
-   *
-   * @param direction which
-   */
+  /** One of its directions. */
   public DirectionState direction(Direction direction) {
     return Objects.requireNonNull(directions.get(direction), "both directions are always here");
   }

@@ -72,7 +72,6 @@ final class FloorChain implements AutoCloseable {
    * The same, with the leader for throughput, which blocks when a follower falls behind.
    *
    * @param spec which floor; its leader waits for all followers and nobody fsyncs
-   * @param places as above
    * @throws IOException as above
    */
   static FloorChain startPipelined(FloorSpec spec, List<HostDirectory> places) throws IOException {

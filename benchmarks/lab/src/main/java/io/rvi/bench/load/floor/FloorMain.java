@@ -28,7 +28,6 @@ public final class FloorMain {
   /**
    * Runs a node.
    *
-   * @param args as above
    * @throws IOException when a socket or the file fails; the trace tells which
    */
   public static void main(String[] args) throws IOException {

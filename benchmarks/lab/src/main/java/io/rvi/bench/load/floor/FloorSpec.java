@@ -16,7 +16,6 @@ import java.util.Locale;
 public record FloorSpec(int replicas, int acks, Flush flush, int recordBytes) {
   private static final int RECORD_BYTES_MAX = 16 << 20;
 
-  /** Checks the ranges. */
   public FloorSpec {
     if (replicas < 1 || acks < 0 || acks >= replicas) {
       throw new IllegalArgumentException(

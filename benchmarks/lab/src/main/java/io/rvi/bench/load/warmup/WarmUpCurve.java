@@ -11,7 +11,6 @@ import java.util.Map;
  * @param steady whether the warm-up ended in a steady state
  */
 public record WarmUpCurve(List<Window> windows, boolean steady) {
-  /** Copies the list. */
   public WarmUpCurve {
     windows = List.copyOf(windows);
   }

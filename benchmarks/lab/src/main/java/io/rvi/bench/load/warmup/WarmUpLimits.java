@@ -15,7 +15,6 @@ public record WarmUpLimits(Duration min, Duration max) {
    */
   private static final Duration FURTHER_SHAPE_MAX = Duration.ofSeconds(75);
 
-  /** Checks the range. */
   public WarmUpLimits {
     if (min.isNegative() || max.compareTo(min) < 0) {
       throw new IllegalArgumentException(

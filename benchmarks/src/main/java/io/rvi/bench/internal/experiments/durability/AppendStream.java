@@ -38,11 +38,7 @@ final class AppendStream implements AutoCloseable {
     }
   }
 
-  /**
-   * Lets it go on for a while.
-   *
-   * @param millis how long
-   */
+  /** Lets it go on for a while. */
   void goOn(long millis) throws InterruptedException {
     thread.join(millis);
   }

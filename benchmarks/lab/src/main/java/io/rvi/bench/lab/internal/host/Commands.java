@@ -24,11 +24,7 @@ public final class Commands {
 
   private Commands() {}
 
-  /**
-   * Whether the host has a command.
-   *
-   * @param command its name
-   */
+  /** Whether the host has a command. */
   public static boolean exists(String command) {
     return PLACES.stream().anyMatch(place -> Files.isExecutable(place.resolve(command)));
   }

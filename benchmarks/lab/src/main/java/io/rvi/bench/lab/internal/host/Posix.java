@@ -24,7 +24,6 @@ public final class Posix {
    * Sends a signal.
    *
    * @param pid to which process
-   * @param signal which
    * @throws LabException when the system refuses
    */
   public static void signal(long pid, Signal signal) {

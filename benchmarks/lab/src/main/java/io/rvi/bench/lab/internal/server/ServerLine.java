@@ -57,7 +57,6 @@ public record ServerLine(String event, String kind, String text) {
   /**
    * Reads a line.
    *
-   * @param line the line
    * @throws IllegalArgumentException when it is none of ours
    */
   static ServerLine parse(String line) {

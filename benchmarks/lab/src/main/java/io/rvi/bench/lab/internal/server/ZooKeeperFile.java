@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
  * @param election host:port of each member in elections, in the same order
  * @param tickMs the tick
  * @param syncLimit the ticks that it waits for a silent member; null in a user's file
- * @param dataDir its directory
  */
 public record ZooKeeperFile(
     int id,

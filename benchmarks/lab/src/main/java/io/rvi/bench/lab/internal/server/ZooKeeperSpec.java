@@ -18,7 +18,6 @@ import java.util.List;
  * @param members all servers of the ensemble, in the order of their ids
  * @param tickMs its tick
  * @param syncLimit the ticks that it waits for a silent member
- * @param dataDir its directory
  */
 public record ZooKeeperSpec(
     int id, Endpoint client, List<Member> members, int tickMs, int syncLimit, Path dataDir) {

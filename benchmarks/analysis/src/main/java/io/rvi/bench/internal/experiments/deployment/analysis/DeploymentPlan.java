@@ -28,7 +28,6 @@ public record DeploymentPlan(
     }
   }
 
-  /** Copies the list. */
   public DeploymentPlan {
     events = List.copyOf(events);
   }

@@ -13,7 +13,6 @@ public record DistanceFinding(String cell, int fork, List<Load> loads, @Nullable
   /** The load at one distance. */
   public record Load(Distance distance, LoadFinding found) {}
 
-  /** Copies the list. */
   public DistanceFinding {
     loads = List.copyOf(loads);
   }

@@ -29,7 +29,6 @@ public record Combination(
   /** Parameters that say where files are, and not what is measured. */
   public static final Set<String> LOCATIONS = Set.of("dataDir", "rawDir", "hostsFile");
 
-  /** Copies the collections. */
   public Combination {
     params = Collections.unmodifiableMap(new TreeMap<>(params));
     cells = List.copyOf(cells);

@@ -23,7 +23,6 @@ import java.util.stream.Collectors;
 /**
  * A percentile of a cell under load, in the repetitions that nothing disturbed.
  *
- * @param cell which
  * @param metric such as {@code p50}
  * @param ms in milliseconds, one for each of them
  * @param disturbed what was wrong with the others, each naming its repetition
@@ -32,7 +31,6 @@ public record UndisturbedPercentile(
     Cell cell, String metric, List<Double> ms, List<String> disturbed) {
   private static final double NS_PER_MS = 1e6;
 
-  /** Copies the lists. */
   public UndisturbedPercentile {
     ms = List.copyOf(ms);
     disturbed = List.copyOf(disturbed);
