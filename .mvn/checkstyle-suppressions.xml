@@ -8,7 +8,7 @@
     bench/cli/TakenPorts | bench/experiment/FlawedBackends)\.java$"/>
   <suppress checks="MissingJavadocType" files="(?x)/src/test/java/io/rvi/(
     ArchitectureTest | bench/ArchitectureTest | bench/campaign/FaultTrialTest |
-    bench/check/(CheckerTest | HistoryTest) | bench/cli/(CliTest | ExitCodeTest | PredictCommandTest) |
+    bench/check/(CheckerTest | HistoryTest) | bench/cli/(CliTest | PredictCommandTest) |
     bench/config/RunConfigReaderTest | bench/experiment/(CrashTrialTest | LoadConditionsTest | LossTrialTest |
     OutageTimingTest | PlanTest | ProcessorTableTest | RunnerTest) | bench/jmh/(
     OpenLoopLatencyTest) | bench/lab/(LabTest | LeftoversTest | LoopVolumeTest | ThreadTimesTest |

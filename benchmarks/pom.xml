@@ -41,6 +41,13 @@
             <!-- Carries a copy of the JSpecify annotations; nothing of Ratis is used here. -->
             <d>org.apache.ratis:ratis-thirdparty-misc</d>
           </ignoredUsedUndeclaredDependencies>
+          <!-- The other two modules need these, and only tests use them here. Test scope would drop
+               them from the merged jar. -->
+          <ignoredDependencies>
+            <d>org.apache.commons:commons-math3</d>
+            <d>org.apache.zookeeper:zookeeper-jute</d>
+            <d>org.jsoup:jsoup</d>
+          </ignoredDependencies>
         </configuration>
       </plugin>
       <plugin>

@@ -15,6 +15,7 @@ import java.util.Map;
 
 /** The outcome of a command on the smallest configuration that starts a cluster. */
 public record SmallRun(int code, String output) {
+  /** Runs a command on a tiny configuration, which the properties may override. */
   public static SmallRun of(String command, Path directory, String... properties) {
     Map<String, String> environment =
         Map.of(

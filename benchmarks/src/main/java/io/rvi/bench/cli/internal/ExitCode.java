@@ -42,6 +42,7 @@ public final class ExitCode {
 
   private ExitCode() {}
 
+  /** The code for a run's gravest problem. */
   public static int of(RunVerdict verdict) {
     return switch (verdict.failure().orElse(Severity.DEGRADED)) {
       case UNSAFE -> SAFETY;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+/** Which exit code wins when several apply. */
 final class ExitCodeTest {
   @Test
   void shouldNotHideABrokenPromiseBehindARunThatFailed() {

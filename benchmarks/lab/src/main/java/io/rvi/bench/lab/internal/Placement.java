@@ -47,6 +47,7 @@ public record Placement(List<HostDirectory> places, int nodes) {
     return places.get(index(server));
   }
 
+  /** The position of a server's host among the cluster's hosts. */
   public int index(Party server) {
     int index = Integer.parseInt(server.name().replaceFirst("^\\D+", "")) - 1;
     return server.kind() == Party.Kind.NODE

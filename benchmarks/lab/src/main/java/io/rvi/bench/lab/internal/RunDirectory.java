@@ -86,6 +86,7 @@ public final class RunDirectory implements AutoCloseable {
       return new ProcessRecord(process.pid(), process.info().startInstant().orElse(Instant.EPOCH));
     }
 
+    /** Reads a file that holds a process id and its start time. */
     public static ProcessRecord read(Path file) throws IOException {
       String[] parts = Files.readString(file, StandardCharsets.US_ASCII).strip().split(" ", -1);
       try {

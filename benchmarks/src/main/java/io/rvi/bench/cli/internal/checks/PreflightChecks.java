@@ -60,6 +60,7 @@ public final class PreflightChecks {
     this.context = context;
   }
 
+  /** Runs the checks that apply to the configured topology. */
   public List<Result> results() {
     List<Result> results = new ArrayList<>();
     boolean isOnHosts = config.topology() == Topology.HOSTS;

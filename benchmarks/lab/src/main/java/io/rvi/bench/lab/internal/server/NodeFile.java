@@ -33,6 +33,7 @@ public record NodeFile(
     Map<String, String> services,
     Map<String, String> settings) {
 
+  /** A node's spec in the form that is passed to its process. */
   public static NodeFile of(LogBackend backend, NodeSpec spec) {
     Map<Integer, String> peers = new TreeMap<>();
     spec.peers().forEach((id, endpoint) -> peers.put(id.value(), endpoint.toString()));

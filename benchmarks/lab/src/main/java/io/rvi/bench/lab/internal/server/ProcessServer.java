@@ -44,6 +44,7 @@ public final class ProcessServer implements Server {
   private final BlockingQueue<ServerLine> lines = new ArrayBlockingQueue<>(LINES_MAX);
   private volatile boolean paused;
 
+  /** Takes over a started process, and begins to read its output. */
   public ProcessServer(
       String name, Process process, Path log, Path pidFile, Consumer<ProcessServer> onEnd)
       throws IOException {

@@ -35,6 +35,7 @@ public final class ServerSlot {
     return name;
   }
 
+  /** Starts a new server; the previous one must have ended. */
   public synchronized void start() throws StartException {
     Server current = server;
     if (current != null && current.alive()) {
@@ -44,12 +45,14 @@ public final class ServerSlot {
     watcher.changed(true);
   }
 
+  /** Shuts the server down in order, and empties the slot. */
   public synchronized void stop() {
     running().stop();
     server = null;
     watcher.changed(false);
   }
 
+  /** Crashes the server, and empties the slot. */
   public synchronized void kill() {
     running().kill();
     server = null;
@@ -70,6 +73,7 @@ public final class ServerSlot {
     return current != null && current.alive();
   }
 
+  /** The server's own status, or STOPPED if the slot is empty. */
   public NodeStatus status() {
     Server current = server;
     return current == null
@@ -91,6 +95,7 @@ public final class ServerSlot {
     }
   }
 
+  /** The server in the slot, which must not be empty. */
   public Server running() {
     Server current = server;
     if (current == null) {

@@ -12,6 +12,7 @@ public final class SlowStarts {
 
   private SlowStarts() {}
 
+  /** Repeats a start a few times if it failed on a service that is still running. */
   public static <T> T retried(Attempt<T> attempt, BooleanSupplier serviceRuns)
       throws StartException {
     for (int attempts = 1; ; attempts++) {

@@ -25,6 +25,7 @@ public record ZooKeeperFile(
     @Nullable Integer syncLimit,
     String dataDir) {
 
+  /** A ZooKeeper server's spec in the form that is passed to its process. */
   public static ZooKeeperFile of(ZooKeeperSpec spec) {
     return new ZooKeeperFile(
         spec.id(),

@@ -27,14 +27,7 @@ record DistanceAnswer(ReportData data, Outline outline) {
   private static final String NAME = Distance.NAME;
 
   void add() {
-    List<Distance> distances =
-        data.conditions().value(Distance.KEY).stream()
-            .flatMap(text -> Stream.of(text.split(",", -1)))
-            .map(SettingType.DURATION::parse)
-            .sorted()
-            .map(Distance::of)
-            .filter(one -> !medians(one).isEmpty())
-            .toList();
+    List<Distance> distances = distances();
     if (distances.isEmpty()) {
       outline.unmeasured("Latency by network distance", "--preset distance");
       return;
@@ -86,6 +79,17 @@ record DistanceAnswer(ReportData data, Outline outline) {
       outline.conclude(Topic.LATENCY, Cause.PROTOCOL, cost);
     }
     outline.conclude(Topic.LATENCY, Cause.NONE, finding);
+  }
+
+  /** The configured distances that have medians, shortest first. */
+  private List<Distance> distances() {
+    return data.conditions().value(Distance.KEY).stream()
+        .flatMap(text -> Stream.of(text.split(",", -1)))
+        .map(SettingType.DURATION::parse)
+        .sorted()
+        .map(Distance::of)
+        .filter(one -> !medians(one).isEmpty())
+        .toList();
   }
 
   /** Empty without intervals across repetitions. */

@@ -168,8 +168,7 @@ record LinkClaims(Plan plan, Findings findings) {
       if (theory.isEmpty()) {
         return Verdicts.notRun(id, claim, "nothing is predicted of " + cell.name());
       }
-      UndisturbedPercentile found =
-          UndisturbedPercentile.of(plan, findings, cell, "p99", LoadFinding::p99);
+      var found = UndisturbedPercentile.of(plan, findings, cell, "p99", LoadFinding::p99);
       disturbed.addAll(found.disturbed());
       if (!found.isSeen()) {
         return Verdicts.notRun(

@@ -20,6 +20,7 @@ public final class LagLimitClaim {
 
   private LagLimitClaim() {}
 
+  /** Judges the claim on the cells whose followers are evicted by a lag limit. */
   public static Claim judge(Plan plan, List<SweepFinding> findings) {
     List<String> cells =
         plan.extras().stream()

@@ -133,6 +133,7 @@ public final class SweepReporter implements ExperimentReport {
     return figures(rows(run));
   }
 
+  /** The figures of each row, and those that span the detection times of a cell. */
   public static List<DescribedFigure> figures(List<SweepRow> rows) {
     List<DescribedFigure> figures =
         new ArrayList<>(columns().described(rows, row -> how(row, row.pauses().size())));
