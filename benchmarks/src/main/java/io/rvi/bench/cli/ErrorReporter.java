@@ -4,7 +4,7 @@ import io.rvi.bench.cli.internal.CliException;
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.config.ConfigException;
-import io.rvi.bench.config.internal.Problems;
+import io.rvi.bench.internal.input.Problems;
 import io.rvi.bench.lab.LabException;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.NoSuchBundleException;

@@ -1,6 +1,6 @@
 package io.rvi.bench.config;
 
-import io.rvi.bench.config.internal.Problems;
+import io.rvi.bench.internal.input.Problems;
 import java.util.List;
 import java.util.stream.Collectors;
 

@@ -1,19 +1,19 @@
 package io.rvi.bench.config;
 
 import io.rvi.bench.config.Origin.Kind;
-import io.rvi.bench.config.internal.Deviation;
 import io.rvi.bench.config.internal.DriverFile;
 import io.rvi.bench.config.internal.GivenValues;
 import io.rvi.bench.config.internal.GivenValues.Sourced;
 import io.rvi.bench.config.internal.HostKeys;
 import io.rvi.bench.config.internal.Input;
 import io.rvi.bench.config.internal.KeyNames;
-import io.rvi.bench.config.internal.Problems;
 import io.rvi.bench.config.internal.UserPaths;
 import io.rvi.bench.config.internal.Variables;
 import io.rvi.bench.config.internal.WorkloadKeys;
 import io.rvi.bench.config.internal.YamlNode;
 import io.rvi.bench.experiment.internal.cell.BackendSupport;
+import io.rvi.bench.internal.input.Deviation;
+import io.rvi.bench.internal.input.Problems;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.lab.internal.backend.BackendPath;
 import io.rvi.spi.CommonSettings;

@@ -1,9 +1,9 @@
 package io.rvi.bench.config;
 
-import io.rvi.bench.config.internal.Deviation;
 import io.rvi.bench.config.internal.HostKeys;
-import io.rvi.bench.config.internal.Problems;
 import io.rvi.bench.config.internal.WorkloadKeys;
+import io.rvi.bench.internal.input.Deviation;
+import io.rvi.bench.internal.input.Problems;
 import io.rvi.bench.lab.internal.ssh.HostSpec;
 import io.rvi.bench.result.internal.stored.Deviations;
 import io.rvi.spi.LogBackend;

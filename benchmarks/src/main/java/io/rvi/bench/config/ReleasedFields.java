@@ -1,6 +1,5 @@
 package io.rvi.bench.config;
 
-import io.rvi.bench.config.internal.Problems;
 import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.internal.experiments.durability.DurabilityExperiment;
 import io.rvi.bench.internal.experiments.faults.FaultsExperiment;
@@ -10,6 +9,7 @@ import io.rvi.bench.internal.experiments.outage.OutageExperiment;
 import io.rvi.bench.internal.experiments.rate.RateExperiment;
 import io.rvi.bench.internal.experiments.slow.SlowExperiment;
 import io.rvi.bench.internal.experiments.tolerance.ToleranceExperiment;
+import io.rvi.bench.internal.input.Problems;
 import io.rvi.bench.lab.fault.FaultSchedule;
 import io.rvi.bench.lab.link.Delay;
 import java.util.Arrays;

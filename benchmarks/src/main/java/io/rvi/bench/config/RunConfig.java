@@ -1,7 +1,7 @@
 package io.rvi.bench.config;
 
-import io.rvi.bench.config.internal.Deviation;
-import io.rvi.bench.config.internal.Problems;
+import io.rvi.bench.internal.input.Deviation;
+import io.rvi.bench.internal.input.Problems;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.lab.fault.FaultSchedule;
 import io.rvi.spi.Setting;

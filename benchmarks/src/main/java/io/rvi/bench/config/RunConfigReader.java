@@ -1,13 +1,13 @@
 package io.rvi.bench.config;
 
-import io.rvi.bench.config.internal.Deviation;
 import io.rvi.bench.config.internal.HostKeys;
 import io.rvi.bench.config.internal.KeyChecks;
-import io.rvi.bench.config.internal.Problems;
 import io.rvi.bench.config.internal.WorkloadKeys;
 import io.rvi.bench.experiment.internal.cell.BackendSupport;
 import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.internal.engine.HostLimits;
+import io.rvi.bench.internal.input.Deviation;
+import io.rvi.bench.internal.input.Problems;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.lab.fault.FaultSchedule;
 import io.rvi.bench.lab.internal.backend.BackendPath;

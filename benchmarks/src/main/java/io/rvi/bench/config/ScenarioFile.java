@@ -4,7 +4,7 @@ import io.rvi.bench.config.internal.GivenValues;
 import io.rvi.bench.config.internal.Input;
 import io.rvi.bench.config.internal.KeyChecks;
 import io.rvi.bench.config.internal.KeyNames;
-import io.rvi.bench.config.internal.Problems;
+import io.rvi.bench.internal.input.Problems;
 import io.rvi.bench.model.Delay;
 import io.rvi.bench.model.Scenario;
 import io.rvi.bench.model.internal.QuorumKeys;

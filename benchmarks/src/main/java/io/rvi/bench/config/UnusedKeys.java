@@ -1,8 +1,8 @@
 package io.rvi.bench.config;
 
-import io.rvi.bench.config.internal.Deviation;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.Experiments;
+import io.rvi.bench.internal.input.Deviation;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.Service;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.rvi.bench.jmh;
 
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.ConfigFile;
-import io.rvi.bench.config.internal.Problems;
+import io.rvi.bench.internal.input.Problems;
 import io.rvi.bench.internal.trial.LostRecordsException;
 import io.rvi.spi.StartException;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.rvi.bench.jmh;
 
 import io.rvi.bench.config.ConfigException;
-import io.rvi.bench.config.internal.Problems;
+import io.rvi.bench.internal.input.Problems;
 import io.rvi.bench.lab.internal.host.TemporaryDirectory;
 import io.rvi.bench.result.BundleWriter;
 import io.rvi.spi.StartException;

@@ -2,9 +2,9 @@ package io.rvi.bench.jmh;
 
 import io.rvi.bench.config.ConfigFile;
 import io.rvi.bench.config.ParitySheet;
-import io.rvi.bench.config.internal.Deviation;
 import io.rvi.bench.internal.experiments.jmh.analysis.Combination;
 import io.rvi.bench.internal.experiments.jmh.analysis.JmhResults;
+import io.rvi.bench.internal.input.Deviation;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.internal.fleet.Fleet;
 import io.rvi.bench.result.Json;

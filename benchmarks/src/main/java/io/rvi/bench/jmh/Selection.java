@@ -1,8 +1,8 @@
 package io.rvi.bench.jmh;
 
 import io.rvi.bench.config.ConfigException;
-import io.rvi.bench.config.internal.Problems;
 import io.rvi.bench.internal.engine.Experiments;
+import io.rvi.bench.internal.input.Problems;
 import io.rvi.spi.Settings;
 import java.io.IOException;
 import java.io.InputStream;

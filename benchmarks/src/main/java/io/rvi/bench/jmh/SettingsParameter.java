@@ -1,7 +1,7 @@
 package io.rvi.bench.jmh;
 
 import io.rvi.bench.config.internal.KeyNames;
-import io.rvi.bench.config.internal.Problems;
+import io.rvi.bench.internal.input.Problems;
 import io.rvi.bench.lab.Lab;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.LogBackend;

@@ -1,10 +1,10 @@
 package io.rvi.bench.lab;
 
+import io.rvi.bench.internal.host.Host;
 import io.rvi.bench.internal.trial.survey.LocalSurvey;
 import io.rvi.bench.internal.trial.survey.Survey;
 import io.rvi.bench.lab.internal.RunDirectory;
 import io.rvi.bench.lab.internal.host.Firewall;
-import io.rvi.bench.lab.internal.host.Host;
 import io.rvi.bench.lab.internal.host.LocalHost;
 import io.rvi.bench.lab.internal.host.NativeLibraries;
 import io.rvi.bench.lab.internal.rpc.RpcServer;

@@ -3,12 +3,12 @@ package io.rvi.bench.lab;
 import io.rvi.api.LogClient;
 import io.rvi.api.NodeId;
 import io.rvi.api.TopicDescription;
+import io.rvi.bench.internal.host.Place;
 import io.rvi.bench.lab.internal.Addresses;
 import io.rvi.bench.lab.internal.Cleanup;
 import io.rvi.bench.lab.internal.Placement;
 import io.rvi.bench.lab.internal.RunDirectory;
 import io.rvi.bench.lab.internal.Timeouts;
-import io.rvi.bench.lab.internal.host.HostDirectory;
 import io.rvi.bench.lab.internal.server.ParallelStart;
 import io.rvi.bench.lab.internal.server.ServerSlot;
 import io.rvi.bench.lab.internal.server.SlowStarts;
@@ -363,7 +363,7 @@ public final class Cluster implements AutoCloseable {
     return Optional.ofNullable(zooKeeper);
   }
 
-  HostDirectory place(NodeId node) {
+  Place place(NodeId node) {
     slot(node);
     return placement.of(node);
   }

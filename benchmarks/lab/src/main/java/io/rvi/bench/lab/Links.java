@@ -1,11 +1,11 @@
 package io.rvi.bench.lab;
 
+import io.rvi.bench.internal.host.Place;
+import io.rvi.bench.internal.host.Relay;
+import io.rvi.bench.internal.host.Relays;
 import io.rvi.bench.lab.internal.Cleanup;
 import io.rvi.bench.lab.internal.Placement;
-import io.rvi.bench.lab.internal.host.HostDirectory;
 import io.rvi.bench.lab.internal.host.LocalRelays;
-import io.rvi.bench.lab.internal.host.Relay;
-import io.rvi.bench.lab.internal.host.Relays;
 import io.rvi.bench.lab.link.CutStyle;
 import io.rvi.bench.lab.link.Direction;
 import io.rvi.bench.lab.link.Link;
@@ -33,7 +33,7 @@ public final class Links implements Connections, AutoCloseable {
 
   private final long seed;
   private final Placement placement;
-  private final Map<HostDirectory, Relays> relays = new HashMap<>();
+  private final Map<Place, Relays> relays = new HashMap<>();
   private final Map<Route, Relay> links = new LinkedHashMap<>();
   private boolean clientsShare;
 

@@ -1,9 +1,9 @@
 package io.rvi.bench.lab;
 
 import io.rvi.api.NodeId;
+import io.rvi.bench.internal.host.Place;
 import io.rvi.bench.lab.internal.Cleanup;
 import io.rvi.bench.lab.internal.Placement;
-import io.rvi.bench.lab.internal.host.HostDirectory;
 import io.rvi.bench.lab.internal.host.LocalHost;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.Settings;
@@ -67,7 +67,7 @@ final class NodeDirectories implements AutoCloseable {
   /** Makes a node's directory, and the volume under it. */
   synchronized void create(NodeId node) throws StartException {
     refuseWhenClosed();
-    HostDirectory place = placement.of(node);
+    Place place = placement.of(node);
     try {
       if (kind == Volumes.LOOP_MOUNTS) {
         Path mountPoint = place.directory().resolve(node.toString());
@@ -112,7 +112,7 @@ final class NodeDirectories implements AutoCloseable {
     closed = true;
     Cleanup closing = new Cleanup();
     volumes.values().forEach(volume -> closing.attempt(volume::remove));
-    for (HostDirectory place : placement.places()) {
+    for (Place place : placement.places()) {
       if (place.host() instanceof LocalHost) {
         closing.attempt(() -> Mounts.unmountAllUnder(place.directory()));
       }

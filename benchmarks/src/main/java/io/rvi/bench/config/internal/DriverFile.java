@@ -2,6 +2,7 @@ package io.rvi.bench.config.internal;
 
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.ConfigFile;
+import io.rvi.bench.internal.input.Problems;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

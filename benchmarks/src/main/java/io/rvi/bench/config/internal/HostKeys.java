@@ -2,6 +2,7 @@ package io.rvi.bench.config.internal;
 
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.internal.input.Problems;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.lab.internal.ssh.HostSpec;
 import io.rvi.bench.lab.internal.ssh.Inventory;

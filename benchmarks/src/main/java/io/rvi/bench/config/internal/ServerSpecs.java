@@ -3,6 +3,7 @@ package io.rvi.bench.config.internal;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.ConfigFile;
 import io.rvi.bench.config.Origin;
+import io.rvi.bench.internal.input.Problems;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.result.Json;
 import io.rvi.spi.Endpoint;

@@ -2,9 +2,9 @@ package io.rvi.bench.internal.engine;
 
 import io.rvi.bench.analysis.internal.CellFilter;
 import io.rvi.bench.config.RunConfig;
-import io.rvi.bench.config.internal.Deviation;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.input.Deviation;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.JvmSpec;
 import io.rvi.bench.lab.Lab;

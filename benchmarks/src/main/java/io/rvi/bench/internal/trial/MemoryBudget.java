@@ -2,11 +2,11 @@ package io.rvi.bench.internal.trial;
 
 import io.rvi.bench.analysis.internal.Groups;
 import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.internal.host.Host;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.lab.internal.fleet.Fleet;
-import io.rvi.bench.lab.internal.host.Host;
 import io.rvi.bench.lab.internal.host.LocalHost;
 import io.rvi.spi.Settings;
 import io.rvi.spi.server.ServerBackend;

@@ -1,10 +1,10 @@
 package io.rvi.bench.internal.trial;
 
 import io.rvi.api.NodeId;
+import io.rvi.bench.internal.host.Host;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.NodeHosts;
 import io.rvi.bench.lab.internal.host.DataFiles;
-import io.rvi.bench.lab.internal.host.Host;
 import io.rvi.bench.lab.internal.host.LocalHost;
 import java.io.IOException;
 import java.io.RandomAccessFile;

@@ -2,7 +2,7 @@ package io.rvi.bench.internal.trial;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.lab.internal.host.Host;
+import io.rvi.bench.internal.host.Host;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;

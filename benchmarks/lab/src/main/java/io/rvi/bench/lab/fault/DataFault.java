@@ -1,11 +1,11 @@
 package io.rvi.bench.lab.fault;
 
 import io.rvi.api.NodeId;
+import io.rvi.bench.internal.host.Host;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.LabException;
 import io.rvi.bench.lab.NodeHosts;
-import io.rvi.bench.lab.internal.host.Host;
 import io.rvi.spi.NodeStatus;
 import io.rvi.spi.StartException;
 import java.io.IOException;

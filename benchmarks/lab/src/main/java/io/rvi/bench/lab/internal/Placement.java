@@ -1,6 +1,7 @@
 package io.rvi.bench.lab.internal;
 
 import io.rvi.api.NodeId;
+import io.rvi.bench.internal.host.Place;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.Party;
 import io.rvi.bench.lab.Topology;
@@ -8,7 +9,6 @@ import io.rvi.bench.lab.Volumes;
 import io.rvi.bench.lab.Wiring;
 import io.rvi.bench.lab.internal.fleet.Fleet;
 import io.rvi.bench.lab.internal.fleet.RemoteHost;
-import io.rvi.bench.lab.internal.host.HostDirectory;
 import io.rvi.spi.StartException;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,9 +19,9 @@ import java.util.List;
  *
  * @param places the cluster's directory on each host
  */
-public record Placement(List<HostDirectory> places, int nodes) {
+public record Placement(List<Place> places, int nodes) {
   /** The hosts of a cluster whose directory is {@code local} on this machine. */
-  public static Placement of(ClusterSpec spec, HostDirectory local) throws StartException {
+  public static Placement of(ClusterSpec spec, Place local) throws StartException {
     if (spec.topology() != Topology.HOSTS) {
       return new Placement(List.of(local), spec.nodes());
     }
@@ -43,7 +43,7 @@ public record Placement(List<HostDirectory> places, int nodes) {
     return new StartException(StartException.Kind.CONFIGURATION, "topology hosts: " + why, null);
   }
 
-  public HostDirectory of(Party server) {
+  public Place of(Party server) {
     return places.get(index(server));
   }
 
@@ -55,7 +55,7 @@ public record Placement(List<HostDirectory> places, int nodes) {
         : Fleet.coordinatorHost(index, nodes, places.size());
   }
 
-  public HostDirectory of(NodeId node) {
+  public Place of(NodeId node) {
     return of(Party.node(node));
   }
 

@@ -1,11 +1,11 @@
 package io.rvi.bench.load.floor;
 
+import io.rvi.bench.internal.host.Child;
+import io.rvi.bench.internal.host.Host;
+import io.rvi.bench.internal.host.Posix;
+import io.rvi.bench.internal.host.Relay;
+import io.rvi.bench.internal.host.Relays;
 import io.rvi.bench.lab.LabException;
-import io.rvi.bench.lab.internal.host.Child;
-import io.rvi.bench.lab.internal.host.Host;
-import io.rvi.bench.lab.internal.host.Posix;
-import io.rvi.bench.lab.internal.host.Relay;
-import io.rvi.bench.lab.internal.host.Relays;
 import io.rvi.bench.lab.link.Delay;
 import io.rvi.bench.lab.link.Direction;
 import io.rvi.bench.lab.link.LinkShape;

@@ -2,8 +2,8 @@ package io.rvi.bench.load.floor;
 
 import io.rvi.api.Flush;
 import io.rvi.bench.check.internal.Payloads;
-import io.rvi.bench.lab.internal.host.Child;
-import io.rvi.bench.lab.internal.host.HostDirectory;
+import io.rvi.bench.internal.host.Child;
+import io.rvi.bench.internal.host.Place;
 import io.rvi.spi.Endpoint;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -44,7 +44,7 @@ final class FloorChain implements AutoCloseable {
   private long answered;
 
   private FloorChain(
-      FloorSpec spec, List<HostDirectory> places, String leaderRole, RunningFloor.Route route)
+      FloorSpec spec, List<Place> places, String leaderRole, RunningFloor.Route route)
       throws IOException {
     // Like a backend's records, so that a file system that compresses favours neither.
     this.payloads = new Payloads(spec.recordBytes(), PAYLOAD_SEED);
@@ -63,7 +63,7 @@ final class FloorChain implements AutoCloseable {
    * @param places where its nodes run in turn, the leader first
    * @throws IOException naming the process at fault; nothing is left running
    */
-  static FloorChain start(FloorSpec spec, List<HostDirectory> places, RunningFloor.Route route)
+  static FloorChain start(FloorSpec spec, List<Place> places, RunningFloor.Route route)
       throws IOException {
     return new FloorChain(spec, places, FloorMain.LEADER, route);
   }
@@ -74,7 +74,7 @@ final class FloorChain implements AutoCloseable {
    * @param spec which floor; its leader waits for all followers and nobody fsyncs
    * @throws IOException as above
    */
-  static FloorChain startPipelined(FloorSpec spec, List<HostDirectory> places) throws IOException {
+  static FloorChain startPipelined(FloorSpec spec, List<Place> places) throws IOException {
     if (spec.acks() != spec.replicas() - 1 || spec.syncs()) {
       throw new IllegalArgumentException(
           "a pipelined floor waits for all followers and no fsync, unlike " + spec.name());
@@ -83,7 +83,7 @@ final class FloorChain implements AutoCloseable {
   }
 
   private FloorSocket launch(
-      FloorSpec spec, List<HostDirectory> places, String leaderRole, RunningFloor.Route route)
+      FloorSpec spec, List<Place> places, String leaderRole, RunningFloor.Route route)
       throws IOException {
     for (int i = 1; i < spec.replicas(); i++) {
       launch(FloorMain.FOLLOWER, spec, places.get(i % places.size()), List.of());
@@ -96,7 +96,7 @@ final class FloorChain implements AutoCloseable {
     return FloorSocket.connect(endpoint(processes.get(spec.replicas() - 1), places.get(0), route));
   }
 
-  private void launch(String role, FloorSpec spec, HostDirectory place, List<String> more)
+  private void launch(String role, FloorSpec spec, Place place, List<String> more)
       throws IOException {
     List<String> arguments =
         new ArrayList<>(
@@ -113,7 +113,7 @@ final class FloorChain implements AutoCloseable {
     processes.add(place.host().startJvm(flags, FloorMain.class.getName(), arguments));
   }
 
-  private static String endpoint(Child node, HostDirectory place, RunningFloor.Route route)
+  private static String endpoint(Child node, Place place, RunningFloor.Route route)
       throws IOException {
     int port = Integer.parseInt(node.awaitLine(FloorMain.READY));
     return route.to(place.host(), new Endpoint(place.address(), port)).toString();

@@ -1,8 +1,8 @@
 package io.rvi.bench.load.floor;
 
-import io.rvi.bench.lab.internal.host.Child;
-import io.rvi.bench.lab.internal.host.Host;
-import io.rvi.bench.lab.internal.host.HostDirectory;
+import io.rvi.bench.internal.host.Child;
+import io.rvi.bench.internal.host.Host;
+import io.rvi.bench.internal.host.Place;
 import io.rvi.bench.load.Arrivals;
 import io.rvi.bench.load.LoadResult;
 import io.rvi.bench.load.OpenLoopPlan;
@@ -52,7 +52,7 @@ public final class RunningFloor implements AutoCloseable {
    *     systems that hold the cells' data
    * @param route called for each follower, then the leader
    */
-  public RunningFloor(FloorSpec spec, List<HostDirectory> places, Route route) throws IOException {
+  public RunningFloor(FloorSpec spec, List<Place> places, Route route) throws IOException {
     chain = FloorChain.start(spec, places, route);
     acksMax = spec.acks();
     receiver.setDaemon(true);

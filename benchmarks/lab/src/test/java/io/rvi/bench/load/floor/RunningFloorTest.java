@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.rvi.api.Flush;
-import io.rvi.bench.lab.internal.host.Child;
-import io.rvi.bench.lab.internal.host.HostDirectory;
+import io.rvi.bench.internal.host.Child;
+import io.rvi.bench.internal.host.Place;
+import io.rvi.bench.internal.host.Posix;
 import io.rvi.bench.lab.internal.host.LocalHost;
-import io.rvi.bench.lab.internal.host.Posix;
 import io.rvi.bench.lab.link.Delay;
 import io.rvi.bench.load.Arrivals;
 import io.rvi.bench.load.LoadResult;
@@ -39,7 +39,7 @@ final class RunningFloorTest {
     local.close();
   }
 
-  private List<HostDirectory> places() {
+  private List<Place> places() {
     return List.of(local.place(base));
   }
 

@@ -1,9 +1,9 @@
 package io.rvi.bench.internal.experiments.faults;
 
 import io.rvi.bench.config.Origin;
-import io.rvi.bench.config.internal.Problems;
 import io.rvi.bench.config.internal.YamlNode;
 import io.rvi.bench.config.internal.YamlReader;
+import io.rvi.bench.internal.input.Problems;
 import io.rvi.bench.lab.fault.FaultSchedule;
 import io.rvi.spi.SettingException;
 import io.rvi.spi.SettingType;

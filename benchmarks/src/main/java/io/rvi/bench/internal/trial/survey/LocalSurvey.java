@@ -1,6 +1,6 @@
 package io.rvi.bench.internal.trial.survey;
 
-import io.rvi.bench.lab.internal.host.HostDirectory;
+import io.rvi.bench.internal.host.Place;
 import io.rvi.bench.load.Calibration;
 import io.rvi.bench.load.Calibrator;
 import io.rvi.bench.result.Environment;
@@ -16,7 +16,7 @@ import java.time.Duration;
 import tools.jackson.databind.JsonNode;
 
 /** Measures this machine, with data in the place's directory. */
-public record LocalSurvey(HostDirectory place) implements Survey {
+public record LocalSurvey(Place place) implements Survey {
   private static final int WAIT_MS = 5_000;
 
   @Override

@@ -1,6 +1,6 @@
 package io.rvi.bench.internal.trial.survey;
 
-import io.rvi.bench.lab.internal.host.Remote;
+import io.rvi.bench.internal.host.Remote;
 import io.rvi.bench.load.Calibration;
 import io.rvi.spi.Endpoint;
 import java.io.IOException;

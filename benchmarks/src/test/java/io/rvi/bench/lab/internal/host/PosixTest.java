@@ -3,6 +3,7 @@ package io.rvi.bench.lab.internal.host;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.rvi.bench.internal.host.Posix;
 import io.rvi.bench.internal.trial.BoundedWait;
 import java.time.Duration;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.rvi.bench.lab.internal.fleet;
 
+import io.rvi.bench.internal.host.Host;
+import io.rvi.bench.internal.host.Place;
 import io.rvi.bench.lab.LabException;
-import io.rvi.bench.lab.internal.host.Host;
-import io.rvi.bench.lab.internal.host.HostDirectory;
 import io.rvi.bench.lab.internal.ssh.HostSpec;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -82,8 +82,8 @@ public final class Fleet implements AutoCloseable {
   }
 
   /** Where a baseline's nodes run: on the hosts in use, or else locally. */
-  public static List<HostDirectory> placesOr(HostDirectory local) {
-    List<HostDirectory> places = current.hosts().stream().map(RemoteHost::place).toList();
+  public static List<Place> placesOr(Place local) {
+    List<Place> places = current.hosts().stream().map(RemoteHost::place).toList();
     return places.isEmpty() ? List.of(local) : places;
   }
 

@@ -1,8 +1,8 @@
 package io.rvi.bench.lab.internal.fleet;
 
-import io.rvi.bench.lab.internal.host.Host;
-import io.rvi.bench.lab.internal.host.HostDirectory;
-import io.rvi.bench.lab.internal.host.Remote;
+import io.rvi.bench.internal.host.Host;
+import io.rvi.bench.internal.host.Place;
+import io.rvi.bench.internal.host.Remote;
 import io.rvi.bench.lab.internal.rpc.RpcClient;
 import io.rvi.bench.lab.internal.rpc.Wire;
 import io.rvi.bench.lab.internal.ssh.HostSpec;
@@ -31,7 +31,7 @@ public final class RemoteHost implements AutoCloseable {
   private final HostSpec spec;
   private final SshSession session;
   private final RpcClient caller;
-  private final HostDirectory place;
+  private final Place place;
   private final Path workRoot;
   private final Map<Path, Path> copies = new HashMap<>();
 
@@ -54,7 +54,7 @@ public final class RemoteHost implements AutoCloseable {
     }
     caller = new RpcClient(name, session.output(), session.input(), Wire.LEASE, Fleet::redact);
     caller.whenLost(session::abort);
-    place = new HostDirectory(caller.root(Host.class), ready[1], Path.of(ready[2]));
+    place = new Place(caller.root(Host.class), ready[1], Path.of(ready[2]));
   }
 
   /** Such as {@code host2}. */
@@ -73,7 +73,7 @@ public final class RemoteHost implements AutoCloseable {
   }
 
   /** The directory of this connection, which goes when the connection does. */
-  public HostDirectory place() {
+  public Place place() {
     return place;
   }
 

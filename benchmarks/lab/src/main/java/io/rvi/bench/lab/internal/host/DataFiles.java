@@ -1,5 +1,6 @@
 package io.rvi.bench.lab.internal.host;
 
+import io.rvi.bench.internal.host.Host;
 import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;

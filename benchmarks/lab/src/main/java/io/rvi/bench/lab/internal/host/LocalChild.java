@@ -1,5 +1,7 @@
 package io.rvi.bench.lab.internal.host;
 
+import io.rvi.bench.internal.host.Child;
+import io.rvi.bench.internal.host.Posix;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InterruptedIOException;

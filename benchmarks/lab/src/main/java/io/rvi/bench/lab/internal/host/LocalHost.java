@@ -1,6 +1,11 @@
 package io.rvi.bench.lab.internal.host;
 
 import com.sun.management.OperatingSystemMXBean;
+import io.rvi.bench.internal.host.Child;
+import io.rvi.bench.internal.host.Host;
+import io.rvi.bench.internal.host.Place;
+import io.rvi.bench.internal.host.Posix;
+import io.rvi.bench.internal.host.Relays;
 import io.rvi.bench.lab.ThreadTimes;
 import io.rvi.spi.Endpoint;
 import io.rvi.spi.StartException;
@@ -37,8 +42,8 @@ public final class LocalHost implements Host, AutoCloseable {
   }
 
   /** One of its directories. */
-  public HostDirectory place(Path directory) {
-    return new HostDirectory(this, address.getHostAddress(), directory);
+  public Place place(Path directory) {
+    return new Place(this, address.getHostAddress(), directory);
   }
 
   @Override

@@ -1,5 +1,7 @@
 package io.rvi.bench.lab.internal.host;
 
+import io.rvi.bench.internal.host.Relay;
+import io.rvi.bench.internal.host.Relays;
 import io.rvi.bench.lab.Connections;
 import io.rvi.bench.lab.link.Direction;
 import io.rvi.bench.lab.link.Link;

@@ -1,7 +1,7 @@
 package io.rvi.bench.lab.internal.rpc;
 
+import io.rvi.bench.internal.host.Remote;
 import io.rvi.bench.lab.LabException;
-import io.rvi.bench.lab.internal.host.Remote;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.OutputStream;

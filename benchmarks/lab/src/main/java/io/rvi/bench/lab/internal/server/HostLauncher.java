@@ -1,6 +1,6 @@
 package io.rvi.bench.lab.internal.server;
 
-import io.rvi.bench.lab.internal.host.Remote;
+import io.rvi.bench.internal.host.Remote;
 import io.rvi.spi.StartException;
 import io.rvi.spi.server.ServerId;
 import io.rvi.spi.server.ServerLaunch;

@@ -1,7 +1,7 @@
 package io.rvi.bench.lab.internal.server;
 
+import io.rvi.bench.internal.host.Remote;
 import io.rvi.bench.lab.JvmSpec;
-import io.rvi.bench.lab.internal.host.Remote;
 import java.nio.file.Path;
 
 /** An agent's source of launchers, one per cluster. */

@@ -1,9 +1,9 @@
 package io.rvi.bench.lab.internal.server;
 
+import io.rvi.bench.internal.host.Posix;
 import io.rvi.bench.lab.LabException;
 import io.rvi.bench.lab.internal.RunDirectory;
 import io.rvi.bench.lab.internal.Timeouts;
-import io.rvi.bench.lab.internal.host.Posix;
 import io.rvi.spi.Endpoint;
 import io.rvi.spi.NodeStatus;
 import io.rvi.spi.StartException;

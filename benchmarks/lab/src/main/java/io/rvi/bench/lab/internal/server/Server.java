@@ -1,8 +1,8 @@
 package io.rvi.bench.lab.internal.server;
 
+import io.rvi.bench.internal.host.Remote;
 import io.rvi.bench.lab.LabException;
 import io.rvi.bench.lab.internal.Timeouts;
-import io.rvi.bench.lab.internal.host.Remote;
 import io.rvi.spi.NodeStatus;
 import java.util.Optional;
 import java.util.OptionalLong;

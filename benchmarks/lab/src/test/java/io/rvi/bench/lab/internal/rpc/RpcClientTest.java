@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rvi.bench.internal.host.Host;
 import io.rvi.bench.lab.LabException;
-import io.rvi.bench.lab.internal.host.Host;
 import io.rvi.bench.lab.internal.host.LocalHost;
 import io.rvi.bench.lab.link.Delay;
 import io.rvi.bench.lab.link.LinkShape;

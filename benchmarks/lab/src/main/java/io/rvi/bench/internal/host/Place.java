@@ -1,4 +1,4 @@
-package io.rvi.bench.lab.internal.host;
+package io.rvi.bench.internal.host;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -10,10 +10,10 @@ import java.util.Optional;
  *
  * @param address the host's data address, which servers bind
  */
-public record HostDirectory(Host host, String address, Path directory) {
+public record Place(Host host, String address, Path directory) {
   /** A subdirectory; it is not created. */
-  public HostDirectory resolve(String name) {
-    return new HostDirectory(host, address, directory.resolve(name));
+  public Place resolve(String name) {
+    return new Place(host, address, directory.resolve(name));
   }
 
   /** The last bytes of a text file, without this directory's path; empty if there is no file. */

@@ -1,4 +1,4 @@
-package io.rvi.bench.lab.internal.host;
+package io.rvi.bench.internal.host;
 
 /**
  * Marks an interface whose object may be on another machine. Such an object is returned by

@@ -1,9 +1,12 @@
-package io.rvi.bench.lab.internal.host;
+package io.rvi.bench.internal.host;
 
 import com.sun.jna.LastErrorException;
 import com.sun.jna.Native;
 import com.sun.jna.Platform;
 import io.rvi.bench.lab.LabException;
+import io.rvi.bench.lab.internal.host.Commands;
+import io.rvi.bench.lab.internal.host.Linux;
+import io.rvi.bench.lab.internal.host.NativeLibraries;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,4 +1,4 @@
-package io.rvi.bench.config.internal;
+package io.rvi.bench.internal.input;
 
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.Origin;

@@ -1,4 +1,4 @@
-package io.rvi.bench.lab.internal.host;
+package io.rvi.bench.internal.host;
 
 import io.rvi.bench.lab.ThreadTimes;
 import io.rvi.spi.Endpoint;

@@ -1,4 +1,4 @@
-package io.rvi.bench.lab.internal.host;
+package io.rvi.bench.internal.host;
 
 import java.io.IOException;
 
