@@ -1,15 +1,14 @@
 package io.rvi.raft.machine;
 
 import io.rvi.api.NodeId;
+import io.rvi.raft.tuning.VoteFile;
 import io.rvi.raft.wire.CatalogCommand;
 import io.rvi.raft.wire.ChangeRow;
 import io.rvi.raft.wire.CreateTopic;
 import io.rvi.raft.wire.Query;
 import io.rvi.raft.wire.ReplicaStatus;
-import io.rvi.raft.wire.Standing;
 import io.rvi.raft.wire.Topic;
 import java.io.IOException;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -18,6 +17,7 @@ import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.StateMachine;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
@@ -28,7 +28,7 @@ public final class CatalogMachine extends BaseStateMachine {
   private final ReplicaHost host;
   private final TopicCatalog catalog;
   private final UnappliedRecords unapplied = new UnappliedRecords();
-  private final Doubts doubts = new Doubts();
+  private final FailedTransfers failedTransfers = new FailedTransfers();
 
   /**
    * An empty catalog.
@@ -42,8 +42,21 @@ public final class CatalogMachine extends BaseStateMachine {
   }
 
   @Override
+  public void initialize(RaftServer server, RaftGroupId group, RaftStorage storage)
+      throws IOException {
+    super.initialize(server, group, storage);
+    VoteFile.install(storage, failure -> host.logFailed(group, failure));
+  }
+
+  @Override
+  public CompletableFuture<Void> truncate(long index) {
+    host.beforeTruncation(getGroupId(), index);
+    return super.truncate(index);
+  }
+
+  @Override
   public TransactionContext startTransaction(RaftClientRequest request) throws IOException {
-    return Admission.check(super.startTransaction(request), CatalogCommand::parse);
+    return EntryValidation.check(super.startTransaction(request), CatalogCommand::parse);
   }
 
   @Override
@@ -80,9 +93,8 @@ public final class CatalogMachine extends BaseStateMachine {
       return CompletableFuture.completedFuture(answer(catalog.origin(origin.topic())));
     }
     if (query instanceof Query.Standings asked) {
-      List<Standing> standings =
-          asked.groups().stream().map(RaftGroupId::valueOf).map(host::standing).toList();
-      return CompletableFuture.completedFuture(Message.valueOf(Standing.encode(standings)));
+      return CompletableFuture.completedFuture(
+          Message.valueOf(asked.answer(group -> host.standing(RaftGroupId.valueOf(group)))));
     }
     if (query instanceof Query.Obstacle asked) {
       return CompletableFuture.completedFuture(
@@ -94,7 +106,7 @@ public final class CatalogMachine extends BaseStateMachine {
         return view.ifLeading(host, () -> answer(linearizable.query()));
       }
       if (query instanceof Query.HandOver handOver) {
-        return view.handOver(handOver.target(), doubts);
+        return view.handOver(handOver.target(), failedTransfers);
       }
       if (query instanceof Query.Status asked) {
         return CompletableFuture.completedFuture(

@@ -56,7 +56,6 @@ final class GroupView {
    * applied all that anybody had acknowledged before: its own term's by itself, and what is older
    * before it was ready.
    *
-   * @param host the node
    * @param question asked then
    * @return the answer; fails in the one way that Ratis passes on as a reply when the replica does
    *     not lead, or is being closed
@@ -105,13 +104,12 @@ final class GroupView {
   /**
    * Hands leadership over, unless it is known that the other can't take it.
    *
-   * @param target to whom
-   * @param doubts of this group; the same ones each time
+   * @param failedTransfers of this group; the same ones each time
    * @return an empty message, or what went wrong; whoever asked may ask again
    */
-  CompletableFuture<Message> handOver(NodeId target, Doubts doubts) {
+  CompletableFuture<Message> handOver(NodeId target, FailedTransfers failedTransfers) {
     try {
-      if (doubts.concern(target) || !couldLead(target)) {
+      if (failedTransfers.includes(target) || !couldLead(target)) {
         return CompletableFuture.completedFuture(
             Message.valueOf(
                 target + " is unresponsive, far behind, or recently failed to take over"));
@@ -131,7 +129,7 @@ final class GroupView {
                 boolean triedInVain = failure != null || !reply.isSuccess();
                 // One that is refused at once says nothing about the other node.
                 if (triedInVain && System.nanoTime() - startNanos >= HAND_OVER_NANOS) {
-                  doubts.failed(target);
+                  failedTransfers.failed(target);
                 }
                 if (failure != null) {
                   return Message.valueOf(failure.toString());

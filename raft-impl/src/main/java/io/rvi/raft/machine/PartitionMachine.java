@@ -1,6 +1,7 @@
 package io.rvi.raft.machine;
 
 import io.rvi.raft.tuning.UnsyncedWrites;
+import io.rvi.raft.tuning.VoteFile;
 import io.rvi.raft.wire.AppendRequest;
 import io.rvi.raft.wire.Query;
 import io.rvi.raft.wire.ReadReply;
@@ -33,7 +34,7 @@ public final class PartitionMachine extends BaseStateMachine {
   private final RecordOrder records = new RecordOrder();
   private final RecordReader reader = new RecordReader(records.index());
   private final UnappliedRecords unapplied = new UnappliedRecords();
-  private final Doubts doubts = new Doubts();
+  private final FailedTransfers failedTransfers = new FailedTransfers();
   private volatile @Nullable UnsyncedWrites unsynced;
 
   /**
@@ -49,6 +50,7 @@ public final class PartitionMachine extends BaseStateMachine {
   public void initialize(RaftServer server, RaftGroupId group, RaftStorage storage)
       throws IOException {
     super.initialize(server, group, storage);
+    VoteFile.install(storage, failure -> host.logFailed(group, failure));
     unsynced = UnsyncedWrites.applyTo(server.getProperties()) ? new UnsyncedWrites() : null;
   }
 
@@ -61,8 +63,14 @@ public final class PartitionMachine extends BaseStateMachine {
   }
 
   @Override
+  public CompletableFuture<Void> truncate(long index) {
+    host.beforeTruncation(getGroupId(), index);
+    return super.truncate(index);
+  }
+
+  @Override
   public TransactionContext startTransaction(RaftClientRequest request) throws IOException {
-    return Admission.check(super.startTransaction(request), AppendRequest::parse);
+    return EntryValidation.check(super.startTransaction(request), AppendRequest::parse);
   }
 
   @Override
@@ -112,7 +120,7 @@ public final class PartitionMachine extends BaseStateMachine {
                         .orElseGet(() -> CompletableFuture.completedFuture(Message.EMPTY)));
       }
       if (query instanceof Query.HandOver handOver) {
-        return view.handOver(handOver.target(), doubts);
+        return view.handOver(handOver.target(), failedTransfers);
       }
       return CompletableFuture.completedFuture(Message.valueOf(status(view).encode()));
     } catch (IOException | RejectedExecutionException e) {

@@ -1,10 +1,11 @@
 package io.rvi.raft.node;
 
+import io.rvi.raft.storage.DurableFiles;
 import io.rvi.raft.storage.LogDamage;
 import io.rvi.raft.storage.SegmentFile;
+import io.rvi.raft.tuning.VoteFile;
 import io.rvi.spi.StartException;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,6 +18,9 @@ import org.slf4j.LoggerFactory;
 final class GroupRecovery {
   private static final Logger LOG = LoggerFactory.getLogger(GroupRecovery.class);
 
+  /** With less free space, a failure to open a group says nothing about its files. */
+  private static final long FREE_BYTES_MIN = 1 << 20;
+
   private GroupRecovery() {}
 
   /**
@@ -24,13 +28,14 @@ final class GroupRecovery {
    * a shorter log, because the replica could then vote for a candidate that lacks entries that the
    * replica has acknowledged.
    */
-  static void mendLog(GroupEntry entry, Path home) throws StartException {
+  static void repairLog(GroupEntry entry, Path home) throws StartException {
     Optional<LogDamage> damage;
-    Path vote = voteFile(home);
+    Path vote = VoteFile.in(home);
     try {
+      VoteFile.createIfNew(home);
       // A truncated term parses as an earlier term, in which this replica could vote again.
       if (Files.exists(vote) && !MetadataFile.text(vote).endsWith("\n")) {
-        throw unopened(entry, home, "vote file " + vote + " is incomplete", null);
+        throw openFailure(entry, home, "vote file " + vote + " is incomplete", null);
       }
       damage = LogDamage.findUnnoticed(home);
       if (damage.isEmpty()) {
@@ -45,21 +50,41 @@ final class GroupRecovery {
         }
       }
     } catch (IOException e) {
-      throw unopened(entry, home, e);
+      throw openFailure(entry, home, e);
     }
     if (damage.isPresent()) {
-      throw unopened(entry, home, damage.get().toString(), null);
+      throw openFailure(entry, home, damage.get().toString(), null);
     }
   }
 
-  static StartException unopened(GroupEntry entry, Path home, Exception cause) {
+  static StartException openFailure(GroupEntry entry, Path home, Exception cause) {
     if (cause instanceof MetadataFile.DamagedException damaged) {
       return damaged.refusal();
     }
-    return unopened(entry, home, reason(home, cause), cause);
+    if (isDiskFull(home)) {
+      return new StartException(
+          StartException.Kind.MACHINE,
+          "group "
+              + entry.name()
+              + " in "
+              + home
+              + " can't be opened: "
+              + RootCause.of(cause)
+              + "; its disk is full, so free some space and start the node again",
+          cause);
+    }
+    return openFailure(entry, home, reason(home, cause), cause);
   }
 
-  private static StartException unopened(
+  private static boolean isDiskFull(Path home) {
+    try {
+      return Files.getFileStore(home.resolveSibling(".")).getUsableSpace() < FREE_BYTES_MIN;
+    } catch (IOException unknown) {
+      return false;
+    }
+  }
+
+  private static StartException openFailure(
       GroupEntry entry, Path home, String reason, @Nullable Exception cause) {
     return new StartException(
         StartException.Kind.STORAGE,
@@ -69,7 +94,8 @@ final class GroupRecovery {
             + home
             + " can't be opened: "
             + reason
-            + "; restore it, or empty the node's data directory to replicate it again",
+            + "; "
+            + Remedies.RESTORE_OR_WIPE,
         cause);
   }
 
@@ -85,12 +111,8 @@ final class GroupRecovery {
     }
     Throwable root = RootCause.of(cause);
     return root.getMessage() != null && root.getMessage().startsWith("'term' not found")
-        ? "vote file " + voteFile(home) + " is empty or damaged"
+        ? "vote file " + VoteFile.in(home) + " is empty or damaged"
         : root.toString();
-  }
-
-  private static Path voteFile(Path home) {
-    return home.resolve("current").resolve("raft-meta");
   }
 
   /**
@@ -100,9 +122,7 @@ final class GroupRecovery {
   private static void forceNewestSegment(Path home) throws IOException {
     List<SegmentFile> files = SegmentFile.of(home);
     if (!files.isEmpty()) {
-      try (FileChannel segment = FileChannel.open(files.get(files.size() - 1).path())) {
-        segment.force(true);
-      }
+      DurableFiles.force(files.get(files.size() - 1).path());
     }
   }
 }

@@ -25,7 +25,7 @@ final class GroupRegistry {
 
   /**
    * The file's content, by name and in creation order. The map is copied on write so that readers,
-   * above all {@link GroupWatch}, never block on the disk.
+   * above all {@link GroupMonitor}, never block on the disk.
    */
   private volatile Map<String, GroupEntry> entries;
 
@@ -54,11 +54,7 @@ final class GroupRegistry {
     } catch (IOException | RuntimeException e) {
       throw new StartException(
           StartException.Kind.STORAGE,
-          "group list "
-              + file
-              + " is damaged: "
-              + e.getMessage()
-              + "; restore it, or empty the node's data directory to replicate it again",
+          "group list " + file + " is damaged: " + e.getMessage() + "; " + Remedies.RESTORE_OR_WIPE,
           e);
     }
   }

@@ -1,14 +1,17 @@
 package io.rvi.raft.node;
 
+import io.rvi.raft.storage.DurableFiles;
 import io.rvi.raft.storage.LogDamage;
 import io.rvi.raft.storage.SegmentFile;
+import io.rvi.raft.storage.SegmentScanner;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
@@ -18,9 +21,10 @@ import org.apache.ratis.server.RaftServer;
  * segment is lost, Ratis sees a valid, shorter log, and the replica would vote as if it had never
  * held the lost entries. The marker reveals the loss.
  *
- * <p>The marker is updated at most once a second, so it can lag behind the log. It never names a
- * segment without committed entries, because a new leader may legitimately truncate such a segment
- * away.
+ * <p>The marker is raised at most once a second, so it can lag behind the log. It names only a
+ * segment with committed entries. Without fsync, a power loss can take even those, and Ratis then
+ * deletes the segment. The marker is lowered before that, so that <b>it never names a segment that
+ * Ratis has deleted</b>.
  */
 final class NewestSegments {
   private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -31,8 +35,11 @@ final class NewestSegments {
   /** The result of the last check of each group; guarded by this. */
   private final Map<RaftGroupId, Check> lastChecks = new HashMap<>();
 
-  /** The commit index and the time at a check, and the index in the marker file after it. */
-  private record Check(long logIndex, long nanos, long noted) {}
+  /** The index in each open group's marker file. Written under this object's lock. */
+  private final Map<RaftGroupId, Long> marked = new ConcurrentHashMap<>();
+
+  /** The commit index and the time at a check. */
+  private record Check(long logIndex, long nanos) {}
 
   /** Keeps the marker files in the directory {@code marks}. */
   NewestSegments(Path marks) {
@@ -46,7 +53,7 @@ final class NewestSegments {
    * @param home the group's directory
    * @param nowNanos the monotonic time
    */
-  synchronized void look(RaftServer.Division division, Path home, long nowNanos)
+  synchronized void update(RaftServer.Division division, Path home, long nowNanos)
       throws IOException {
     RaftGroupId id = division.getMemberId().getGroupId();
     long index = division.getRaftLog().getLastCommittedIndex();
@@ -56,12 +63,16 @@ final class NewestSegments {
       return;
     }
     long newest = newest(home, index);
-    long noted = before == null ? NONE : before.noted();
-    if (newest != NONE && newest != noted) {
-      MetadataFile.replace(file(id), newest + "\n");
-      noted = newest;
+    if (newest > marked.getOrDefault(id, NONE)) {
+      DurableFiles.force(home.resolve("current")); // The segment's name must outlast the marker.
+      write(id, newest);
     }
-    lastChecks.put(id, new Check(index, nowNanos, noted));
+    lastChecks.put(id, new Check(index, nowNanos));
+  }
+
+  private synchronized void write(RaftGroupId id, long firstIndex) throws IOException {
+    MetadataFile.replace(file(id), firstIndex + "\n");
+    marked.put(id, firstIndex);
   }
 
   /**
@@ -70,11 +81,7 @@ final class NewestSegments {
    * @param home the group's directory
    */
   Optional<LogDamage> missing(RaftGroupId id, Path home) throws IOException {
-    Path file = file(id);
-    if (!Files.exists(file)) {
-      return Optional.empty();
-    }
-    long noted = Long.parseLong(MetadataFile.MARK.read(file).strip());
+    long noted = read(id);
     return newest(home, Long.MAX_VALUE) >= noted
         ? Optional.empty()
         : Optional.of(
@@ -84,17 +91,45 @@ final class NewestSegments {
                 "the newest segment of the log is missing"));
   }
 
-  /**
-   * Removes a deleted group's marker. A later check cannot recreate the marker, because the group
-   * has no segments left.
-   */
-  synchronized void forget(RaftGroupId id) throws IOException {
-    lastChecks.remove(id);
-    if (Files.deleteIfExists(file(id))) {
-      try (FileChannel directory = FileChannel.open(marks)) {
-        directory.force(true);
+  /** Must precede the opening of a log, because Ratis deletes a newest segment that is empty. */
+  synchronized void beforeOpening(RaftGroupId id, Path home) throws IOException {
+    long noted = read(id);
+    marked.put(id, noted);
+    List<SegmentFile> files = SegmentFile.of(home);
+    if (!files.isEmpty()) {
+      SegmentFile newest = files.get(files.size() - 1);
+      if (newest.firstIndex() == noted && SegmentScanner.open(newest).next().isEmpty()) {
+        beforeTruncation(id, home, noted);
       }
     }
+  }
+
+  /**
+   * Must precede the removal of the entries from {@code index} on. Blocks on the disk only if
+   * committed entries are removed.
+   */
+  void beforeTruncation(RaftGroupId id, Path home, long index) throws IOException {
+    if (marked.getOrDefault(id, NONE) >= index) {
+      forget(id); // This works on a full disk too.
+      long remaining = newest(home, index - 1);
+      if (remaining != NONE) {
+        write(id, remaining);
+      }
+    }
+  }
+
+  /** Removes a group's marker. No later check recreates it once the group has no segments. */
+  synchronized void forget(RaftGroupId id) throws IOException {
+    lastChecks.remove(id);
+    marked.remove(id);
+    if (Files.deleteIfExists(file(id))) {
+      DurableFiles.force(marks);
+    }
+  }
+
+  private long read(RaftGroupId id) throws IOException {
+    Path file = file(id);
+    return Files.exists(file) ? Long.parseLong(MetadataFile.MARK.read(file).strip()) : NONE;
   }
 
   private Path file(RaftGroupId id) {

@@ -25,10 +25,12 @@ final class NodeHost implements ReplicaHost, ReplicaChecks {
 
   /** The parts that need the Ratis server, which in turn is built with this host. */
   record Parts(
-      ReplicaKeeper replicas,
+      LocalReplicas groups,
+      ReplicaReconciler replicas,
       ElectionGuard elections,
       UnreadableLogs unreadable,
-      SoleVoters soleVoters) {}
+      SoleVoters soleVoters,
+      Reconnector reconnector) {}
 
   NodeHost(
       Executor readers,
@@ -59,6 +61,11 @@ final class NodeHost implements ReplicaHost, ReplicaChecks {
   @Override
   public void logFailed(RaftGroupId group, Throwable cause) {
     logFailed.accept(group, cause);
+  }
+
+  @Override
+  public void beforeTruncation(RaftGroupId group, long index) {
+    parts.get().groups().beforeTruncation(group, index);
   }
 
   @Override
@@ -99,6 +106,11 @@ final class NodeHost implements ReplicaHost, ReplicaChecks {
     return isCandidate && parts.get().unreadable().contains(group) && !elections.isOffline(group)
         ? OptionalLong.of(replica.getInfo().getCurrentTerm())
         : elections.veto(replica, request);
+  }
+
+  @Override
+  public void unanswered(RaftPeerId peer) {
+    parts.get().reconnector().suspect(peer);
   }
 
   @Override

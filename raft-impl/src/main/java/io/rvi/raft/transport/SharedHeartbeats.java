@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -73,13 +74,18 @@ public final class SharedHeartbeats {
   public void start() {
     var unused =
         timer.scheduleWithFixedDelay(
-            this::beat, intervalMicros, intervalMicros, TimeUnit.MICROSECONDS);
+            this::sendRound, intervalMicros, intervalMicros, TimeUnit.MICROSECONDS);
   }
 
   /** Stops sending, at once. */
   public void close() {
     timer.shutdownNow();
     peers.values().forEach(PeerHeartbeats::close);
+  }
+
+  /** Drops the connection to a peer; the next round opens a new one. */
+  public void disconnect(RaftPeerId peer) {
+    Optional.ofNullable(to(peer)).ifPresent(PeerHeartbeats::disconnect);
   }
 
   @Nullable PeerHeartbeats to(RaftPeerId peer) {
@@ -97,10 +103,10 @@ public final class SharedHeartbeats {
         .build();
   }
 
-  private void beat() {
+  private void sendRound() {
     for (PeerHeartbeats peer : peers.values()) {
       try {
-        peer.beat();
+        peer.sendRound();
       } catch (RuntimeException
           | OutOfMemoryError e) { // Uncaught, it would cancel all later rounds.
         LoggerFactory.getLogger(SharedHeartbeats.class).warn("can't send heartbeats", e);

@@ -6,6 +6,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
 /** A question to a replica's state machine; changes nothing that is replicated. */
@@ -59,11 +61,7 @@ public sealed interface Query {
     }
   }
 
-  /**
-   * Asks a leader to hand leadership over.
-   *
-   * @param target to whom
-   */
+  /** Asks a leader to hand leadership over. */
   record HandOver(NodeId target) implements Query {
     @Override
     public ByteString encode() {
@@ -72,11 +70,7 @@ public sealed interface Query {
     }
   }
 
-  /**
-   * Asks the catalog where a topic's partitions lie; answered by {@link Topic}, or by nothing.
-   *
-   * @param topic its name
-   */
+  /** Asks the catalog where a topic's partitions lie; answered by {@link Topic}, or by nothing. */
   record Lookup(String topic) implements Query {
     @Override
     public ByteString encode() {
@@ -111,8 +105,6 @@ public sealed interface Query {
   /**
    * A question to a leader that makes sure that it leads before it answers; one that does not lead
    * answers with an error.
-   *
-   * @param query the question
    */
   record Linearizable(Query query) implements Query {
     @Override
@@ -124,8 +116,6 @@ public sealed interface Query {
   /**
    * Asks the catalog how a topic began. Answered by a {@link Topic} whose rows hold the initial
    * voters and, as ready, every node that has ever reported a replica; or by nothing.
-   *
-   * @param topic its name
    */
   record Origin(String topic) implements Query {
     @Override
@@ -138,12 +128,31 @@ public sealed interface Query {
    * Asks a node about its replicas of some groups; answered by a {@link Standing} for each, in
    * order. To be asked of the catalog.
    *
+   * <p>Version 2 also asks for the committed entries. It ends with a reserved id instead of having
+   * a new kind, so that a node of an earlier release still answers it, in version 1.
+   *
    * @param groups the groups' ids
    */
   record Standings(List<UUID> groups) implements Query {
-    /** Copies the list. */
+    private static final UUID VERSION_2 = new UUID(0, 2);
+
+    /** A query of version 1, unless the list ends with the reserved id. */
     public Standings {
       groups = List.copyOf(groups);
+    }
+
+    /** A query of version 2. */
+    public static Standings withCommits(List<UUID> groups) {
+      return new Standings(Stream.concat(groups.stream(), Stream.of(VERSION_2)).toList());
+    }
+
+    /** The bytes of the answer, in the version of this query. */
+    public ByteString answer(Function<UUID, Standing> standing) {
+      List<Standing> standings =
+          groups.stream().filter(id -> !id.equals(VERSION_2)).map(standing).toList();
+      return groups.contains(VERSION_2)
+          ? Standing.encodeWithCommits(standings)
+          : Standing.encode(standings);
     }
 
     @Override
