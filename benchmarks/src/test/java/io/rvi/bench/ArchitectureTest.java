@@ -93,11 +93,9 @@ final class ArchitectureTest {
               "..bench.check..",
               "..bench.stats..",
               "..bench.experiment..",
-              "..internal.engine..",
+              "..internal.engine",
               "..internal.experiments..",
-              "..internal.trial",
-              "..internal.trial.audit..",
-              "..internal.trial.recovery..",
+              "..internal.trial..",
               "..analysis.internal..");
 
   @ArchTest
@@ -273,7 +271,7 @@ final class ArchitectureTest {
           .haveNameMatching(".*internal.(trial.*|experiments.[a-z]+.[A-Za-z]+(Run|Trial|Cluster))")
           .should()
           .dependOnClassesThat()
-          .resideInAnyPackage("..bench.config..", "..bench.result..");
+          .resideInAnyPackage("..bench.config..", "..bench.result");
 
   @ArchTest
   static final ArchRule DOCUMENTS_KNOW_NO_RUN =

@@ -131,9 +131,11 @@ final class LayersTest {
    */
   private static int unlisted(Code code) {
     int row = tabled(code.name());
-    boolean isAbovePackage =
-        !Table.ROWS.get(row).startsWith("| " + Sources.module(code.type()) + " |");
-    return code.isDeprecated() || isAbovePackage ? Table.TOP : row;
+    String text = Table.ROWS.get(row);
+    boolean isAbovePackage = !text.startsWith("| " + Sources.module(code.type()) + " |");
+    return text.contains("| Entry points |") || code.isDeprecated() || isAbovePackage
+        ? Table.TOP
+        : row;
   }
 
   private static Optional<String> facade(String name) {

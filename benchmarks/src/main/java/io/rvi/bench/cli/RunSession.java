@@ -24,7 +24,7 @@ import io.rvi.bench.internal.engine.Trial;
 import io.rvi.bench.internal.engine.TrialRunner;
 import io.rvi.bench.internal.engine.resume.Journal;
 import io.rvi.bench.internal.engine.resume.RunIdentity;
-import io.rvi.bench.internal.trial.survey.FleetRecord;
+import io.rvi.bench.internal.engine.survey.FleetRecord;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.lab.internal.fleet.Fleet;

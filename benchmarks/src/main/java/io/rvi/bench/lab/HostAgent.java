@@ -1,8 +1,8 @@
 package io.rvi.bench.lab;
 
+import io.rvi.bench.internal.engine.survey.LocalSurvey;
+import io.rvi.bench.internal.engine.survey.Survey;
 import io.rvi.bench.internal.host.Host;
-import io.rvi.bench.internal.trial.survey.LocalSurvey;
-import io.rvi.bench.internal.trial.survey.Survey;
 import io.rvi.bench.lab.internal.RunDirectory;
 import io.rvi.bench.lab.internal.host.Firewall;
 import io.rvi.bench.lab.internal.host.LocalHost;

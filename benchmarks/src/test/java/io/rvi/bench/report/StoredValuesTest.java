@@ -137,7 +137,7 @@ final class StoredValuesTest {
 
   @Test
   void shouldIgnoreTheOrderOfFiguresButNotAMissingOneThatHasABasis() throws IOException {
-    Bundle bundle = SharedRuns.copy(SharedRuns.of(1).directory(), temp);
+    Bundle bundle = SharedRuns.copy(Path.of("../results/20261229T095548Z-5abcfcdc"), temp);
     List<CitedFigure> figures = new ArrayList<>(bundle.figures(FigureFiles.CURVES_JSON_PATH));
     Collections.reverse(figures);
 

@@ -26,7 +26,8 @@ final class BundleSchemasTest {
     "manifest-1, c12b95cc8216d60b"
   })
   void shouldKeepTheReleasedSchema(String name, String sha256) throws IOException {
-    Path file = Path.of("src/main/resources/io/rvi/bench/result/schema", name + ".schema.json");
+    Path file =
+        Path.of("analysis/src/main/resources/io/rvi/bench/result/schema", name + ".schema.json");
 
     assertThat(Sha256.of(Files.readString(file).replace("\r", "").getBytes(StandardCharsets.UTF_8)))
         .startsWith(sha256);

@@ -1,8 +1,8 @@
 package io.rvi.bench.lab;
 
-import io.rvi.bench.internal.host.Posix;
 import io.rvi.bench.lab.internal.host.Commands;
 import io.rvi.bench.lab.internal.host.Linux;
+import io.rvi.bench.lab.internal.host.Posix;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;

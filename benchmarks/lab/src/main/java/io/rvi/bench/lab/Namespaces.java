@@ -1,8 +1,8 @@
 package io.rvi.bench.lab;
 
-import io.rvi.bench.internal.host.Posix;
 import io.rvi.bench.lab.internal.host.Commands;
 import io.rvi.bench.lab.internal.host.Linux;
+import io.rvi.bench.lab.internal.host.Posix;
 import io.rvi.bench.lab.link.CutStyle;
 import io.rvi.spi.Endpoint;
 import io.rvi.spi.StartException;

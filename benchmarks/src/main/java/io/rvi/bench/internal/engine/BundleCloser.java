@@ -5,7 +5,7 @@ import io.rvi.bench.analysis.internal.RunData;
 import io.rvi.bench.analysis.internal.engine.RunReport;
 import io.rvi.bench.analysis.internal.engine.RunVerdict;
 import io.rvi.bench.config.RunConfig;
-import io.rvi.bench.internal.trial.survey.FleetRecord;
+import io.rvi.bench.internal.engine.survey.FleetRecord;
 import io.rvi.bench.report.Conditions;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.BundleIndex;

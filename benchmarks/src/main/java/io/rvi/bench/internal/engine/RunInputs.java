@@ -4,7 +4,7 @@ import io.rvi.bench.config.ConfigFile;
 import io.rvi.bench.config.ParitySheet;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.config.internal.EffectiveSettings;
-import io.rvi.bench.internal.trial.survey.FleetRecord;
+import io.rvi.bench.internal.engine.survey.FleetRecord;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.internal.backend.BackendPath;
 import io.rvi.bench.load.Calibration;

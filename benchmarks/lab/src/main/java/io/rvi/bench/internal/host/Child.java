@@ -15,9 +15,15 @@ public interface Child extends Remote, AutoCloseable {
   long cpuTimeNs();
 
   /** Sends SIGSTOP or SIGCONT, unless the process has ended. */
-  void signal(Posix.Signal signal);
+  void signal(Signal signal);
 
   /** Kills the process and waits until it is gone. */
   @Override
   void close();
+
+  /** The signals that freeze a process and let it continue. */
+  enum Signal {
+    STOP,
+    CONT
+  }
 }

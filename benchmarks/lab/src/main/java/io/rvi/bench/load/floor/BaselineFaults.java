@@ -2,7 +2,6 @@ package io.rvi.bench.load.floor;
 
 import io.rvi.bench.internal.host.Child;
 import io.rvi.bench.internal.host.Host;
-import io.rvi.bench.internal.host.Posix;
 import io.rvi.bench.internal.host.Relay;
 import io.rvi.bench.internal.host.Relays;
 import io.rvi.bench.lab.LabException;
@@ -51,10 +50,10 @@ public final class BaselineFaults implements AutoCloseable {
   /** Stops processes for a time; they resume even if this thread is interrupted. */
   public static void pause(List<Child> processes, long millis) throws InterruptedException {
     try {
-      processes.forEach(process -> process.signal(Posix.Signal.STOP));
+      processes.forEach(process -> process.signal(Child.Signal.STOP));
       Thread.sleep(millis);
     } finally {
-      processes.forEach(process -> process.signal(Posix.Signal.CONT));
+      processes.forEach(process -> process.signal(Child.Signal.CONT));
     }
   }
 

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import io.rvi.api.Flush;
 import io.rvi.bench.internal.host.Child;
 import io.rvi.bench.internal.host.Place;
-import io.rvi.bench.internal.host.Posix;
 import io.rvi.bench.lab.internal.host.LocalHost;
 import io.rvi.bench.lab.link.Delay;
 import io.rvi.bench.load.Arrivals;
@@ -83,11 +82,11 @@ final class RunningFloorTest {
       floor.closed(SHORT);
       floor.waitFor(1);
       Child follower = floor.followers().get(0);
-      follower.signal(Posix.Signal.STOP);
+      follower.signal(Child.Signal.STOP);
       try {
         assertAllCommitted(floor);
       } finally {
-        follower.signal(Posix.Signal.CONT);
+        follower.signal(Child.Signal.CONT);
       }
 
       floor.waitFor(2);

@@ -3,7 +3,7 @@ package io.rvi.bench.cli.internal.checks;
 import io.rvi.bench.config.Preset;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.internal.engine.HarnessNoise;
-import io.rvi.bench.internal.trial.survey.FleetRecord;
+import io.rvi.bench.internal.engine.survey.FleetRecord;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.internal.fleet.Fleet;
 import io.rvi.bench.lab.internal.fleet.RemoteHost;

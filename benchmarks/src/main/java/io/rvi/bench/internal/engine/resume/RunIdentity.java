@@ -5,7 +5,7 @@ import io.rvi.bench.config.Origin;
 import io.rvi.bench.config.RunKeys;
 import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.internal.engine.RunInputs;
-import io.rvi.bench.internal.trial.survey.Survey;
+import io.rvi.bench.internal.engine.survey.Survey;
 import io.rvi.bench.lab.internal.fleet.Fleet;
 import io.rvi.bench.lab.internal.fleet.RemoteHost;
 import io.rvi.bench.lab.internal.host.Linux;

@@ -1,7 +1,6 @@
 package io.rvi.bench.lab.internal.host;
 
 import io.rvi.bench.internal.host.Child;
-import io.rvi.bench.internal.host.Posix;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -87,7 +86,7 @@ final class LocalChild implements Child {
   }
 
   @Override
-  public void signal(Posix.Signal signal) {
+  public void signal(Child.Signal signal) {
     if (process.isAlive()) {
       Posix.signal(process.pid(), signal);
     }

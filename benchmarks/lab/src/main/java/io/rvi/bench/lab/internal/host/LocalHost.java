@@ -4,7 +4,6 @@ import com.sun.management.OperatingSystemMXBean;
 import io.rvi.bench.internal.host.Child;
 import io.rvi.bench.internal.host.Host;
 import io.rvi.bench.internal.host.Place;
-import io.rvi.bench.internal.host.Posix;
 import io.rvi.bench.internal.host.Relays;
 import io.rvi.bench.lab.ThreadTimes;
 import io.rvi.spi.Endpoint;

@@ -21,7 +21,7 @@ public final class NativeLibraries {
    * Chooses JNA's directory; call it before JNA loads. JNA's own choice is below {@code user.home},
    * which is {@code ?} for a user id without a passwd entry, so it is only the fallback.
    */
-  public static synchronized void prepare() {
+  static synchronized void prepare() {
     if (!isPrepared) {
       try {
         Path temporary = TemporaryDirectory.probe();

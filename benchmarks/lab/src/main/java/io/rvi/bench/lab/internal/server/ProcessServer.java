@@ -1,9 +1,10 @@
 package io.rvi.bench.lab.internal.server;
 
-import io.rvi.bench.internal.host.Posix;
+import io.rvi.bench.internal.host.Child;
 import io.rvi.bench.lab.LabException;
 import io.rvi.bench.lab.internal.RunDirectory;
 import io.rvi.bench.lab.internal.Timeouts;
+import io.rvi.bench.lab.internal.host.Posix;
 import io.rvi.spi.Endpoint;
 import io.rvi.spi.NodeStatus;
 import io.rvi.spi.StartException;
@@ -291,7 +292,7 @@ public final class ProcessServer implements Server {
 
   @Override
   public synchronized void pause() {
-    Posix.signal(process.pid(), Posix.Signal.STOP);
+    Posix.signal(process.pid(), Child.Signal.STOP);
     paused = true;
     long deadline = System.nanoTime() + Timeouts.KILL_WAIT.toNanos();
     while (!Posix.isStopped(process.pid())) {
@@ -304,7 +305,7 @@ public final class ProcessServer implements Server {
 
   @Override
   public synchronized void resume() {
-    Posix.signal(process.pid(), Posix.Signal.CONT);
+    Posix.signal(process.pid(), Child.Signal.CONT);
     paused = false;
   }
 

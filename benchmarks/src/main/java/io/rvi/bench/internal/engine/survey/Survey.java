@@ -1,4 +1,4 @@
-package io.rvi.bench.internal.trial.survey;
+package io.rvi.bench.internal.engine.survey;
 
 import io.rvi.bench.internal.host.Remote;
 import io.rvi.bench.load.Calibration;

@@ -1,4 +1,4 @@
-package io.rvi.bench.internal.trial.survey;
+package io.rvi.bench.internal.engine.survey;
 
 import io.rvi.bench.lab.internal.fleet.RemoteHost;
 import io.rvi.bench.lab.internal.host.LocalHost;

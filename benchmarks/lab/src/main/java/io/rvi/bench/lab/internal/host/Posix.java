@@ -1,12 +1,10 @@
-package io.rvi.bench.internal.host;
+package io.rvi.bench.lab.internal.host;
 
 import com.sun.jna.LastErrorException;
 import com.sun.jna.Native;
 import com.sun.jna.Platform;
+import io.rvi.bench.internal.host.Child.Signal;
 import io.rvi.bench.lab.LabException;
-import io.rvi.bench.lab.internal.host.Commands;
-import io.rvi.bench.lab.internal.host.Linux;
-import io.rvi.bench.lab.internal.host.NativeLibraries;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -31,11 +29,18 @@ public final class Posix {
    */
   public static void signal(long pid, Signal signal) {
     try {
-      Calls.C.kill((int) pid, signal.number());
+      Calls.C.kill((int) pid, number(signal));
     } catch (LastErrorException e) {
       throw new LabException(
           "cannot send " + signal + " to process " + pid + ": " + e.getMessage(), e);
     }
+  }
+
+  private static int number(Signal signal) {
+    return switch (signal) {
+      case STOP -> Platform.isMac() ? 17 : 19;
+      case CONT -> Platform.isMac() ? 19 : 18;
+    };
   }
 
   /**
@@ -124,26 +129,6 @@ public final class Posix {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new LabException("interrupted in network namespace " + namespace, e);
-    }
-  }
-
-  /** The signals that are sent here. */
-  public enum Signal {
-    /** Freezes a process. */
-    STOP(19, 17),
-    /** Thaws it. */
-    CONT(18, 19);
-
-    private final int linux;
-    private final int mac;
-
-    Signal(int linux, int mac) {
-      this.linux = linux;
-      this.mac = mac;
-    }
-
-    private int number() {
-      return Platform.isMac() ? mac : linux;
     }
   }
 

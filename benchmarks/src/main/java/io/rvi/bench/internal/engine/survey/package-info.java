@@ -1,5 +1,5 @@
 /** Measures the hosts of a run before it starts. */
 @NullMarked
-package io.rvi.bench.internal.trial.survey;
+package io.rvi.bench.internal.engine.survey;
 
 import org.jspecify.annotations.NullMarked;
