@@ -1,7 +1,7 @@
 /**
  * The data types for experiment plans, results (called findings) and tables. This package also has
  * thin facades that keep previously released entry points working. The code that runs and analyses
- * experiments is in {@code io.rvi.bench.internal}.
+ * experiments is in the {@code internal} packages.
  */
 @NullMarked
 package io.rvi.bench.experiment;

@@ -71,7 +71,7 @@ final class OverheadsTest {
   }
 
   @Test
-  void shouldUseMeansAndRecordPhasesOnlyUnderTheCurrentRules() {
+  void shouldUseMeansAndOverheadsOnlyUnderTheCurrentRules() {
     List<OutagePlan.Scope> scopes =
         Stream.of("isr", "raft")
             .map(name -> new Cell(name, 3, Flush.NONE, 128, Topology.PROCESSES, Map.of(), false))
@@ -95,7 +95,7 @@ final class OverheadsTest {
 
     Map<String, String> before = DerivedTables.of(plan.withRules(4), found);
     assertThat(before).doesNotContainKey("outage-overheads.csv");
-    assertThat(before.get("outage-trials.csv")).doesNotContain("phase_ms");
+    assertThat(before.get("outage-trials.csv")).isEqualTo(now.get("outage-trials.csv"));
     assertThat(seen(plan.withRules(4), found)).startsWith("ratio of medians 1.40");
   }
 
