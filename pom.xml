@@ -20,6 +20,8 @@
     <module>isr-impl</module>
     <module>raft-impl</module>
     <module>reference-impl</module>
+    <module>benchmarks/lab</module>
+    <module>benchmarks/analysis</module>
     <module>benchmarks</module>
   </modules>
 
@@ -93,6 +95,8 @@
       <dependency><groupId>io.rvi</groupId><artifactId>isr-impl</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.rvi</groupId><artifactId>raft-impl</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.rvi</groupId><artifactId>reference-core</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.rvi</groupId><artifactId>benchmarks-lab</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.rvi</groupId><artifactId>benchmarks-analysis</artifactId><version>${project.version}</version></dependency>
 
       <dependency><groupId>org.apache.curator</groupId><artifactId>curator-framework</artifactId><version>${curator.version}</version></dependency>
       <dependency><groupId>org.apache.curator</groupId><artifactId>curator-client</artifactId><version>${curator.version}</version></dependency>
@@ -279,7 +283,12 @@
                 <module name="MutableException"/>
                 <module name="MissingJavadocPackage"/>
                 <module name="MissingJavadocType"><property name="scope" value="package"/></module>
-                <module name="MissingJavadocMethod"><property name="scope" value="public"/></module>
+                <!-- A record's Javadoc already covers its compact constructor, and a short method may speak for itself. -->
+                <module name="MissingJavadocMethod">
+                  <property name="scope" value="public"/>
+                  <property name="tokens" value="METHOD_DEF,CTOR_DEF,ANNOTATION_FIELD_DEF"/>
+                  <property name="minLineCount" value="2"/>
+                </module>
                 <module name="JavadocStyle"/>
                 <module name="AvoidStarImport"/>
                 <module name="ModifierOrder"/>

@@ -4,6 +4,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaField;
@@ -15,6 +16,8 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
+import io.rvi.bench.analysis.internal.Rules;
+import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.Experiments;
 import java.io.IOException;
@@ -46,17 +49,19 @@ final class ArchitectureTest {
   static final ArchRule RESULTS_KNOW_NOTHING_OF_HOW_THEY_CAME_ABOUT =
       noClasses()
           .that()
-          .resideInAPackage("..bench.result..")
+          .resideInAPackage("..bench.result")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage(
-              "..bench.lab..",
+              "..bench.lab",
+              "..bench.lab.fault",
+              "..bench.lab.link",
               "..bench.load..",
               "..bench.check..",
-              "..bench.experiment..",
+              "..bench.experiment",
               "..bench.report..",
               "..bench.config..",
-              "..bench.internal.engine..",
+              "..internal.engine..",
               "..bench.internal.experiments..",
               "..bench.cli..");
 
@@ -70,7 +75,7 @@ final class ArchitectureTest {
               "..bench.check..",
               "..bench.stats..",
               "..bench.model..",
-              "..bench.experiment..")
+              "..bench.experiment")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage(
@@ -88,16 +93,16 @@ final class ArchitectureTest {
               "..bench.check..",
               "..bench.stats..",
               "..bench.experiment..",
-              "..internal.engine..",
+              "..internal.engine",
               "..internal.experiments..",
               "..internal.trial..",
-              "..internal.analysis..");
+              "..analysis.internal..");
 
   @ArchTest
   static final ArchRule STATISTICS_AND_MODEL_ARE_ARITHMETIC =
       noClasses()
           .that()
-          .resideInAnyPackage("..bench.stats..", "..bench.model..", "..internal.model..")
+          .resideInAnyPackage("..bench.stats..", "..bench.model..")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage("..bench.lab..", "..bench.load..", "java.io..", "java.nio..");
@@ -148,10 +153,9 @@ final class ArchitectureTest {
               "..bench.cli..",
               "..internal.engine..",
               "..internal.trial..",
-              "..internal.analysis..",
+              "..analysis.internal..",
               "..internal.backend..",
-              "..internal.report..",
-              "..internal.document..")
+              "..report.internal..")
           .should()
           .dependOnClassesThat()
           .resideInAPackage("..internal.experiments..");
@@ -168,8 +172,7 @@ final class ArchitectureTest {
     for (JavaClass type : all) {
       if (type.isTopLevelClass()
           && !type.getPackageName().matches(".*(internal.(experiments|legacy).*|jmh_generated)")) {
-        String source =
-            Files.readString(Path.of("src/main/java", type.getName().replace('.', '/') + ".java"));
+        String source = Files.readString(Sources.file(type));
         names
             .matcher(source)
             .results()
@@ -216,6 +219,34 @@ final class ArchitectureTest {
           .haveNameMatching(
               "io.rvi.bench.*[.$](ExperimentKind|(Outage|Slow|Rate|Durability|Crash|Loss|Fault)[A-Z].*)");
 
+  /** The two other classes only copy the number into another plan. */
+  @ArchTest
+  static final ArchRule ONLY_RULES_INTERPRETS_THE_RULES_VERSION =
+      noClasses()
+          .that()
+          .haveNameNotMatching(".*[.](Plan|Rules|CellFilter|RunJson)")
+          .should()
+          .callMethod(Plan.class, "rules")
+          .orShould()
+          .callMethod(Rules.class, "version");
+
+  /** The module needs the lab's data types and backend list, so Maven alone cannot forbid this. */
+  @ArchTest
+  static void analysisStartsNoCluster(JavaClasses all) {
+    assertThat(
+            all.stream()
+                .filter(type -> Sources.module(type).equals("analysis"))
+                .flatMap(type -> type.getCodeUnitAccessesFromSelf().stream())
+                .map(access -> access.getTargetOwner().getSimpleName() + "." + access.getName())
+                .distinct())
+        .contains("Lab.backend")
+        .filteredOn(
+            call ->
+                call.matches(
+                    "(Lab|Cluster|ZooKeeperEnsemble|Fleet|FaultRunner|Floor|OpenLoop|ClosedLoop)\\..*|.*Backend\\.(startNode|connect|launch)"))
+        .containsOnly("Lab.backend", "Lab.backends");
+  }
+
   @ArchTest
   static final ArchRule EXPERIMENTS_ARE_INDEPENDENT =
       SlicesRuleDefinition.slices()
@@ -225,7 +256,13 @@ final class ArchitectureTest {
 
   @ArchTest
   static final ArchRule INTERNAL_PACKAGES_FORM_NO_CYCLE =
-      SlicesRuleDefinition.slices().matching("..bench.internal.(*)..").should().beFreeOfCycles();
+      SlicesRuleDefinition.slices()
+          .matching("..bench.(**)")
+          .that(
+              DescribedPredicate.describe(
+                  "are internal", slice -> slice.getNamePart(1).contains("internal")))
+          .should()
+          .beFreeOfCycles();
 
   @ArchTest
   static final ArchRule TRIALS_IGNORE_CONFIGURATION_AND_BUNDLES =
@@ -234,7 +271,7 @@ final class ArchitectureTest {
           .haveNameMatching(".*internal.(trial.*|experiments.[a-z]+.[A-Za-z]+(Run|Trial|Cluster))")
           .should()
           .dependOnClassesThat()
-          .resideInAnyPackage("..bench.config..", "..bench.result..");
+          .resideInAnyPackage("..bench.config..", "..bench.result");
 
   @ArchTest
   static final ArchRule DOCUMENTS_KNOW_NO_RUN =
@@ -244,10 +281,7 @@ final class ArchitectureTest {
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage(
-              "..bench.experiment..",
-              "..internal.analysis..",
-              "..internal.trial..",
-              "..internal.raw..");
+              "..bench.experiment..", "..analysis.internal..", "..internal.trial..");
 
   @ArchTest
   static final ArchRule ONLY_THE_RENDERER_WRITES_HTML =

@@ -6,7 +6,7 @@ import io.rvi.api.ReplicatedLog;
 import io.rvi.api.RequestFailedException;
 import io.rvi.bench.check.Checker;
 import io.rvi.bench.check.LogScan;
-import io.rvi.bench.internal.audit.CheckedLoad;
+import io.rvi.bench.internal.trial.audit.CheckedLoad;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.LabException;
@@ -63,7 +63,6 @@ public final class FaultTrial {
   /**
    * Runs it on a fresh cluster, which is gone when this returns.
    *
-   * @param lab where
    * @throws StartException when the cluster does not start, or a fault of the plan is not available
    *     on it
    * @throws IOException when the history cannot be written

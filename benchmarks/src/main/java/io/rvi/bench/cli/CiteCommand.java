@@ -1,6 +1,9 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.internal.engine.StoredReport;
+import io.rvi.bench.analysis.internal.engine.StoredReport;
+import io.rvi.bench.cli.internal.CliException;
+import io.rvi.bench.cli.internal.Context;
+import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.Citation;
 import io.rvi.bench.result.CitedFigure;
@@ -18,7 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Prints a citation. */
 @Command(description = "Print a citation for a bundle or figure.")
 final class CiteCommand implements Callable<Integer> {
-  @Mixin private ShelfOptions options = new ShelfOptions();
+  @Mixin private BundleOptions options = new BundleOptions();
 
   @Parameters(
       paramLabel = "ID",
@@ -44,7 +47,7 @@ final class CiteCommand implements Callable<Integer> {
   @Override
   public Integer call() throws BundleException, NoSuchBundleException {
     Citation.Style chosen = style();
-    Found found = Found.of(options.shelf(), name);
+    ResolvedId found = ResolvedId.of(options.shelf(), name);
     List<String> findings = BundleText.verify(found.bundle(), context.terminal());
     if (!findings.isEmpty()) {
       throw new CliException(
@@ -60,7 +63,7 @@ final class CiteCommand implements Callable<Integer> {
     return ExitCode.FINE;
   }
 
-  private String asJson(Found found, String text) throws BundleException {
+  private String asJson(ResolvedId found, String text) throws BundleException {
     ObjectNode node = Json.object();
     BundleText.describe(found.bundle(), node.putObject("bundle"));
     CitedFigure figure = found.figure();

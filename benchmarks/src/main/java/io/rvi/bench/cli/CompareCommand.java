@@ -1,5 +1,9 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.cli.internal.CliException;
+import io.rvi.bench.cli.internal.Context;
+import io.rvi.bench.cli.internal.ExitCode;
+import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.report.BundleComparison;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
@@ -27,7 +31,7 @@ import tools.jackson.databind.node.ObjectNode;
           + " more than 10 %% from 1, equivalent if it is within 10 %%, otherwise inconclusive."
     })
 final class CompareCommand implements Callable<Integer> {
-  @Mixin private ShelfOptions options = new ShelfOptions();
+  @Mixin private BundleOptions options = new BundleOptions();
 
   @Parameters(index = "0", paramLabel = "A", description = "A bundle's directory or id.")
   private String first = "";

@@ -1,11 +1,12 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.cli.internal.Context;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.ConfigFile;
 import io.rvi.bench.config.ConfigSources;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.config.RunConfigReader;
-import io.rvi.bench.internal.resume.Journal;
+import io.rvi.bench.internal.engine.resume.Journal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;

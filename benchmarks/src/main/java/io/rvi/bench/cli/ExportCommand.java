@@ -1,5 +1,8 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.cli.internal.CliException;
+import io.rvi.bench.cli.internal.Context;
+import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.report.Export;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
@@ -26,7 +29,7 @@ import picocli.CommandLine.Parameters;
           + " to one file. omb-strict omits the fields that OMB's Java reader rejects."
     })
 final class ExportCommand implements Callable<Integer> {
-  @Mixin private ShelfOptions options = new ShelfOptions();
+  @Mixin private BundleOptions options = new BundleOptions();
 
   @Parameters(paramLabel = "BUNDLE", description = "A bundle's directory or id, or rvi:<hex>.")
   private String name = "";

@@ -1,5 +1,8 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.cli.internal.Context;
+import io.rvi.bench.cli.internal.ExitCode;
+import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.jmh.JmhCommand;
 import io.rvi.bench.result.BundleException;
@@ -21,7 +24,7 @@ public final class JmhLauncher {
       return terminal.finish(
           new JmhCommand(terminal.out(), terminal.err()).run(options, System.getenv()));
     } catch (ConfigException e) {
-      return new Failures(terminal).report(e, false);
+      return new ErrorReporter(terminal).report(e, false);
     }
   }
 
@@ -31,7 +34,7 @@ public final class JmhLauncher {
       return new JmhCommand(terminal.out(), terminal.err())
           .runWithBundle(options, context.environment(), VersionProvider.version());
     } catch (BundleException e) {
-      return new Failures(terminal).report(e, false);
+      return new ErrorReporter(terminal).report(e, false);
     } catch (IOException e) {
       terminal.complain("JMH: " + e.getMessage());
       return ExitCode.INTERNAL;

@@ -1,11 +1,15 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.cli.internal.Context;
+import io.rvi.bench.cli.internal.ExitCode;
+import io.rvi.bench.cli.internal.Terminal;
+import io.rvi.bench.cli.internal.checks.MemoryCheck;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Prediction;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.internal.engine.Trial;
-import io.rvi.bench.internal.trial.Room;
+import io.rvi.bench.internal.trial.MemoryBudget;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.report.RunJson;
 import java.time.Duration;
@@ -40,7 +44,7 @@ final class PlanCommand implements Callable<Integer> {
     run.notes().forEach(note -> terminal.say("note: " + note));
     if (run.config().topology() != Topology.HOSTS) {
       new MemoryCheck(run)
-          .pairing(Room.here())
+          .pairing(MemoryBudget.here())
           .ifPresent(poor -> terminal.say("note: " + poor.text()));
     }
     new LogGrowthCheck(run).results().forEach(poor -> terminal.say("note: " + poor.text()));

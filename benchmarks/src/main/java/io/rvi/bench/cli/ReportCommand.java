@@ -1,5 +1,8 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.cli.internal.CliException;
+import io.rvi.bench.cli.internal.Context;
+import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.report.Renewal;
 import io.rvi.bench.report.ReportFiles;
 import io.rvi.bench.result.Bundle;
@@ -19,7 +22,7 @@ import picocli.CommandLine.Parameters;
 /** Makes a bundle's report again. */
 @Command(description = "Print or regenerate a bundle's report.")
 final class ReportCommand implements Callable<Integer> {
-  @Mixin private ShelfOptions options = new ShelfOptions();
+  @Mixin private BundleOptions options = new BundleOptions();
 
   @Parameters(paramLabel = "BUNDLE", description = "A bundle's directory or id, or rvi:<hex>.")
   private String name = "";

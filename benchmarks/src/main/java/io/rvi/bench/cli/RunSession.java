@@ -1,41 +1,46 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.analysis.internal.CellFilter;
+import io.rvi.bench.analysis.internal.RunData;
+import io.rvi.bench.analysis.internal.engine.RunReport;
+import io.rvi.bench.analysis.internal.engine.RunVerdict;
+import io.rvi.bench.cli.internal.CliException;
+import io.rvi.bench.cli.internal.Context;
+import io.rvi.bench.cli.internal.ExitCode;
+import io.rvi.bench.cli.internal.Terminal;
+import io.rvi.bench.cli.internal.checks.MachineCheck;
 import io.rvi.bench.config.ConfigFile;
 import io.rvi.bench.config.ParitySheet;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.internal.analysis.CellFilter;
-import io.rvi.bench.internal.analysis.RunData;
-import io.rvi.bench.internal.document.TextRenderer;
 import io.rvi.bench.internal.engine.BundleCloser;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.internal.engine.RunInputs;
-import io.rvi.bench.internal.engine.RunReport;
 import io.rvi.bench.internal.engine.ServerConfigurations;
 import io.rvi.bench.internal.engine.Trial;
 import io.rvi.bench.internal.engine.TrialRunner;
-import io.rvi.bench.internal.engine.Verdict;
-import io.rvi.bench.internal.fleet.Fleet;
-import io.rvi.bench.internal.fleet.RemoteHost;
-import io.rvi.bench.internal.meaning.Severity;
-import io.rvi.bench.internal.report.Figures;
-import io.rvi.bench.internal.resume.Journal;
-import io.rvi.bench.internal.resume.RunIdentity;
-import io.rvi.bench.internal.survey.FleetRecord;
+import io.rvi.bench.internal.engine.resume.Journal;
+import io.rvi.bench.internal.engine.resume.RunIdentity;
+import io.rvi.bench.internal.engine.survey.FleetRecord;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
+import io.rvi.bench.lab.internal.fleet.Fleet;
+import io.rvi.bench.lab.internal.fleet.RemoteHost;
 import io.rvi.bench.load.Calibration;
 import io.rvi.bench.report.Conditions;
 import io.rvi.bench.report.Rederivation;
 import io.rvi.bench.report.RunJson;
+import io.rvi.bench.report.internal.Figures;
+import io.rvi.bench.report.internal.document.TextRenderer;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.BundleWriter;
 import io.rvi.bench.result.Json;
 import io.rvi.bench.result.NoSuchBundleException;
+import io.rvi.bench.result.internal.meaning.Severity;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -57,7 +62,7 @@ final class RunSession {
   private final ParitySheet parity;
   private final PlannedRun planned;
   private final List<Trial> trials;
-  private final WorkPlace workPlace;
+  private final WorkDirectory workPlace;
   private @Nullable Path bundle;
   private @Nullable FleetRecord hosts;
 
@@ -68,7 +73,7 @@ final class RunSession {
     this.parity = ParitySheet.of(config, context.backends());
     this.planned = PlanDraft.plan(config);
     this.trials = JmhTrials.after(planned);
-    this.workPlace = new WorkPlace(config.work());
+    this.workPlace = new WorkDirectory(config.work());
   }
 
   /**
@@ -201,8 +206,8 @@ final class RunSession {
               spec -> PlannedRun.tune(config, spec),
               (step, name) -> writer.raw(RunData.place(step.name(), step.fork()) + name));
       journal.finished().forEach(runner::restore);
-      Interruption interruption =
-          new Interruption(context.terminal(), writer, runner::findings, progress, workPlace);
+      ShutdownHandler interruption =
+          new ShutdownHandler(context.terminal(), writer, runner::findings, progress, workPlace);
 
       interruption.arm();
       try {
@@ -211,7 +216,7 @@ final class RunSession {
       } catch (CliException e) {
         // Resuming would run the benchmark again and hide its lost records. Any other failure is
         // recorded as the cause of the interruption.
-        if (e.exitCode() == ExitCode.SAFETY && !Interruption.isProcessEnding()) {
+        if (e.exitCode() == ExitCode.SAFETY && !ShutdownHandler.isProcessEnding()) {
           journal.delete();
         }
         throw e;
@@ -247,7 +252,7 @@ final class RunSession {
     RunData run = new RunData(plan, findings, writer.directory());
 
     String digest = BundleCloser.seal(writer, run);
-    Verdict verdict = BundleCloser.judge(run, config, hosts);
+    RunVerdict verdict = BundleCloser.judge(run, config, hosts);
     Optional.ofNullable(lost)
         .flatMap(RemoteHost::loss)
         .ifPresent(why -> verdict.add(Severity.INVALID, why));
@@ -282,7 +287,7 @@ final class RunSession {
     return ExitCode.of(verdict);
   }
 
-  private void conclude(Verdict verdict, BundleWriter writer) {
+  private void conclude(RunVerdict verdict, BundleWriter writer) {
     Terminal terminal = context.terminal();
     for (String line : verdict.lines()) {
       TextRenderer.wrap(line, RunProgress.width(terminal)).forEach(terminal::say);

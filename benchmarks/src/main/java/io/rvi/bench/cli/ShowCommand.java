@@ -1,15 +1,18 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.internal.document.Block;
-import io.rvi.bench.internal.document.Block.Paragraph;
-import io.rvi.bench.internal.document.TextRenderer;
-import io.rvi.bench.internal.engine.RunReport;
-import io.rvi.bench.internal.engine.StoredReport;
-import io.rvi.bench.internal.report.DecisionView;
-import io.rvi.bench.internal.report.ReportData;
-import io.rvi.bench.internal.report.ReportDocument;
+import io.rvi.bench.analysis.internal.engine.RunReport;
+import io.rvi.bench.analysis.internal.engine.StoredReport;
+import io.rvi.bench.cli.internal.Context;
+import io.rvi.bench.cli.internal.ExitCode;
+import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.report.Provenance;
 import io.rvi.bench.report.RunJson;
+import io.rvi.bench.report.internal.DecisionView;
+import io.rvi.bench.report.internal.ReportData;
+import io.rvi.bench.report.internal.ReportDocument;
+import io.rvi.bench.report.internal.document.Block;
+import io.rvi.bench.report.internal.document.Block.Paragraph;
+import io.rvi.bench.report.internal.document.TextRenderer;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.BundleShelf;
@@ -34,7 +37,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class ShowCommand implements Callable<Integer> {
   private static final int REASONS_MAX = 2;
 
-  @Mixin private ShelfOptions options = new ShelfOptions();
+  @Mixin private BundleOptions options = new BundleOptions();
 
   @Parameters(
       arity = "0..1",
@@ -60,7 +63,7 @@ final class ShowCommand implements Callable<Integer> {
       list(options.shelf());
       return ExitCode.FINE;
     }
-    Found found = Found.of(options.shelf(), name);
+    ResolvedId found = ResolvedId.of(options.shelf(), name);
     CitedFigure figure = found.figure();
     if (figure != null) {
       showFigure(found.bundle(), figure);

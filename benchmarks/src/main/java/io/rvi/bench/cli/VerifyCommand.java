@@ -1,5 +1,8 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.cli.internal.CliException;
+import io.rvi.bench.cli.internal.Context;
+import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.report.Rederivation;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
@@ -22,7 +25,7 @@ import tools.jackson.databind.node.ObjectNode;
           + " data, and checks the index. Without arguments, checks every bundle in the directory."
     })
 final class VerifyCommand implements Callable<Integer> {
-  @Mixin private ShelfOptions options = new ShelfOptions();
+  @Mixin private BundleOptions options = new BundleOptions();
 
   @Parameters(
       arity = "0..*",

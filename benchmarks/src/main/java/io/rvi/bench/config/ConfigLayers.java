@@ -1,21 +1,21 @@
 package io.rvi.bench.config;
 
 import io.rvi.bench.config.Origin.Kind;
-import io.rvi.bench.internal.backend.BackendPath;
-import io.rvi.bench.internal.cell.Support;
+import io.rvi.bench.config.internal.DriverFile;
+import io.rvi.bench.config.internal.GivenValues;
+import io.rvi.bench.config.internal.GivenValues.Sourced;
+import io.rvi.bench.config.internal.HostKeys;
+import io.rvi.bench.config.internal.Input;
+import io.rvi.bench.config.internal.KeyNames;
+import io.rvi.bench.config.internal.UserPaths;
+import io.rvi.bench.config.internal.Variables;
+import io.rvi.bench.config.internal.WorkloadKeys;
+import io.rvi.bench.config.internal.YamlNode;
+import io.rvi.bench.experiment.internal.cell.BackendSupport;
 import io.rvi.bench.internal.input.Deviation;
-import io.rvi.bench.internal.input.DriverFile;
-import io.rvi.bench.internal.input.GivenValues;
-import io.rvi.bench.internal.input.GivenValues.Sourced;
-import io.rvi.bench.internal.input.HostKeys;
-import io.rvi.bench.internal.input.Input;
-import io.rvi.bench.internal.input.KeyNames;
 import io.rvi.bench.internal.input.Problems;
-import io.rvi.bench.internal.input.UserPaths;
-import io.rvi.bench.internal.input.Variables;
-import io.rvi.bench.internal.input.WorkloadKeys;
-import io.rvi.bench.internal.input.YamlNode;
 import io.rvi.bench.lab.Topology;
+import io.rvi.bench.lab.internal.backend.BackendPath;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.Setting;
@@ -144,7 +144,7 @@ final class ConfigLayers implements HostKeys.Values {
         && harmless.containsAll(given.keySet())
         && all.stream()
             .filter(one -> value(RunKeys.BACKEND).contains(one.name()))
-            .allMatch(one -> new Support(one).lacks(Topology.EMBEDDED).isEmpty());
+            .allMatch(one -> new BackendSupport(one).lacks(Topology.EMBEDDED).isEmpty());
   }
 
   /** A reference backend that is not selected must not make a key of another ambiguous. */

@@ -1,14 +1,14 @@
 package io.rvi.bench.config;
 
 import io.rvi.api.Flush;
+import io.rvi.bench.config.internal.EffectiveSettings;
 import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.internal.backend.BackendPath;
-import io.rvi.bench.internal.backend.SyncLimit;
-import io.rvi.bench.internal.cell.LabZooKeeper;
-import io.rvi.bench.internal.cell.Support;
-import io.rvi.bench.internal.input.EffectiveSettings;
+import io.rvi.bench.experiment.internal.cell.BackendSupport;
+import io.rvi.bench.experiment.internal.cell.LabZooKeeper;
 import io.rvi.bench.lab.JvmSpec;
 import io.rvi.bench.lab.Topology;
+import io.rvi.bench.lab.internal.backend.BackendPath;
+import io.rvi.bench.lab.internal.backend.SyncLimit;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Feature;
 import io.rvi.spi.LogBackend;
@@ -40,7 +40,6 @@ import java.util.stream.Collectors;
 public record ParitySheet(List<Row> rows) {
   private static final String NOT_STATED = "not stated";
 
-  /** Copies the list. */
   public ParitySheet {
     rows = List.copyOf(rows);
   }
@@ -48,13 +47,11 @@ public record ParitySheet(List<Row> rows) {
   /**
    * One item.
    *
-   * @param key its name
    * @param values effective text by backend
    * @param isInherent whether backends may differ in it by their nature, or a product cannot match
    *     it
    */
   public record Row(String key, Map<String, String> values, boolean isInherent) {
-    /** Copies the map. */
     public Row {
       values = Collections.unmodifiableMap(new TreeMap<>(values));
     }
@@ -82,7 +79,7 @@ public record ParitySheet(List<Row> rows) {
     List<Statement> statements =
         BackendPath.addTo(backends).stream()
             .filter(backend -> config.grid().backends().contains(backend.name()))
-            .filter(backend -> runs(config, new Support(backend)))
+            .filter(backend -> runs(config, new BackendSupport(backend)))
             .map(backend -> Statement.of(config, backend))
             .toList();
     List<Row> rows = new ArrayList<>();
@@ -129,7 +126,7 @@ public record ParitySheet(List<Row> rows) {
     return SyncLimit.ticks(settings, tickMs) * tickMs + "ms";
   }
 
-  private static boolean runs(RunConfig config, Support support) {
+  private static boolean runs(RunConfig config, BackendSupport support) {
     return support.lacks(config.topology()).isEmpty()
         && !support.among(config.grid().flushes()).isEmpty();
   }
@@ -208,7 +205,7 @@ public record ParitySheet(List<Row> rows) {
     }
 
     boolean has(Cell.Trait trait) {
-      return Support.traits(backend).contains(trait);
+      return BackendSupport.traits(backend).contains(trait);
     }
 
     /**
@@ -234,7 +231,7 @@ public record ParitySheet(List<Row> rows) {
     // A single node has no failure to detect.
     List<Integer> all = EffectiveSettings.nodeCounts(config);
     List<Integer> counts = all.stream().filter(nodes -> nodes > 1 || all.size() == 1).toList();
-    for (Flush flush : new Support(backend).among(config.grid().flushes())) {
+    for (Flush flush : new BackendSupport(backend).among(config.grid().flushes())) {
       Settings settings = given.with(CommonSettings.FLUSH, flush);
       for (int nodes : counts) {
         backend

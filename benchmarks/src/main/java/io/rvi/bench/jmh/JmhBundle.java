@@ -1,23 +1,23 @@
 package io.rvi.bench.jmh;
 
+import io.rvi.bench.analysis.internal.RunData;
+import io.rvi.bench.analysis.internal.engine.RunVerdict;
 import io.rvi.bench.config.ConfigFile;
 import io.rvi.bench.config.ParitySheet;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.experiment.Findings;
-import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.engine.BundleCloser;
 import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.internal.engine.RunInputs;
-import io.rvi.bench.internal.engine.Verdict;
-import io.rvi.bench.internal.experiments.jmh.JmhPlan;
-import io.rvi.bench.internal.fleet.Fleet;
-import io.rvi.bench.internal.fleet.RemoteHost;
-import io.rvi.bench.internal.stored.RunFiles;
-import io.rvi.bench.internal.survey.FleetRecord;
+import io.rvi.bench.internal.engine.survey.FleetRecord;
+import io.rvi.bench.internal.experiments.jmh.analysis.JmhPlan;
+import io.rvi.bench.lab.internal.fleet.Fleet;
+import io.rvi.bench.lab.internal.fleet.RemoteHost;
 import io.rvi.bench.load.Calibration;
 import io.rvi.bench.load.Calibrator;
 import io.rvi.bench.result.BundleWriter;
 import io.rvi.bench.result.Section;
+import io.rvi.bench.result.internal.stored.RunFiles;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -79,13 +79,13 @@ final class JmhBundle {
   }
 
   /** Stores JMH's results and closes the bundle. */
-  Verdict close(String json, Consumer<String> notes) throws IOException {
+  RunVerdict close(String json, Consumer<String> notes) throws IOException {
     writer.add(Section.RAW, JmhPlan.FILE, json);
     RunData run =
         new RunData(
             planned.plan(), new Findings(List.of(), List.of(), List.of(), true), directory());
     String digest = BundleCloser.seal(writer, run);
-    Verdict verdict = BundleCloser.judge(run, planned.config(), hosts);
+    RunVerdict verdict = BundleCloser.judge(run, planned.config(), hosts);
     List<String> circumstances = new ArrayList<>(planned.deviations().labels(cell -> true));
     circumstances.addAll(planned.plan().circumstances());
     BundleCloser.close(writer, digest, run, verdict, circumstances);

@@ -1,5 +1,6 @@
 package io.rvi.bench.jmh;
 
+import io.rvi.bench.analysis.internal.engine.Planner;
 import io.rvi.bench.config.Assignment;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.ConfigSources;
@@ -10,17 +11,15 @@ import io.rvi.bench.config.RunConfigReader;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
-import io.rvi.bench.internal.backend.BackendPath;
 import io.rvi.bench.internal.engine.PlannedRun;
-import io.rvi.bench.internal.engine.Planner;
-import io.rvi.bench.internal.engine.RunInputs;
-import io.rvi.bench.internal.experiments.jmh.Combination;
-import io.rvi.bench.internal.experiments.jmh.JmhExperiment;
-import io.rvi.bench.internal.experiments.jmh.JmhPlan;
+import io.rvi.bench.internal.experiments.jmh.analysis.Combination;
+import io.rvi.bench.internal.experiments.jmh.analysis.JmhAnalysis;
+import io.rvi.bench.internal.experiments.jmh.analysis.JmhPlan;
 import io.rvi.bench.internal.input.Deviation;
-import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
+import io.rvi.bench.lab.internal.backend.BackendPath;
+import io.rvi.bench.result.internal.stored.RunFiles;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.ParityItem;
 import java.nio.file.Path;
@@ -168,14 +167,13 @@ final class JmhSettings {
         Map.of(
             JmhPlan.FILE,
             RunFiles.write(new JmhPlan(JmhPlan.VERSION, combinations)),
-            RunInputs.COMMAND,
+            RunFiles.COMMAND,
             command() + "\n");
     return new PlannedRun(config, plan, List.of(), files, Set.of(), Set.of());
   }
 
   private static Stream<Plan.Extra> forks(Cell cell, int count) {
-    return IntStream.range(0, count)
-        .mapToObj(fork -> new Plan.Extra(JmhExperiment.NAME, cell, fork));
+    return IntStream.range(0, count).mapToObj(fork -> new Plan.Extra(JmhAnalysis.NAME, cell, fork));
   }
 
   /** Lists JMH's parameters in place of the keys of a run, which had no effect. */

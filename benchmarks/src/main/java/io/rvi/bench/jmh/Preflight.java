@@ -3,20 +3,20 @@ package io.rvi.bench.jmh;
 import io.rvi.api.Consistency;
 import io.rvi.api.Flush;
 import io.rvi.bench.config.ConfigException;
+import io.rvi.bench.config.internal.KeyChecks;
+import io.rvi.bench.config.internal.WorkloadKeys;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.OutageEvent;
-import io.rvi.bench.internal.cell.Support;
+import io.rvi.bench.experiment.internal.cell.BackendSupport;
 import io.rvi.bench.internal.engine.HostRoles;
-import io.rvi.bench.internal.experiments.jmh.Combination;
-import io.rvi.bench.internal.experiments.outage.OutageExperiment;
-import io.rvi.bench.internal.fleet.Fleet;
-import io.rvi.bench.internal.input.KeyChecks;
+import io.rvi.bench.internal.experiments.jmh.analysis.Combination;
+import io.rvi.bench.internal.experiments.outage.analysis.OutageAnalysis;
 import io.rvi.bench.internal.input.Problems;
-import io.rvi.bench.internal.input.WorkloadKeys;
-import io.rvi.bench.internal.ssh.HostSpec;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.LabException;
 import io.rvi.bench.lab.Topology;
+import io.rvi.bench.lab.internal.fleet.Fleet;
+import io.rvi.bench.lab.internal.ssh.HostSpec;
 import io.rvi.spi.Capability;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.LogBackend;
@@ -103,7 +103,7 @@ final class Preflight {
   private void checkClusters() {
     for (String name : values("backend")) {
       LogBackend backend = Lab.backend(name);
-      Support support = new Support(backend);
+      BackendSupport support = new BackendSupport(backend);
       checkSupport(support);
       for (String text : values(SettingsParameter.NAME)) {
         Map<String, String> given = ClusterParams.settingsOf(name, text);
@@ -119,7 +119,7 @@ final class Preflight {
     }
   }
 
-  private void checkSupport(Support support) {
+  private void checkSupport(BackendSupport support) {
     String name = support.backend().name();
     for (String topology : values("topology")) {
       refuse(
@@ -223,7 +223,7 @@ final class Preflight {
         Cell cell =
             new Cell(
                 backend, replicas, Flush.NONE, Cell.RECORD_BYTES_MIN, topology, Map.of(), false);
-        if (!OutageExperiment.appliesTo(OutageEvent.valueOf(event), cell)) {
+        if (!OutageAnalysis.appliesTo(OutageEvent.valueOf(event), cell)) {
           String cluster = "backend=" + backend + ", replicas=" + replicas + ", topology=" + name;
           impossible("-p event: " + event + " cannot happen with " + cluster + "; change one");
         }

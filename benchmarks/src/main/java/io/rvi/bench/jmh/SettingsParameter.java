@@ -1,6 +1,6 @@
 package io.rvi.bench.jmh;
 
-import io.rvi.bench.internal.input.KeyNames;
+import io.rvi.bench.config.internal.KeyNames;
 import io.rvi.bench.internal.input.Problems;
 import io.rvi.bench.lab.Lab;
 import io.rvi.spi.CommonSettings;

@@ -4,6 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.api.Flush;
+import io.rvi.bench.analysis.internal.DecisionTables;
+import io.rvi.bench.analysis.internal.RunData;
+import io.rvi.bench.analysis.internal.engine.RunVerdict;
+import io.rvi.bench.cli.internal.Context;
+import io.rvi.bench.cli.internal.ExitCode;
+import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellFinding;
@@ -11,9 +17,7 @@ import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
-import io.rvi.bench.internal.analysis.DecisionTables;
-import io.rvi.bench.internal.analysis.RunData;
-import io.rvi.bench.internal.engine.Verdict;
+import io.rvi.bench.internal.engine.BundleCloser;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.report.DecisionText;
 import io.rvi.bench.report.RunJson;
@@ -50,7 +54,7 @@ final class FailedCellTest {
     DecisionTable table = DecisionTables.of(plan, RunJson.findings(RunJson.write(findings)));
     RunConfig config = config("flush=none");
 
-    Verdict verdict = Verdict.of(new RunData(plan, findings, null), config, false);
+    RunVerdict verdict = BundleCloser.judge(new RunData(plan, findings, null), config, false);
 
     assertThat(verdict.validity()).isEqualTo(Validity.INVALID);
     assertThat(ExitCode.of(verdict)).isEqualTo(ExitCode.RUN_INVALID);
@@ -70,12 +74,17 @@ final class FailedCellTest {
 
     String reason = "node data lies in memory, where fsync costs nothing";
 
-    assertThat(Verdict.of(new RunData(plan, findings, null), config("flush=group"), true).reasons())
+    assertThat(
+            BundleCloser.judge(new RunData(plan, findings, null), config("flush=group"), true)
+                .reasons())
         .contains(reason);
     assertThat(
-            Verdict.of(new RunData(plan, findings, null), config("flush=group"), false).reasons())
+            BundleCloser.judge(new RunData(plan, findings, null), config("flush=group"), false)
+                .reasons())
         .doesNotContain(reason);
-    assertThat(Verdict.of(new RunData(plan, findings, null), config("flush=none"), true).reasons())
+    assertThat(
+            BundleCloser.judge(new RunData(plan, findings, null), config("flush=none"), true)
+                .reasons())
         .doesNotContain(reason);
   }
 

@@ -3,13 +3,16 @@ package io.rvi.bench.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rvi.bench.analysis.internal.RunData;
+import io.rvi.bench.analysis.internal.engine.RunVerdict;
+import io.rvi.bench.cli.internal.Context;
+import io.rvi.bench.cli.internal.ExitCode;
+import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.RateFinding;
 import io.rvi.bench.experiment.Shape;
-import io.rvi.bench.internal.analysis.RunData;
-import io.rvi.bench.internal.engine.Verdict;
-import io.rvi.bench.internal.experiments.rate.RateExperiment;
+import io.rvi.bench.internal.experiments.rate.analysis.RateAnalysis;
 import io.rvi.bench.report.Export;
 import io.rvi.bench.report.Rederivation;
 import io.rvi.bench.result.Bundle;
@@ -119,7 +122,7 @@ final class RateRunTest {
 
     RateFinding failed = new RateFinding(CELL, 1, List.of(), "not level before 500/s");
 
-    Verdict verdict = judged(List.of(failed));
+    RunVerdict verdict = judged(List.of(failed));
 
     assertThat(verdict.validity()).isEqualTo(Validity.INVALID);
     assertThat(ExitCode.of(verdict)).isEqualTo(ExitCode.RUN_INVALID);
@@ -155,13 +158,13 @@ final class RateRunTest {
     return new Cli(new Context(terminal, environment, backends)).run(arguments);
   }
 
-  private static Verdict judged(List<RateFinding> sweeps) {
+  private static RunVerdict judged(List<RateFinding> sweeps) {
     Shape shape = new Shape(100, Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ZERO, 0);
     Plan plan = Plan.of("test", 1, 1, shape, List.of(), null);
     Findings found =
         new Findings(List.of(), List.of(), List.of(), List.of(), List.of(), sweeps, true);
-    Verdict verdict = new Verdict();
-    new RateExperiment().judge(new RunData(plan, found, null), verdict);
+    RunVerdict verdict = new RunVerdict();
+    new RateAnalysis().judge(new RunData(plan, found, null), verdict);
     return verdict;
   }
 }

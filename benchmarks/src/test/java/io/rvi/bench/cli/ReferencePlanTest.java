@@ -3,6 +3,9 @@ package io.rvi.bench.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.rvi.bench.analysis.internal.Groups;
+import io.rvi.bench.analysis.internal.SharedClusters;
+import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.config.ConfigSources;
 import io.rvi.bench.config.ParitySheet;
 import io.rvi.bench.config.RunConfig;
@@ -11,12 +14,10 @@ import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.SlowLevel;
 import io.rvi.bench.experiment.Step;
-import io.rvi.bench.internal.analysis.SharedClusters;
-import io.rvi.bench.internal.cell.Support;
+import io.rvi.bench.experiment.internal.cell.BackendSupport;
+import io.rvi.bench.experiment.internal.cell.CellSettings;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.PlannedRun;
-import io.rvi.bench.internal.trial.CellSettings;
-import io.rvi.bench.internal.trial.Room;
 import io.rvi.bench.jmh.JmhCommand;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
@@ -131,7 +132,7 @@ final class ReferencePlanTest {
     Plan plan = planned("backend=kafka,etcd", "replicas=1,3", "experiment=latency");
 
     assertThat(
-            Room.group(
+            Groups.by(
                 ((Step.LoadStep) plan.steps().get(plan.steps().size() - 1)).cells(),
                 new SharedClusters(plan)::clusterOf))
         .map(cells -> cells.stream().map(Cell::name).toList())
@@ -204,8 +205,8 @@ final class ReferencePlanTest {
             "mysql skips leader-paused, leader-stop, rolling-restart",
             "mysql skips rate",
             "mysql skips slow");
-    assertThat(Support.of("mysql").lacks(Topology.HOSTS).orElseThrow()).contains("loopback");
-    assertThat(Support.of("etcd").lacks(Topology.HOSTS)).isEmpty();
+    assertThat(BackendSupport.of("mysql").lacks(Topology.HOSTS).orElseThrow()).contains("loopback");
+    assertThat(BackendSupport.of("etcd").lacks(Topology.HOSTS)).isEmpty();
   }
 
   @Test

@@ -3,22 +3,26 @@ package io.rvi.bench.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rvi.bench.analysis.internal.RunData;
+import io.rvi.bench.analysis.internal.engine.RunReport;
+import io.rvi.bench.analysis.internal.engine.RunVerdict;
+import io.rvi.bench.cli.internal.Context;
+import io.rvi.bench.cli.internal.ExitCode;
+import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.experiment.CellFinding;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.SampleLoads;
-import io.rvi.bench.internal.analysis.RunData;
+import io.rvi.bench.internal.engine.BundleCloser;
 import io.rvi.bench.internal.engine.PlanDraft;
-import io.rvi.bench.internal.engine.RunReport;
 import io.rvi.bench.internal.engine.Trial;
-import io.rvi.bench.internal.engine.Verdict;
-import io.rvi.bench.internal.meaning.Problem;
-import io.rvi.bench.internal.meaning.Severity;
 import io.rvi.bench.report.SampleRun;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.Validity;
+import io.rvi.bench.result.internal.meaning.Problem;
+import io.rvi.bench.result.internal.meaning.Severity;
 import io.rvi.bench.stats.Mark;
 import io.rvi.spi.LogBackend;
 import java.io.ByteArrayOutputStream;
@@ -55,7 +59,9 @@ final class RunOutputTest {
     List<String> summary =
         new RunReport(new RunData(plan, findings, null)).summary(RunProgress.width(terminal));
     summary.forEach(terminal::print);
-    Verdict.of(new RunData(plan, findings, null), config(), false).lines().forEach(terminal::say);
+    BundleCloser.judge(new RunData(plan, findings, null), config(), false)
+        .lines()
+        .forEach(terminal::say);
 
     // The session adds the step count, a line per extra trial, an empty line and the path of the
     // report.
@@ -81,7 +87,7 @@ final class RunOutputTest {
     assertThat(screen.toString(UTF_8).lines())
         .hasSameSizeAs(trials)
         .allMatch(line -> line.endsWith(failure));
-    Verdict verdict = new Verdict();
+    RunVerdict verdict = new RunVerdict();
     verdict.add(Severity.DEGRADED, "b");
     verdict.add(Severity.INVALID, "a");
     assertThat(verdict.lines()).containsExactly("INVALID:", "! a", "! b");
@@ -122,7 +128,8 @@ final class RunOutputTest {
   private Validity validity(LoadFinding load) {
     RunConfig config = config("-P", "repetitions=10");
     Plan plan = PlanDraft.plan(config).plan();
-    return Verdict.of(new RunData(plan, findings(plan, load), null), config, false).validity();
+    return BundleCloser.judge(new RunData(plan, findings(plan, load), null), config, false)
+        .validity();
   }
 
   private static Findings findings(Plan plan, LoadFinding load) {
@@ -157,7 +164,7 @@ final class RunOutputTest {
 
   @Test
   void shouldCallACleanPreviewOneAndStoreItAsDegraded() {
-    Verdict verdict = new Verdict();
+    RunVerdict verdict = new RunVerdict();
     verdict.add(
         new Problem(Severity.DEGRADED, Problem.Scope.LOADS, null, "any", "PREVIEW, preset quick"));
 

@@ -3,6 +3,8 @@ package io.rvi.bench.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.api.Flush;
+import io.rvi.bench.analysis.internal.DecisionTables;
+import io.rvi.bench.analysis.internal.Loads;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellFinding;
 import io.rvi.bench.experiment.Findings;
@@ -11,13 +13,11 @@ import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.SampleLoads;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Slices;
-import io.rvi.bench.internal.analysis.DecisionTables;
-import io.rvi.bench.internal.analysis.Loads;
-import io.rvi.bench.internal.experiments.latency.report.LatencyVerdicts;
-import io.rvi.bench.internal.report.Described;
+import io.rvi.bench.internal.experiments.latency.analysis.LatencyVerdicts;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.OutcomeCounts;
 import io.rvi.bench.load.Percentile;
+import io.rvi.bench.report.internal.DescribedFigure;
 import io.rvi.bench.result.CitedFigure;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -73,7 +73,7 @@ final class LatencyVerdictsTest {
   private static String verdict(Findings findings, String id) {
     return new LatencyVerdicts(PLAN, findings)
         .figures(DecisionTables.of(PLAN, findings)).stream()
-            .map(Described::figure)
+            .map(DescribedFigure::figure)
             .filter(figure -> figure.id().toString().equals(id))
             .map(CitedFigure::note)
             .findFirst()
@@ -101,7 +101,7 @@ final class LatencyVerdictsTest {
 
     assertThat(verdicts.problems()).isEmpty();
     assertThat(verdicts.figures(DecisionTables.of(plan, findings)))
-        .map(Described::figure)
+        .map(DescribedFigure::figure)
         .map(figure -> figure.id() + " " + figure.note())
         .contains(
             "verdict/raft-n3-none-100/p50.against-isr slower",

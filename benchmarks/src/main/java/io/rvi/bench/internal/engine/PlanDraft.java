@@ -1,17 +1,19 @@
 package io.rvi.bench.internal.engine;
 
 import io.rvi.api.Flush;
+import io.rvi.bench.analysis.internal.engine.Analyses;
+import io.rvi.bench.analysis.internal.engine.Planner;
 import io.rvi.bench.config.Grid;
 import io.rvi.bench.config.LoadShape;
 import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.config.internal.WorkloadKeys;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.LoadScope;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Workload;
-import io.rvi.bench.internal.cell.LabZooKeeper;
-import io.rvi.bench.internal.cell.Support;
-import io.rvi.bench.internal.input.WorkloadKeys;
+import io.rvi.bench.experiment.internal.cell.BackendSupport;
+import io.rvi.bench.experiment.internal.cell.LabZooKeeper;
 import io.rvi.bench.lab.Lab;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Feature;
@@ -61,7 +63,8 @@ public final class PlanDraft {
         draft.experiment = one.name();
         int before = draft.extras.size();
         one.plan(draft);
-        if (!one.usesWorkloadKeys() && (one.isSelectable() || draft.extras.size() > before)) {
+        if (!Analyses.named(one.name()).usesWorkloadKeys()
+            && (one.isSelectable() || draft.extras.size() > before)) {
           single.add(one.name());
         }
       }
@@ -94,8 +97,9 @@ public final class PlanDraft {
   }
 
   /** Whether a backend has a reason to skip some work; if so, the user is told. */
-  public boolean skips(String backend, String work, Function<Support, Optional<String>> reason) {
-    Optional<String> why = reason.apply(Support.of(backend));
+  public boolean skips(
+      String backend, String work, Function<BackendSupport, Optional<String>> reason) {
+    Optional<String> why = reason.apply(BackendSupport.of(backend));
     why.ifPresent(text -> note(backend + " skips " + work + ": " + text));
     return why.isPresent();
   }
@@ -259,7 +263,7 @@ public final class PlanDraft {
     }
     return new PlannedRun(
         config,
-        plan.withPredictions(Experiments.predictions(plan)),
+        plan.withPredictions(Analyses.predictions(plan)),
         inOrder(plan),
         files,
         notes,

@@ -3,18 +3,18 @@ package io.rvi.bench.internal.engine;
 import io.rvi.bench.config.ConfigFile;
 import io.rvi.bench.config.ParitySheet;
 import io.rvi.bench.config.RunConfig;
-import io.rvi.bench.internal.backend.BackendPath;
-import io.rvi.bench.internal.input.EffectiveSettings;
-import io.rvi.bench.internal.stored.Deviations;
-import io.rvi.bench.internal.stored.RunFiles;
-import io.rvi.bench.internal.survey.FleetRecord;
+import io.rvi.bench.config.internal.EffectiveSettings;
+import io.rvi.bench.internal.engine.survey.FleetRecord;
 import io.rvi.bench.lab.Lab;
+import io.rvi.bench.lab.internal.backend.BackendPath;
 import io.rvi.bench.load.Calibration;
 import io.rvi.bench.result.BundleWriter;
 import io.rvi.bench.result.Environment;
 import io.rvi.bench.result.Json;
 import io.rvi.bench.result.Section;
 import io.rvi.bench.result.Sha256;
+import io.rvi.bench.result.internal.stored.Deviations;
+import io.rvi.bench.result.internal.stored.RunFiles;
 import io.rvi.spi.Capability;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.StartException;
@@ -34,8 +34,6 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Writes a run's configuration and environment to its bundle. */
 public final class RunInputs {
-  /** The file in {@code config/} with the command that repeats a run other than {@code rvi run}. */
-  public static final String COMMAND = "command.txt";
 
   private RunInputs() {}
 

@@ -1,9 +1,10 @@
 package io.rvi.bench.internal.engine;
 
+import io.rvi.bench.analysis.internal.CellFilter;
+import io.rvi.bench.analysis.internal.engine.Analyses;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Step;
-import io.rvi.bench.internal.analysis.CellFilter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -20,7 +21,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record Trial(
     String experiment, List<Cell> cells, int fork, Task task, int position, @Nullable Step step) {
-  /** Copies the list. */
   public Trial {
     cells = List.copyOf(cells);
     if (cells.isEmpty()) {
@@ -41,7 +41,7 @@ public record Trial(
     List<Trial> trials = new ArrayList<>();
     for (Experiment one : Experiments.all()) {
       one.task(plan, step)
-          .map(task -> one.isEarly(plan, step) ? task.early() : task)
+          .map(task -> Analyses.named(one.name()).isEarly(plan, step) ? task.early() : task)
           .ifPresent(
               task ->
                   trials.add(

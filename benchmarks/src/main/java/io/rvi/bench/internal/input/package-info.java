@@ -1,4 +1,7 @@
-/** Parses user input: YAML, shared keys, paths, and the settings that follow from them. */
+/**
+ * What is wrong with an input. Released signatures name {@code Deviation}, so it cannot join the
+ * parsers in {@code config.internal}.
+ */
 @NullMarked
 package io.rvi.bench.internal.input;
 

@@ -8,6 +8,7 @@ import io.rvi.bench.experiment.FloorTrial;
 import io.rvi.bench.experiment.SaturationTrial;
 import io.rvi.bench.experiment.TrialException;
 import io.rvi.bench.experiment.Workload.Layout;
+import io.rvi.bench.experiment.internal.cell.CellSettings;
 import io.rvi.bench.internal.trial.LoadAudit.Extent;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.Lab;
@@ -99,7 +100,7 @@ public record BaselineTrials(
     Histogram histogram = new Histogram(DIGITS);
     long endNs = System.nanoTime() + length.toNanos();
     for (long startNs = System.nanoTime(); startNs < endNs; startNs = System.nanoTime()) {
-      Waiting.result(clients.append(0), deadline, "an append");
+      BoundedWait.result(clients.append(0), deadline, "an append");
       histogram.recordValue(System.nanoTime() - startNs);
     }
     return histogram;

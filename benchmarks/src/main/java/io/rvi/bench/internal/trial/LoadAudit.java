@@ -5,12 +5,13 @@ import io.rvi.api.ReplicatedLog;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.TrialException;
-import io.rvi.bench.internal.fleet.Fleet;
-import io.rvi.bench.internal.marks.AuditMarks;
-import io.rvi.bench.internal.marks.Warning;
-import io.rvi.bench.internal.trial.Acks.Ack;
+import io.rvi.bench.experiment.internal.cell.CellSettings;
+import io.rvi.bench.experiment.internal.marks.AuditMarks;
+import io.rvi.bench.experiment.internal.marks.Warning;
+import io.rvi.bench.internal.trial.AckedOffsets.Ack;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.NodeHosts;
+import io.rvi.bench.lab.internal.fleet.Fleet;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -40,7 +41,7 @@ public final class LoadAudit {
   private final Cell cell;
   private final Extent extent;
   private final long seed;
-  private final Acks acks;
+  private final AckedOffsets acks;
   private final Set<String> dropouts = new LinkedHashSet<>();
   private final List<String> repeated = new ArrayList<>();
 
@@ -59,7 +60,7 @@ public final class LoadAudit {
     this.cell = cell;
     this.extent = extent;
     this.seed = seed;
-    this.acks = new Acks(extent == Extent.SAMPLE, clients.stamped(0).length, seed);
+    this.acks = new AckedOffsets(extent == Extent.SAMPLE, clients.stamped(0).length, seed);
   }
 
   /** Tracks appends and watches the replicas until the round is closed. */
@@ -170,7 +171,7 @@ public final class LoadAudit {
     Collections.shuffle(runs.subList(0, runs.size() - 1), random);
     return runs.subList(runs.size() - wanted, runs.size()).stream()
         .flatMap(List::stream)
-        .sorted(Acks.BY_OFFSET)
+        .sorted(AckedOffsets.BY_OFFSET)
         .toList();
   }
 }

@@ -1,11 +1,11 @@
 package io.rvi.bench.internal.trial;
 
+import io.rvi.bench.analysis.internal.Floors;
+import io.rvi.bench.analysis.internal.Loads;
 import io.rvi.bench.experiment.FloorFinding;
 import io.rvi.bench.experiment.Shape;
-import io.rvi.bench.internal.analysis.Floors;
-import io.rvi.bench.internal.analysis.Loads;
-import io.rvi.bench.internal.fleet.Fleet;
-import io.rvi.bench.internal.host.LocalHost;
+import io.rvi.bench.lab.internal.fleet.Fleet;
+import io.rvi.bench.lab.internal.host.LocalHost;
 import io.rvi.bench.lab.link.Delay;
 import io.rvi.bench.load.LoadResult;
 import io.rvi.bench.load.OpenLoopPlan;
@@ -32,7 +32,7 @@ public final class SlicedBaseline {
   private final List<FloorSpec> specs;
   private final Delay delay;
   private Function<FloorSpec, String> names;
-  private final Held held = new Held();
+  private final OpenResources held = new OpenResources();
   private final List<Rule> rules = new ArrayList<>();
 
   private record Rule(

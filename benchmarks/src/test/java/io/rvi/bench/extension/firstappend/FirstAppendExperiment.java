@@ -2,25 +2,26 @@ package io.rvi.bench.extension.firstappend;
 
 import io.rvi.api.LogClient;
 import io.rvi.api.ReplicatedLog;
+import io.rvi.bench.analysis.internal.RunData;
+import io.rvi.bench.analysis.internal.engine.ExperimentAnalysis;
+import io.rvi.bench.analysis.internal.engine.RunVerdict;
 import io.rvi.bench.config.Grid;
+import io.rvi.bench.config.internal.KeyChecks;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Prediction;
-import io.rvi.bench.internal.analysis.RunData;
-import io.rvi.bench.internal.document.Section;
-import io.rvi.bench.internal.document.Table;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.Task;
-import io.rvi.bench.internal.engine.Verdict;
-import io.rvi.bench.internal.input.KeyChecks;
-import io.rvi.bench.internal.report.Described;
-import io.rvi.bench.internal.report.ExperimentReport;
-import io.rvi.bench.internal.report.Measurement;
 import io.rvi.bench.internal.trial.StepWork;
 import io.rvi.bench.internal.trial.Topics;
 import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.lab.Cluster;
+import io.rvi.bench.report.internal.DescribedFigure;
+import io.rvi.bench.report.internal.ExperimentReport;
+import io.rvi.bench.report.internal.Measurement;
+import io.rvi.bench.report.internal.document.Section;
+import io.rvi.bench.report.internal.document.Table;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
 import io.rvi.spi.Setting;
@@ -31,7 +32,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /** Measures how many records a fresh topic holds after its first appends. */
-public final class FirstAppendExperiment implements Experiment, ExperimentReport {
+public final class FirstAppendExperiment
+    implements Experiment, ExperimentAnalysis, ExperimentReport {
   private static final Setting<Integer> APPENDS =
       KeyChecks.range("firstAppends", 1, 1, 100, "Appends to a fresh topic.");
 
@@ -104,7 +106,7 @@ public final class FirstAppendExperiment implements Experiment, ExperimentReport
   }
 
   @Override
-  public void judge(RunData run, Verdict verdict) {
+  public void judge(RunData run, RunVerdict verdict) {
     for (Finding found : run.stored(name(), Finding.class)) {
       verdict.cell(name(), found.cell(), found.cell()).addTrial(found.failure(), null);
     }
@@ -116,7 +118,7 @@ public final class FirstAppendExperiment implements Experiment, ExperimentReport
   }
 
   @Override
-  public List<Described> figures(RunData run) {
+  public List<DescribedFigure> figures(RunData run) {
     return run.stored(name(), Finding.class).stream()
         .filter(found -> found.failure() == null)
         .map(
@@ -134,7 +136,7 @@ public final class FirstAppendExperiment implements Experiment, ExperimentReport
 
   @Override
   public List<Section> tables(RunData run) {
-    List<CitedFigure> figures = Described.figures(figures(run));
+    List<CitedFigure> figures = DescribedFigure.figures(figures(run));
     return figures.isEmpty()
         ? List.of()
         : List.of(Section.of("First appends", Table.ofFigures("Length of the topic", figures)));

@@ -9,10 +9,10 @@ import io.rvi.api.LogClient;
 import io.rvi.api.LogRecord;
 import io.rvi.api.NodeId;
 import io.rvi.api.TopicDescription.Partition;
+import io.rvi.bench.analysis.internal.Layouts;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellCluster;
 import io.rvi.bench.experiment.Workload.Layout;
-import io.rvi.bench.internal.analysis.Layouts;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
@@ -60,7 +60,7 @@ final class TopicClientsTest {
       clients.startTiming();
       long startNs = System.nanoTime();
       IntStream.range(0, 47).forEach(index -> clients.append(index).join());
-      Receipts receipts = clients.stopTiming(PATIENCE);
+      ReceiveTimes receipts = clients.stopTiming(PATIENCE);
 
       assertThat(describe()).extracting(Partition::highWatermark).containsOnly(48L / partitions);
       assertThat(IntStream.range(0, 47).mapToObj(receipts::of))

@@ -1,36 +1,32 @@
 package io.rvi.bench.internal.experiments.deployment;
 
 import io.rvi.api.Flush;
+import io.rvi.bench.analysis.internal.Layouts;
+import io.rvi.bench.analysis.internal.Loads;
 import io.rvi.bench.config.Grid;
 import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.config.internal.KeyChecks;
+import io.rvi.bench.config.internal.WorkloadKeys;
 import io.rvi.bench.experiment.AckAudit;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
-import io.rvi.bench.internal.analysis.Loads;
-import io.rvi.bench.internal.analysis.RunData;
-import io.rvi.bench.internal.engine.CellVerdict;
+import io.rvi.bench.experiment.internal.cell.CellSettings;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.internal.engine.Trial;
-import io.rvi.bench.internal.engine.Verdict;
-import io.rvi.bench.internal.experiments.deployment.DeploymentPlan.Event;
-import io.rvi.bench.internal.experiments.deployment.report.Deployed;
-import io.rvi.bench.internal.experiments.deployment.report.DeploymentReporter;
-import io.rvi.bench.internal.input.KeyChecks;
-import io.rvi.bench.internal.input.WorkloadKeys;
-import io.rvi.bench.internal.report.ExperimentReport;
-import io.rvi.bench.internal.stored.RunFiles;
-import io.rvi.bench.internal.trial.CellSettings;
-import io.rvi.bench.internal.trial.Clusters;
+import io.rvi.bench.internal.experiments.deployment.analysis.DeploymentFinding;
+import io.rvi.bench.internal.experiments.deployment.analysis.DeploymentPlan;
+import io.rvi.bench.internal.experiments.deployment.analysis.DeploymentPlan.Event;
 import io.rvi.bench.internal.trial.Estimates;
-import io.rvi.bench.internal.trial.Room;
+import io.rvi.bench.internal.trial.MemoryBudget;
 import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.Topology;
+import io.rvi.bench.result.internal.stored.RunFiles;
 import io.rvi.bench.stats.Mark;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Feature;
@@ -58,7 +54,7 @@ public final class DeploymentExperiment implements Experiment {
           EVERY,
           "Limits backends to some flush classes in the deployment experiment, such as raft/group."
               + " A backend that is not named runs every class.",
-          KeyChecks::complainOfList);
+          KeyChecks::validateList);
 
   private static final Setting<Duration> PAUSE =
       new Setting<>(
@@ -108,11 +104,6 @@ public final class DeploymentExperiment implements Experiment {
   @Override
   public Set<String> borrowedKeys() {
     return Set.of("linkDelay");
-  }
-
-  @Override
-  public boolean usesWorkloadKeys() {
-    return true;
   }
 
   @Override
@@ -194,11 +185,11 @@ public final class DeploymentExperiment implements Experiment {
   }
 
   @Override
-  public List<List<Room.Need>> pairedSets(
+  public List<List<MemoryBudget.Need>> pairedSets(
       Plan plan, Trial trial, Function<Cell, ClusterSpec> specs) {
     return List.of(
         trial.cells().stream()
-            .map(cell -> Room.Need.of(DeploymentRun.spec(specs.apply(cell)), cell))
+            .map(cell -> MemoryBudget.Need.of(DeploymentRun.spec(specs.apply(cell)), cell))
             .toList());
   }
 
@@ -254,8 +245,9 @@ public final class DeploymentExperiment implements Experiment {
 
   private static double seconds(Cell cell, Shape shape, DeploymentPlan plan) {
     double watched =
-        Disturbances.DETECTIONS_WATCHED * Estimates.seconds(CellSettings.failureDetection(cell));
-    return Estimates.start(cell, Clusters.zooKeeperServers(cell.replicas()))
+        DeploymentFaults.DETECTIONS_WATCHED
+            * Estimates.seconds(CellSettings.failureDetection(cell));
+    return Estimates.start(cell, Layouts.zooKeeperServers(cell.replicas()))
         + Estimates.warmUp(shape, cell)
         + Estimates.furtherWarmUp(shape)
         + (plan.pauseMs() > 0 ? 2 : 1) * Estimates.seconds(shape.measured())
@@ -269,7 +261,7 @@ public final class DeploymentExperiment implements Experiment {
     List<DeploymentFinding> found =
         DeploymentRun.run(
             places.stream().map(place -> new DeploymentRun(trial, place, shape, plan)).toList(),
-            Room.here(),
+            MemoryBudget.here(),
             new Random(trial.seed()));
     List<String> lines = new ArrayList<>();
     for (int i = 0; i < places.size(); i++) {
@@ -292,31 +284,5 @@ public final class DeploymentExperiment implements Experiment {
         found.audits().stream().mapToLong(AckAudit::lost).sum(),
         found.audits().stream().mapToLong(AckAudit::atRisk).sum(),
         found.trials().size());
-  }
-
-  @Override
-  public void judge(RunData run, Verdict verdict) {
-    for (DeploymentFinding found : run.stored(name(), DeploymentFinding.class)) {
-      CellVerdict cell = verdict.cell(name(), found.cell(), name() + ", " + found.cell());
-      cell.addTrial(found.failure(), null);
-      cell.addConsumers(found.load());
-      cell.addAudits(Stream.ofNullable(found.load()).toList(), "loads");
-      found.audits().forEach(audit -> cell.addTrial(null, audit));
-    }
-    for (Deployed row : Deployed.of(run)) {
-      verdict.addIfPreview(name(), run.plan());
-      String cell = row.cell().name();
-      verdict
-          .cell(name(), cell, name() + ", " + cell)
-          .addMarks(row.latency(LoadFinding::p50).marks());
-      verdict
-          .cell(name(), cell, name() + ", " + cell)
-          .addIfApart(Deployed.of(run).stream().anyMatch(row::wasApartFrom));
-    }
-  }
-
-  @Override
-  public ExperimentReport report() {
-    return new DeploymentReporter();
   }
 }

@@ -1,26 +1,20 @@
 package io.rvi.bench.internal.experiments.distance;
 
+import io.rvi.bench.analysis.internal.Groups;
 import io.rvi.bench.config.Grid;
 import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.config.internal.KeyChecks;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
-import io.rvi.bench.internal.analysis.Floors;
-import io.rvi.bench.internal.analysis.RunData;
-import io.rvi.bench.internal.engine.CellVerdict;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.internal.engine.Trial;
-import io.rvi.bench.internal.engine.Verdict;
-import io.rvi.bench.internal.experiments.distance.report.AtDistance;
-import io.rvi.bench.internal.experiments.distance.report.DistanceReporter;
-import io.rvi.bench.internal.input.KeyChecks;
-import io.rvi.bench.internal.meaning.Severity;
-import io.rvi.bench.internal.report.ExperimentReport;
+import io.rvi.bench.internal.experiments.distance.analysis.Distance;
 import io.rvi.bench.internal.trial.Estimates;
-import io.rvi.bench.internal.trial.Room;
+import io.rvi.bench.internal.trial.MemoryBudget;
 import io.rvi.bench.internal.trial.Slicing;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.spi.CommonSettings;
@@ -42,11 +36,11 @@ public final class DistanceExperiment implements Experiment {
   /** The key of the distances. */
   public static final Setting<List<Duration>> ROUND_TRIPS =
       new Setting<>(
-          "roundTrips",
+          Distance.KEY,
           KeyChecks.listOf(SettingType.DURATION),
           "0.5ms, 2ms, 20ms",
           "Median round trips, with jitter, that the distance experiment adds between nodes.",
-          DistanceExperiment::complainOfRoundTrips);
+          DistanceExperiment::validateRoundTrips);
 
   private static final long ROUND_TRIP_MIN_NS = 100_000;
 
@@ -76,11 +70,11 @@ public final class DistanceExperiment implements Experiment {
     return List.of(ROUND_TRIPS);
   }
 
-  private static String complainOfRoundTrips(List<Duration> trips) {
+  private static String validateRoundTrips(List<Duration> trips) {
     return Collections.max(trips).toMinutes() > 0
             || Collections.min(trips).toNanos() < ROUND_TRIP_MIN_NS
         ? "must be from 0.1ms and below 1min"
-        : KeyChecks.complainOfList(trips.stream().map(trip -> Distance.of(trip).label()).toList());
+        : KeyChecks.validateList(trips.stream().map(trip -> Distance.of(trip).label()).toList());
   }
 
   @Override
@@ -117,7 +111,7 @@ public final class DistanceExperiment implements Experiment {
         shapes(config.value(ROUND_TRIPS), draft.shape(config.load().duration()));
     Random order = new Random(config.seed());
     for (int fork = 0; fork < config.repetitions(); fork++) {
-      for (List<Cell> group : Room.group(cells, cell -> List.of(cell.replicas(), cell.flush()))) {
+      for (List<Cell> group : Groups.by(cells, cell -> List.of(cell.replicas(), cell.flush()))) {
         Collections.shuffle(group, order);
         draft.trial(group, fork, places -> task(new DistanceRun(places, shapes)));
       }
@@ -129,7 +123,7 @@ public final class DistanceExperiment implements Experiment {
         run.shapes().size() + " round trips",
         run.seconds(),
         run.scalableSeconds(),
-        trial -> run.run(trial, Room.here()));
+        trial -> run.run(trial, MemoryBudget.here()));
   }
 
   /**
@@ -162,46 +156,15 @@ public final class DistanceExperiment implements Experiment {
   }
 
   @Override
-  public List<List<Room.Need>> pairedSets(
+  public List<List<MemoryBudget.Need>> pairedSets(
       Plan plan, Trial trial, Function<Cell, ClusterSpec> specs) {
-    List<Room.Need> needs = new ArrayList<>();
-    trial.cells().forEach(cell -> needs.add(Room.Need.of(specs.apply(cell), cell)));
+    List<MemoryBudget.Need> needs = new ArrayList<>();
+    trial.cells().forEach(cell -> needs.add(MemoryBudget.Need.of(specs.apply(cell), cell)));
     // The plan does not hold the distances, so this counts the baselines of the default ones.
     needs.addAll(
         Collections.nCopies(
             ROUND_TRIPS.parse(ROUND_TRIPS.defaultText()).size(),
-            Room.Need.ofBaseline(trial.cells().get(0).replicas())));
+            MemoryBudget.Need.ofBaseline(trial.cells().get(0).replicas())));
     return List.of(needs);
-  }
-
-  @Override
-  public void judge(RunData run, Verdict verdict) {
-    for (DistanceFinding found : run.stored(name(), DistanceFinding.class)) {
-      CellVerdict cell = verdict.cell(name(), found.cell(), name() + ", " + found.cell());
-      cell.addTrial(found.failure(), null);
-      cell.addAudits(found.loads().stream().map(DistanceFinding.Load::found).toList(), "loads");
-    }
-    List<AtDistance> rows = AtDistance.of(run);
-    for (AtDistance row : rows) {
-      verdict.addIfPreview(name(), run.plan());
-      String label = row.distance().label();
-      CellVerdict cell =
-          verdict
-              .cell(name(), row.cell().name(), name() + ", " + row.cell().name() + ", " + label)
-              .part(label);
-      cell.addMarks(row.p50().marks());
-      cell.addIfApart(rows.stream().anyMatch(row::wasApartFrom));
-      Floors.rules(row.cell()).stream()
-          .flatMap(rule -> row.baseline(rule).stream())
-          .forEach(
-              found ->
-                  cell.addIf(
-                      found.failure() != null, Severity.DEGRADED, "no baseline", found.failure()));
-    }
-  }
-
-  @Override
-  public ExperimentReport report() {
-    return new DistanceReporter();
   }
 }

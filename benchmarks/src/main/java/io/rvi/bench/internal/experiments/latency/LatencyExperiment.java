@@ -1,47 +1,34 @@
 package io.rvi.bench.internal.experiments.latency;
 
+import io.rvi.bench.analysis.internal.Layouts;
+import io.rvi.bench.analysis.internal.Loads;
+import io.rvi.bench.analysis.internal.Pairing;
+import io.rvi.bench.analysis.internal.Repetitions;
+import io.rvi.bench.analysis.internal.engine.StepOrder;
 import io.rvi.bench.config.ExperimentChoice;
 import io.rvi.bench.config.ExperimentKind;
 import io.rvi.bench.config.Grid;
 import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.config.internal.KeyChecks;
+import io.rvi.bench.config.internal.OneJvm;
+import io.rvi.bench.config.internal.WorkloadKeys;
 import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.experiment.CellFinding;
-import io.rvi.bench.experiment.Claims.Claim;
 import io.rvi.bench.experiment.FloorFinding;
-import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.LoadScope;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.Workload;
-import io.rvi.bench.internal.analysis.CellFilter;
-import io.rvi.bench.internal.analysis.CellWarnings;
-import io.rvi.bench.internal.analysis.DecisionTables;
-import io.rvi.bench.internal.analysis.Layouts;
-import io.rvi.bench.internal.analysis.Loads;
-import io.rvi.bench.internal.analysis.Pairing;
-import io.rvi.bench.internal.analysis.Repetitions;
-import io.rvi.bench.internal.analysis.RunData;
-import io.rvi.bench.internal.analysis.Verdicts;
-import io.rvi.bench.internal.cell.Support;
-import io.rvi.bench.internal.engine.CellVerdict;
+import io.rvi.bench.experiment.internal.cell.BackendSupport;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.internal.engine.PlanDraft;
-import io.rvi.bench.internal.engine.StepOrder;
 import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.internal.engine.Trial;
-import io.rvi.bench.internal.engine.Verdict;
-import io.rvi.bench.internal.experiments.latency.report.LatencyReporter;
-import io.rvi.bench.internal.experiments.latency.report.LatencyVerdicts;
-import io.rvi.bench.internal.input.KeyChecks;
-import io.rvi.bench.internal.input.OneJvm;
-import io.rvi.bench.internal.input.WorkloadKeys;
-import io.rvi.bench.internal.meaning.Severity;
-import io.rvi.bench.internal.report.ExperimentReport;
+import io.rvi.bench.internal.experiments.latency.analysis.LatencyAnalysis;
 import io.rvi.bench.internal.trial.Baselines;
 import io.rvi.bench.internal.trial.Estimates;
-import io.rvi.bench.internal.trial.Room;
+import io.rvi.bench.internal.trial.MemoryBudget;
 import io.rvi.bench.internal.trial.Slicing;
 import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.lab.ClusterSpec;
@@ -52,7 +39,6 @@ import io.rvi.spi.Feature;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingType;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -71,7 +57,7 @@ public final class LatencyExperiment implements Experiment {
           KeyChecks.listOf(SettingType.NAME),
           EVERY,
           "Replica counts for the latency experiment, or every.",
-          LatencyExperiment::complainOfReplicas);
+          LatencyExperiment::validateReplicas);
 
   public static final Setting<Integer> REPETITIONS =
       KeyChecks.range(
@@ -117,14 +103,14 @@ public final class LatencyExperiment implements Experiment {
           "0ms",
           "One-way delay between nodes in the latency and deployment experiments, such as 2ms,"
               + " uniform(1ms, 5ms) or lognormal(10ms, 0.6).",
-          LatencyExperiment::complainOfDelay);
+          LatencyExperiment::validateDelay);
 
   /** Delayed round trips that a failure detection has room for, at the least. */
   private static final int TRIPS_A_DETECTION = 4;
 
   @Override
   public String name() {
-    return "latency";
+    return LatencyAnalysis.NAME;
   }
 
   @Override
@@ -134,11 +120,6 @@ public final class LatencyExperiment implements Experiment {
 
   @Override
   public boolean delaysLinks() {
-    return true;
-  }
-
-  @Override
-  public boolean usesWorkloadKeys() {
     return true;
   }
 
@@ -160,14 +141,14 @@ public final class LatencyExperiment implements Experiment {
     return List.of(SATURATION, LINK_DELAY, REPLICAS, REPETITIONS, ROUNDS, OneJvm.KEY, ARRIVALS);
   }
 
-  private static String complainOfReplicas(List<String> values) {
+  private static String validateReplicas(List<String> values) {
     boolean areKnown =
         values.equals(List.of(EVERY))
             || values.stream().allMatch(text -> text.strip().matches("[1-9]"));
-    return areKnown ? KeyChecks.complainOfList(values) : "must be numbers from 1 to 9, or every";
+    return areKnown ? KeyChecks.validateList(values) : "must be numbers from 1 to 9, or every";
   }
 
-  private static String complainOfDelay(String text) {
+  private static String validateDelay(String text) {
     try {
       return Delay.parse(text) instanceof Delay.Recorded
           ? "does not accept recorded delays, because a bundle must be verifiable without"
@@ -205,7 +186,7 @@ public final class LatencyExperiment implements Experiment {
     if (config.value(OneJvm.KEY)
         && (config.topology() == Topology.HOSTS
             || config.grid().backends().stream()
-                .anyMatch(name -> Support.of(name).lacks(Topology.EMBEDDED).isPresent()))) {
+                .anyMatch(name -> BackendSupport.of(name).lacks(Topology.EMBEDDED).isPresent()))) {
       throw config.refusal(
           OneJvm.KEY, "these hosts or backends need processes of their own; drop the key");
     }
@@ -301,7 +282,7 @@ public final class LatencyExperiment implements Experiment {
   }
 
   @Override
-  public List<List<Room.Need>> pairedSets(
+  public List<List<MemoryBudget.Need>> pairedSets(
       Plan plan, Trial trial, Function<Cell, ClusterSpec> specs) {
     return trial.step() instanceof Step.LoadStep own
         ? new LatencyRun(plan, own).needs(specs)
@@ -319,43 +300,5 @@ public final class LatencyExperiment implements Experiment {
             "p50 %.3f ms back to back, %.3f ms at the rate",
             finding.closedP50Ns() / 1e6,
             finding.pacedP50Ns() / 1e6);
-  }
-
-  @Override
-  public List<Claim> claims(RunData run) {
-    List<Claim> claims = new ArrayList<>(new LinkClaims(run.plan(), run.findings()).judge());
-    claims.add(new ThroughputClaim(run.plan(), run.findings()).judge());
-    claims.add(new ShareClaim(run.plan(), run.findings()).judge());
-    if (!Layouts.isSingle(run.plan().shape())) {
-      claims.replaceAll(
-          claim -> Verdicts.notRun(claim.id(), claim.claim(), "it " + Layouts.SINGLE_ONLY));
-    }
-    return claims;
-  }
-
-  @Override
-  public void judge(RunData run, Verdict verdict) {
-    run.derived(LatencyVerdicts.class, LatencyVerdicts::new).problems().forEach(verdict::add);
-    for (CellFinding found : run.findings().cells()) {
-      verdict.cell(name(), found.cell(), found.cell()).addConsumers(found.load());
-    }
-    for (Cell cell : run.plan().cells()) {
-      List<LoadFinding> loads = CellFilter.found(run.findings(), cell, CellFinding::load);
-      CellVerdict own = verdict.cell(name(), cell.name(), cell.name());
-      own.addAudits(loads, "repetitions");
-      own.addIfApart(Pairing.wasApart(run.plan(), run.findings(), cell));
-      // A preview cannot be cited anyway.
-      own.addIf(
-          !loads.isEmpty()
-              && Pairing.isInOneJvm(run.plan())
-              && !DecisionTables.isPreview(run.plan()),
-          Severity.DEGRADED,
-          CellWarnings.ONE_JVM);
-    }
-  }
-
-  @Override
-  public ExperimentReport report() {
-    return new LatencyReporter();
   }
 }

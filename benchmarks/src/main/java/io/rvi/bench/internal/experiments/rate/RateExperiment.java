@@ -4,27 +4,20 @@ import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.ExperimentChoice;
 import io.rvi.bench.config.ExperimentKind;
 import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.config.internal.KeyChecks;
 import io.rvi.bench.experiment.Figure;
-import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.RateFinding;
 import io.rvi.bench.experiment.RatePlan;
-import io.rvi.bench.experiment.RateTable;
 import io.rvi.bench.experiment.RungVerdict;
 import io.rvi.bench.experiment.Step;
-import io.rvi.bench.internal.analysis.RateGroups;
-import io.rvi.bench.internal.analysis.RunData;
-import io.rvi.bench.internal.engine.CellVerdict;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.PlanDraft;
-import io.rvi.bench.internal.engine.StepOrder;
 import io.rvi.bench.internal.engine.Task;
-import io.rvi.bench.internal.engine.Verdict;
-import io.rvi.bench.internal.experiments.rate.report.RateReporter;
-import io.rvi.bench.internal.input.KeyChecks;
-import io.rvi.bench.internal.report.ExperimentReport;
+import io.rvi.bench.internal.experiments.rate.analysis.RateAnalysis;
+import io.rvi.bench.internal.experiments.rate.analysis.RateClimb;
 import io.rvi.bench.internal.trial.Estimates;
-import io.rvi.bench.internal.trial.Sequel;
+import io.rvi.bench.internal.trial.FollowUp;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingType;
 import java.time.Duration;
@@ -35,7 +28,6 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 
 /** Raises the offered rate until the cluster no longer sustains it. */
 public final class RateExperiment implements Experiment {
@@ -51,7 +43,7 @@ public final class RateExperiment implements Experiment {
           "100, 200, 500, 1000, 2000, 5000, 10000",
           "Appends per second for the rate sweep, ascending. The sweep stops at the first"
               + " missed rate.",
-          RateExperiment::complainOfRates);
+          RateExperiment::validateRates);
 
   public static final Setting<Duration> TIME =
       new Setting<>(
@@ -83,17 +75,12 @@ public final class RateExperiment implements Experiment {
 
   @Override
   public String name() {
-    return "rate";
+    return RateAnalysis.NAME;
   }
 
   @Override
   public String summary() {
     return "rate sweep";
-  }
-
-  @Override
-  public boolean usesWorkloadKeys() {
-    return true;
   }
 
   @Override
@@ -111,7 +98,7 @@ public final class RateExperiment implements Experiment {
     return Map.of("replicas", REPLICAS.key(), "ratePerSecond", RATES.key(), "duration", TIME.key());
   }
 
-  private static String complainOfRates(List<Integer> rates) {
+  private static String validateRates(List<Integer> rates) {
     for (int i = 0; i < rates.size(); i++) {
       if (rates.get(i) < RATE_MIN || rates.get(i) > RATE_MAX) {
         return "must be " + RATE_MIN + " to " + RATE_MAX + " appends a second";
@@ -159,20 +146,11 @@ public final class RateExperiment implements Experiment {
   }
 
   @Override
-  public List<Step> steps(Plan plan, StepOrder order) {
-    RatePlan own = plan.rate();
-    return own == null
-        ? List.of()
-        : order.repeated(
-            own.clusters(), own.cells(), (cell, fork) -> List.of(new Step.RateStep(cell, fork)));
-  }
-
-  @Override
   public Optional<Task> task(Plan plan, Step step) {
     if (!(step instanceof Step.RateStep own)) {
       return Optional.empty();
     }
-    RateSequel sweep = new RateSequel(plan, own);
+    RateFollowUp sweep = new RateFollowUp(plan, own);
     if (plan.steps().stream().anyMatch(sweep::follows)) {
       return Optional.empty();
     }
@@ -185,12 +163,12 @@ public final class RateExperiment implements Experiment {
   }
 
   @Override
-  public List<Sequel> sequels(Plan plan, Step.LoadStep step) {
+  public List<FollowUp> followUps(Plan plan, Step.LoadStep step) {
     return plan.steps().stream()
         .filter(Step.RateStep.class::isInstance)
-        .map(one -> new RateSequel(plan, (Step.RateStep) one))
+        .map(one -> new RateFollowUp(plan, (Step.RateStep) one))
         .filter(sweep -> sweep.follows(step))
-        .map(Sequel.class::cast)
+        .map(FollowUp.class::cast)
         .toList();
   }
 
@@ -205,35 +183,5 @@ public final class RateExperiment implements Experiment {
         held == null ? "none held" : held + "/s held",
         Figure.of(plan.latencyMax().toNanos() / 1e6, "ms", 1).text(),
         finding.failure() == null ? "" : "; FAILED: " + finding.failure());
-  }
-
-  @Override
-  public void judge(RunData run, Verdict verdict) {
-    for (RateFinding found : run.findings().rate()) {
-      CellVerdict cell =
-          verdict.cell(
-              name(), found.cell(), "rate, " + found.cell() + ", cluster " + (found.fork() + 1));
-      cell.addTrial(found.failure(), null);
-      RatePlan plan = run.plan().rate();
-      Predicate<LoadFinding> isOverload =
-          load ->
-              plan != null
-                  && run.plan().rules() >= RateGroups.RULES
-                  && RungVerdict.of(load, plan) != RungVerdict.HELD;
-      List<LoadFinding> loads = found.rungs().stream().map(RateFinding.Rung::load).toList();
-      cell.addAudits(loads.stream().filter(isOverload.negate()).toList(), "loads");
-      cell.addAuditsOfOverloads(loads.stream().filter(isOverload).toList());
-    }
-    for (RateTable.Sustained one : RateTables.of(run.plan(), run.findings()).sustained()) {
-      verdict.cell(name(), one.cell(), "rate, " + one.cell()).addMarks(one.rate().marks());
-    }
-    SustainedRate.medians(run.plan(), run.findings())
-        .forEach(
-            (cell, median) -> verdict.cell(name(), cell, "rate, " + cell).addMarks(median.marks()));
-  }
-
-  @Override
-  public ExperimentReport report() {
-    return new RateReporter();
   }
 }

@@ -6,10 +6,11 @@ import io.rvi.bench.experiment.CrashFinding;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.TrialException;
-import io.rvi.bench.internal.fleet.Fleet;
+import io.rvi.bench.internal.experiments.tolerance.analysis.CrashFiles;
 import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.ClusterSpec;
+import io.rvi.bench.lab.internal.fleet.Fleet;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,7 +30,7 @@ public final class CrashSeries {
   private final RepeatedCrashes trials;
 
   /** Further work on the last trial's cluster, whose nodes are all running. */
-  interface Sequel {
+  interface FollowUp {
     void run(Cluster cluster)
         throws StartException, TrialException, IOException, InterruptedException;
   }
@@ -42,35 +43,21 @@ public final class CrashSeries {
     this.trials = new RepeatedCrashes(Machines.theory(step.cell(), isColocated));
   }
 
-  /** The base name of the raw files of a finding's trial, by its index in {@code allTrials}. */
-  public static String baseName(boolean isColocated, CrashFinding finding, int trial) {
-    boolean isLast = trial == finding.allTrials().size() - 1;
-    return isLast ? baseName(isColocated) : trialName(isColocated, trial + 1);
-  }
-
-  private static String baseName(boolean isColocated) {
-    return isColocated ? "colocated" : "crash";
-  }
-
-  private static String trialName(boolean isColocated, int number) {
-    return baseName(isColocated) + "-trial" + number;
-  }
-
   /** Runs trials until the count is settled or undecided. */
-  void run(ClusterSpec spec, Sequel sequel)
+  void run(ClusterSpec spec, FollowUp followUp)
       throws StartException, TrialException, IOException, InterruptedException {
     try {
       while (!trials.isOver()) {
-        runOnFreshCluster(spec, sequel);
+        runOnFreshCluster(spec, followUp);
       }
     } finally {
       giveLastTrialTheBaseName();
     }
   }
 
-  private void runOnFreshCluster(ClusterSpec spec, Sequel sequel)
+  private void runOnFreshCluster(ClusterSpec spec, FollowUp followUp)
       throws StartException, TrialException, IOException, InterruptedException {
-    String name = trialName(isColocated, trials.size() + 1);
+    String name = CrashFiles.trialName(isColocated, trials.size() + 1);
     try (Cluster cluster = context.lab().start(spec)) {
       try {
         runTrial(cluster, name);
@@ -82,20 +69,21 @@ public final class CrashSeries {
         keepLogs(cluster, name);
       }
       if (trials.isOver()) {
-        sequel.run(cluster);
+        followUp.run(cluster);
       }
     }
   }
 
   /** Readers of a bundle expect the finding's own files under these names. */
   private void giveLastTrialTheBaseName() throws IOException {
-    String prefix = trialName(isColocated, trials.size()) + ".";
+    String prefix = CrashFiles.trialName(isColocated, trials.size()) + ".";
     try (Stream<Path> files =
         Files.list(Objects.requireNonNull(file(prefix + "history").getParent()))) {
       for (Path file : files.toList()) {
         String name = file.getFileName().toString();
         if (name.startsWith(prefix)) {
-          Files.move(file, file(baseName(isColocated) + "." + name.substring(prefix.length())));
+          Files.move(
+              file, file(CrashFiles.baseName(isColocated) + "." + name.substring(prefix.length())));
         }
       }
     }

@@ -7,8 +7,8 @@ import io.rvi.bench.experiment.CrashFinding;
 import io.rvi.bench.experiment.CrashVariant;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.TrialException;
-import io.rvi.bench.internal.audit.CheckedLoad;
 import io.rvi.bench.internal.trial.LoadedCluster;
+import io.rvi.bench.internal.trial.audit.CheckedLoad;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.load.OpenLoopPlan;
 import io.rvi.bench.load.OperationLog;
@@ -46,10 +46,11 @@ public record CrashTrial(
             ratePerSecond, Duration.ofSeconds(Math.min(LOAD_MAX.toSeconds(), fittingS)));
     try (LogClient client = cluster.connect("crash", Map.of());
         LoadedCluster loaded = new LoadedCluster(cluster, client, cell, TOPIC, load, historyFile)) {
-      CrashScene scene = new CrashScene(machines, loaded, cell, shape, TOPIC, seed);
+      CrashedCluster scene = new CrashedCluster(machines, loaded, cell, shape, TOPIC, seed);
       FollowerCrash follower = new FollowerCrash(scene);
       KillSequence sequence = new KillSequence(scene, variant == CrashVariant.IN_TURN_LEADER_FIRST);
-      KillCrowds crowds = new KillCrowds(scene, variant == CrashVariant.AT_ONCE_WITH_LEADER);
+      SimultaneousKills crowds =
+          new SimultaneousKills(scene, variant == CrashVariant.AT_ONCE_WITH_LEADER);
       boolean timesFollower = !machines.hostZooKeeper() && FollowerCrash.precedes(variant, cell);
       if (Variants.atOnce(variant)) {
         crowds.run();

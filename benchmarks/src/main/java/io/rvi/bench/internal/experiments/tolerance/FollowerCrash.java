@@ -1,13 +1,13 @@
 package io.rvi.bench.internal.experiments.tolerance;
 
 import io.rvi.api.NodeId;
+import io.rvi.bench.analysis.internal.Predictions;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CrashFinding;
 import io.rvi.bench.experiment.CrashVariant;
 import io.rvi.bench.experiment.DecisionTable.Tolerance;
 import io.rvi.bench.experiment.TrialException;
-import io.rvi.bench.internal.analysis.Predictions;
-import io.rvi.bench.internal.trial.CellSettings;
+import io.rvi.bench.experiment.internal.cell.CellSettings;
 import io.rvi.bench.load.OperationLog;
 import io.rvi.spi.StartException;
 import java.util.List;
@@ -20,11 +20,11 @@ import org.jspecify.annotations.Nullable;
  * from the same cluster with all of its replicas.
  */
 final class FollowerCrash {
-  private final CrashScene scene;
-  private CrashScene.@Nullable Crash crash;
+  private final CrashedCluster scene;
+  private CrashedCluster.@Nullable Crash crash;
   private long untilNs;
 
-  FollowerCrash(CrashScene scene) {
+  FollowerCrash(CrashedCluster scene) {
     this.scene = scene;
   }
 

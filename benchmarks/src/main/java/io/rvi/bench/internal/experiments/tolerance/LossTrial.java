@@ -3,6 +3,8 @@ package io.rvi.bench.internal.experiments.tolerance;
 import io.rvi.api.LogClient;
 import io.rvi.api.NodeId;
 import io.rvi.api.ReplicatedLog;
+import io.rvi.bench.analysis.internal.Loads;
+import io.rvi.bench.analysis.internal.Predictions;
 import io.rvi.bench.check.Verdict;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.LossFinding;
@@ -10,16 +12,14 @@ import io.rvi.bench.experiment.LossVariant;
 import io.rvi.bench.experiment.Replication;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.TrialException;
-import io.rvi.bench.internal.analysis.Loads;
-import io.rvi.bench.internal.analysis.Predictions;
-import io.rvi.bench.internal.audit.Audits;
-import io.rvi.bench.internal.trial.CellSettings;
+import io.rvi.bench.experiment.internal.cell.CellSettings;
 import io.rvi.bench.internal.trial.Clusters;
 import io.rvi.bench.internal.trial.LoadedCluster;
 import io.rvi.bench.internal.trial.Topics;
+import io.rvi.bench.internal.trial.audit.CheckedLoad;
 import io.rvi.bench.internal.trial.recovery.Recovery;
 import io.rvi.bench.internal.trial.recovery.RecoveryWatch;
-import io.rvi.bench.internal.trial.recovery.Retried;
+import io.rvi.bench.internal.trial.recovery.RetriedRequest;
 import io.rvi.bench.internal.trial.recovery.StopTheory;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.fault.Harm;
@@ -193,7 +193,8 @@ public final class LossTrial {
     Verdict verdict;
     try (LogClient reader = patientClient(name)) {
       ReplicatedLog log = reader.open(LEAST, 0);
-      Retried end = new Retried(() -> log.highWatermark(Audits.strongestRead(cluster)));
+      RetriedRequest end =
+          new RetriedRequest(() -> log.highWatermark(CheckedLoad.strongestRead(cluster)));
       // An in-sync set needs a replica that acknowledged, and a quorum needs a majority.
       boolean isLeftBehind = losses == 0 && replicas.size() < cell.replicas();
       boolean mayStop =

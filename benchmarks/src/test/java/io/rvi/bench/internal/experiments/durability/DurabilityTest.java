@@ -18,6 +18,8 @@ import io.rvi.bench.experiment.DurabilityTable;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.internal.experiments.durability.analysis.AckFile;
+import io.rvi.bench.internal.experiments.durability.analysis.DurabilityTables;
 import io.rvi.bench.lab.Topology;
 import io.rvi.spi.TruncatedRecords;
 import java.io.IOException;
@@ -265,10 +267,10 @@ class DurabilityTest {
     count.write(file);
 
     assertThat(count.lost()).isEqualTo(2);
-    assertThat(AckLedger.lostOf(file)).isEqualTo(2);
+    assertThat(AckFile.lostOf(file)).isEqualTo(2);
     Files.writeString(file, "sequence,served,on_disk\n0,true,false\n1,,true\n2,false,true\n");
-    assertThat(AckLedger.lostOf(file)).isEqualTo(1);
+    assertThat(AckFile.lostOf(file)).isEqualTo(1);
     Files.writeString(file, "sequence,served,on_disk\n0,true,false\n0,true,false\n");
-    assertThatThrownBy(() -> AckLedger.lostOf(file)).hasMessageContaining("another form");
+    assertThatThrownBy(() -> AckFile.lostOf(file)).hasMessageContaining("another form");
   }
 }

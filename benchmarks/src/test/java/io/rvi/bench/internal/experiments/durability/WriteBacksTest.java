@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rvi.bench.check.AppendOutcome;
 import io.rvi.bench.check.HistoryEvent;
 import io.rvi.bench.check.HistoryWriter;
+import io.rvi.bench.internal.experiments.durability.analysis.AckFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,8 +62,8 @@ class WriteBacksTest {
     Path ledger = directory.resolve("acked.csv");
 
     Files.writeString(ledger, "sequence,served,on_disk\n0,,true\n1,,false\n2,,false\n3,,true\n");
-    assertThat(AckLedger.lostSeconds(ledger, history)).isEqualTo(1.25);
+    assertThat(AckFile.lostSeconds(ledger, history)).isEqualTo(1.25);
     Files.writeString(ledger, "sequence,served,on_disk\n0,true,true\n");
-    assertThat(AckLedger.lostSeconds(ledger, history)).isZero();
+    assertThat(AckFile.lostSeconds(ledger, history)).isZero();
   }
 }

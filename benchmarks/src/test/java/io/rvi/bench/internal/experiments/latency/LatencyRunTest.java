@@ -6,6 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.rvi.api.Flush;
 import io.rvi.api.LogClient;
 import io.rvi.api.TopicDescription;
+import io.rvi.bench.analysis.internal.Repetitions;
+import io.rvi.bench.analysis.internal.RunData;
+import io.rvi.bench.analysis.internal.engine.RunVerdict;
+import io.rvi.bench.analysis.internal.engine.StepOrder;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellCluster;
 import io.rvi.bench.experiment.CellFinding;
@@ -18,17 +22,13 @@ import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Slices;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.Workload.Layout;
-import io.rvi.bench.internal.analysis.Repetitions;
-import io.rvi.bench.internal.analysis.RunData;
-import io.rvi.bench.internal.engine.StepOrder;
 import io.rvi.bench.internal.engine.Trial;
 import io.rvi.bench.internal.engine.TrialRunner;
-import io.rvi.bench.internal.engine.Verdict;
-import io.rvi.bench.internal.meaning.Problem;
+import io.rvi.bench.internal.experiments.latency.analysis.LatencyAnalysis;
 import io.rvi.bench.internal.trial.ClusterWarmUp;
 import io.rvi.bench.internal.trial.FindingsLog;
 import io.rvi.bench.internal.trial.LoadTrial;
-import io.rvi.bench.internal.trial.Room;
+import io.rvi.bench.internal.trial.MemoryBudget;
 import io.rvi.bench.internal.trial.TopicClients;
 import io.rvi.bench.internal.trial.Topics;
 import io.rvi.bench.internal.trial.TrialContext;
@@ -40,6 +40,7 @@ import io.rvi.bench.lab.PauseLog;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.warmup.WarmUpCurve;
 import io.rvi.bench.report.RunJson;
+import io.rvi.bench.result.internal.meaning.Problem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -180,11 +181,11 @@ final class LatencyRunTest {
           .run(
               new TrialContext(
                   lab, directory, UnaryOperator.identity(), this::raw, 1, found, phase -> {}),
-              new Room(Room.here().kernels(), 150 << 20));
+              new MemoryBudget(MemoryBudget.here().kernels(), 150 << 20));
     }
-    Verdict verdict = new Verdict();
+    RunVerdict verdict = new RunVerdict();
 
-    new LatencyExperiment().judge(new RunData(plan, found.snapshot(true), null), verdict);
+    new LatencyAnalysis().judge(new RunData(plan, found.snapshot(true), null), verdict);
 
     assertThat(found.cells).hasSize(2).extracting(one -> slices(one).set()).doesNotHaveDuplicates();
     assertThat(verdict.problems())

@@ -2,6 +2,8 @@ package io.rvi.bench.internal.experiments.slow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rvi.bench.analysis.internal.RunData;
+import io.rvi.bench.analysis.internal.engine.RunVerdict;
 import io.rvi.bench.config.ConfigSources;
 import io.rvi.bench.config.RunConfigReader;
 import io.rvi.bench.experiment.Cell;
@@ -10,13 +12,12 @@ import io.rvi.bench.experiment.SlowFinding;
 import io.rvi.bench.experiment.SlowFinding.Roles;
 import io.rvi.bench.experiment.SlowFindings;
 import io.rvi.bench.experiment.SlowLevel;
-import io.rvi.bench.internal.analysis.RunData;
 import io.rvi.bench.internal.engine.PlanDraft;
-import io.rvi.bench.internal.engine.Verdict;
-import io.rvi.bench.internal.experiments.slow.report.SlowReporter;
-import io.rvi.bench.internal.report.Described;
+import io.rvi.bench.internal.experiments.slow.analysis.SlowAnalysis;
+import io.rvi.bench.internal.experiments.slow.analysis.SlowReporter;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.report.RunJson;
+import io.rvi.bench.report.internal.DescribedFigure;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.Validity;
 import java.io.IOException;
@@ -114,9 +115,9 @@ final class MatchedWindowsTest {
     SlowFinding failed =
         new SlowFinding(cell.name(), 0, 7, 600, List.of(), null, null, "no leader");
     RunData run = run(cell, SlowFindings.delay(100, 1), 469, failed);
-    Verdict verdict = new Verdict();
+    RunVerdict verdict = new RunVerdict();
 
-    new SlowExperiment().judge(run, verdict);
+    new SlowAnalysis().judge(run, verdict);
 
     assertThat(verdict.validity()).isEqualTo(Validity.INVALID);
     assertThat(verdict.sentence()).contains("matched windows, cluster 1: FAILED: no leader");
@@ -127,7 +128,7 @@ final class MatchedWindowsTest {
   private static List<CitedFigure> split(RunData run) {
     return new SlowReporter()
         .figures(run).stream()
-            .map(Described::figure)
+            .map(DescribedFigure::figure)
             .filter(figure -> figure.id().metric().contains(".added"))
             .toList();
   }

@@ -1,0 +1,82 @@
+package io.rvi.bench.experiment;
+
+import io.rvi.bench.check.Verdict;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the checker found of a trial's history, of which the whole is kept as a raw file.
+ *
+ * @param acked appends that were acknowledged
+ * @param lost acknowledged, and gone
+ * @param unavailable acknowledged, and not readable when the trial ended
+ * @param duplicated records that are in the log more than once
+ * @param unknownFound in the log though their outcome was unknown: allowed, at most once
+ * @param violations how many there are of each broken promise, by the checker's name of it
+ * @param lines the checker's verdict in words
+ * @param lastFault null in bundles older than rules version 5
+ */
+public record AckAudit(
+    long acked,
+    long lost,
+    long unavailable,
+    long duplicated,
+    long unknownFound,
+    Map<String, Long> violations,
+    List<String> lines,
+    @Nullable LastFault lastFault) {
+  /**
+   * When a trial's last fault began, on the history's clock, and the acknowledgements until then.
+   */
+  public record LastFault(long atNs, long ackedBefore) {}
+
+  /** An audit that does not know when the last fault began. */
+  public AckAudit(
+      long acked,
+      long lost,
+      long unavailable,
+      long duplicated,
+      long unknownFound,
+      Map<String, Long> violations,
+      List<String> lines) {
+    this(acked, lost, unavailable, duplicated, unknownFound, violations, lines, null);
+  }
+
+  public AckAudit {
+    violations = Map.copyOf(violations);
+    lines = List.copyOf(lines);
+  }
+
+  /**
+   * Of a verdict.
+   *
+   * @param verdict the checker's
+   */
+  public static AckAudit of(Verdict verdict) {
+    Map<String, Long> violations = new TreeMap<>();
+    verdict.violations().forEach((kind, count) -> violations.put(kind.name(), count));
+    return new AckAudit(
+        verdict.counts().committed(),
+        verdict.lost(),
+        verdict.unavailable(),
+        violations.getOrDefault("DUPLICATED", 0L),
+        verdict.counts().unknownFound(),
+        violations,
+        verdict.lines());
+  }
+
+  /**
+   * The N in "0 of N lost": records acknowledged before the last fault, or all if its time is
+   * unknown. A later record counts as lost too, so this is never below {@link #lost}.
+   */
+  public long atRisk() {
+    return lastFault == null ? acked : Math.max(lastFault.ackedBefore(), lost);
+  }
+
+  /** Whether the log kept every promise it made, as far as the history tells. */
+  public boolean clean() {
+    return violations.isEmpty() && unavailable == 0;
+  }
+}

@@ -1,0 +1,188 @@
+package io.rvi.bench.experiment;
+
+import io.rvi.api.Flush;
+import io.rvi.bench.check.Payload;
+import io.rvi.bench.experiment.internal.cell.BackendSupport;
+import io.rvi.bench.lab.Lab;
+import io.rvi.bench.lab.Topology;
+import io.rvi.spi.CommonSettings;
+import io.rvi.spi.LogBackend;
+import io.rvi.spi.ReplicationProtocol;
+import io.rvi.spi.Service;
+import io.rvi.spi.SettingException;
+import io.rvi.spi.SettingType;
+import io.rvi.spi.Settings;
+import io.rvi.spi.server.ServerBackend;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * One combination to measure, each time on a fresh cluster.
+ *
+ * @param backend the backend's name
+ * @param replicas replicas of each partition, and nodes of the cluster, 1 or more
+ * @param flush when a replica's copy counts
+ * @param recordBytes payload bytes of a record, {@value #RECORD_BYTES_MIN} or more
+ * @param topology where the nodes run
+ * @param settings the backend's settings, text by key, without {@code flush}
+ * @param crashes whether replicas are killed and restarted after the latency part
+ * @param declaration what the backend declared; stored so that a bundle opens without the backend
+ */
+public record Cell(
+    String backend,
+    int replicas,
+    Flush flush,
+    int recordBytes,
+    Topology topology,
+    Map<String, String> settings,
+    boolean crashes,
+    Declaration declaration) {
+  /** A record says by whom it was appended, and as which. */
+  public static final int RECORD_BYTES_MIN = Payload.BYTES_MIN;
+
+  /** The setting that trades writes that resume for copies that an append has. */
+  public static final String MIN_IN_SYNC = "min.insync.replicas";
+
+  /** A backend's protocol, whether its clusters include ZooKeeper, and its other traits. */
+  public record Declaration(ReplicationProtocol protocol, boolean zooKeeper, List<Trait> traits) {
+    /** Copies the list, which older plans lack. */
+    public Declaration {
+      traits = traits == null ? List.of() : List.copyOf(traits);
+    }
+
+    /** A declaration without traits. */
+    public Declaration(ReplicationProtocol protocol, boolean zooKeeper) {
+      this(protocol, zooKeeper, List.of());
+    }
+  }
+
+  /** A property of a backend that a plan's steps, estimates or report depend on. */
+  public enum Trait {
+    /** Its servers are another product's. */
+    EXTERNAL,
+    /** Its servers are not JVMs. */
+    NATIVE,
+    /** It maps the log onto a key-value store. */
+    KEY_VALUE_STORE,
+    /** Its clusters include controllers, which hold no records. */
+    CONTROLLERS,
+    /** Its nodes notice a killed peer without waiting for a timer. */
+    NOTICES_KILLS,
+    /** Traffic between its nodes cannot be cut or delayed. */
+    NO_LINK_FAULTS,
+    /** Every node holds every partition. */
+    NO_PLACEMENT,
+    /** A stopped node's log cannot be read. */
+    NO_OFFLINE_READING,
+    /** Its failure detection time cannot be set, so its outages compare with no other's. */
+    FIXED_DETECTION,
+    /** Its group expels crashed nodes, which lowers the quorum. */
+    NO_FIXED_MEMBERSHIP,
+    /** Its nodes run in JVMs of rvi, but no two in the same one. */
+    NEEDS_OWN_JVM
+  }
+
+  /** A cell with what its backend declares for these settings. */
+  public Cell(
+      String backend,
+      int replicas,
+      Flush flush,
+      int recordBytes,
+      Topology topology,
+      Map<String, String> settings,
+      boolean crashes) {
+    this(
+        backend,
+        replicas,
+        flush,
+        recordBytes,
+        topology,
+        inEffect(backend, settings),
+        crashes,
+        declared(backend, settings));
+  }
+
+  public Cell {
+    if (declaration == null) {
+      // Plans stored before rules version 3 have none, and were judged by this rule.
+      boolean inSync =
+          backend.equals("isr") || "in-sync".equals(settings.get("memory.replication"));
+      declaration =
+          new Declaration(
+              inSync ? ReplicationProtocol.IN_SYNC_SET : ReplicationProtocol.MAJORITY,
+              declared(backend, settings).zooKeeper());
+    }
+    settings = Map.copyOf(settings);
+    if (replicas < 1) {
+      throw new IllegalArgumentException("replicas are 1 or more, not " + replicas);
+    }
+    if (recordBytes < RECORD_BYTES_MIN) {
+      throw new IllegalArgumentException(
+          "recordBytes must be at least "
+              + RECORD_BYTES_MIN
+              + ", so that a record can be told from all others, not "
+              + recordBytes);
+    }
+  }
+
+  /** Trials take their waits from {@code failureDetection}, so it must be the real time. */
+  private static Map<String, String> inEffect(String name, Map<String, String> given) {
+    Map<String, String> settings = new TreeMap<>(given);
+    try {
+      if (Lab.backend(name) instanceof ServerBackend servers) {
+        servers
+            .fixedFailureDetection()
+            .map(SettingType.DURATION.writer())
+            .ifPresent(time -> settings.put(CommonSettings.FAILURE_DETECTION.key(), time));
+      }
+    } catch (SettingException unknownBackend) {
+      // Starting the cluster reports it.
+    }
+    return settings;
+  }
+
+  private static Declaration declared(String name, Map<String, String> given) {
+    try {
+      LogBackend backend = Lab.backend(name);
+      return new Declaration(
+          backend.protocol(Settings.resolve(backend.settings(), given)),
+          backend.services().contains(Service.ZOOKEEPER),
+          BackendSupport.traits(backend));
+    } catch (SettingException e) {
+      // Starting the cluster reports the unknown backend or the bad setting.
+      return new Declaration(ReplicationProtocol.UNDECLARED, false);
+    }
+  }
+
+  /** Whether theory applies: otherwise the cell has no prediction, baseline or claim. */
+  public boolean declaresProtocol() {
+    return declaration.protocol() != ReplicationProtocol.UNDECLARED;
+  }
+
+  /** Whether its backend declared a trait. */
+  public boolean has(Trait trait) {
+    return declaration.traits().contains(trait);
+  }
+
+  /** How many replicas must be in sync for an append, 1 where the backend has no such setting. */
+  public int minInSync() {
+    return Integer.parseInt(settings.getOrDefault(MIN_IN_SYNC, "1"));
+  }
+
+  /**
+   * Its name in plan and results, such as {@code isr-n3-none-1024}, or {@code isr-n3-m2-none-1024}
+   * where more than one replica must be in sync.
+   */
+  public String name() {
+    return String.format(
+        Locale.ROOT,
+        "%s-n%d%s-%s-%d",
+        backend,
+        replicas,
+        minInSync() > 1 ? "-m" + minInSync() : "",
+        flush.name().toLowerCase(Locale.ROOT),
+        recordBytes);
+  }
+}

@@ -1,0 +1,22 @@
+package io.rvi.bench.experiment;
+
+import io.rvi.bench.experiment.internal.cell.LabZooKeeper;
+import io.rvi.bench.lab.ClusterSpec;
+import io.rvi.spi.CommonSettings;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The cluster that a cell runs on. */
+public final class CellCluster {
+  private CellCluster() {}
+
+  /** The cluster to start for a cell, everything but its settings at the lab's default. */
+  public static ClusterSpec spec(Cell cell) {
+    Map<String, String> settings = new TreeMap<>(cell.settings());
+    settings.put(
+        CommonSettings.FLUSH.key(), CommonSettings.FLUSH.type().writer().apply(cell.flush()));
+    return ClusterSpec.of(cell.backend(), cell.replicas(), cell.topology())
+        .withSettings(settings)
+        .withServices(LabZooKeeper.services(cell.settings()));
+  }
+}

@@ -1,0 +1,90 @@
+package io.rvi.bench.experiment;
+
+import io.rvi.bench.analysis.internal.RunData;
+import io.rvi.bench.analysis.internal.engine.ClaimJudge;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The verdicts of a run on claims C01 to C40. {@code docs/claims.md} has the rules.
+ *
+ * @param claims all of them, by id
+ */
+public record Claims(List<Claim> claims) {
+  public Claims {
+    claims = List.copyOf(claims);
+  }
+
+  /** What became of a claim. */
+  public enum Status {
+    /** The data agree, and there are as many of them as the claim takes. */
+    CONFIRMED,
+    /** The data contradict it. */
+    REFUTED,
+    /** There are data, and they decide nothing. */
+    INCONCLUSIVE,
+    /** The run has no data on it. */
+    NOT_RUN;
+
+    /** Such as {@code not run}. */
+    public String words() {
+      return name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    }
+  }
+
+  /**
+   * One claim.
+   *
+   * @param id as in C01
+   * @param claim in words
+   * @param status what became of it
+   * @param expected what theory says should be seen
+   * @param seen what was seen, with its numbers; where it was not run, why, or what would run it
+   * @param trials how many trials that rests on
+   * @param data the derived files that hold them
+   * @param direction whether a predicted effect exists; null if the claim has no separate size
+   * @param size whether it is as large as predicted; null likewise
+   */
+  public record Claim(
+      String id,
+      String claim,
+      Status status,
+      String expected,
+      String seen,
+      int trials,
+      List<String> data,
+      @Nullable Part direction,
+      @Nullable Part size) {
+    public Claim {
+      data = List.copyOf(data);
+    }
+
+    /** A claim with a single verdict. */
+    public Claim(
+        String id,
+        String claim,
+        Status status,
+        String expected,
+        String seen,
+        int trials,
+        List<String> data) {
+      this(id, claim, status, expected, seen, trials, data, null, null);
+    }
+
+    /** Such as {@code confirmed}, or {@code direction confirmed, size refuted}. */
+    public String verdict() {
+      return direction == null || size == null || direction.status == size.status
+          ? status.words()
+          : "direction " + direction.status.words() + ", size " + size.status.words();
+    }
+  }
+
+  /** The verdict on an effect's direction or size, and its criterion. */
+  public record Part(Status status, String expected) {}
+
+  /** Judges the claims of a run. */
+  public static Claims of(Plan plan, Findings findings) {
+    return ClaimJudge.of(new RunData(plan, findings, null));
+  }
+}

@@ -1,0 +1,111 @@
+package io.rvi.bench.experiment;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What went on besides the log's own work while a load was measured: whether its figures are those
+ * of the log. Plain data.
+ *
+ * @param measuredNs how long it was watched: the part of the load that counts, until its last
+ *     operation had ended
+ * @param senderRealTime whether the sender's thread went before ordinary ones
+ * @param senderCores cores that the sender's thread kept busy on the mean; null where its JVM does
+ *     not tell
+ * @param harnessCores likewise the whole process that sends: the client's threads too, and in
+ *     topology {@code EMBEDDED} the nodes; null where its JVM does not tell
+ * @param leaderMoves how much the partition's epoch grew from before the load to after it; null
+ *     when the cluster did not say
+ * @param jvms pauses of the harness and of each node that is a process
+ * @param processors what the same processes took of the processors; null where the kernel did not
+ *     count it for all of them, and in bundles of earlier versions
+ * @param cores the CPUs available to those processes; null if not recorded
+ * @param machines replaces {@code cores} where the processes ran on hosts; otherwise null
+ * @param steal what the hypervisor took from the harness's machine; null if not recorded
+ */
+public record LoadConditions(
+    long measuredNs,
+    boolean senderRealTime,
+    @Nullable Double senderCores,
+    @Nullable Double harnessCores,
+    @Nullable Long leaderMoves,
+    List<JvmPauses> jvms,
+    @Nullable List<ProcessorUse> processors,
+    @Nullable Integer cores,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<Machine> machines,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Steal steal) {
+
+  /** The processes that ran under one kernel, and the CPUs available to them. */
+  public record Machine(List<String> processes, int cores) {}
+
+  /**
+   * Steal time during a load.
+   *
+   * @param share of all CPU time, in the rounds that count
+   * @param repeatedRounds further rounds, which had too much of it and do not count; 0 from rules
+   *     version 7
+   * @param ticks on the CPUs that the harness may use; null before rules version 7
+   */
+  public record Steal(
+      double share,
+      int repeatedRounds,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Ticks ticks) {
+    /** Without ticks. */
+    public Steal(double share, int repeatedRounds) {
+      this(share, repeatedRounds, null);
+    }
+  }
+
+  /**
+   * CPU time that was wanted and withheld.
+   *
+   * @param stolen clock ticks that the hypervisor took
+   * @param busy clock ticks in which the CPUs ran something
+   * @param throttledPeriods scheduling periods in which a cgroup's CPU quota ran out
+   * @param quotaCores the tightest such quota; null without one
+   */
+  public record Ticks(long stolen, long busy, long throttledPeriods, @Nullable Double quotaCores) {}
+
+  public LoadConditions {
+    jvms = List.copyOf(jvms);
+    processors = processors == null ? null : List.copyOf(processors);
+    machines = machines == null ? null : List.copyOf(machines);
+  }
+
+  /** Conditions on one machine. */
+  public LoadConditions(
+      long measuredNs,
+      boolean senderRealTime,
+      @Nullable Double senderCores,
+      @Nullable Double harnessCores,
+      @Nullable Long leaderMoves,
+      List<JvmPauses> jvms,
+      @Nullable List<ProcessorUse> processors,
+      @Nullable Integer cores) {
+    this(
+        measuredNs,
+        senderRealTime,
+        senderCores,
+        harnessCores,
+        leaderMoves,
+        jvms,
+        processors,
+        cores,
+        null,
+        null);
+  }
+
+  /** Conditions without a CPU count. */
+  public LoadConditions(
+      long measuredNs,
+      boolean senderRealTime,
+      @Nullable Double senderCores,
+      @Nullable Double harnessCores,
+      @Nullable Long leaderMoves,
+      List<JvmPauses> jvms,
+      @Nullable List<ProcessorUse> processors) {
+    this(
+        measuredNs, senderRealTime, senderCores, harnessCores, leaderMoves, jvms, processors, null);
+  }
+}

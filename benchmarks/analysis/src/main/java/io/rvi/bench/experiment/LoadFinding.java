@@ -1,0 +1,315 @@
+package io.rvi.bench.experiment;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.rvi.bench.experiment.internal.marks.AuditMarks;
+import io.rvi.bench.experiment.internal.marks.ConditionMarks;
+import io.rvi.bench.load.OutcomeCounts;
+import io.rvi.bench.load.Percentile;
+import io.rvi.bench.load.SlowestTimes;
+import io.rvi.bench.load.warmup.WarmUpCurve;
+import io.rvi.bench.stats.Mark;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What one repetition of a cell showed under load, all replicas up.
+ *
+ * @param targetPerSecond rate of the open loop
+ * @param achievedPerSecond committed of it
+ * @param p50 of the response time, over every intended operation
+ * @param serviceP50Ns median from the actual send, committed operations
+ * @param latenessP99Ns how late the sender was; by nearest rank where there are conditions
+ * @param counts the open loop's operations by outcome
+ * @param saturated whether the rate was missed
+ * @param senderLate whether the sender's lateness shows in the response times
+ * @param unsteady whether the response time was still falling or rising while it was measured; with
+ *     slices, this alone marks nothing
+ * @param throughputPerSecond committed a second, pipelined at full speed; 0 when not measured
+ * @param throughputCounts that load's operations by outcome
+ * @param conditions what else went on meanwhile; null where that was not recorded, as in bundles of
+ *     earlier versions
+ * @param bytes what the log stored and sent of the load; null where that was not counted
+ * @param ownNs where links were delayed: what appends at this rate had taken on the same cluster
+ *     before they were, as quantiles at even distances, which is the implementation's own time;
+ *     else null
+ * @param warmUp the warm-up before the open loop; null if not recorded
+ * @param throughputWarmUp the warm-up before the throughput load; null if not recorded
+ * @param endToEnd the same appends timed to their receipt by a consumer, where committed means
+ *     received; it repeats neither conditions nor warm-up. Null without consumers
+ * @param slowest what a p99 pooled over repetitions needs; null if the load has its own p99, or if
+ *     not recorded
+ * @param audit of the open loop; null if it was not checked
+ * @param throughputAudit of the throughput load, by a sample of its records; null likewise
+ * @param slices null if the load ran alone, or before rules version 7
+ */
+public record LoadFinding(
+    double targetPerSecond,
+    double achievedPerSecond,
+    Percentile p50,
+    Percentile p99,
+    Percentile p999,
+    long serviceP50Ns,
+    long latenessP99Ns,
+    OutcomeCounts counts,
+    boolean saturated,
+    boolean senderLate,
+    boolean unsteady,
+    double throughputPerSecond,
+    OutcomeCounts throughputCounts,
+    @Nullable LoadConditions conditions,
+    @Nullable LoadBytes bytes,
+    @Nullable List<Long> ownNs,
+    @Nullable WarmUpCurve warmUp,
+    @Nullable WarmUpCurve throughputWarmUp,
+    @Nullable LoadFinding endToEnd,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable SlowestTimes slowest,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Audit audit,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Audit throughputAudit,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Slices slices) {
+  /**
+   * Whether a load ran on all replicas and its records were kept.
+   *
+   * @param dropouts each replica that dropped out of a round that counts, for display
+   * @param repeatedRounds for each round that was discarded, the replicas that dropped out of it
+   */
+  public record Audit(Records records, List<String> dropouts, List<String> repeatedRounds) {
+    public Audit {
+      dropouts = List.copyOf(dropouts);
+      repeatedRounds = List.copyOf(repeatedRounds);
+    }
+  }
+
+  /**
+   * Acknowledged records by the result of reading them back.
+   *
+   * @param lost provably missing or different
+   * @param expired already deleted by retention
+   * @param unread not readable in time, which is no evidence of loss
+   * @param detail the first loss, or else why records are unread; for display
+   */
+  public record Records(long intact, long lost, long expired, long unread, String detail) {}
+
+  public LoadFinding {
+    ownNs = ownNs == null ? null : List.copyOf(ownNs);
+  }
+
+  /** A finding that was not audited. */
+  public LoadFinding(
+      double targetPerSecond,
+      double achievedPerSecond,
+      Percentile p50,
+      Percentile p99,
+      Percentile p999,
+      long serviceP50Ns,
+      long latenessP99Ns,
+      OutcomeCounts counts,
+      boolean saturated,
+      boolean senderLate,
+      boolean unsteady,
+      double throughputPerSecond,
+      OutcomeCounts throughputCounts,
+      @Nullable LoadConditions conditions,
+      @Nullable LoadBytes bytes,
+      @Nullable List<Long> ownNs,
+      @Nullable WarmUpCurve warmUp,
+      @Nullable WarmUpCurve throughputWarmUp,
+      @Nullable LoadFinding endToEnd,
+      @Nullable SlowestTimes slowest) {
+    this(
+        targetPerSecond,
+        achievedPerSecond,
+        p50,
+        p99,
+        p999,
+        serviceP50Ns,
+        latenessP99Ns,
+        counts,
+        saturated,
+        senderLate,
+        unsteady,
+        throughputPerSecond,
+        throughputCounts,
+        conditions,
+        bytes,
+        ownNs,
+        warmUp,
+        throughputWarmUp,
+        endToEnd,
+        slowest,
+        null,
+        null,
+        null);
+  }
+
+  /** A finding without its slowest times. */
+  public LoadFinding(
+      double targetPerSecond,
+      double achievedPerSecond,
+      Percentile p50,
+      Percentile p99,
+      Percentile p999,
+      long serviceP50Ns,
+      long latenessP99Ns,
+      OutcomeCounts counts,
+      boolean saturated,
+      boolean senderLate,
+      boolean unsteady,
+      double throughputPerSecond,
+      OutcomeCounts throughputCounts,
+      @Nullable LoadConditions conditions,
+      @Nullable LoadBytes bytes,
+      @Nullable List<Long> ownNs,
+      @Nullable WarmUpCurve warmUp,
+      @Nullable WarmUpCurve throughputWarmUp,
+      @Nullable LoadFinding endToEnd) {
+    this(
+        targetPerSecond,
+        achievedPerSecond,
+        p50,
+        p99,
+        p999,
+        serviceP50Ns,
+        latenessP99Ns,
+        counts,
+        saturated,
+        senderLate,
+        unsteady,
+        throughputPerSecond,
+        throughputCounts,
+        conditions,
+        bytes,
+        ownNs,
+        warmUp,
+        throughputWarmUp,
+        endToEnd,
+        null);
+  }
+
+  /** A finding without consumers. */
+  public LoadFinding(
+      double targetPerSecond,
+      double achievedPerSecond,
+      Percentile p50,
+      Percentile p99,
+      Percentile p999,
+      long serviceP50Ns,
+      long latenessP99Ns,
+      OutcomeCounts counts,
+      boolean saturated,
+      boolean senderLate,
+      boolean unsteady,
+      double throughputPerSecond,
+      OutcomeCounts throughputCounts,
+      @Nullable LoadConditions conditions,
+      @Nullable LoadBytes bytes,
+      @Nullable List<Long> ownNs,
+      @Nullable WarmUpCurve warmUp,
+      @Nullable WarmUpCurve throughputWarmUp) {
+    this(
+        targetPerSecond,
+        achievedPerSecond,
+        p50,
+        p99,
+        p999,
+        serviceP50Ns,
+        latenessP99Ns,
+        counts,
+        saturated,
+        senderLate,
+        unsteady,
+        throughputPerSecond,
+        throughputCounts,
+        conditions,
+        bytes,
+        ownNs,
+        warmUp,
+        throughputWarmUp,
+        null,
+        null);
+  }
+
+  /** A finding without warm-up curves. */
+  public LoadFinding(
+      double targetPerSecond,
+      double achievedPerSecond,
+      Percentile p50,
+      Percentile p99,
+      Percentile p999,
+      long serviceP50Ns,
+      long latenessP99Ns,
+      OutcomeCounts counts,
+      boolean saturated,
+      boolean senderLate,
+      boolean unsteady,
+      double throughputPerSecond,
+      OutcomeCounts throughputCounts,
+      @Nullable LoadConditions conditions,
+      @Nullable LoadBytes bytes,
+      @Nullable List<Long> ownNs) {
+    this(
+        targetPerSecond,
+        achievedPerSecond,
+        p50,
+        p99,
+        p999,
+        serviceP50Ns,
+        latenessP99Ns,
+        counts,
+        saturated,
+        senderLate,
+        unsteady,
+        throughputPerSecond,
+        throughputCounts,
+        conditions,
+        bytes,
+        ownNs,
+        null,
+        null);
+  }
+
+  /** A finding without byte counts or warm-up curves. */
+  public LoadFinding(
+      double targetPerSecond,
+      double achievedPerSecond,
+      Percentile p50,
+      Percentile p99,
+      Percentile p999,
+      long serviceP50Ns,
+      long latenessP99Ns,
+      OutcomeCounts counts,
+      boolean saturated,
+      boolean senderLate,
+      boolean unsteady,
+      double throughputPerSecond,
+      OutcomeCounts throughputCounts,
+      @Nullable LoadConditions conditions) {
+    this(
+        targetPerSecond,
+        achievedPerSecond,
+        p50,
+        p99,
+        p999,
+        serviceP50Ns,
+        latenessP99Ns,
+        counts,
+        saturated,
+        senderLate,
+        unsteady,
+        throughputPerSecond,
+        throughputCounts,
+        conditions,
+        null,
+        null);
+  }
+
+  /** The marks of one of this load's percentiles, such as {@code marks(p99())}. */
+  public List<Mark> marks(Percentile percentile) {
+    return ConditionMarks.ofPercentile(this, percentile);
+  }
+
+  /** The marks of the throughput. Full CPUs are expected at saturation and are not marked. */
+  public List<Mark> throughputMarks() {
+    return Mark.union(
+        ConditionMarks.ofWarmUp(throughputWarmUp), AuditMarks.ofFigures(throughputAudit));
+  }
+}

@@ -1,0 +1,244 @@
+package io.rvi.bench.report;
+
+import io.rvi.bench.report.internal.Figures;
+import io.rvi.bench.result.Json;
+import io.rvi.bench.result.ResultId;
+import io.rvi.bench.result.Validity;
+import io.rvi.bench.result.internal.legacy.LegacyProblems;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * What stands under every figure of a report.
+ *
+ * @param standing the bundle and what it is good for
+ * @param facts what the figures depend on: load, topology, machine, disk, versions
+ * @param command the command that repeats the run
+ * @param processors of the harness's machine; 0 if unknown
+ */
+public record Conditions(Standing standing, List<Fact> facts, String command, int processors) {
+  /** Where a bundle holds its effective configuration. */
+  public static final String CONFIG_PATH = "config/resolved.json";
+
+  /** Where a bundle holds its environment. */
+  public static final String ENV_PATH = "env/environment.json";
+
+  /** Where a bundle holds its parity sheet. */
+  public static final String PARITY_PATH = "config/parity.json";
+
+  public Conditions {
+    facts = List.copyOf(facts);
+  }
+
+  /** Conditions on a machine with an unknown number of processors. */
+  public Conditions(Standing standing, List<Fact> facts, String command) {
+    this(standing, facts, command, 0);
+  }
+
+  /** What a condition was, such as {@code 600ms}; empty where the bundle does not say. */
+  public Optional<String> value(String name) {
+    return facts.stream().filter(fact -> fact.name().equals(name)).map(Fact::value).findFirst();
+  }
+
+  /**
+   * A bundle and what it is good for.
+   *
+   * @param validity what its figures are good for
+   * @param reasons why not more
+   */
+  public record Standing(String id, String digest, Validity validity, List<String> reasons) {
+
+    public Standing {
+      reasons = List.copyOf(reasons);
+    }
+
+    /**
+     * The validity and its reasons, with those that several cells share said once. Marks of cells
+     * under load restrict what was timed there and nothing else, and are explained where those
+     * cells are.
+     */
+    public String summary() {
+      return LegacyProblems.summary(validity, reasons);
+    }
+
+    /** {@code rvi:} and the digits that result ids begin with. */
+    public String citation() {
+      return "rvi:" + digest.substring(0, ResultId.HEX_DIGITS);
+    }
+  }
+
+  /**
+   * One condition.
+   *
+   * @param name such as {@code disk}
+   * @param text such as {@code 600ms (preset quick)}
+   * @param value the text without its origin, such as {@code 600ms}
+   * @param fromPreset whether the run's preset set it
+   */
+  public record Fact(String name, String text, String value, boolean fromPreset) {
+    /** A condition from its text alone, which may end with its origin in parentheses. */
+    public Fact(String name, String text) {
+      this(name, text, text.replaceAll(" \\([^()]*\\)$", ""), false);
+    }
+  }
+
+  private static Fact fact(String name, String value) {
+    return new Fact(name, value, value, false);
+  }
+
+  /**
+   * The conditions of a bundle.
+   *
+   * @param standing which bundle
+   * @param config the text of {@link #CONFIG_PATH}
+   * @param environment the text of {@link #ENV_PATH}
+   * @throws IllegalArgumentException when one of them is not what a run writes
+   */
+  public static Conditions of(Standing standing, String config, String environment) {
+    JsonNode keys = Json.parse(config);
+    JsonNode env = Json.parse(environment);
+    List<Fact> facts = new ArrayList<>();
+    facts.add(fact(env.has("hosts") ? "client machine" : "machine", machine(env)));
+    facts.add(fact("load average at start", text(env, "machine", "loadAverageAtStart")));
+    if (env.has("hosts")) {
+      hosts(env.path("hosts"), facts);
+    } else {
+      facts.add(fact("disk", disk(env)));
+    }
+    facts.add(fact("jvm", text(env, "jvm", "name") + " " + text(env, "jvm", "version")));
+    facts.add(fact("source", source(env.path("source"))));
+    calibration(env.path("calibration"), env.has("hosts"), facts);
+    StringBuilder command = new StringBuilder("./rvi run");
+    keys.properties()
+        .forEach(
+            entry -> {
+              String value = entry.getValue().path("value").asString("");
+              String origin = entry.getValue().path("origin").asString("");
+              // A bare "default" beside a key of Ratis or Kafka would read as that product's.
+              String source = origin.equals("default") ? "rvi default" : origin;
+              boolean fromPreset = origin.startsWith("preset");
+              facts.add(new Fact(entry.getKey(), value + " (" + source + ")", value, fromPreset));
+              if (!origin.equals("default") && !fromPreset) {
+                command.append(" -P '").append(entry.getKey()).append('=');
+                command.append(value.replace("'", "'\\''")).append('\'');
+              }
+            });
+    return new Conditions(
+        standing, facts, command.toString(), env.at("/machine/processors").asInt(0));
+  }
+
+  private static void hosts(JsonNode hosts, List<Fact> facts) {
+    int count = hosts.path("machines").size();
+    String sharing =
+        hosts
+            .path("sharedKernels")
+            .valueStream()
+            .map(
+                group ->
+                    group
+                        .valueStream()
+                        .map(JsonNode::asString)
+                        .collect(Collectors.joining(", ", " (", " share a kernel)")))
+            .collect(Collectors.joining());
+    facts.add(
+        fact("placement", Figures.count(count, "host", "hosts") + sharing + ", one per node"));
+    for (JsonNode host : hosts.path("machines")) {
+      JsonNode env = host.path("environment");
+      facts.add(
+          fact(
+              host.path("name").asString(""),
+              String.join(
+                  "; ",
+                  machine(env),
+                  disk(env),
+                  "Java " + text(env, "jvm", "version"),
+                  "fsync " + median(host.at("/calibration/fsync")),
+                  "cuts by " + host.path("cuts").asString(""))));
+    }
+    for (JsonNode trip : hosts.path("roundTrips")) {
+      String pair = trip.path("from").asString("") + " to " + trip.path("to").asString("");
+      facts.add(fact("round trip, " + pair, median(trip.path("times"))));
+    }
+  }
+
+  private static String median(JsonNode sample) {
+    int at = sample.path("shares").valueStream().map(JsonNode::asDouble).toList().indexOf(0.5);
+    return String.format(
+        Locale.ROOT, "p50 %.1f us", sample.path("quantilesUs").path(at).asDouble(0));
+  }
+
+  /** What was measured of the machine; nothing for a bundle that is older than that. */
+  private static void calibration(JsonNode found, boolean onHosts, List<Fact> facts) {
+    if (!found.isObject()) {
+      return;
+    }
+    for (String part : List.of("fsync", "loopback", "hiccup")) {
+      JsonNode sample = found.path(part);
+      List<String> words = new ArrayList<>();
+      for (int i = 0; i < sample.path("shares").size(); i++) {
+        words.add(
+            String.format(
+                Locale.ROOT,
+                "p%s %.1f us",
+                Figures.percent(sample.path("shares").get(i).asDouble()),
+                sample.path("quantilesUs").get(i).asDouble()));
+      }
+      long count = sample.path("count").asLong(0);
+      String name = onHosts && part.equals("loopback") ? "round trip between hosts" : part;
+      facts.add(fact("calibration: " + name, String.join(", ", words) + "; of " + count));
+    }
+    facts.add(fact("calibration: timer grain", found.path("timerGrainNs").asLong(0) + " ns"));
+    JsonNode noise = found.path("noise");
+    facts.add(
+        fact(
+            "calibration: harness on the in-memory backend",
+            noise.isObject()
+                ? String.format(
+                    Locale.ROOT,
+                    "p50 %.1f us, p99 %.1f us, sender's lateness p99 %.1f us at %.0f a second",
+                    noise.path("p50Us").asDouble(),
+                    noise.path("p99Us").asDouble(),
+                    noise.path("latenessP99Us").asDouble(),
+                    noise.path("ratePerSecond").asDouble())
+                : "not measured"));
+  }
+
+  private static String machine(JsonNode env) {
+    return text(env, "machine", "processors")
+        + " processors ("
+        + text(env, "machine", "processorModel")
+        + "), "
+        + (env.path("machine").has("cpuQuota")
+            ? "CPU quota " + text(env, "machine", "cpuQuota") + ", "
+            : "")
+        + (env.path("machine").path("memoryBytes").asLong(0) >> 20)
+        + " MiB, "
+        + text(env, "system", "name")
+        + " "
+        + text(env, "system", "version")
+        + " "
+        + text(env, "system", "architecture");
+  }
+
+  private static String disk(JsonNode env) {
+    boolean isInMemory = env.path("disk").path("inMemory").asBoolean(false);
+    return text(env, "disk", "fileSystem")
+        + (isInMemory ? ", in memory: fsync costs nothing here" : "");
+  }
+
+  private static String source(JsonNode source) {
+    String commit = source.path("commit").asString("");
+    if (commit.isEmpty()) {
+      return source.path("note").asString("unknown");
+    }
+    return "commit " + commit + (source.path("modified").asBoolean(false) ? ", modified" : "");
+  }
+
+  private static String text(JsonNode env, String group, String name) {
+    return env.path(group).path(name).asString("unknown");
+  }
+}

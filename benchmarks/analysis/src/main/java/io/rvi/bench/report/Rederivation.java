@@ -1,0 +1,188 @@
+package io.rvi.bench.report;
+
+import io.rvi.bench.analysis.internal.engine.RunReport;
+import io.rvi.bench.analysis.internal.raw.StoredValues;
+import io.rvi.bench.experiment.Claims;
+import io.rvi.bench.result.Bundle;
+import io.rvi.bench.result.BundleException;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.FigureFiles;
+import io.rvi.bench.result.FigureId;
+import io.rvi.bench.result.Json;
+import io.rvi.bench.result.internal.meaning.Basis;
+import io.rvi.bench.result.internal.meaning.Problem;
+import io.rvi.bench.result.internal.meaning.Qualifiers;
+import io.rvi.bench.result.internal.meaning.Sample;
+import io.rvi.bench.result.internal.stored.MeaningFiles;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Derives a bundle's percentiles once more from every recorded operation, and its decision table
+ * and figures from its plan and findings, and compares them with what the bundle holds. A figure or
+ * column that this version derives but the bundle lacks is no failure. Its report may be worded by
+ * another version; {@link ReportFiles} words it anew.
+ */
+public final class Rederivation {
+  /** Where the report lies in a bundle, as Markdown. */
+  public static final String MARKDOWN_PATH = "report/report.md";
+
+  /** Where the report lies in a bundle, as a page. */
+  public static final String HTML_PATH = "report/report.html";
+
+  private static final String DOES_NOT_FOLLOW = ": does not follow from plan and raw files";
+
+  private final Bundle bundle;
+
+  /**
+   * A bundle to derive again.
+   *
+   * @param bundle complete, and as it was written
+   */
+  public Rederivation(Bundle bundle) {
+    this.bundle = bundle;
+  }
+
+  /**
+   * What differs, each naming its file. A bundle that never held findings has nothing to derive.
+   *
+   * @throws BundleException when a file cannot be read
+   */
+  public List<String> verify() throws BundleException {
+    List<String> complaints = new ArrayList<>();
+    if (!bundle.has(RunJson.FINDINGS_PATH)) {
+      return complaints;
+    }
+    try {
+      RunReport report = RunReport.of(bundle);
+      complaints.addAll(report.check());
+      if (complaints.isEmpty()) {
+        complaints.addAll(compare(report.derive()));
+        compareMeanings(report, complaints);
+      }
+    } catch (BundleException e) {
+      throw e;
+    } catch (IOException | IllegalArgumentException e) {
+      complaints.add("plan and raw files cannot be read: " + e.getMessage());
+    }
+    return List.copyOf(complaints);
+  }
+
+  /** Compares what was measured and what follows from it, not the words around it. */
+  private List<String> compare(Derived derived) throws BundleException {
+    List<String> complaints = new ArrayList<>();
+    if (!StoredValues.match(
+        RunJson.TABLE_PATH,
+        RunJson.write(RunJson.table(bundle.read(RunJson.TABLE_PATH))),
+        RunJson.write(derived.table()))) {
+      complaints.add(RunJson.TABLE_PATH + DOES_NOT_FOLLOW);
+    }
+    compare(FigureFiles.JSON_PATH, FigureFiles.CSV_PATH, derived.figures(), complaints);
+    // Files that a bundle older than them lacks are not missed.
+    for (Map.Entry<String, String> file : derived.tables().entrySet()) {
+      String path = "derived/" + file.getKey();
+      if (bundle.has(path) && !isSame(file.getKey(), bundle.read(path), file.getValue())) {
+        complaints.add(path + DOES_NOT_FOLLOW);
+      }
+    }
+    if (bundle.has(FigureFiles.CURVES_JSON_PATH)) {
+      compare(
+          FigureFiles.CURVES_JSON_PATH, FigureFiles.CURVES_CSV_PATH, derived.curves(), complaints);
+    }
+    return complaints;
+  }
+
+  private void compareMeanings(RunReport report, List<String> complaints) throws IOException {
+    Set<FigureId> stored = new HashSet<>();
+    for (String path : FigureFiles.JSON_PATHS) {
+      if (bundle.has(path)) {
+        bundle.figures(path).forEach(figure -> stored.add(figure.id()));
+      }
+    }
+    Optional<Qualifiers> qualifiers = MeaningFiles.qualifiers(bundle);
+    if (qualifiers.isPresent() && !qualifiers.get().equals(report.qualifiers(stored::contains))) {
+      complaints.add(MeaningFiles.QUALIFIERS + DOES_NOT_FOLLOW);
+    }
+    if (!bundle.has(MeaningFiles.BASIS) && !bundle.has(MeaningFiles.PROBLEMS)) {
+      return;
+    }
+    Map<FigureId, Basis> bases = report.bases();
+    bases.keySet().retainAll(stored);
+    if (!facts(MeaningFiles.bases(bundle)).equals(facts(bases))) {
+      complaints.add(MeaningFiles.BASIS + DOES_NOT_FOLLOW);
+    }
+    if (!bundle.has(MeaningFiles.PROBLEMS)
+        || !Problem.reasons(MeaningFiles.problems(bundle)).equals(bundle.reasons())) {
+      complaints.add(MeaningFiles.PROBLEMS + ": does not give the reasons in the manifest");
+    }
+  }
+
+  /** The parts of a basis that are not wording, which a later version may improve. */
+  private record Facts(Optional<Sample> sample, Basis.Subject subject) {
+    static Facts of(Basis basis) {
+      return new Facts(Optional.ofNullable(basis.sample()), basis.subject());
+    }
+  }
+
+  private static Map<FigureId, Facts> facts(Map<FigureId, Basis> bases) {
+    return bases.entrySet().stream()
+        .collect(Collectors.toMap(Map.Entry::getKey, one -> Facts.of(one.getValue())));
+  }
+
+  private static boolean isSame(String name, String held, String derived) {
+    return name.equals(DerivedTables.CLAIMS)
+        ? areClaimsUpheld(held, derived)
+        : StoredValues.match(name, held, derived);
+  }
+
+  /**
+   * Whether all that a bundle claims is judged so again. What it did not judge may be judged by
+   * now, and why not may be worded otherwise: its version knew fewer experiments.
+   *
+   * @param held the bundle's claims, as JSON
+   * @param derived claims of the same run, as JSON
+   */
+  static boolean areClaimsUpheld(String held, String derived) {
+    Map<String, JsonNode> now =
+        Json.parse(derived)
+            .path("claims")
+            .valueStream()
+            .collect(Collectors.toMap(Rederivation::id, c -> c));
+    return Json.parse(held)
+        .path("claims")
+        .valueStream()
+        .filter(claim -> !claim.path("status").asString().equals(Claims.Status.NOT_RUN.name()))
+        .allMatch(claim -> StoredValues.match(claim, now.getOrDefault(id(claim), Json.object())));
+  }
+
+  private static String id(JsonNode claim) {
+    return claim.path("id").asString();
+  }
+
+  private void compare(String json, String csv, List<CitedFigure> derived, List<String> complaints)
+      throws BundleException {
+    // Versions differ in the order of their figures, and later ones derive more.
+    Map<FigureId, CitedFigure> byId =
+        derived.stream().collect(Collectors.toMap(CitedFigure::id, figure -> figure));
+    List<CitedFigure> figures =
+        bundle.figures(json).stream()
+            .map(stored -> byId.get(stored.id()))
+            .filter(Objects::nonNull)
+            .toList();
+    if (!StoredValues.match(
+        json, FigureFiles.json(bundle.figures(json)), FigureFiles.json(figures))) {
+      complaints.add(json + DOES_NOT_FOLLOW);
+    }
+    if (!StoredValues.match(csv, bundle.read(csv), FigureFiles.csv(figures))) {
+      complaints.add(csv + DOES_NOT_FOLLOW);
+    }
+  }
+}

@@ -1,0 +1,116 @@
+package io.rvi.bench.report;
+
+import io.rvi.bench.analysis.internal.RunData;
+import io.rvi.bench.analysis.internal.engine.RunReport;
+import io.rvi.bench.analysis.internal.engine.StoredReport;
+import io.rvi.bench.experiment.Findings;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.experiments.latency.analysis.LatencyVerdicts;
+import io.rvi.bench.report.internal.ReportData;
+import io.rvi.bench.report.internal.ReportDocument;
+import io.rvi.bench.report.internal.document.Section;
+import io.rvi.bench.result.Bundle;
+import io.rvi.bench.result.BundleException;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.internal.meaning.Meanings;
+import io.rvi.bench.result.internal.meaning.Problem;
+import io.rvi.bench.result.internal.stored.MeaningFiles;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * The files of a report, by their paths under {@code report/}: the page, the same as Markdown, each
+ * drawing with its data, and a draft of a decision record. A function of configuration, plan,
+ * environment and derived data: the same bundle gives the same bytes, in every locale.
+ */
+public final class ReportFiles {
+  /** The page. */
+  public static final String HTML = ReportDocument.HTML;
+
+  /** The report as Markdown. */
+  public static final String MARKDOWN = ReportDocument.MARKDOWN;
+
+  /** The draft of a decision record. */
+  public static final String DECISION_RECORD = ReportDocument.DECISION_RECORD;
+
+  private ReportFiles() {}
+
+  /**
+   * The report of a run that is being written.
+   *
+   * @param derived what it showed
+   * @param conditions what stands under it
+   * @param plan the text of {@code plan.json}
+   * @param parity the text of {@code config/parity.json}
+   * @param sideTables what else the run showed
+   * @return the files' texts by path
+   */
+  public static Map<String, String> of(
+      Derived derived,
+      Conditions conditions,
+      String plan,
+      String parity,
+      List<SideTable> sideTables) {
+    List<Section> tables = sideTables.stream().map(SideTable::section).toList();
+    List<CitedFigure> figures =
+        Stream.concat(derived.figures().stream(), derived.curves().stream()).toList();
+    Meanings meanings = MeaningFiles.inferred(plan, figures, conditions.standing().reasons());
+    return of(
+        ReportData.of(
+            derived,
+            meanings,
+            StoredReport.inferred(derived.table(), figures, conditions),
+            conditions,
+            plan,
+            parity,
+            tables));
+  }
+
+  /**
+   * The report of a bundle, made again from what it holds.
+   *
+   * @param bundle a complete one
+   * @return the files' texts by path
+   * @throws BundleException when it has none, or a file cannot be read
+   */
+  public static Map<String, String> of(Bundle bundle) throws BundleException {
+    if (!bundle.isComplete() || !bundle.has(RunJson.TABLE_PATH)) {
+      throw new BundleException(
+          "bundle "
+              + bundle.id()
+              + " has no report: "
+              + (bundle.isComplete() ? "no " + RunJson.TABLE_PATH : bundle.incompleteness()),
+          null);
+    }
+    return of(StoredReport.data(bundle));
+  }
+
+  /**
+   * The tables of a bundle's experiments that have one of their own.
+   *
+   * @param bundle a complete one
+   * @throws BundleException when a file cannot be read
+   */
+  public static List<SideTable> sideTables(Bundle bundle) throws BundleException {
+    return SideTable.of(StoredReport.sections(bundle));
+  }
+
+  /**
+   * What keeps latencies of the run from being compared.
+   *
+   * @return a reason for each cell and percentile that differs from itself; mostly empty
+   */
+  public static List<String> doubts(Plan plan, Findings findings) {
+    return new LatencyVerdicts(plan, findings).problems().stream().map(Problem::text).toList();
+  }
+
+  /** The tables of experiments that have one of their own. */
+  public static List<SideTable> sideTables(Plan plan, Findings findings) {
+    return SideTable.of(new RunReport(new RunData(plan, findings, null)).tables());
+  }
+
+  static Map<String, String> of(ReportData data) {
+    return new ReportDocument(RunReport.reports(), data).files();
+  }
+}

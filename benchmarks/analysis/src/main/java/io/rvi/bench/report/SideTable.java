@@ -1,0 +1,115 @@
+package io.rvi.bench.report;
+
+import io.rvi.bench.report.internal.Columns;
+import io.rvi.bench.report.internal.document.Block.Items;
+import io.rvi.bench.report.internal.document.Section;
+import io.rvi.bench.report.internal.document.Sentence;
+import io.rvi.bench.report.internal.document.Table;
+import io.rvi.bench.report.internal.document.TextRenderer;
+import io.rvi.bench.result.FigureId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * A table of texts that stands beside the decision table, in every form of the report.
+ *
+ * @param title what it shows
+ * @param finding what it comes to, in a sentence
+ * @param header the columns' titles
+ * @param rows as many cells each as there are columns
+ * @param narrow the numbers of the columns that a terminal shows, from 0
+ * @param notes what stands below it, one sentence or verdict each
+ * @param ids for each row as many ids of figures as it has cells, empty ones where a cell is none;
+ *     no rows where the table has no figures
+ */
+public record SideTable(
+    String title,
+    String finding,
+    List<String> header,
+    List<List<String>> rows,
+    List<Integer> narrow,
+    List<String> notes,
+    List<List<String>> ids) {
+  /** Copies the lists and checks their lengths. */
+  public SideTable {
+    ids = ids.stream().map(List::copyOf).toList();
+    header = List.copyOf(header);
+    rows = rows.stream().map(List::copyOf).toList();
+    narrow = List.copyOf(narrow);
+    notes = List.copyOf(notes);
+    for (List<String> row : rows) {
+      if (row.size() != header.size()) {
+        throw new IllegalArgumentException(row + " for the columns " + header);
+      }
+    }
+  }
+
+  /**
+   * As lines of a terminal.
+   *
+   * @param width characters of a line of the notes
+   */
+  public List<String> text(int width) {
+    Columns<List<String>> columns = new Columns<>();
+    narrow.forEach(i -> columns.show(header.get(i), row -> row.get(i)));
+    return TextRenderer.render(List.of(columns.section(title, finding, rows, notes)), width);
+  }
+
+  Section section() {
+    List<Table.Heading> headings = new ArrayList<>();
+    for (int i : IntStream.range(0, header.size()).toArray()) {
+      boolean isNumber = ids.stream().anyMatch(row -> !row.get(i).isEmpty());
+
+      headings.add(new Table.Heading(header.get(i), isNumber, 0));
+    }
+    List<Table.Row> lines = IntStream.range(0, rows.size()).mapToObj(this::line).toList();
+    return Section.of(title, new Table(finding, headings, lines), Items.of(notes));
+  }
+
+  private Table.Row line(int row) {
+    List<Table.Cell> cells = new ArrayList<>();
+    for (String text : rows.get(row)) {
+      String id = ids.isEmpty() ? "" : ids.get(row).get(cells.size());
+      cells.add(id.isEmpty() ? Table.Cell.of(text) : Table.Cell.of(text, FigureId.parse(id)));
+    }
+    return new Table.Row("", "", cells);
+  }
+
+  /** The tables of these sections. */
+  static List<SideTable> of(List<Section> sections) {
+    return sections.stream()
+        .flatMap(section -> blocks(section, Table.class).map(table -> of(section, table)))
+        .toList();
+  }
+
+  private static SideTable of(Section section, Table table) {
+    List<Table.Heading> headings = table.headings();
+    List<List<String>> ids =
+        cells(table, cell -> cell.ids().isEmpty() ? "" : cell.ids().get(0).toString());
+    return new SideTable(
+        section.title(),
+        table.caption(),
+        headings.stream().map(Table.Heading::title).toList(),
+        cells(table, Table.Cell::text),
+        IntStream.range(0, headings.size())
+            .filter(i -> headings.get(i).dropOrder() != Table.NOT_IN_TERMINAL)
+            .boxed()
+            .toList(),
+        blocks(section, Items.class)
+            .flatMap(list -> list.items().stream())
+            .map(Sentence::text)
+            .toList(),
+        headings.stream().anyMatch(Table.Heading::isNumber) ? ids : List.of());
+  }
+
+  private static <T> Stream<T> blocks(Section section, Class<T> kind) {
+    return section.blocks().stream().filter(kind::isInstance).map(kind::cast);
+  }
+
+  private static List<List<String>> cells(Table table, Function<Table.Cell, String> part) {
+    return table.rows().stream().map(row -> row.cells().stream().map(part).toList()).toList();
+  }
+}

@@ -1,0 +1,72 @@
+package io.rvi.bench.result;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * One file of a bundle as it lies on disk.
+ *
+ * @param path relative to the bundle, with slashes on every system
+ */
+record BundleFile(String path, long bytes, String sha256) {
+  /** Whether the bundle digest covers it. */
+  boolean isInput() {
+    return path.equals(BundleLayout.PLAN) || Section.of(path).map(Section::isInput).orElse(false);
+  }
+
+  /** Every file under a directory, in the order of their paths, as characters compare. */
+  static List<String> list(Path directory) throws IOException {
+    Path real = directory.toRealPath();
+    try (Stream<Path> paths = Files.walk(real)) {
+      return paths
+          .filter(path -> !Files.isDirectory(path))
+          .map(path -> real.relativize(path).toString().replace('\\', '/'))
+          .sorted()
+          .toList();
+    }
+  }
+
+  /**
+   * Reads every file that a manifest is to list. Desktop files count only if already {@code
+   * listed}: release 0.1.0 sealed those that appeared during a run.
+   */
+  static List<BundleFile> scan(Path directory, Collection<String> listed) throws IOException {
+    List<BundleFile> files = new ArrayList<>();
+    for (String path : list(directory)) {
+      if (BundleLayout.isDesktopFile(path)
+          ? listed.contains(path)
+          : !BundleLayout.isUnlisted(path)) {
+        files.add(read(directory, path));
+      }
+    }
+    return List.copyOf(files);
+  }
+
+  static BundleFile read(Path directory, String path) throws IOException {
+    Path file = directory.resolve(path);
+    return new BundleFile(path, Files.size(file), Sha256.of(file));
+  }
+
+  /** The bundle digest: over digest, length and path of each input file, one line each. */
+  static String digest(List<BundleFile> files) {
+    StringBuilder lines = new StringBuilder();
+    for (BundleFile file : files) {
+      if (file.isInput()) {
+        lines
+            .append(file.sha256())
+            .append(' ')
+            .append(file.bytes())
+            .append(' ')
+            .append(file.path())
+            .append('\n');
+      }
+    }
+    return Sha256.of(lines.toString().getBytes(StandardCharsets.UTF_8));
+  }
+}

@@ -1,0 +1,174 @@
+package io.rvi.bench.result;
+
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * How a figure, or a whole bundle, is quoted: always with the id, the date, the bundle's validity
+ * and what limits it.
+ *
+ * @param bundle a complete bundle
+ */
+public record Citation(Bundle bundle) {
+  private static final String TITLE = "Raft versus ISR: measured result bundle";
+
+  /** The author that citations name: the project, not a person. */
+  private static final String AUTHOR = "rvi project";
+
+  /** A text citation with its line feed is shorter than this. */
+  private static final int LENGTH_LIMIT = 520;
+
+  /** Forms of a citation. */
+  public enum Style {
+    /** A sentence. */
+    TEXT,
+    /** A BibTeX entry. */
+    BIBTEX,
+    /** A Citation File Format document. */
+    CFF,
+    /** An item of CSL-JSON, which reference managers import. */
+    CSL
+  }
+
+  /**
+   * Cites the bundle.
+   *
+   * @param style in which form
+   * @throws BundleException when the bundle is incomplete
+   */
+  public String of(Style style) throws BundleException {
+    String form = TITLE + " [%s]" + source(key());
+    return of(style, key(), form, CitationText.of(bundle, LENGTH_LIMIT - form.length()));
+  }
+
+  /**
+   * Cites one figure of the bundle.
+   *
+   * @param style in which form
+   * @throws BundleException when the bundle is incomplete
+   */
+  public String of(Style style, CitedFigure figure) throws BundleException {
+    return of(style, figure, new FigureBasis(bundle));
+  }
+
+  /**
+   * Cites one figure of a bundle that does not store what its figures mean.
+   *
+   * @param meaning one sentence that says what the figure is; if empty, its metric is named
+   * @throws BundleException when the bundle is incomplete
+   */
+  public String of(Style style, CitedFigure figure, String meaning) throws BundleException {
+    return of(style, figure, new FigureBasis(bundle), meaning);
+  }
+
+  String of(Style style, CitedFigure figure, FigureBasis basis) throws BundleException {
+    return of(style, figure, basis, basis.meaning(figure));
+  }
+
+  private String of(Style style, CitedFigure figure, FigureBasis basis, String meaning)
+      throws BundleException {
+    String id = key() + "#" + figure.id();
+    String form = "%s" + source(id);
+    return of(
+        style,
+        id,
+        form,
+        CitationText.of(bundle, basis, figure, meaning, LENGTH_LIMIT - form.length()));
+  }
+
+  private String of(Style style, String id, String textForm, String finding) {
+    return switch (style) {
+      case TEXT -> textForm.replace("%s", finding);
+      case BIBTEX -> bibtex(id, finding);
+      case CFF -> cff(date(), id, finding);
+      case CSL -> csl(id, finding);
+    };
+  }
+
+  private String source(String id) {
+    return " (" + AUTHOR + ", " + date() + ", " + id + ").\n";
+  }
+
+  private String bibtex(String id, String finding) {
+    // Keys cannot contain # or =. Their replacements occur in no figure id, so keys stay unique.
+    String key = id.replace(':', '-').replace('#', ':').replace('=', '+');
+    return String.join(
+        "\n",
+        "@misc{" + key + ",",
+        "  author = {{" + AUTHOR + "}},",
+        "  title = {{" + TITLE + "}},",
+        "  year = {" + date().substring(0, 4) + "},",
+        "  howpublished = {" + tex(id) + "},",
+        "  note = {" + tex(finding) + "}",
+        "}",
+        "");
+  }
+
+  private String csl(String id, String finding) {
+    ArrayNode items = Json.object().putArray("items");
+    ObjectNode item = items.addObject();
+    item.put("id", id);
+    item.put("type", "dataset");
+    item.put("title", TITLE);
+    item.putArray("author").addObject().put("literal", AUTHOR);
+    ArrayNode parts = item.putObject("issued").putArray("date-parts").addArray();
+    for (String part : date().split("-", -1)) {
+      parts.add(Integer.parseInt(part));
+    }
+    item.put("number", id);
+    item.put("version", bundle.id());
+    item.put("note", finding);
+    return Json.text(items);
+  }
+
+  /**
+   * A Citation File Format document for a bundle that is just being written.
+   *
+   * @param started when its run began, ISO 8601, UTC
+   * @param id what is cited
+   * @param standing what the figures are good for
+   */
+  public static String cff(String started, String id, String standing) {
+    return String.join(
+        "\n",
+        "cff-version: 1.2.0",
+        "message: " + yaml("Cite a figure with its id; its validity is part of it."),
+        "type: dataset",
+        "title: " + yaml(TITLE),
+        "authors:",
+        "  - name: " + yaml(AUTHOR),
+        "date-released: " + started.replaceAll("T.*", ""),
+        "identifiers:",
+        "  - type: other",
+        "    value: " + yaml(id),
+        "abstract: " + yaml(standing),
+        "");
+  }
+
+  private String key() throws BundleException {
+    return "rvi:" + digest().substring(0, ResultId.HEX_DIGITS);
+  }
+
+  private String digest() throws BundleException {
+    if (bundle.digest().isEmpty()) {
+      throw new BundleException(
+          "bundle " + bundle.id() + " cannot be cited: " + bundle.incompleteness(), null);
+    }
+    return bundle.digest().get();
+  }
+
+  private String date() {
+    return bundle.started().orElse("").replaceAll("T.*", "");
+  }
+
+  private static String tex(String text) {
+    return text.replaceAll("[{}\\\\]", "")
+        .replaceAll("([#$%&_])", "\\\\$1")
+        .replaceAll("[~^]", "\\\\$0{}")
+        .replaceAll("[<>]=?", "\\$$0\\$");
+  }
+
+  private static String yaml(String text) {
+    return "\"" + text.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", " ") + "\"";
+  }
+}

@@ -1,0 +1,114 @@
+package io.rvi.bench.result;
+
+import io.rvi.bench.result.internal.meaning.Problem;
+import io.rvi.bench.result.internal.meaning.Severity;
+import io.rvi.bench.result.internal.stored.MeaningFiles;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Words what a citation says about a figure or a bundle, within a length limit. */
+final class CitationText {
+  private static final int PHRASE_MAX = 80;
+  private static final String OMITTED = "; more in rvi show";
+
+  private CitationText() {}
+
+  /** The bundle's validity, each kind of reason once, and its conditions. */
+  static String of(Bundle bundle, int lengthMax) throws BundleException {
+    List<String> caveats =
+        phrases(
+            MeaningFiles.problems(bundle).stream()
+                .filter(problem -> problem.severity() != Severity.CONTRADICTED)
+                .map(Problem::label)
+                .toList());
+    List<String> conditions = phrases(bundle.conditions());
+    String notes = superseded(bundle) + (bundle.hasColdJvms() ? "; latencies from cold JVMs" : "");
+    String validity = validity(bundle);
+    return fit(
+        () -> validity + list(": ", "; ", caveats) + notes + list("; ", "; ", conditions),
+        List.of(conditions, caveats),
+        lengthMax);
+  }
+
+  /** Only conditions and caveats are ever left out. */
+  static String of(
+      Bundle bundle, FigureBasis basis, CitedFigure figure, String meaning, int lengthMax)
+      throws BundleException {
+    CitedFigure shown = figure.rounded();
+    String value =
+        (meaning.isBlank()
+                ? figure.id().experiment()
+                    + " "
+                    + figure.id().metric()
+                    + (figure.atLeast() ? " " : " = ")
+                : oneLine(meaning).replaceFirst("\\.?$", ": "))
+            + shown
+                .shortText(basis.unit(figure))
+                .replaceFirst("^(1 (crash|(disk )?loss|record|trial|replica|change))e?s$", "$1");
+    String sample = basis.sample(figure);
+    String interval = figure.low() == null ? "no interval" : "95% CI " + shown.shortInterval();
+    boolean hasSample = figure.value() != null && !figure.note().contains(sample);
+    List<String> details =
+        phrases(List.of(hasSample ? interval + ", " + sample : "", figure.note()));
+    List<String> cell =
+        Stream.of(oneLine(basis.cell(figure))).filter(text -> !text.isEmpty()).toList();
+    List<String> conditions = phrases(basis.conditions(figure));
+    List<String> caveats = phrases(basis.caveats(figure));
+    boolean isUnaffected = caveats.isEmpty() && figure.marks().isEmpty() && figure.value() != null;
+    String validity =
+        "; bundle "
+            + validity(bundle)
+            + (isUnaffected && bundle.validity() == Validity.DEGRADED ? " by other figures" : "");
+    String superseded = superseded(bundle);
+    return fit(
+        () ->
+            (value + " (" + String.join("; ", details) + ")")
+                + list(" for ", ", ", Stream.concat(cell.stream(), conditions.stream()).toList())
+                + validity
+                + list(": ", ", ", caveats)
+                + superseded,
+        List.of(conditions, caveats),
+        lengthMax);
+  }
+
+  private static String validity(Bundle bundle) throws BundleException {
+    return MeaningFiles.standing(bundle)
+        + (bundle.validity() == Validity.INVALID ? " (do not cite)" : "");
+  }
+
+  private static String superseded(Bundle bundle) throws BundleException {
+    return bundle.supersededBy().map(key -> "; superseded by " + key).orElse("");
+  }
+
+  /** Removes phrases from the ends of the lists, in their order, until the text fits. */
+  private static String fit(Supplier<String> text, List<List<String>> optional, int lengthMax) {
+    String suffix = "";
+    for (List<String> phrases : optional) {
+      while (!phrases.isEmpty() && text.get().length() + suffix.length() > lengthMax) {
+        phrases.remove(phrases.size() - 1);
+        suffix = OMITTED;
+      }
+    }
+    return text.get() + suffix;
+  }
+
+  private static List<String> phrases(List<String> texts) {
+    return texts.stream()
+        .filter(text -> !text.isBlank())
+        .map(CitationText::oneLine)
+        .map(text -> text.length() > PHRASE_MAX ? text.substring(0, PHRASE_MAX) + "..." : text)
+        .distinct()
+        .collect(Collectors.toCollection(ArrayList::new));
+  }
+
+  private static String oneLine(String text) {
+    return text.replaceAll("[\\s\\p{Cntrl}]+", " ");
+  }
+
+  private static String list(String prefix, String separator, List<String> phrases) {
+    return phrases.isEmpty() ? "" : prefix + String.join(separator, phrases);
+  }
+}

@@ -1,0 +1,199 @@
+package io.rvi.bench.result;
+
+import io.rvi.bench.stats.Mark;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.DoubleFunction;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * One number of a run under the id by which it is cited. A number that could not be had is null
+ * with a reason; it is never a zero, a NaN or an absent row.
+ *
+ * @param id which figure
+ * @param value the value, or null when there is none
+ * @param low the lower end of its 95 % interval, or null when the run does not carry one
+ * @param high the upper end of its 95 % interval, or null
+ * @param atLeast the true value is this or more, as operations did not end before their deadline
+ * @param forks the observations behind a median or extreme, 1 for a total; see {@link FigureBasis}
+ * @param unit such as {@code ms}, {@code records/s}, {@code crashes}; empty for a bare number
+ * @param note the reason where there is no value, else what a reader has to know; may be empty
+ * @param marks warnings that are printed with the value
+ */
+public record CitedFigure(
+    FigureId id,
+    @Nullable Double value,
+    @Nullable Double low,
+    @Nullable Double high,
+    boolean atLeast,
+    int forks,
+    String unit,
+    String note,
+    List<Mark> marks) {
+  /** Whole numbers up to here are exact in a double and are written without a point. */
+  private static final double EXACT_MAX = 1L << 53;
+
+  /** Checks that values are numbers and that a missing one has a reason. */
+  public CitedFigure {
+    requireFinite(id, value);
+    requireFinite(id, low);
+    requireFinite(id, high);
+    if (value == null && note.isBlank()) {
+      throw new IllegalArgumentException(id + " is missing without a reason");
+    }
+    marks = List.copyOf(marks);
+  }
+
+  /** An unmarked figure. */
+  public CitedFigure(
+      FigureId id,
+      @Nullable Double value,
+      @Nullable Double low,
+      @Nullable Double high,
+      boolean atLeast,
+      int forks,
+      String unit,
+      String note) {
+    this(id, value, low, high, atLeast, forks, unit, note, List.of());
+  }
+
+  private static void requireFinite(FigureId id, @Nullable Double number) {
+    if (number != null && !Double.isFinite(number)) {
+      throw new IllegalArgumentException(id + " is " + number + ": a missing figure has a reason");
+    }
+  }
+
+  /**
+   * A figure as measured once, without an interval.
+   *
+   * @param value finite
+   */
+  public static CitedFigure of(FigureId id, double value, String unit) {
+    return new CitedFigure(id, value, null, null, false, 1, unit, "");
+  }
+
+  /**
+   * A figure that could not be had.
+   *
+   * @param reason why not; not empty
+   */
+  public static CitedFigure missing(FigureId id, String unit, String reason) {
+    return new CitedFigure(id, null, null, null, false, 0, unit, reason);
+  }
+
+  /** The value as a citation has it, such as {@code >= 10000 ms}; {@code n/a} without one. */
+  public String text() {
+    return format(CitedFigure::plain, unit);
+  }
+
+  /** The value with three significant digits, such as {@code >= 10000 ms} or {@code 1.23 ms}. */
+  public String shortText() {
+    return shortText(unit);
+  }
+
+  String shortText(String shownUnit) {
+    return format(CitedFigure::threeDigits, shownUnit);
+  }
+
+  /** The value with three significant digits and no unit. */
+  public String bareText() {
+    return format(CitedFigure::threeDigits, "");
+  }
+
+  private String format(DoubleFunction<String> digits, String shownUnit) {
+    String text =
+        value == null ? "n/a" : (atLeast ? ">= " : "") + digits.apply(value) + " " + shownUnit;
+    return text.stripTrailing() + Mark.suffix(marks);
+  }
+
+  /** This figure with additional marks. */
+  public CitedFigure withMarks(Collection<Mark> more) {
+    return new CitedFigure(
+        id, value, low, high, atLeast, forks, unit, note, Mark.union(marks, more));
+  }
+
+  /** Its interval with three significant digits, or {@code none}. */
+  public String shortInterval() {
+    return low == null || high == null ? "none" : threeDigits(low) + " to " + threeDigits(high);
+  }
+
+  /** For quoting: large times and rates keep three digits too. Counts stay exact. */
+  CitedFigure rounded() {
+    RoundingMode mode = atLeast ? RoundingMode.FLOOR : RoundingMode.HALF_UP;
+    return new CitedFigure(
+        id,
+        round(value, mode),
+        round(low, mode),
+        round(high, mode),
+        atLeast,
+        forks,
+        unit,
+        note,
+        marks);
+  }
+
+  private @Nullable Double round(@Nullable Double number, RoundingMode mode) {
+    if (number == null || Math.abs(number) < 1000 || isCount()) {
+      return number;
+    }
+    return BigDecimal.valueOf(number).round(new MathContext(3, mode)).doubleValue();
+  }
+
+  /** Whether it is neither a time, a rate nor a ratio. */
+  boolean isCount() {
+    return !unit.matches("[num]?s|x|.+/.+");
+  }
+
+  /** Three significant digits, whole numbers whole, never an exponent. */
+  private static String threeDigits(double number) {
+    if (number == Math.rint(number) || Math.abs(number) >= 100) {
+      return BigDecimal.valueOf(number).setScale(0, RoundingMode.HALF_UP).toPlainString();
+    }
+    // The double nearest to a tie such as 0.6595 may lie below it; 16 digits restore the tie.
+    BigDecimal decimal = new BigDecimal(number, MathContext.DECIMAL64);
+    return decimal.round(new MathContext(3, RoundingMode.HALF_UP)).toPlainString();
+  }
+
+  /** Its interval such as {@code 1.2 to 1.4}, or {@code none}. */
+  public String intervalText() {
+    return low == null || high == null ? "none" : plain(low) + " to " + plain(high);
+  }
+
+  /** A number with a decimal point, never an exponent, in every locale. */
+  static String plain(double value) {
+    return new BigDecimal(Double.toString(value)).stripTrailingZeros().toPlainString();
+  }
+
+  /** As a JSON object. */
+  public ObjectNode json() {
+    ObjectNode node = Json.object();
+    node.put("id", id.toString());
+    put(node, "value", value);
+    put(node, "low", low);
+    put(node, "high", high);
+    node.put("atLeast", atLeast);
+    node.put("forks", forks);
+    node.put("unit", unit);
+    node.put("note", note);
+    if (!marks.isEmpty()) {
+      ArrayNode names = node.putArray("marks");
+      marks.forEach(mark -> names.add(mark.name()));
+    }
+    return node;
+  }
+
+  private static void put(ObjectNode node, String name, @Nullable Double number) {
+    if (number == null) {
+      node.putNull(name);
+    } else if (number == Math.rint(number) && Math.abs(number) < EXACT_MAX) {
+      node.put(name, number.longValue());
+    } else {
+      node.put(name, number);
+    }
+  }
+}

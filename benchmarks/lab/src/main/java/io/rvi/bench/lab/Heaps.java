@@ -1,0 +1,29 @@
+package io.rvi.bench.lab;
+
+import io.rvi.api.NodeId;
+import io.rvi.bench.lab.internal.server.ServerLine;
+
+/** The heaps of a cluster's nodes. */
+public final class Heaps {
+  private Heaps() {}
+
+  /**
+   * Has every node collect its garbage, and waits for it: what a load then sees of collectors is
+   * its own doing, and not that of the load before it.
+   *
+   * <p>Embedded nodes share this JVM's heap. A full collection of it can outlast their failure
+   * detection and move their leaders, so it must come before the measurement.
+   *
+   * @throws LabException when a node does not do it
+   */
+  public static void collect(Cluster cluster) {
+    if (cluster.spec().topology() == Topology.EMBEDDED) {
+      System.gc();
+    }
+    for (NodeId node : cluster.nodes()) {
+      if (cluster.slot(node).pid().isPresent()) {
+        var unused = cluster.slot(node).running().askJvm(ServerLine.COLLECT);
+      }
+    }
+  }
+}

@@ -1,0 +1,58 @@
+package io.rvi.bench.lab;
+
+import io.rvi.bench.lab.internal.Placement;
+import io.rvi.bench.lab.internal.server.Server;
+import io.rvi.bench.lab.internal.server.ZooKeeperSpec;
+import io.rvi.spi.LogBackend;
+import io.rvi.spi.NodeSpec;
+import io.rvi.spi.StartException;
+import io.rvi.spi.server.ServerId;
+import io.rvi.spi.server.ServerLaunch;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/** Starts servers: the one difference between the topologies. */
+interface Launcher extends AutoCloseable {
+  /** The launcher of a cluster's topology. */
+  static Launcher of(
+      ClusterSpec spec,
+      Path directory,
+      @Nullable Path classArchive,
+      Placement placement,
+      ClusterNetwork wires) {
+    return switch (spec.topology()) {
+      case EMBEDDED -> new EmbeddedLauncher();
+      case PROCESSES -> new ProcessLauncher(directory, spec.jvm(), classArchive, wires::entering);
+      case HOSTS -> new RemoteLauncher(placement, spec.jvm());
+    };
+  }
+
+  /**
+   * Starts a node and returns when it serves.
+   *
+   * @param backend whose node
+   * @param spec the node
+   * @throws StartException naming what is at fault; nothing is left running
+   */
+  Server node(LogBackend backend, NodeSpec spec) throws StartException;
+
+  /**
+   * Starts a ZooKeeper server and returns when its port is open; a member of an ensemble may not
+   * have found its quorum yet.
+   *
+   * @param spec the server
+   * @throws StartException naming what is at fault; nothing is left running
+   */
+  Server zooKeeper(ZooKeeperSpec spec) throws StartException;
+
+  /**
+   * Starts a process of another program and returns when its port is open.
+   *
+   * @throws StartException naming what is at fault; nothing is left running
+   */
+  Server external(ServerId id, ServerLaunch launch, Path dataDir) throws StartException;
+
+  /** Kills all that still runs or is about to; every later start is refused. */
+  @Override
+  void close();
+}

@@ -1,0 +1,99 @@
+package io.rvi.bench.lab;
+
+import io.rvi.bench.lab.internal.Cleanup;
+import io.rvi.bench.lab.internal.Timeouts;
+import io.rvi.bench.lab.internal.host.Commands;
+import io.rvi.bench.lab.internal.host.Linux;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+
+/** What is mounted on this host, as the kernel tells. */
+final class Mounts {
+  private static final String TABLE = "/proc/self/mountinfo";
+  private static final int MOUNT_POINT_FIELD = 4;
+  private static final long RETRY_NS = 100_000_000;
+
+  private Mounts() {}
+
+  /**
+   * The mount points under a directory, innermost first; none where the kernel has no such table.
+   *
+   * @param directory any path to it; the kernel's table has real ones
+   */
+  static List<Path> under(Path directory) {
+    Optional<Path> table = Linux.file(TABLE);
+    if (table.isEmpty()) {
+      return List.of();
+    }
+    List<Path> found = new ArrayList<>();
+    Path real = real(directory);
+    try {
+      for (String line : Files.readAllLines(table.get(), StandardCharsets.UTF_8)) {
+        String[] fields = line.split(" ", -1);
+        // Blanks in paths are escaped; our own paths have none.
+        Path point = Path.of(fields[MOUNT_POINT_FIELD].replace("\\040", " "));
+        if (point.startsWith(real)) {
+          found.add(point);
+        }
+      }
+    } catch (IOException e) {
+      throw new LabException("cannot read " + TABLE + ": " + e, e);
+    }
+    Collections.reverse(found);
+    return found;
+  }
+
+  private static Path real(Path directory) {
+    try {
+      return directory.toRealPath();
+    } catch (IOException e) {
+      return directory.toAbsolutePath().normalize(); // Not there, or on a disk that has failed.
+    }
+  }
+
+  /**
+   * Unmounts all under a directory, thawing first what a stall left frozen.
+   *
+   * @param directory as for {@link #under}
+   * @throws LabException naming what stays mounted
+   */
+  static void unmountAllUnder(Path directory) {
+    Cleanup closing = new Cleanup();
+    for (Path point : under(directory)) {
+      closing.attempt(() -> thaw(point));
+      closing.attempt(() -> unmount(point));
+    }
+    closing.finish("mounts under " + directory);
+  }
+
+  private static void thaw(Path point) {
+    try {
+      Commands.run("fsfreeze", "-u", point.toString());
+    } catch (LabException notFrozen) {
+      // The usual case.
+    }
+  }
+
+  /** Retries, because any process on the host can keep a mount busy for a moment. */
+  static void unmount(Path point) {
+    long deadlineNs = System.nanoTime() + Timeouts.UNMOUNT_WAIT.toNanos();
+    while (true) {
+      try {
+        Commands.run("umount", point.toString());
+        return;
+      } catch (LabException e) {
+        if (Thread.currentThread().isInterrupted() || System.nanoTime() - deadlineNs > 0) {
+          throw e;
+        }
+        LockSupport.parkNanos(RETRY_NS);
+      }
+    }
+  }
+}

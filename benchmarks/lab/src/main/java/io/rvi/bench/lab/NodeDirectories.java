@@ -1,0 +1,123 @@
+package io.rvi.bench.lab;
+
+import io.rvi.api.NodeId;
+import io.rvi.bench.internal.host.Place;
+import io.rvi.bench.lab.internal.Cleanup;
+import io.rvi.bench.lab.internal.Placement;
+import io.rvi.bench.lab.internal.host.LocalHost;
+import io.rvi.spi.LogBackend;
+import io.rvi.spi.Settings;
+import io.rvi.spi.StartException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** What a cluster has on disk: a directory on each host, and in it one for each server. */
+final class NodeDirectories implements AutoCloseable {
+  /** Sparse, so it takes what is written; large enough for minutes of load. */
+  private static final int VOLUME_MIB = 1_024;
+
+  /** A backend that has this setting is told by it that unflushed bytes may have been lost. */
+  private static final String BOOT_TOKEN = "storage.boot.token";
+
+  private final Placement placement;
+  private final Volumes kind;
+  private final Map<NodeId, LoopVolume> volumes = new TreeMap<>();
+  private boolean closed;
+
+  NodeDirectories(Placement placement, Volumes kind) {
+    this.placement = placement;
+    this.kind = kind;
+  }
+
+  /** Where a node keeps its data. */
+  Path dataDir(NodeId node) {
+    return placement.path(Party.node(node), node.toString()).resolve("data");
+  }
+
+  /** Makes and returns the data directory of a server that is no node. */
+  synchronized Path create(Party server) throws StartException {
+    refuseWhenClosed();
+    Path path = placement.path(server, server.name());
+    try {
+      placement.of(server).host().createDirectories(path);
+      return path;
+    } catch (IOException e) {
+      throw cannotCreate(path, e);
+    }
+  }
+
+  /** Else a directory could come to be after all had been deleted. */
+  private void refuseWhenClosed() throws StartException {
+    if (closed) {
+      throw new StartException(
+          StartException.Kind.MACHINE, "the cluster's directory is being cleared away", null);
+    }
+  }
+
+  private static StartException cannotCreate(Path path, IOException e) {
+    return new StartException(
+        StartException.Kind.MACHINE,
+        "cannot create " + path + " (" + e + "); make room or choose another place",
+        e);
+  }
+
+  /** Makes a node's directory, and the volume under it. */
+  synchronized void create(NodeId node) throws StartException {
+    refuseWhenClosed();
+    Place place = placement.of(node);
+    try {
+      if (kind == Volumes.LOOP_MOUNTS) {
+        Path mountPoint = place.directory().resolve(node.toString());
+        volumes.put(node, LoopVolume.create(mountPoint, VOLUME_MIB));
+      } else {
+        place.host().createDirectories(place.directory());
+        place.host().write(bootToken(node), "boot-0\n");
+      }
+      place.host().createDirectories(dataDir(node));
+    } catch (LabException e) {
+      throw new StartException(StartException.Kind.MACHINE, String.valueOf(e.getMessage()), e);
+    } catch (IOException e) {
+      throw cannotCreate(dataDir(node), e);
+    }
+  }
+
+  /** The volume of a node, if it has one. */
+  synchronized Optional<LoopVolume> volume(NodeId node) {
+    return Optional.ofNullable(volumes.get(node));
+  }
+
+  /** The lab decides when a node loses power, so no node depends on the host's boot id. */
+  Settings withBootToken(NodeId node, LogBackend backend, Settings settings) {
+    if (backend.settings().stream().noneMatch(known -> known.key().equals(BOOT_TOKEN))) {
+      return settings;
+    }
+    Map<String, String> given = settings.given();
+    given.putIfAbsent(BOOT_TOKEN, bootToken(node).toString());
+    return Settings.resolve(backend.settings(), given);
+  }
+
+  /** A file whose content changes when the node's volume loses power; constant without one. */
+  Path bootToken(NodeId node) {
+    return volume(node)
+        .map(LoopVolume::bootToken)
+        .orElse(placement.path(Party.node(node), node + ".boot"));
+  }
+
+  /** Unmounts and deletes all. */
+  @Override
+  public synchronized void close() {
+    closed = true;
+    Cleanup closing = new Cleanup();
+    volumes.values().forEach(volume -> closing.attempt(volume::remove));
+    for (Place place : placement.places()) {
+      if (place.host() instanceof LocalHost) {
+        closing.attempt(() -> Mounts.unmountAllUnder(place.directory()));
+      }
+      closing.attempt(() -> place.host().deleteTree(place.directory()));
+    }
+    closing.finish("data directories");
+  }
+}

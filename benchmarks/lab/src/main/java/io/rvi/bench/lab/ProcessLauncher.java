@@ -1,0 +1,300 @@
+package io.rvi.bench.lab;
+
+import io.rvi.bench.lab.internal.Cleanup;
+import io.rvi.bench.lab.internal.host.ChildJvm;
+import io.rvi.bench.lab.internal.host.Watchdog;
+import io.rvi.bench.lab.internal.server.ExternalServer;
+import io.rvi.bench.lab.internal.server.HostLauncher;
+import io.rvi.bench.lab.internal.server.JvmProbe;
+import io.rvi.bench.lab.internal.server.NodeFile;
+import io.rvi.bench.lab.internal.server.ProcessServer;
+import io.rvi.bench.lab.internal.server.Server;
+import io.rvi.bench.lab.internal.server.ServerJson;
+import io.rvi.bench.lab.internal.server.ZooKeeperFile;
+import io.rvi.bench.lab.internal.server.ZooKeeperSpec;
+import io.rvi.spi.LogBackend;
+import io.rvi.spi.NodeSpec;
+import io.rvi.spi.StartException;
+import io.rvi.spi.server.Program;
+import io.rvi.spi.server.ServerId;
+import io.rvi.spi.server.ServerLaunch;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Starts each server as a process. Our own servers run on the class path of this JVM.
+ *
+ * <p>Its directory holds, per server, the spec ({@code n1.json}), everything the process printed
+ * ({@code n1.log}, over all its lives), the log of the collector ({@code n1.gc.log}, of the last)
+ * and the process's record ({@code n1.pid}) while it lives.
+ */
+final class ProcessLauncher implements Launcher, HostLauncher {
+  /** ZooKeeper holds a few kilobytes of state here. */
+  private static final JvmSpec ZOOKEEPER_JVM =
+      new JvmSpec(96, List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+
+  /** Coordinators are off the path of an append, so their JIT should not compete with it. */
+  private static final JvmSpec COORDINATOR_JVM = new JvmSpec(256, ZOOKEEPER_JVM.flags());
+
+  /** The end of the name of a file that records a living process. */
+  static final String PID_SUFFIX = ".pid";
+
+  /** The end of the name of a file with the collections and safepoints of a server's JVM. */
+  static final String GC_LOG_SUFFIX = ".gc.log";
+
+  private final Path directory;
+  private final JvmSpec jvm;
+  private final @Nullable Path classArchive;
+  private final Function<String, List<String>> entering;
+  private final Set<ProcessServer> living = new HashSet<>();
+  private boolean guardsAll;
+  private boolean closed;
+
+  /**
+   * A launcher.
+   *
+   * @param directory of the cluster
+   * @param jvm how node JVMs are started
+   * @param classArchive what JVMs take their classes from; null where each loads its own
+   * @param entering what the command line of a server begins with, by its name; may be nothing
+   */
+  ProcessLauncher(
+      Path directory,
+      JvmSpec jvm,
+      @Nullable Path classArchive,
+      Function<String, List<String>> entering) {
+    this.entering = entering;
+    this.directory = directory;
+    this.jvm = jvm;
+    this.classArchive = classArchive;
+  }
+
+  /** For a host that nobody may come back to: even a paused server dies with this JVM. */
+  static ProcessLauncher guarded(Path directory, JvmSpec jvm) {
+    ProcessLauncher launcher = new ProcessLauncher(directory, jvm, null, name -> List.of());
+    launcher.guardsAll = true;
+    return launcher;
+  }
+
+  @Override
+  public Server node(LogBackend backend, NodeSpec spec) throws StartException {
+    return startNode(NodeFile.of(backend, spec));
+  }
+
+  @Override
+  public Server startNode(NodeFile spec) throws StartException {
+    return launch("n" + spec.id(), jvm, "node", ServerJson.MAPPER.writeValueAsString(spec));
+  }
+
+  @Override
+  public Server zooKeeper(ZooKeeperSpec spec) throws StartException {
+    return startZooKeeper(ZooKeeperFile.of(spec));
+  }
+
+  @Override
+  public Server startZooKeeper(ZooKeeperFile spec) throws StartException {
+    String json = ServerJson.MAPPER.writeValueAsString(spec);
+    return launch("zk" + spec.id(), ZOOKEEPER_JVM, "zookeeper", json);
+  }
+
+  /**
+   * The flags of node JVMs that matter to figures, for the record.
+   *
+   * @param jvm what was asked for
+   */
+  static List<String> flags(JvmSpec jvm) {
+    List<String> flags = new ArrayList<>();
+    flags.add("-Xms" + jvm.heapMiB() + "m");
+    flags.add("-Xmx" + jvm.heapMiB() + "m");
+    flags.addAll(jvm.flags());
+    return flags;
+  }
+
+  @Override
+  public Server external(ServerId id, ServerLaunch launch, Path dataDir) throws StartException {
+    String name = id.toString();
+    JvmSpec flags = id.role() == ServerId.Role.NODE ? jvm : COORDINATOR_JVM;
+    if (launch.format().isPresent() && isEmpty(dataDir)) {
+      ProcessBuilder format = builder(name, COORDINATOR_JVM, launch.format().get());
+      var unused = launch(name, format, launch.files(), ProcessServer::awaitSuccess);
+    }
+    ProcessBuilder server = builder(name, flags, launch.server());
+    return new ExternalServer(
+        launch(name, server, launch.files(), process -> process.awaitOpen(launch.ready())),
+        launch.server() instanceof Program.Jvm);
+  }
+
+  private static boolean isEmpty(Path dataDir) throws StartException {
+    try (Stream<Path> files = Files.list(dataDir)) {
+      return files.findAny().isEmpty();
+    } catch (IOException e) {
+      throw new StartException(StartException.Kind.MACHINE, "cannot list " + dataDir, e);
+    }
+  }
+
+  private ProcessBuilder builder(String name, JvmSpec flags, Program program)
+      throws StartException {
+    if (program instanceof Program.Native other) {
+      ProcessBuilder builder = new ProcessBuilder(other.executable().toString());
+      builder.command().addAll(other.arguments());
+      return builder.redirectOutput(ProcessBuilder.Redirect.appendTo(log(name).toFile()));
+    }
+    Program.Jvm java = (Program.Jvm) program;
+    List<String> line = options(name, flags);
+    java.properties().forEach((key, value) -> line.add("-D" + key + "=" + value));
+    line.add("-cp");
+    line.add(
+        Stream.concat(java.classPath().stream(), Stream.of(probeClassPath()))
+            .map(Path::toString)
+            .collect(Collectors.joining(File.pathSeparator)));
+    line.add(JvmProbe.class.getName());
+    line.add(java.mainClass());
+    line.addAll(java.arguments());
+    return ChildJvm.builder(line);
+  }
+
+  /** A directory that holds only {@link JvmProbe}. */
+  private synchronized Path probeClassPath() throws StartException {
+    refuseWhenClosed("the JVM probe");
+    String resource = JvmProbe.class.getName().replace('.', '/') + ".class";
+    Path root = directory.resolve("probe");
+    Path file = root.resolve(resource);
+    try (InputStream bytes = JvmProbe.class.getResourceAsStream("/" + resource)) {
+      if (!Files.exists(file)) {
+        Files.createDirectories(Objects.requireNonNull(file.getParent()));
+        Files.copy(Objects.requireNonNull(bytes), file);
+      }
+      return root;
+    } catch (IOException e) {
+      throw new StartException(StartException.Kind.MACHINE, "cannot write " + file + ": " + e, e);
+    }
+  }
+
+  private Server launch(String name, JvmSpec flags, String command, String spec)
+      throws StartException {
+    Path file = directory.resolve(name + ".json");
+    List<String> line = options(name, flags);
+    if (classArchive != null) {
+      line.add("-XX:SharedArchiveFile=" + classArchive);
+    }
+    line.add("-Dlogback.configurationFile=io/rvi/bench/lab/server-logback.xml");
+    line.add("-cp");
+    line.add(ManagementFactory.getRuntimeMXBean().getClassPath());
+    line.addAll(List.of(ServerProcess.class.getName(), command, file.toString()));
+    return launch(name, ChildJvm.builder(line), Map.of(file, spec), ProcessServer::awaitReady);
+  }
+
+  private ProcessServer launch(
+      String name, ProcessBuilder builder, Map<Path, String> files, Readiness readiness)
+      throws StartException {
+    ProcessServer server;
+    synchronized (this) {
+      refuseWhenClosed(name);
+      server = spawn(name, builder, files);
+      living.add(server);
+    }
+    try {
+      readiness.await(server);
+      return server;
+    } catch (StartException | RuntimeException e) {
+      server.kill();
+      throw e;
+    }
+  }
+
+  private void refuseWhenClosed(String name) throws StartException {
+    if (closed) {
+      throw new StartException(
+          StartException.Kind.SERVICE, name + ": the cluster is being closed", null);
+    }
+  }
+
+  private Path log(String name) {
+    return directory.resolve(name + ".log");
+  }
+
+  private ProcessServer spawn(String name, ProcessBuilder builder, Map<Path, String> files)
+      throws StartException {
+    try {
+      // Also where this cluster has no directory yet: ZooKeeper is the first to come.
+      Files.createDirectories(directory.resolve("tmp"));
+      for (Map.Entry<Path, String> file : files.entrySet()) {
+        Files.createDirectories(Objects.requireNonNull(file.getKey().getParent()));
+        Files.writeString(file.getKey(), file.getValue());
+      }
+      builder.command().addAll(0, entering.apply(name));
+      Process process =
+          builder.redirectError(ProcessBuilder.Redirect.appendTo(log(name).toFile())).start();
+      // Our own servers stop in order when their input ends.
+      boolean needsGuard = guardsAll || !builder.command().contains(ServerProcess.class.getName());
+      Runnable endGuard = needsGuard ? Watchdog.guard(process) : () -> {};
+      return new ProcessServer(
+          name,
+          process,
+          log(name),
+          directory.resolve(name + PID_SUFFIX),
+          ended -> {
+            endGuard.run();
+            forget(ended);
+          });
+    } catch (IOException e) {
+      throw new StartException(
+          StartException.Kind.MACHINE,
+          "cannot start a process for " + name + " in " + directory + ": " + e.getMessage(),
+          e);
+    }
+  }
+
+  private List<String> options(String name, JvmSpec flags) {
+    List<String> line = new ArrayList<>(flags(flags));
+    // The statistics file would stay in the host's temporary directory after a kill, and is mapped
+    // memory whose writes can stall the JVM on a busy disk.
+    line.add("-XX:-UsePerfData");
+    line.add("-XX:+ExitOnOutOfMemoryError");
+    line.add("-XX:ErrorFile=" + directory.resolve(name + ".crash"));
+    line.add("-Xlog:disable");
+    line.add("-Xlog:all=warning:stderr");
+    // Quoted, because a colon in the path would end the field.
+    line.add(
+        "-Xlog:gc*,safepoint:file=\"" + directory.resolve(name + GC_LOG_SUFFIX) + "\":uptime,tags");
+    // Native libraries are unpacked there; so they go when the cluster goes.
+    line.add("-Djava.io.tmpdir=" + directory.resolve("tmp"));
+    return line;
+  }
+
+  private synchronized void forget(ProcessServer server) {
+    living.remove(server);
+  }
+
+  @Override
+  public void close() {
+    List<ProcessServer> servers;
+    synchronized (this) {
+      closed = true;
+      servers = List.copyOf(living);
+    }
+    Cleanup closing = new Cleanup();
+    servers.forEach(server -> closing.attempt(server::signalKill));
+    servers.forEach(server -> closing.attempt(server::kill));
+    closing.finish("processes in " + directory);
+  }
+
+  /** Waits until a new process has done what it was started for. */
+  private interface Readiness {
+    void await(ProcessServer server) throws StartException;
+  }
+}

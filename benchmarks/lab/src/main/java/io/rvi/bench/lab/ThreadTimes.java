@@ -1,0 +1,124 @@
+package io.rvi.bench.lab;
+
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.rvi.bench.lab.internal.host.Linux;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How long each thread of a process has run, and how long it was ready to run and had no processor,
+ * since it began (Linux, {@code schedstat} in the kernel's documentation). Looked at twice, it
+ * tells of the time between.
+ */
+public final class ThreadTimes {
+  @JsonProperty private final Map<String, Spent> threads;
+
+  /** The threads of a JVM's JIT compilers. */
+  @JsonProperty private final Set<String> compilers;
+
+  @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
+  private ThreadTimes(Map<String, Spent> threads, Set<String> compilers) {
+    this.compilers = Set.copyOf(compilers);
+    this.threads = Map.copyOf(threads);
+  }
+
+  /**
+   * A look at a process.
+   *
+   * @return empty when there is no such process, or the kernel does not count
+   */
+  public static Optional<ThreadTimes> of(long pid) {
+    return Linux.file("/proc/" + pid + "/task").flatMap(ThreadTimes::of);
+  }
+
+  /**
+   * A look at a directory that has one for each thread.
+   *
+   * @param tasks where it is
+   */
+  static Optional<ThreadTimes> of(Path tasks) {
+    Map<String, Spent> threads = new HashMap<>();
+    Set<String> compilers = new HashSet<>();
+    try (Stream<Path> directories = Files.list(tasks)) {
+      for (Path thread : (Iterable<Path>) directories::iterator) {
+        Spent spent = spent(thread.resolve("schedstat"));
+        if (spent != null) {
+          threads.put(thread.getFileName().toString(), spent);
+          if (isCompiler(thread)) {
+            compilers.add(thread.getFileName().toString());
+          }
+        }
+      }
+    } catch (IOException | UncheckedIOException e) {
+      return Optional.empty(); // The process has ended.
+    }
+    // A kernel that does not count gives zeros.
+    boolean isCounted = threads.values().stream().anyMatch(spent -> spent.ranNs() > 0);
+    return isCounted ? Optional.of(new ThreadTimes(threads, compilers)) : Optional.empty();
+  }
+
+  /** The kernel keeps 15 characters of a name such as {@code C2 CompilerThread0}. */
+  private static boolean isCompiler(Path thread) {
+    try {
+      return Files.readString(thread.resolve("comm"), StandardCharsets.ISO_8859_1)
+          .contains(" CompilerThre");
+    } catch (IOException gone) {
+      return false;
+    }
+  }
+
+  /** This look without the threads of JIT compilers. */
+  public ThreadTimes withoutCompilers() {
+    Map<String, Spent> others = new HashMap<>(threads);
+    others.keySet().removeAll(compilers);
+    return new ThreadTimes(others, Set.of());
+  }
+
+  private static @Nullable Spent spent(Path schedstat) {
+    try {
+      List<String> numbers = List.of(Files.readString(schedstat).strip().split(" "));
+      return new Spent(Long.parseLong(numbers.get(0)), Long.parseLong(numbers.get(1)));
+    } catch (IOException gone) {
+      return null; // The thread has ended since it was listed.
+    }
+  }
+
+  /**
+   * What the threads spent since an earlier look at the same process. Those that ended between are
+   * not in it.
+   *
+   * @param before the earlier look
+   */
+  public Spent since(ThreadTimes before) {
+    long ran = 0;
+    long waited = 0;
+    for (Map.Entry<String, Spent> thread : threads.entrySet()) {
+      Spent earlier = before.threads.getOrDefault(thread.getKey(), Spent.NOTHING);
+      ran += thread.getValue().ranNs() - earlier.ranNs();
+      waited += thread.getValue().waitedNs() - earlier.waitedNs();
+    }
+    return new Spent(ran, waited);
+  }
+
+  /**
+   * Time of threads, summed.
+   *
+   * @param ranNs on a processor
+   * @param waitedNs ready to run, while other threads had the processors
+   */
+  public record Spent(long ranNs, long waitedNs) {
+    private static final Spent NOTHING = new Spent(0, 0);
+  }
+}

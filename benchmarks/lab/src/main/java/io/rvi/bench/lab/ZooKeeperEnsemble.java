@@ -1,0 +1,262 @@
+package io.rvi.bench.lab;
+
+import io.rvi.api.NodeId;
+import io.rvi.bench.lab.internal.Addresses;
+import io.rvi.bench.lab.internal.Cleanup;
+import io.rvi.bench.lab.internal.Placement;
+import io.rvi.bench.lab.internal.backend.SyncLimit;
+import io.rvi.bench.lab.internal.server.ParallelStart;
+import io.rvi.bench.lab.internal.server.ServerSlot;
+import io.rvi.bench.lab.internal.server.ZooKeeperSpec;
+import io.rvi.spi.Settings;
+import io.rvi.spi.StartException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The ZooKeeper servers of a cluster, and what the cluster wrote there.
+ *
+ * <p>A cluster's znodes lie under {@code /rvi/CLUSTER}: {@code nodes/N} is the ephemeral
+ * registration of node N, and {@code controller} says in a line {@code node=N} which node is the
+ * controller.
+ */
+public final class ZooKeeperEnsemble {
+  static final String BASE = "/rvi";
+
+  private static final String CONTROLLER_LINE = "node=";
+
+  private final String root;
+  private final List<ZooKeeperSpec> servers;
+  private final List<ServerSlot> slots = new ArrayList<>();
+  private final @Nullable String external;
+  private final Placement placement;
+
+  private ZooKeeperEnsemble(
+      String cluster, List<ZooKeeperSpec> servers, @Nullable String external, Placement placement) {
+    this.placement = placement;
+    this.root = BASE + "/" + cluster;
+    this.servers = servers;
+    this.external = external;
+  }
+
+  /**
+   * Starts an ensemble, or takes the external one, and returns when it serves.
+   *
+   * @param cluster the cluster's name
+   * @param spec what to start
+   * @param settings those of the cluster, whose failure detection the ensemble follows
+   * @param placement where servers run
+   * @param addresses where their addresses come from
+   * @param launcher what starts them
+   * @param links told when a server is down, if there are any
+   */
+  static ZooKeeperEnsemble create(
+      String cluster,
+      ServiceSpec spec,
+      Settings settings,
+      Placement placement,
+      Addresses addresses,
+      Launcher launcher,
+      @Nullable Links links)
+      throws StartException {
+    if (spec.external().isPresent()) {
+      return new ZooKeeperEnsemble(cluster, List.of(), spec.external().get(), placement);
+    }
+    int syncLimit = SyncLimit.ticks(settings, spec.tickMs());
+    List<ZooKeeperSpec> servers =
+        ZooKeeperSpec.ensemble(
+            spec.zooKeeperServers(), spec.tickMs(), syncLimit, placement, addresses);
+    ZooKeeperEnsemble ensemble = new ZooKeeperEnsemble(cluster, servers, null, placement);
+    for (ZooKeeperSpec server : servers) {
+      Party party = Party.zooKeeper(server.id());
+      ensemble.slots.add(
+          new ServerSlot(
+              server.name(),
+              () -> launcher.zooKeeper(server),
+              up -> {
+                if (links != null) {
+                  links.targetDown(party, !up);
+                }
+              }));
+    }
+    return ensemble;
+  }
+
+  /** Starts all servers and returns when the ensemble serves. */
+  void start() throws StartException {
+    if (external != null) {
+      new ExternalZooKeeper(external).prepare();
+      return;
+    }
+    startStopped();
+  }
+
+  /**
+   * Starts every server that is down, and returns when the ensemble serves.
+   *
+   * @throws StartException when it does not
+   */
+  public void startStopped() throws StartException {
+    ParallelStart.all(slots.stream().filter(slot -> !slot.alive()).toList());
+    ZooKeeperProbe.connect(connect()).close();
+  }
+
+  /** The numbers of the running servers, the ensemble's leader first if it has one. */
+  public List<Integer> leaderFirst() {
+    List<Integer> running = new ArrayList<>();
+    for (ZooKeeperSpec server : servers) {
+      if (alive(server.id())) {
+        running.add(ZooKeeperProbe.leads(server.client()) ? 0 : running.size(), server.id());
+      }
+    }
+    return running;
+  }
+
+  /** Whether the lab runs the ensemble itself, and all of its servers are alive. */
+  boolean isWhollyRunning() {
+    return external == null && slots.stream().allMatch(ServerSlot::alive);
+  }
+
+  /** The connect string, past all links. */
+  String connect() {
+    return external == null
+        ? String.join(",", servers.stream().map(server -> server.client().toString()).toList())
+        : external;
+  }
+
+  /**
+   * The connect string of one dialer.
+   *
+   * @param dialer who dials
+   * @param links by what links, if there are any
+   */
+  String connect(Party dialer, @Nullable Links links) throws StartException {
+    if (links == null || external != null) {
+      return connect();
+    }
+    List<String> routes = new ArrayList<>();
+    for (ZooKeeperSpec server : servers) {
+      routes.add(links.route(dialer, Party.zooKeeper(server.id()), server.client()).toString());
+    }
+    return String.join(",", routes);
+  }
+
+  /** How many servers of the lab's own it has; 0 for an external ensemble. */
+  public int servers() {
+    return slots.size();
+  }
+
+  /**
+   * Whether a server runs.
+   *
+   * @param id its number, 1 or more
+   */
+  public boolean alive(int id) {
+    return slots.get(id - 1).alive();
+  }
+
+  /** Kills a server. */
+  public void kill(int id) {
+    slots.get(id - 1).kill();
+  }
+
+  /** Pauses a server (SIGSTOP). */
+  public void pause(int id) {
+    slots.get(id - 1).pause();
+  }
+
+  /** Whether the kernel shows a server as stopped. */
+  public boolean isPaused(int id) {
+    return slots.get(id - 1).pid().stream()
+        .anyMatch(placement.of(Party.zooKeeper(id)).host()::isStopped);
+  }
+
+  /** Resumes a paused server. */
+  public void resume(int id) {
+    slots.get(id - 1).resume();
+  }
+
+  /**
+   * Starts a server that is down, on the data it left.
+   *
+   * @throws StartException naming what is at fault
+   */
+  public void start(int id) throws StartException {
+    slots.get(id - 1).start();
+  }
+
+  /**
+   * The node that is the controller now, if one is.
+   *
+   * @throws StartException when the ensemble does not serve
+   */
+  public Optional<NodeId> controller() throws StartException {
+    try (ZooKeeperProbe probe = ZooKeeperProbe.connect(connect())) {
+      return probe
+          .text(root + "/controller")
+          .flatMap(
+              text -> text.lines().filter(line -> line.startsWith(CONTROLLER_LINE)).findFirst())
+          .map(line -> new NodeId(Integer.parseInt(line.substring(CONTROLLER_LINE.length()))));
+    }
+  }
+
+  /**
+   * The session that holds a node's registration.
+   *
+   * @return empty when none does
+   * @throws StartException when the ensemble does not serve
+   */
+  public OptionalLong session(NodeId node) throws StartException {
+    try (ZooKeeperProbe probe = ZooKeeperProbe.connect(connect())) {
+      return probe.owner(root + "/nodes/" + node.value());
+    }
+  }
+
+  /** The sessions that own {@code controller} and each {@code nodes/N}, by those paths. */
+  public Map<String, Long> sessions() throws StartException {
+    try (ZooKeeperProbe probe = ZooKeeperProbe.connect(connect())) {
+      List<String> paths = new ArrayList<>(List.of("controller"));
+      probe.children(root + "/nodes").forEach(node -> paths.add("nodes/" + node));
+      Map<String, Long> owners = new TreeMap<>();
+      paths.forEach(path -> probe.owner(root + "/" + path).ifPresent(id -> owners.put(path, id)));
+      return owners;
+    }
+  }
+
+  /**
+   * Waits until each server grants sessions; {@link #start(int)} returns before it has rejoined.
+   */
+  public void awaitServers() throws StartException {
+    for (ZooKeeperSpec server : servers) {
+      ZooKeeperProbe.connect(server.client().toString()).close();
+    }
+  }
+
+  /** Deletes what the cluster wrote here. No node may be running. */
+  void deleteClusterState() throws StartException {
+    try (ZooKeeperProbe probe = ZooKeeperProbe.connect(connect())) {
+      // A deletion stops short when one of its znodes vanishes with an expiring session.
+      for (int attempt = 0; probe.exists(root); attempt++) {
+        if (attempt > ClusterSpec.NODES_MAX + 1) {
+          throw new LabException("cannot delete " + root + ": something still writes there");
+        }
+        probe.deleteTree(root);
+      }
+    }
+  }
+
+  /** Kills its servers; of an external ensemble, deletes what the cluster wrote there. */
+  void discard() throws StartException {
+    Cleanup closing = new Cleanup();
+    slots.forEach(slot -> closing.attempt(slot::discard));
+    if (external != null) {
+      deleteClusterState();
+    }
+    closing.finish("ZooKeeper servers");
+  }
+}

@@ -1,0 +1,151 @@
+package io.rvi.bench.load;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * One open-loop measurement that was taken in several rounds of equal length.
+ *
+ * @param results in order; at least one
+ */
+public record Rounds(List<LoadResult> results) {
+  /** Ignoring rounds for this long forgives no more than the 5% that a 12 s load may miss. */
+  private static final Duration SHORT_ROUND = Duration.ofMillis(600);
+
+  /** Of many short rounds, at most one in so many is ignored. */
+  private static final int IGNORED_PART = 5;
+
+  public Rounds {
+    results = List.copyOf(results);
+  }
+
+  /**
+   * All operations on one time axis: the uncounted parts first, then the counted ones. Each keeps
+   * its lateness, response time and outcome. A single round is returned as it is.
+   *
+   * @param whole the plan that the rounds divide between them
+   */
+  public LoadResult joined(OpenLoopPlan whole) {
+    if (results.size() == 1) {
+      return results.get(0);
+    }
+    List<Shifted> lines = new ArrayList<>();
+    List<Shifted> counted = new ArrayList<>();
+    for (int round = 0; round < results.size(); round++) {
+      OperationLog log = results.get(round).operations();
+      OpenLoopPlan plan = results.get(round).plan();
+      long leadInNs = plan.warmUp().toNanos();
+      Duration countedFrom = whole.warmUp().plus(plan.measured().multipliedBy(round));
+      for (int i = 0; i < log.size(); i++) {
+        if (log.intendedNs(i) < leadInNs) {
+          lines.add(new Shifted(log, i, round * leadInNs));
+        } else {
+          counted.add(new Shifted(log, i, countedFrom.toNanos() - leadInNs));
+        }
+      }
+    }
+    lines.addAll(counted);
+    OperationLog joined = new OperationLog(lines.stream().mapToLong(Shifted::intendedNs).toArray());
+    lines.forEach(line -> line.appendTo(joined));
+    return new LoadResult(
+        whole,
+        joined,
+        new SenderCost(
+            results.stream().mapToLong(round -> round.sender().processorNs()).sum(),
+            results.stream().mapToLong(round -> round.sender().lengthNs()).sum(),
+            results.stream().allMatch(round -> round.sender().realTime())));
+  }
+
+  /**
+   * The mean rate of the rounds. The joined log would overstate it, because there the backlog of
+   * one round ends within the next.
+   */
+  public double achievedPerSecond() {
+    return results.stream().mapToDouble(LoadResult::achievedPerSecond).average().orElseThrow();
+  }
+
+  /** Whether the rounds together missed the rate, beyond what their short length explains. */
+  public boolean saturated() {
+    OpenLoopPlan plan = results.get(0).plan();
+    double intended = results.stream().mapToLong(LoadResult::intended).average().orElseThrow();
+    double due =
+        Math.min(intended * 1e9 / plan.measured().toNanos(), plan.arrivals().ratePerSecond());
+    if (results.size() > 1) {
+      due *= 1 - results.stream().mapToDouble(Rounds::fillingShare).min().orElseThrow();
+    }
+    // One stall at its end empties a short round, whereas an overload shows in every round.
+    boolean areShort = results.size() > 3 && plan.measured().compareTo(SHORT_ROUND) <= 0;
+    long ignored = Math.min(results.size() / IGNORED_PART, SHORT_ROUND.dividedBy(plan.measured()));
+    double achieved =
+        results.stream()
+            .mapToDouble(LoadResult::achievedPerSecond)
+            .sorted()
+            .skip(areShort ? Math.max(1, ignored) : 0)
+            .average()
+            .orElseThrow();
+    return achieved < LoadResult.SATURATED_BELOW * due * (1 - jitterShare())
+        || results.stream().anyMatch(round -> round.counts().of(Outcome.OVERFLOWED) > 0);
+  }
+
+  /**
+   * Over slow links, the operations in flight at a round's two ends differ by chance, which can
+   * look like a missed rate. This allows for one fastest response, which holds no time in a queue.
+   */
+  private double jitterShare() {
+    if (!keptUp()) {
+      return 0;
+    }
+    long fastestNs =
+        results.stream()
+            .mapToLong(round -> round.response(Outcome.COMMITTED).getMinValue())
+            .min()
+            .orElseThrow();
+    return Math.min(1, (double) fastestNs / results.get(0).plan().measured().toNanos());
+  }
+
+  /** A growing queue makes every round end slower than it began. */
+  private boolean keptUp() {
+    return results.size() > 1
+        && results.stream()
+            .allMatch(round -> round.counts().of(Outcome.COMMITTED) == round.intended())
+        && 2 * results.stream().filter(Rounds::endedWithoutBacklog).count() > results.size();
+  }
+
+  /** Whether the last operation was no slower than one of the lead-in. */
+  private static boolean endedWithoutBacklog(LoadResult round) {
+    OperationLog log = round.operations();
+    return IntStream.range(0, log.size() - (int) round.intended())
+        .filter(i -> log.outcome(i) == Outcome.COMMITTED)
+        .anyMatch(i -> log.responseNs(i) >= log.responseNs(log.size() - 1));
+  }
+
+  /**
+   * A round starts with nothing in flight. If its lead-in is shorter than one response, this share
+   * of its counted part sees no completion although no queue grows.
+   */
+  private static double fillingShare(LoadResult round) {
+    OperationLog log = round.operations();
+    if (log.size() == 0 || log.outcome(0) != Outcome.COMMITTED) {
+      return 0;
+    }
+    double fillingNs = (double) Math.max(0, log.responseNs(0) - round.plan().warmUp().toNanos());
+    return fillingNs / round.plan().measured().toNanos();
+  }
+
+  private record Shifted(OperationLog log, int index, long byNs) {
+    long intendedNs() {
+      return log.intendedNs(index) + byNs;
+    }
+
+    void appendTo(OperationLog joined) {
+      int next = joined.size();
+      joined.sent(next, log.sentNs(index) + byNs);
+      Outcome outcome = log.outcome(index);
+      if (outcome != Outcome.TIMED_OUT) {
+        joined.ended(next, log.endedNs(index) + byNs, outcome);
+      }
+    }
+  }
+}

@@ -1,0 +1,206 @@
+package io.rvi.bench.load.floor;
+
+import io.rvi.api.Flush;
+import io.rvi.bench.check.internal.Payloads;
+import io.rvi.bench.internal.host.Child;
+import io.rvi.bench.internal.host.Place;
+import io.rvi.spi.Endpoint;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** A running floor: its processes, and the client's connection to the leader. */
+final class FloorChain implements AutoCloseable {
+  /** Several ticks of the kernel's CPU time accounting. */
+  private static final long IDLE_MS = 40;
+
+  private static final int IDLE_POLLS_MAX = 100;
+
+  private static final long PAYLOAD_SEED = 1;
+
+  /** A node allocates next to nothing. Its one loop reaches C2 within 1,500 records. */
+  private static final List<String> JVM_FLAGS =
+      List.of(
+          "-XX:+UseSerialGC",
+          "-XX:-UsePerfData",
+          "-Xmx32m",
+          "-XX:Tier4InvocationThreshold=1000",
+          "-XX:Tier4CompileThreshold=1000");
+
+  // The followers, then the leader.
+  private final List<Child> processes = new ArrayList<>();
+  private final Payloads payloads;
+  private final ByteBuffer record;
+  private final ByteBuffer answer = ByteBuffer.allocateDirect(Long.BYTES);
+  private final FloorSocket client;
+  private volatile byte spared;
+  private long sent;
+  private long answered;
+
+  private FloorChain(
+      FloorSpec spec, List<Place> places, String leaderRole, RunningFloor.Route route)
+      throws IOException {
+    // Like a backend's records, so that a file system that compresses favours neither.
+    this.payloads = new Payloads(spec.recordBytes(), PAYLOAD_SEED);
+    this.record = ByteBuffer.allocateDirect(spec.recordBytes());
+    try {
+      this.client = launch(spec, places, leaderRole, route);
+    } catch (IOException | RuntimeException e) {
+      kill();
+      throw e;
+    }
+  }
+
+  /**
+   * Starts the processes of a floor and connects to its leader.
+   *
+   * @param places where its nodes run in turn, the leader first
+   * @throws IOException naming the process at fault; nothing is left running
+   */
+  static FloorChain start(FloorSpec spec, List<Place> places, RunningFloor.Route route)
+      throws IOException {
+    return new FloorChain(spec, places, FloorMain.LEADER, route);
+  }
+
+  /**
+   * The same, with the leader for throughput, which blocks when a follower falls behind.
+   *
+   * @param spec which floor; its leader waits for all followers and nobody fsyncs
+   * @throws IOException as above
+   */
+  static FloorChain startPipelined(FloorSpec spec, List<Place> places) throws IOException {
+    if (spec.acks() != spec.replicas() - 1 || spec.syncs()) {
+      throw new IllegalArgumentException(
+          "a pipelined floor waits for all followers and no fsync, unlike " + spec.name());
+    }
+    return new FloorChain(spec, places, FloorMain.PIPELINED_LEADER, RunningFloor.DIRECT);
+  }
+
+  private FloorSocket launch(
+      FloorSpec spec, List<Place> places, String leaderRole, RunningFloor.Route route)
+      throws IOException {
+    for (int i = 1; i < spec.replicas(); i++) {
+      launch(FloorMain.FOLLOWER, spec, places.get(i % places.size()), List.of());
+    }
+    List<String> more = new ArrayList<>(List.of(Integer.toString(spec.acks())));
+    for (int i = 1; i < spec.replicas(); i++) {
+      more.add(endpoint(processes.get(i - 1), places.get(i % places.size()), route));
+    }
+    launch(leaderRole, spec, places.get(0), more);
+    return FloorSocket.connect(endpoint(processes.get(spec.replicas() - 1), places.get(0), route));
+  }
+
+  private void launch(String role, FloorSpec spec, Place place, List<String> more)
+      throws IOException {
+    List<String> arguments =
+        new ArrayList<>(
+            List.of(
+                role,
+                Integer.toString(spec.recordBytes()),
+                spec.flush() == Flush.GROUP ? FloorMain.GROUP : Boolean.toString(spec.syncs()),
+                // The node unlinks it as soon as it is open.
+                place.directory().resolve("floor-" + UUID.randomUUID()).toString(),
+                place.address()));
+    arguments.addAll(more);
+    List<String> flags = new ArrayList<>(JVM_FLAGS);
+    flags.add("-XX:ErrorFile=" + place.directory().resolve("floor-%p.crash"));
+    processes.add(place.host().startJvm(flags, FloorMain.class.getName(), arguments));
+  }
+
+  private static String endpoint(Child node, Place place, RunningFloor.Route route)
+      throws IOException {
+    int port = Integer.parseInt(node.awaitLine(FloorMain.READY));
+    return route.to(place.host(), new Endpoint(place.address(), port)).toString();
+  }
+
+  List<Child> followers() {
+    return List.copyOf(processes.subList(0, processes.size() - 1));
+  }
+
+  /** Waits, up to a limit, until no node uses CPU time: without load, only JIT compilation does. */
+  void awaitIdle() throws InterruptedException {
+    for (int poll = 0; poll < IDLE_POLLS_MAX; poll++) {
+      long before = cpuTimeNs();
+      Thread.sleep(IDLE_MS);
+      if (cpuTimeNs() == before) {
+        return;
+      }
+    }
+  }
+
+  private long cpuTimeNs() {
+    return processes.stream().mapToLong(Child::cpuTimeNs).sum();
+  }
+
+  /** Sends one payload through the chain and waits for the answer. */
+  void append() throws IOException {
+    send();
+    receive();
+  }
+
+  /** Sends the next payload; one thread sends. */
+  void send() throws IOException {
+    client.write(record.clear().put(0, payloads.stamped(sent++)).put(0, spared));
+  }
+
+  /** Waits for the answer to the oldest payload without one; one thread receives. */
+  void receive() throws IOException {
+    client.fill(answer.clear());
+    if (answer.getLong(0) != answered) {
+      throw new IOException("the floor answered " + answer.getLong(0) + " to " + answered);
+    }
+    answered++;
+  }
+
+  /**
+   * Kills the processes after a time, so that nobody waits for ever for a floor that hangs.
+   *
+   * @param longest from now
+   * @return complete it to call that off
+   */
+  CompletableFuture<Void> killAfter(Duration longest) {
+    CompletableFuture<Void> watchdog = new CompletableFuture<>();
+    var unused =
+        watchdog
+            .orTimeout(longest.toMillis(), TimeUnit.MILLISECONDS)
+            .whenComplete(
+                (done, late) -> {
+                  if (late != null) {
+                    abort();
+                  }
+                });
+    return watchdog;
+  }
+
+  /** Ends the processes; an append under way fails. */
+  private void kill() {
+    processes.forEach(Child::close);
+  }
+
+  @Override
+  public void close() throws IOException {
+    try (client) {
+      kill();
+    }
+  }
+
+  /** Closes the socket too, because a lost host can neither be told to kill nor close its end. */
+  private void abort() {
+    try {
+      close();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** From now on the leader waits for so many followers fewer than its spec says. */
+  void spare(int followers) {
+    spared = (byte) followers;
+  }
+}

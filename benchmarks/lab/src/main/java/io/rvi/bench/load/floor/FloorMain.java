@@ -1,0 +1,74 @@
+package io.rvi.bench.load.floor;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * One node of a floor, a process of its own. It uses the JDK alone, so that its class path is one
+ * entry and its start is quick.
+ *
+ * <p>Arguments: {@code follower RECORD_BYTES SYNC FILE ADDRESS}, or {@code leader RECORD_BYTES SYNC
+ * FILE ADDRESS ACKS FOLLOWER...}, or the same with {@code pipelined-leader}, where SYNC is {@code
+ * true}, {@code false} or {@code group}. The node listens on a free port of ADDRESS, says {@code
+ * ready PORT} on standard output, serves one connection, and ends with it or with its standard
+ * input, whichever ends first: so it never outlives the process that started it.
+ */
+public final class FloorMain {
+  static final String READY = "ready ";
+  static final String LEADER = "leader";
+  static final String PIPELINED_LEADER = "pipelined-leader";
+  static final String FOLLOWER = "follower";
+  static final String GROUP = "group";
+
+  private static final int FIXED_ARGUMENTS = 5;
+
+  private FloorMain() {}
+
+  /**
+   * Runs a node.
+   *
+   * @throws IOException when a socket or the file fails; the trace tells which
+   */
+  public static void main(String[] args) throws IOException {
+    endWithStandardInput();
+    int recordBytes = Integer.parseInt(args[1]);
+    boolean group = args[2].equals(GROUP);
+    boolean sync = group || Boolean.parseBoolean(args[2]);
+    String address = args[4];
+    try (FloorFile file = FloorFile.open(Path.of(args[3]), sync)) {
+      if (args[0].equals(FOLLOWER) && group) {
+        // A group commit must know when no more records are waiting, which a blocking read cannot.
+        new FloorNode(recordBytes, file, 0, group).run(address, List.of());
+      } else if (args[0].equals(FOLLOWER)) {
+        new FloorFollower(recordBytes, file).run(address);
+      } else {
+        List<String> followers = List.of(args).subList(FIXED_ARGUMENTS + 1, args.length);
+        int acks = Integer.parseInt(args[FIXED_ARGUMENTS]);
+        if (args[0].equals(LEADER)) {
+          new FloorNode(recordBytes, file, acks, group).run(address, followers);
+        } else {
+          new PipelinedLeader(recordBytes, file).run(address, followers);
+        }
+      }
+    }
+  }
+
+  private static void endWithStandardInput() {
+    Thread watcher =
+        new Thread(
+            () -> {
+              try {
+                while (System.in.read() >= 0) {
+                  // Nothing is ever said; only the end counts.
+                }
+              } catch (IOException e) {
+                // An input that cannot be read has ended as well.
+              }
+              Runtime.getRuntime().halt(0);
+            },
+            "floor-parent-watch");
+    watcher.setDaemon(true);
+    watcher.start();
+  }
+}

@@ -1,0 +1,117 @@
+package io.rvi.bench.load.floor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+import io.rvi.api.Flush;
+import io.rvi.bench.internal.host.Child;
+import io.rvi.bench.internal.host.Place;
+import io.rvi.bench.lab.internal.host.LocalHost;
+import io.rvi.bench.lab.link.Delay;
+import io.rvi.bench.load.Arrivals;
+import io.rvi.bench.load.LoadResult;
+import io.rvi.bench.load.Outcome;
+import io.rvi.spi.Endpoint;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The baseline's open loop, against real processes. */
+final class RunningFloorTest {
+  private static final Duration SHORT = Duration.ofMillis(200);
+  private static final Arrivals ARRIVALS = new Arrivals.Constant(1_000);
+  private static final FloorSpec PAIR = new FloorSpec(2, 1, Flush.NONE, 100);
+
+  private final LocalHost local = new LocalHost();
+
+  @TempDir private Path base;
+
+  @AfterEach
+  void releasePorts() {
+    local.close();
+  }
+
+  private List<Place> places() {
+    return List.of(local.place(base));
+  }
+
+  /** One at a time, these round trips would take 80 s, far beyond the load's deadline. */
+  @Test
+  void shouldKeepManyAppendsInFlight() throws Exception {
+    try (BaselineFaults faults = new BaselineFaults(1);
+        RunningFloor floor = new RunningFloor(PAIR, places(), faults::proxy)) {
+      floor.closed(SHORT);
+      faults.delay(1, Delay.parse("200ms"));
+
+      assertAllCommitted(floor);
+    }
+  }
+
+  /** The records fill the socket buffer of the follower that never reads. */
+  @Test
+  void shouldCommitByMajorityWhileAFollowerIsStalled() throws Exception {
+    AtomicInteger routed = new AtomicInteger();
+    try (ServerSocket stalled = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        RunningFloor floor =
+            new RunningFloor(
+                new FloorSpec(3, 1, Flush.NONE, 256 << 10),
+                places(),
+                (host, node) ->
+                    routed.getAndIncrement() == 0
+                        ? new Endpoint(node.host(), stalled.getLocalPort())
+                        : node)) {
+      floor.closed(SHORT);
+
+      assertAllCommitted(floor);
+    }
+  }
+
+  @Test
+  void shouldSwitchTheSameProcessesBetweenAllAndAMajority() throws Exception {
+    Duration delay = Duration.ofMillis(200);
+    try (BaselineFaults faults = new BaselineFaults(1);
+        RunningFloor floor =
+            new RunningFloor(new FloorSpec(3, 2, Flush.NONE, 100), places(), faults::proxy)) {
+      floor.closed(SHORT);
+      floor.waitFor(1);
+      Child follower = floor.followers().get(0);
+      follower.signal(Child.Signal.STOP);
+      try {
+        assertAllCommitted(floor);
+      } finally {
+        follower.signal(Child.Signal.CONT);
+      }
+
+      floor.waitFor(2);
+      faults.delay(1, new Delay.Constant(delay.toNanos()));
+      // The injected delay is a lower bound on any machine.
+      assertThat(floor.paced(ARRIVALS, SHORT, () -> {}).percentile(0.5).valueNs())
+          .isGreaterThan(delay.toNanos());
+    }
+  }
+
+  @Test
+  void shouldFailWhenANodeDies() throws Exception {
+    try (RunningFloor floor = new RunningFloor(PAIR, places(), RunningFloor.DIRECT)) {
+      floor.closed(SHORT);
+      floor.followers().get(0).close();
+
+      assertThatIOException()
+          .isThrownBy(() -> floor.paced(ARRIVALS, SHORT, () -> {}))
+          .withMessageContaining("of 200 appends were not acknowledged");
+    }
+  }
+
+  private static void assertAllCommitted(RunningFloor floor)
+      throws IOException, InterruptedException {
+    LoadResult result = floor.paced(ARRIVALS, SHORT, () -> {});
+    assertThat(result.counts().of(Outcome.COMMITTED)).isEqualTo(200);
+  }
+}
