@@ -21,8 +21,8 @@ import java.util.stream.IntStream;
  * <p>One node, the witness, is never restarted, because that would reset its reconnect backoff.
  */
 final class AbsenceSchedule {
-  /** One absence follows the first round of {@link Schedule}, and one every third after it. */
-  static final int ROUNDS_APART = 3;
+  /** One absence follows the first round of {@link Schedule}, and one every fourth after it. */
+  static final int ROUNDS_APART = 4;
 
   /** By then, gRPC's default backoff has grown to about half a minute. */
   static final int ABSENCE_SECONDS = 50;

@@ -17,15 +17,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class AbsenceScheduleTest {
   @Test
   void shouldDependOnlyOnTheSeed() {
-    assertThat(AbsenceSchedule.generate(1, 4, true, true))
+    assertThat(AbsenceSchedule.generate(1, 5, true, true))
         .isEqualTo(AbsenceSchedule.generate(1, 10, true, true).subList(0, 2))
-        .isNotEqualTo(AbsenceSchedule.generate(2, 4, true, true))
+        .isNotEqualTo(AbsenceSchedule.generate(2, 5, true, true))
         .doesNotHaveDuplicates();
   }
 
   @ParameterizedTest
-  @CsvSource({"1, 1", "2, 1", "3, 1", "4, 2", "10, 4"})
-  void shouldFollowEveryThirdRound(int rounds, int absences) {
+  @CsvSource({"1, 1", "2, 1", "4, 1", "5, 2", "10, 3"})
+  void shouldFollowEveryFourthRound(int rounds, int absences) {
     assertThat(AbsenceSchedule.generate(1, rounds, true, true)).hasSize(absences);
   }
 
