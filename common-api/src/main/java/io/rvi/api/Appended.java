@@ -7,7 +7,6 @@ package io.rvi.api;
  * @param epoch the leader epoch (Raft: term) of the leader that acknowledged the record, 0 or more
  */
 public record Appended(long offset, long epoch) {
-  /** Checks the ranges. */
   public Appended {
     if (offset < 0 || epoch < 0) {
       throw new IllegalArgumentException(

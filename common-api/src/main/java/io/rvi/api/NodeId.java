@@ -6,7 +6,6 @@ package io.rvi.api;
  * @param value 1 or more; unique in its cluster
  */
 public record NodeId(int value) implements Comparable<NodeId> {
-  /** Checks the range. */
   public NodeId {
     if (value < 1) {
       throw new IllegalArgumentException("a node id must be 1 or more, not " + value);

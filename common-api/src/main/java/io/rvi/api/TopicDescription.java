@@ -10,7 +10,6 @@ import java.util.Set;
  * @param partitions ordered by partition number
  */
 public record TopicDescription(String topic, List<Partition> partitions) {
-  /** Copies the list. */
   public TopicDescription {
     partitions = List.copyOf(partitions);
   }
@@ -38,7 +37,6 @@ public record TopicDescription(String topic, List<Partition> partitions) {
       long highWatermark,
       long logEnd,
       List<ReplicaState> replicaStates) {
-    /** Copies the collections. */
     public Partition {
       replicas = List.copyOf(replicas);
       inSync = Set.copyOf(inSync);

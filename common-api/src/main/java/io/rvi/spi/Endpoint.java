@@ -7,7 +7,6 @@ package io.rvi.spi;
  * @param port 1 to 65535
  */
 public record Endpoint(String host, int port) {
-  /** Checks the ranges. */
   public Endpoint {
     if (host.isBlank()) {
       throw new IllegalArgumentException("an endpoint needs a host, as in 127.0.0.1:9000");

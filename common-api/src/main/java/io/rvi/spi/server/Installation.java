@@ -10,7 +10,6 @@ import java.util.List;
  * @param files the executables and jars of its server and client
  */
 public record Installation(String product, List<Path> files) {
-  /** Copies the list. */
   public Installation {
     files = List.copyOf(files);
   }

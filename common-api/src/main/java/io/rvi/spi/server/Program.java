@@ -17,7 +17,6 @@ public sealed interface Program {
       String mainClass,
       List<String> arguments)
       implements Program {
-    /** Copies the collections. */
     public Jvm {
       classPath = List.copyOf(classPath);
       properties = Map.copyOf(properties);
@@ -27,7 +26,6 @@ public sealed interface Program {
 
   /** Any other program. It must stop cleanly on SIGTERM. */
   record Native(Path executable, List<String> arguments) implements Program {
-    /** Copies the list. */
     public Native {
       arguments = List.copyOf(arguments);
     }

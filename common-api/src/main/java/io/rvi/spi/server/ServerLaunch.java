@@ -18,7 +18,6 @@ import java.util.Optional;
  */
 public record ServerLaunch(
     Map<Path, String> files, Optional<Program> format, Program server, Endpoint ready) {
-  /** Copies the map. */
   public ServerLaunch {
     files = Map.copyOf(files);
   }

@@ -25,7 +25,6 @@ public record CoordinationSpec(
     boolean cleanStop,
     Duration sessionTimeout,
     Duration startTimeout) {
-  /** Checks the components. */
   public CoordinationSpec {
     Objects.requireNonNull(connectString, "connectString");
     if (sessionTimeout.toMillis() < 1 || startTimeout.toMillis() < 1) {

@@ -18,7 +18,6 @@ public record LogSettings(int segmentBytes, int indexIntervalBytes, Retention re
     this(segmentBytes, indexIntervalBytes, Retention.ALL);
   }
 
-  /** Checks the ranges. */
   public LogSettings {
     if (segmentBytes < 1 << 10 || segmentBytes > 1 << 30) {
       throw new IllegalArgumentException("segmentBytes must be 1KiB to 1GiB, not " + segmentBytes);

@@ -30,7 +30,6 @@ public record RecoveryReport(
     long acceptedEpoch,
     boolean epochForgotten,
     List<String> warnings) {
-  /** Copies the list. */
   public RecoveryReport {
     warnings = List.copyOf(warnings);
   }

@@ -14,7 +14,6 @@ public record CommonPrefix(long end, long lastEpoch, long leaderEpoch) {
   /** The prefix of a new partition. */
   public static final CommonPrefix EMPTY = new CommonPrefix(0, EpochHistory.NO_EPOCH, 0);
 
-  /** Checks the ranges. */
   public CommonPrefix {
     if (end < 0 || lastEpoch < EpochHistory.NO_EPOCH || leaderEpoch < lastEpoch) {
       throw new IllegalArgumentException(

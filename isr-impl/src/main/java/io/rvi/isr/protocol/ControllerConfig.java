@@ -43,7 +43,6 @@ public record ControllerConfig(
         0);
   }
 
-  /** Checks the ranges. */
   public ControllerConfig {
     if (minInsyncReplicas < 1
         || metadataRetryMs < 1

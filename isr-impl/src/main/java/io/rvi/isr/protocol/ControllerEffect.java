@@ -39,7 +39,6 @@ public sealed interface ControllerEffect {
    */
   record WriteTopic(long writeId, TopicAssignment assignment, List<PartitionState> states)
       implements ControllerEffect {
-    /** Copies the list. */
     public WriteTopic {
       states = List.copyOf(states);
     }
@@ -56,7 +55,6 @@ public sealed interface ControllerEffect {
    */
   record AnswerAdmin(long requestId, AdminResult result, String detail)
       implements ControllerEffect {
-    /** Checks the components. */
     public AnswerAdmin {
       Objects.requireNonNull(result, "result");
       Objects.requireNonNull(detail, "detail");

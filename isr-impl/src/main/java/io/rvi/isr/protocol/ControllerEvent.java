@@ -27,7 +27,6 @@ public sealed interface ControllerEvent {
       List<TopicAssignment> assignments,
       Map<TopicPartition, VersionedState> states)
       implements ControllerEvent {
-    /** Copies the collections. */
     public ClusterRead {
       registrations = List.copyOf(registrations);
       assignments = List.copyOf(assignments);
@@ -42,7 +41,6 @@ public sealed interface ControllerEvent {
    *     node with a higher incarnation as having registered again
    */
   record RegistrationsRead(List<Member> registrations) implements ControllerEvent {
-    /** Copies the list. */
     public RegistrationsRead {
       registrations = List.copyOf(registrations);
     }
@@ -76,7 +74,6 @@ public sealed interface ControllerEvent {
    */
   record CreateTopic(long requestId, String topic, UUID topicId, int partitions, int replicas)
       implements ControllerEvent {
-    /** Checks the components. */
     public CreateTopic {
       Objects.requireNonNull(topic, "topic");
       Objects.requireNonNull(topicId, "topicId");
@@ -102,7 +99,6 @@ public sealed interface ControllerEvent {
    */
   record Reassign(long requestId, TopicPartition partition, long wish, List<NodeId> target)
       implements ControllerEvent {
-    /** Copies the list. */
     public Reassign {
       target = List.copyOf(target);
     }

@@ -20,7 +20,6 @@ public record DurableReport(
     long leaderEpoch,
     long correlationId,
     long durableOffset) {
-  /** Checks the components. */
   public DurableReport {
     Objects.requireNonNull(topicId, "topicId");
     Objects.requireNonNull(follower, "follower");

@@ -44,7 +44,6 @@ public record FetchRequest(
    */
   public static final int IN_FLIGHT_MAX = 8;
 
-  /** Checks the components. */
   public FetchRequest {
     Objects.requireNonNull(topicId, "topicId");
     Objects.requireNonNull(follower, "follower");

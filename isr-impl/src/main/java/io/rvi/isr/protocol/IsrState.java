@@ -108,7 +108,6 @@ public sealed interface IsrState {
    */
   record Unresolved(VersionedState stored, List<PartitionState> proposals, boolean inFlight)
       implements IsrState {
-    /** Copies the list. */
     public Unresolved {
       proposals = List.copyOf(proposals);
     }

@@ -18,7 +18,6 @@ import java.util.UUID;
  *     unique, and higher for each new registration
  */
 public record Member(NodeId node, UUID storageId, long incarnation) {
-  /** Checks the components. */
   public Member {
     Objects.requireNonNull(node, "node");
     Objects.requireNonNull(storageId, "storageId");

@@ -10,7 +10,6 @@ import java.util.Objects;
  * @param number increases with each of that writer's attempts
  */
 public record Nonce(String writer, long number) {
-  /** Checks the components. */
   public Nonce {
     Objects.requireNonNull(writer, "writer");
   }

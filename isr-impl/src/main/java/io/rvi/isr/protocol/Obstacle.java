@@ -9,7 +9,6 @@ import java.util.List;
  * @param awaited the nodes whose logs could end the wait; may be empty
  */
 public record Obstacle(Kind kind, List<NodeId> awaited) {
-  /** Copies the list. */
   public Obstacle {
     awaited = List.copyOf(awaited);
   }

@@ -7,7 +7,6 @@ package io.rvi.isr.protocol;
  * @param epoch a leader epoch, or {@link EpochHistory#NO_EPOCH}
  */
 public record OffsetAndEpoch(long offset, long epoch) {
-  /** Checks the range. */
   public OffsetAndEpoch {
     if (offset < 0) {
       throw new IllegalArgumentException("an offset is 0 or more, not " + offset);

@@ -25,7 +25,6 @@ public record RecoveredLog(
     EpochHistory epochs,
     ProducerState producers,
     long acceptedEpoch) {
-  /** Checks the ranges. */
   public RecoveredLog {
     Objects.requireNonNull(epochs, "epochs");
     Objects.requireNonNull(producers, "producers");

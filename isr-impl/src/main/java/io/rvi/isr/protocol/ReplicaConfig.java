@@ -35,7 +35,6 @@ public record ReplicaConfig(
     int producersMax,
     int pendingRequestsMax,
     ReplicationRules rules) {
-  /** Checks the ranges. */
   public ReplicaConfig {
     Objects.requireNonNull(flush, "flush");
     Objects.requireNonNull(truncation, "truncation");
@@ -124,7 +123,6 @@ public record ReplicaConfig(
           RECOVERY_WAIT_MS);
     }
 
-    /** Checks the ranges and relations. */
     public Times {
       requirePositive("lagTimeMaxMs", lagTimeMaxMs);
       requirePositive("fetchWaitMaxMs", fetchWaitMaxMs);

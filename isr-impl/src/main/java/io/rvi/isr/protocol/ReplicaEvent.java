@@ -64,7 +64,6 @@ public sealed interface ReplicaEvent {
     /** The offset of a read that requests no records. */
     public static final long HIGH_WATERMARK_ONLY = -1;
 
-    /** Checks the components. */
     public Read {
       Objects.requireNonNull(consistency, "consistency");
     }
@@ -107,7 +106,6 @@ public sealed interface ReplicaEvent {
    */
   record StateSeen(VersionedState state, List<NodeId> created, List<NodeId> nodes)
       implements ReplicaEvent {
-    /** Copies the lists. */
     public StateSeen {
       created = List.copyOf(created);
       nodes = List.copyOf(nodes);

@@ -4,7 +4,6 @@ import java.util.Objects;
 
 /** A topic name and a partition number, which is 0 or more. */
 public record TopicPartition(String topic, int partition) {
-  /** Checks the components. */
   public TopicPartition {
     Objects.requireNonNull(topic, "topic");
     if (partition < 0) {

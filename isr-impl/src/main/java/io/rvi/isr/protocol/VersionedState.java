@@ -8,7 +8,6 @@ import java.util.Objects;
  * @param version 0 or more, so never ZooKeeper's wildcard of -1; each write increments it
  */
 public record VersionedState(PartitionState state, int version) {
-  /** Checks the components. */
   public VersionedState {
     Objects.requireNonNull(state, "state");
     if (version < 0) {

@@ -114,7 +114,6 @@ public final class Simulation {
    */
   public record Failure(
       long seed, int replicas, long step, String invariant, String message, List<String> trace) {
-    /** Copies the list. */
     public Failure {
       trace = List.copyOf(trace);
     }
@@ -133,7 +132,6 @@ public final class Simulation {
    * @param faults what had to go wrong, one line each
    */
   public record Shortest(String setting, List<String> faults, Failure failure) {
-    /** Copies the list. */
     public Shortest {
       faults = List.copyOf(faults);
     }

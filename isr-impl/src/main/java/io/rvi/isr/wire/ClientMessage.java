@@ -46,7 +46,6 @@ public sealed interface ClientMessage extends Message {
    * @param partitions its partitions, by number
    */
   record MetadataReply(UUID topicId, List<PartitionMetadata> partitions) implements ClientMessage {
-    /** Copies the list. */
     public MetadataReply {
       partitions = List.copyOf(partitions);
     }
@@ -139,7 +138,6 @@ public sealed interface ClientMessage extends Message {
    * @param leader the node that shall lead
    */
   record TransferRequest(String topic, int partition, int leader) implements ClientMessage {
-    /** Checks the ranges. */
     public TransferRequest {
       requirePartition(partition);
       requireNode(leader);
@@ -185,7 +183,6 @@ public sealed interface ClientMessage extends Message {
    * @param replicas one entry for each partition that has a replica there
    */
   record DescribeReply(List<ReplicaReport> replicas) implements ClientMessage {
-    /** Copies the list. */
     public DescribeReply {
       replicas = List.copyOf(replicas);
     }

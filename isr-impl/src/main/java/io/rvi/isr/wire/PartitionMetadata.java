@@ -16,7 +16,6 @@ public record PartitionMetadata(
     int partition, int leader, long epoch, List<Integer> replicas, List<Integer> inSync) {
   static final int BYTES_MIN = 24;
 
-  /** Copies the lists. */
   public PartitionMetadata {
     replicas = List.copyOf(replicas);
     inSync = List.copyOf(inSync);

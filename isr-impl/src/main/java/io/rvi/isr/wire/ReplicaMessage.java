@@ -130,7 +130,6 @@ public sealed interface ReplicaMessage extends Message {
    * @param states one for each partition
    */
   record StateRequest(List<Metadata> states) implements ReplicaMessage {
-    /** Copies the list. */
     public StateRequest {
       states = List.copyOf(states);
     }

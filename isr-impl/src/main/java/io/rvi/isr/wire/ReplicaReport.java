@@ -22,7 +22,6 @@ public record ReplicaReport(
     List<Integer> inSync) {
   static final int BYTES_MIN = 33;
 
-  /** Copies the list. */
   public ReplicaReport {
     inSync = List.copyOf(inSync);
   }
