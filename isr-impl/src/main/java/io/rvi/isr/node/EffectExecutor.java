@@ -264,7 +264,6 @@ final class EffectExecutor {
 
   private void sendFetch(ReplicaEffect.SendFetch fetch) {
     FetchRequest request = fetch.request();
-    Runnable lost = () -> replica.submit(new ReplicaEvent.FetchFailed(request.correlationId()));
     fetchesPending++;
     context
         .peers()
@@ -277,12 +276,12 @@ final class EffectExecutor {
               if (reply instanceof ReplicaMessage.FetchReply answer) {
                 replica.fetched(answer.response(), payload);
               } else {
-                lost.run();
+                replica.submit(new ReplicaEvent.FetchFailed(request.correlationId(), true));
               }
             },
             () -> {
               fetchesPending--;
-              lost.run();
+              replica.submit(new ReplicaEvent.FetchFailed(request.correlationId()));
             });
   }
 
@@ -323,7 +322,8 @@ final class EffectExecutor {
           compared.ends());
     } else if (Set.copyOf(compared.ends().values()).size() > 1) {
       LOG.warn(
-          "{}: logs end at (offset@epoch) {}; {} leads with the most complete one that is safe",
+          "{}: logs end at (offset@epoch) {}; {} leads with the most complete one that is safe"
+              + " and can be fetched, and longer ones are truncated",
           partition,
           compared.ends(),
           compared.leader());

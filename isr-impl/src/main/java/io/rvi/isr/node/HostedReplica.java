@@ -186,7 +186,7 @@ final class HostedReplica implements LogListener {
             partition,
             e.fault().words());
       }
-      submit(new ReplicaEvent.FetchFailed(response.correlationId()));
+      submit(new ReplicaEvent.FetchFailed(response.correlationId(), true));
     }
   }
 

@@ -280,8 +280,9 @@ final class PartitionControl {
   }
 
   /**
-   * How many leaders in a row were replaced in vain. A replacement was in vain if its new leader
-   * has committed nothing, and was short of replicas again within {@code soonMs}.
+   * How many leaders in a row were replaced in vain. A replacement was in vain if nothing has been
+   * committed since, and the leader was short of replicas again within {@code soonMs}. That may be
+   * the old leader, if a log comparison has handed leadership back to it.
    */
   int futileReplacements(PartitionState state, long soonMs) {
     Replacement last = replacement;
@@ -292,7 +293,7 @@ final class PartitionControl {
       return last.repeats; // The replacement has not been stored.
     }
     boolean futile =
-        state.leaderEpoch() == last.epoch + 1
+        state.leaderEpoch() > last.epoch
             && committed(state) == last.committed
             && excludedSinceMs - last.atMs <= soonMs;
     return futile ? last.repeats + 1 : 0;

@@ -252,6 +252,7 @@ public final class ReplicaCore {
     }
     long epoch = metadata.epoch();
     FetchRequest request = received.request();
+    unreachable.reportedBy(request.follower());
     if (comparison != null) {
       comparison.fetched(request, nowMs);
     }

@@ -86,8 +86,17 @@ public sealed interface ReplicaEvent {
    */
   record FetchPending() implements ReplicaEvent {}
 
-  /** This replica's fetch will get no response, because the connection broke or did not exist. */
-  record FetchFailed(long correlationId) implements ReplicaEvent {}
+  /**
+   * This replica's fetch will get no usable response.
+   *
+   * @param responded whether the leader did respond, with a refusal or with damaged bytes
+   */
+  record FetchFailed(long correlationId, boolean responded) implements ReplicaEvent {
+    /** The connection broke or did not exist. */
+    public FetchFailed(long correlationId) {
+      this(correlationId, false);
+    }
+  }
 
   /** The outcome of the {@link ReplicaEffect.ProposeIsr} with the given nonce. */
   record ProposalAnswered(Nonce nonce, WriteOutcome outcome) implements ReplicaEvent {}

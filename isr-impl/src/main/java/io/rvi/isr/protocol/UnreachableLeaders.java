@@ -12,13 +12,20 @@ import java.util.stream.Collectors;
  * <p>A node that can dial out but cannot be dialled still reports its log in every {@link
  * LogComparison}. If that log is the longest, the node would regain leadership each time the
  * controller replaces it, and the partition would never accept writes.
+ *
+ * <p>Failures alone do not show such a cut. After a complete one, the node's report means that its
+ * links are back, and its log may hold acknowledged records. So a fetch must also have failed
+ * <i>after</i> the node has reported its log.
  */
 final class UnreachableLeaders {
   private final long waitMs;
   private final Map<NodeId, Failures> byNode = new HashMap<>();
 
+  /** The incarnation of each node that has reported its log since it last answered a fetch. */
+  private final Map<NodeId, Member> reported = new HashMap<>();
+
   /** Fetches from one incarnation of a leader that failed without a response in between. */
-  private record Failures(Member leader, long firstMs, long lastMs) {}
+  private record Failures(Member leader, long firstMs, long lastMs, boolean oneWay) {}
 
   /** A leader counts as unreachable once fetches from it have failed for {@code waitMs}. */
   UnreachableLeaders(long waitMs) {
@@ -27,21 +34,29 @@ final class UnreachableLeaders {
 
   /** Notes the outcome of a fetch, if the event is one. */
   void observe(ReplicaEvent event, Member leader, long nowMs) {
-    if (event instanceof ReplicaEvent.FetchAnswered) {
+    if (event instanceof ReplicaEvent.FetchAnswered
+        || (event instanceof ReplicaEvent.FetchFailed failed && failed.responded())) {
       byNode.remove(leader.node());
+      reported.remove(leader.node());
     } else if (event instanceof ReplicaEvent.FetchFailed) {
       Failures known = byNode.get(leader.node());
       long firstMs =
           known != null && known.leader.equals(leader) && isRecent(known, nowMs)
               ? known.firstMs
               : nowMs;
-      byNode.put(leader.node(), new Failures(leader, firstMs, nowMs));
+      boolean oneWay = leader.equals(reported.get(leader.node()));
+      byNode.put(leader.node(), new Failures(leader, firstMs, nowMs, oneWay));
     }
+  }
+
+  /** A replica has reached this one with a fetch, which this one could not serve. */
+  void reportedBy(Member replica) {
+    reported.put(replica.node(), replica);
   }
 
   Set<Member> at(long nowMs) {
     return byNode.values().stream()
-        .filter(failures -> failures.lastMs - failures.firstMs >= waitMs)
+        .filter(failures -> failures.oneWay && failures.lastMs - failures.firstMs >= waitMs)
         .filter(failures -> isRecent(failures, nowMs))
         .map(Failures::leader)
         .collect(Collectors.toUnmodifiableSet());

@@ -20,6 +20,8 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class ControllerTest {
   private static final ControllerConfig CONFIG = ControllerConfig.withDefaults(1);
@@ -235,8 +237,9 @@ final class ControllerTest {
     assertThat(only(ControllerEffect.WriteState.class).state().leader()).isEqualTo(N1);
   }
 
-  @Test
-  void shouldWaitLongerUpToALimitWhileReplacingTheLeaderDoesNotHelp() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldWaitLongerUpToALimitWhileReplacingTheLeaderDoesNotHelp(boolean handedBack) {
     controller = new ControllerCore(ControllerConfig.withDefaults(2), List.of(N1, N2, N3));
     VersionedState stored = new VersionedState(withElr(state(N1, 3, M1), M2, M3), 7);
     inOffice(stored, M1, M2, M3);
@@ -247,6 +250,11 @@ final class ControllerTest {
         List<Member> all = stored.state().electable().toList();
         stored = leaderStores(stored, all, List.of());
         nowMs += 3_000;
+      }
+      if (handedBack) {
+        long epoch = stored.state().leaderEpoch() + 1;
+        stored = new VersionedState(withElr(state(N1, epoch, M1), M2, M3), stored.version() + 1);
+        handle(new ControllerEvent.StateRead(PARTITION, stored));
       }
       Member leader = stored.state().leaderMember();
       List<Member> others = Stream.of(M1, M2, M3).filter(one -> !one.equals(leader)).toList();

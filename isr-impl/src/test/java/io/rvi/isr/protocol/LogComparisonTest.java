@@ -170,6 +170,18 @@ final class LogComparisonTest {
   }
 
   @Test
+  void shouldYieldToALeaderThatReturnsFromACompleteCut() {
+    assertThat(proposed(compared(failing(following(), WAIT_MS), M2, 0)).leader()).isEqualTo(N2);
+  }
+
+  @Test
+  void shouldNotTakeALeaderThatRefusesFetchesForUnreachable() {
+    Driver refused = failingToFetch(WAIT_MS).turn(new ReplicaEvent.FetchFailed(3, true));
+
+    assertThat(proposed(compared(refused, M2, 0)).leader()).isEqualTo(N2);
+  }
+
+  @Test
   void shouldKeepYieldingToTheOnlyLogWithRecordsKnownToBeCommitted() {
     assertThat(proposed(compared(failingToFetch(WAIT_MS), M2, 60)).leader()).isEqualTo(N2);
   }
@@ -191,9 +203,17 @@ final class LogComparisonTest {
     assertThat(replica.pass(WAIT_MS).all(ReplicaEffect.ProposeIsr.class)).isEmpty();
   }
 
-  /** Node 1 follows node 2 in epoch 3, and its fetches fail for this long. */
+  /** Node 1 follows node 2 in epoch 3. It hears from node 2, but its fetches fail for this long. */
   private static Driver failingToFetch(long ms) {
-    return elected(2, withElr(state(N2, 3, M2), M1, M3), M1, M2, M3)
+    return failing(following().fetchedBy(M2, 1, 70, 2), ms);
+  }
+
+  private static Driver following() {
+    return elected(2, withElr(state(N2, 3, M2), M1, M3), M1, M2, M3);
+  }
+
+  private static Driver failing(Driver follower, long ms) {
+    return follower
         .turn(new ReplicaEvent.FetchFailed(1))
         .pass(ms)
         .turn(new ReplicaEvent.FetchFailed(2));
