@@ -57,9 +57,20 @@ final class StoredValuesTest {
     assertEdit("20261225T044204Z-aeca36ea", "figures.json", "NOT_STEADY", "SENDER_BUSY", false);
   }
 
+  @Test
+  void shouldTreatTheUnitOfACitationAsAValue() throws IOException {
+    Bundle bundle = SharedRuns.copy(SharedRuns.of(1).directory(), temp);
+
+    assertEdit(bundle, "basis.json", "\"unit\" : \"ms\"", "\"unit\" : \"us\"", false);
+  }
+
   private void assertEdit(String id, String file, String from, String to, boolean passes)
       throws IOException {
-    Bundle bundle = SharedRuns.copy(Path.of("../results", id), temp);
+    assertEdit(SharedRuns.copy(Path.of("../results", id), temp), file, from, to, passes);
+  }
+
+  private static void assertEdit(Bundle bundle, String file, String from, String to, boolean passes)
+      throws IOException {
     String stored = bundle.read("derived/" + file);
     assertThat(stored).contains(from);
     Map<String, String> derived = new HashMap<>();

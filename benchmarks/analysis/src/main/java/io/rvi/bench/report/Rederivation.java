@@ -116,7 +116,8 @@ public final class Rederivation {
     }
     Map<FigureId, Basis> bases = report.bases();
     bases.keySet().retainAll(stored);
-    if (!facts(MeaningFiles.bases(bundle)).equals(facts(bases))) {
+    Map<FigureId, Basis> held = MeaningFiles.bases(bundle);
+    if (!facts(held).equals(facts(bases)) || !haveSameUnits(held, bases)) {
       complaints.add(MeaningFiles.BASIS + DOES_NOT_FOLLOW);
     }
     if (!bundle.has(MeaningFiles.PROBLEMS)
@@ -135,6 +136,18 @@ public final class Rederivation {
   private static Map<FigureId, Facts> facts(Map<FigureId, Basis> bases) {
     return bases.entrySet().stream()
         .collect(Collectors.toMap(Map.Entry::getKey, one -> Facts.of(one.getValue())));
+  }
+
+  /** Citations print the stored unit. Version 1 of the file has none. */
+  private static boolean haveSameUnits(Map<FigureId, Basis> held, Map<FigureId, Basis> derived) {
+    return derived.entrySet().stream()
+        .allMatch(
+            one -> {
+              Basis stored = held.get(one.getKey());
+              return stored == null
+                  || stored.unit() == null
+                  || stored.unit().equals(one.getValue().unit());
+            });
   }
 
   private static boolean isSame(String name, String held, String derived) {
