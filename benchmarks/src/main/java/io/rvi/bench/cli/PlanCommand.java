@@ -3,6 +3,7 @@ package io.rvi.bench.cli;
 import io.rvi.bench.cli.internal.Context;
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.cli.internal.Terminal;
+import io.rvi.bench.cli.internal.checks.LogGrowthCheck;
 import io.rvi.bench.cli.internal.checks.MemoryCheck;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Prediction;

@@ -1,20 +1,20 @@
-package io.rvi.bench.cli;
+package io.rvi.bench.cli.internal.checks;
 
-import io.rvi.bench.cli.Checkup.Grade;
-import io.rvi.bench.cli.Checkup.Result;
+import io.rvi.bench.analysis.internal.Groups;
+import io.rvi.bench.analysis.internal.Layouts;
+import io.rvi.bench.analysis.internal.Pairing;
+import io.rvi.bench.analysis.internal.SharedClusters;
+import io.rvi.bench.cli.internal.checks.PreflightChecks.Grade;
+import io.rvi.bench.cli.internal.checks.PreflightChecks.Result;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.RatePlan;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.Workload;
-import io.rvi.bench.internal.analysis.Layouts;
-import io.rvi.bench.internal.analysis.Pairing;
-import io.rvi.bench.internal.analysis.SharedClusters;
 import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.internal.engine.Trial;
 import io.rvi.bench.internal.trial.Estimates;
-import io.rvi.bench.internal.trial.Room;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.result.BundleWriter;
@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  * truncates its log. It only warns, because batching and warm-ups depend on the machine, and a rate
  * sweep may stop early.
  */
-record LogGrowthCheck(PlannedRun run) {
+public record LogGrowthCheck(PlannedRun run) {
   /** About what a client sends to a partition on two cores. Higher rates make batches larger. */
   private static final double BATCHES_PER_SECOND_MAX = 1_000;
 
@@ -59,7 +59,7 @@ record LogGrowthCheck(PlannedRun run) {
   private record Phase(double ratePerSecond, double seconds) {}
 
   /** The warnings for this machine. The disks of other hosts are unknown here. */
-  List<Result> results() {
+  public List<Result> results() {
     List<Result> results = new ArrayList<>();
     heap(Runtime.getRuntime().maxMemory()).ifPresent(results::add);
     if (run.config().topology() != Topology.HOSTS) {
@@ -124,7 +124,7 @@ record LogGrowthCheck(PlannedRun run) {
     Plan plan = run.plan();
     double duration = Estimates.seconds(run.config().load().duration());
     if (trial.step() instanceof Step.LoadStep step) {
-      return Room.group(step.cells(), new SharedClusters(plan)::clusterOf).stream()
+      return Groups.by(step.cells(), new SharedClusters(plan)::clusterOf).stream()
           .map(cells -> atRunRate(cells, duration, Pairing.isInOneJvm(plan)));
     }
     if (trial.step() != null || Experiments.of(trial).replacedKeys().containsKey("duration")) {
