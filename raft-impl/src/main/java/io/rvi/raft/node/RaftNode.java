@@ -96,18 +96,7 @@ public final class RaftNode implements LogNode {
     spec.peers().forEach((node, endpoint) -> peers.put(Names.peer(node), endpoint));
     this.heartbeats =
         new SharedHeartbeats(peers, properties, Timers.create(spec.id(), "heartbeats"));
-    // While building the server, Ratis opens every group directory that it finds, with the peer
-    // addresses stored there. Give Ratis an empty directory instead, and open the groups later with
-    // the configured addresses.
-    RatisProperties.storage(properties, directory.none());
-    this.server =
-        RaftServer.newBuilder()
-            .setServerId(Names.peer(spec.id()))
-            .setProperties(properties)
-            .setParameters(parameters())
-            .setStateMachineRegistry(this::machine)
-            .build();
-    RatisProperties.storage(properties, directory.groups());
+    this.server = buildServer(properties);
     this.localReplicas = new LocalReplicas(spec, directory, registry, server);
     this.handOver = new HandOver(server, () -> new AppliedCalls(spec), shutdown::isHurried);
     this.failedGroups =
@@ -151,6 +140,22 @@ public final class RaftNode implements LogNode {
             unreadable);
     this.preferredLeaders =
         new PreferredLeaderElection(spec, localReplicas, replicaReconciler, handOver);
+  }
+
+  private RaftServer buildServer(RaftProperties properties) throws IOException {
+    // While building the server, Ratis opens every group directory that it finds, with the peer
+    // addresses stored there. Give Ratis an empty directory instead, and open the groups later with
+    // the configured addresses.
+    RatisProperties.storage(properties, directory.none());
+    RaftServer built =
+        RaftServer.newBuilder()
+            .setServerId(Names.peer(spec.id()))
+            .setProperties(properties)
+            .setParameters(parameters())
+            .setStateMachineRegistry(this::machine)
+            .build();
+    RatisProperties.storage(properties, directory.groups());
+    return built;
   }
 
   /**
