@@ -65,6 +65,11 @@ public interface Experiment {
     return List.of();
   }
 
+  /** Its loads that do not follow {@code ratePerSecond}, for estimates of heap and disk use. */
+  default List<PlannedLoad> loadsAtOwnRates(Plan plan) {
+    return List.of();
+  }
+
   /** The JMH benchmarks, by class name, that need of a backend what this experiment does. */
   default Set<String> benchmarks() {
     return Set.of();

@@ -8,10 +8,11 @@ import io.rvi.bench.cli.internal.checks.PreflightChecks.Grade;
 import io.rvi.bench.cli.internal.checks.PreflightChecks.Result;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.experiment.RatePlan;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.Workload;
 import io.rvi.bench.internal.engine.Experiments;
+import io.rvi.bench.internal.engine.PlannedLoad;
+import io.rvi.bench.internal.engine.PlannedLoad.Phase;
 import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.internal.engine.Trial;
 import io.rvi.bench.internal.trial.Estimates;
@@ -39,24 +40,6 @@ public record LogGrowthCheck(PlannedRun run) {
   private static final double USABLE_HEAP_SHARE = 2.0 / 3;
 
   private static final String LOAD_KEYS = "ratePerSecond, duration or warmup";
-
-  /**
-   * What one set of node JVMs is sent during its life.
-   *
-   * @param cells the cells that share the JVMs; each is sent all phases
-   * @param keys the keys that decide the phases
-   */
-  private record Load(List<Cell> cells, List<Phase> phases, boolean isEmbedded, String keys) {
-    String backend() {
-      return cells.get(0).backend();
-    }
-
-    int replicas() {
-      return cells.stream().mapToInt(Cell::replicas).sum();
-    }
-  }
-
-  private record Phase(double ratePerSecond, double seconds) {}
 
   /** The warnings for this machine. The disks of other hosts are unknown here. */
   public List<Result> results() {
@@ -115,12 +98,14 @@ public record LogGrowthCheck(PlannedRun run) {
                         load.keys())));
   }
 
-  private Stream<Load> loads() {
-    return Stream.concat(run.trials().stream().flatMap(this::loadsOf), sweeps())
+  private Stream<PlannedLoad> loads() {
+    return Stream.concat(
+            run.trials().stream().flatMap(this::loadsOf),
+            Experiments.collect(one -> one.loadsAtOwnRates(run.plan())).stream())
         .filter(load -> bytesPerEntry(load.backend()) > 0);
   }
 
-  private Stream<Load> loadsOf(Trial trial) {
+  private Stream<PlannedLoad> loadsOf(Trial trial) {
     Plan plan = run.plan();
     double duration = Estimates.seconds(run.config().load().duration());
     if (trial.step() instanceof Step.LoadStep step) {
@@ -136,38 +121,18 @@ public record LogGrowthCheck(PlannedRun run) {
   }
 
   /** The topics of shared JVMs take turns during the warm-up. */
-  private Load atRunRate(List<Cell> cells, double seconds, boolean isInOneJvm) {
+  private PlannedLoad atRunRate(List<Cell> cells, double seconds, boolean isInOneJvm) {
     Cell widest = cells.get(0);
     double warmUp = Estimates.warmUp(run.plan().shape(), widest) / cells.size();
-    return new Load(
+    return new PlannedLoad(
         cells,
         List.of(new Phase(run.plan().shape().ratePerSecond(), warmUp + seconds)),
         isInOneJvm || widest.topology() == Topology.EMBEDDED,
         LOAD_KEYS);
   }
 
-  /** A sweep that holds every rate but the last, and then bisects just below that. */
-  private Stream<Load> sweeps() {
-    RatePlan sweep = run.plan().rate();
-    if (sweep == null) {
-      return Stream.empty();
-    }
-    double seconds = Estimates.seconds(sweep.warmUp().plus(sweep.length()));
-    List<Phase> phases = new ArrayList<>();
-    sweep.ladder().forEach(rate -> phases.add(new Phase(rate, seconds)));
-    phases.add(new Phase(phases.get(phases.size() - 1).ratePerSecond(), sweep.steps() * seconds));
-    return sweep.cells().stream()
-        .map(
-            cell ->
-                new Load(
-                    List.of(cell),
-                    phases,
-                    cell.topology() == Topology.EMBEDDED,
-                    "rates, rateTime or rateSteps"));
-  }
-
   /** The entries in the fullest JVM, whose node has a replica of every topic. */
-  private double entries(Load load) {
+  private double entries(PlannedLoad load) {
     Workload.Layout layout = Layouts.of(run.plan().shape());
     double batchesMax = BATCHES_PER_SECOND_MAX * layout.producers() * layout.partitions();
     int batchBytes = run.config().settingsOf(load.backend()).get(CommonSettings.BATCH_BYTES);
@@ -181,11 +146,11 @@ public record LogGrowthCheck(PlannedRun run) {
     return perReplica * (load.isEmbedded() ? load.replicas() : load.cells().size());
   }
 
-  private double heapNeeded(Load load) {
+  private double heapNeeded(PlannedLoad load) {
     return entries(load) * bytesPerEntry(load.backend()) / USABLE_HEAP_SHARE;
   }
 
-  private static double diskNeeded(Load load) {
+  private static double diskNeeded(PlannedLoad load) {
     double records =
         load.phases().stream().mapToDouble(phase -> phase.ratePerSecond() * phase.seconds()).sum();
     return records * load.cells().get(0).recordBytes() * load.replicas();

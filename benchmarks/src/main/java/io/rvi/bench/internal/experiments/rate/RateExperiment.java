@@ -13,14 +13,17 @@ import io.rvi.bench.experiment.RungVerdict;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.PlanDraft;
+import io.rvi.bench.internal.engine.PlannedLoad;
 import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.internal.experiments.rate.analysis.RateAnalysis;
 import io.rvi.bench.internal.experiments.rate.analysis.RateClimb;
 import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.bench.internal.trial.FollowUp;
+import io.rvi.bench.lab.Topology;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingType;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -143,6 +146,25 @@ public final class RateExperiment implements Experiment {
               + " appends that a p99 takes in two thirds of it; raise it, or add a higher rate");
     }
     draft.trials(all -> new Plan.Trials(all.outages(), all.durability(), all.slow(), plan));
+  }
+
+  /** A sweep that holds every rate but the last, and then bisects just below that. */
+  @Override
+  public List<PlannedLoad> loadsAtOwnRates(Plan plan) {
+    RatePlan own = plan.rate();
+    if (own == null) {
+      return List.of();
+    }
+    double seconds = Estimates.seconds(own.warmUp().plus(own.length()));
+    List<PlannedLoad.Phase> phases = new ArrayList<>();
+    own.ladder().forEach(rate -> phases.add(new PlannedLoad.Phase(rate, seconds)));
+    phases.add(new PlannedLoad.Phase(Collections.max(own.ladder()), own.steps() * seconds));
+    String keys = "rates, rateTime or rateSteps";
+    return own.cells().stream()
+        .map(
+            cell ->
+                new PlannedLoad(List.of(cell), phases, cell.topology() == Topology.EMBEDDED, keys))
+        .toList();
   }
 
   @Override

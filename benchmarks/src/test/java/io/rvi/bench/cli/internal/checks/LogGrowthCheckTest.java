@@ -2,6 +2,8 @@ package io.rvi.bench.cli.internal.checks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rvi.bench.cli.SmallRun;
+import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.config.ConfigSources;
 import io.rvi.bench.config.Preset;
 import io.rvi.bench.config.RunConfigReader;
