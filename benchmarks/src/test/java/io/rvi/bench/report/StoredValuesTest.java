@@ -59,18 +59,15 @@ final class StoredValuesTest {
 
   @Test
   void shouldTreatTheUnitOfACitationAsAValue() throws IOException {
-    Bundle bundle = SharedRuns.copy(SharedRuns.of(1).directory(), temp);
+    String sample = "\"sample\" : ";
 
-    assertEdit(bundle, "basis.json", "\"unit\" : \"ms\"", "\"unit\" : \"us\"", false);
+    assertEdit(
+        "20261229T095548Z-5abcfcdc", "basis.json", sample, "\"unit\" : \"us\"," + sample, false);
   }
 
   private void assertEdit(String id, String file, String from, String to, boolean passes)
       throws IOException {
-    assertEdit(SharedRuns.copy(Path.of("../results", id), temp), file, from, to, passes);
-  }
-
-  private static void assertEdit(Bundle bundle, String file, String from, String to, boolean passes)
-      throws IOException {
+    Bundle bundle = SharedRuns.copy(Path.of("../results", id), temp);
     String stored = bundle.read("derived/" + file);
     assertThat(stored).contains(from);
     Map<String, String> derived = new HashMap<>();
