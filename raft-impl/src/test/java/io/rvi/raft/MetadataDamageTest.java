@@ -102,7 +102,7 @@ final class MetadataDamageTest {
   private void assertRefused(Path file) {
     assertThatExceptionOfType(StartException.class)
         .isThrownBy(() -> cluster.start(NODE))
-        .withMessageContainingAll(file.toString(), "restore it, or empty")
+        .withMessageContainingAll(file.toString(), "restore it", "check first", "only then empty")
         .withMessageNotContaining("\n")
         .matches(e -> e.kind() == StartException.Kind.STORAGE);
   }
