@@ -69,7 +69,7 @@ final class FaultyLinkTest {
     cluster.start(FAR);
     awaitOnFarNode(1 + records);
 
-    // Two replies at the follower's return can each ask for the first message.
+    // A late error from before the follower's return can abandon a stream with one message on it.
     assertThat(link.bytes() - before).isLessThan(BACKLOG_BYTES * 14L / 10);
   }
 

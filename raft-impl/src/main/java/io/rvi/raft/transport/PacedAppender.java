@@ -137,6 +137,12 @@ final class PacedAppender extends GrpcLogAppender {
     if (PeerChannels.lacksStream(this)) {
       prepareStream();
     }
+    // A reply may have moved the next index back to entries that are still on their way.
+    long next = getFollower().getNextIndex();
+    long unsent = unanswered.skip(next, System.nanoTime());
+    if (unsent > next) {
+      getFollower().updateNextIndex(unsent);
+    }
     AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat);
     if (request != null && request.getEntriesCount() > 0) {
       long first = request.getEntries(0).getIndex();
@@ -416,12 +422,8 @@ final class PacedAppender extends GrpcLogAppender {
     boolean lacksPrevious =
         requestFirstIndex == RaftLog.INVALID_LOG_INDEX || replyNextIndex < requestFirstIndex;
     boolean isBelowMatch = lacksPrevious && replyNextIndex <= getFollower().getMatchIndex();
-    long wanted =
-        isBelowMatch && reportedLess.getAndSet(true)
-            ? replyNextIndex
-            : super.getNextIndexForInconsistency(requestFirstIndex, replyNextIndex);
-    return unanswered.willDeliver(wanted, System.nanoTime())
-        ? getFollower().getNextIndex()
-        : wanted;
+    return isBelowMatch && reportedLess.getAndSet(true)
+        ? replyNextIndex
+        : super.getNextIndexForInconsistency(requestFirstIndex, replyNextIndex);
   }
 }

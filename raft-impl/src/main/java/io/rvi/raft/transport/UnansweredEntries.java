@@ -64,12 +64,18 @@ final class UnansweredEntries {
     waitingSinceNanos = nowNanos;
   }
 
-  /** Whether the follower is about to receive a message that starts at {@code index}. */
-  synchronized boolean willDeliver(long index, long nowNanos) {
+  /** The next index of a follower that is at {@code index}, once it has what is on the stream. */
+  synchronized long skip(long index, long nowNanos) {
     if (!messages.isEmpty() && nowNanos - waitingSinceNanos > waitNanos) {
       messages.clear();
       waitNanos = Math.min(2 * waitNanos, WAIT_MAX.toNanos());
     }
-    return messages.stream().anyMatch(message -> message.firstIndex() == index);
+    long next = index;
+    for (Message message : messages) {
+      if (message.firstIndex() == next) {
+        next = message.lastIndex() + 1;
+      }
+    }
+    return next;
   }
 }

@@ -18,37 +18,37 @@ final class UnansweredEntriesTest {
   }
 
   @Test
-  void shouldExpectOnlyMessagesThatStartWhereTheFollowersLogEnds() {
-    assertThat(entries.willDeliver(10, 0)).isTrue();
-    assertThat(entries.willDeliver(20, 0)).isTrue();
-    assertThat(entries.willDeliver(9, 0)).isFalse();
-    assertThat(entries.willDeliver(30, 0)).isFalse();
+  void shouldSkipOnlyMessagesThatStartWhereTheFollowersLogEnds() {
+    assertThat(entries.skip(10, 0)).isEqualTo(30);
+    assertThat(entries.skip(20, 0)).isEqualTo(30);
+    assertThat(entries.skip(9, 0)).isEqualTo(9);
+    assertThat(entries.skip(30, 0)).isEqualTo(30);
   }
 
   @Test
   void shouldForgetWhatIsAnsweredAcknowledgedOrOnAFailedStream() {
     entries.answered(1, 0);
-    assertThat(entries.willDeliver(10, 0)).isFalse();
+    assertThat(entries.skip(10, 0)).isEqualTo(10);
     entries.acknowledged(28, 0);
-    assertThat(entries.willDeliver(20, 0)).isTrue();
+    assertThat(entries.skip(20, 0)).isEqualTo(30);
     entries.acknowledged(29, 0);
-    assertThat(entries.willDeliver(20, 0)).isFalse();
+    assertThat(entries.skip(20, 0)).isEqualTo(20);
     entries.sent(3, 30, 39, 0);
     entries.clear();
-    assertThat(entries.willDeliver(30, 0)).isFalse();
+    assertThat(entries.skip(30, 0)).isEqualTo(30);
   }
 
   @Test
   void shouldGiveEachMessageTheWholeWait() {
     entries.answered(1, WAIT);
-    assertThat(entries.willDeliver(20, 2 * WAIT)).isTrue();
+    assertThat(entries.skip(20, 2 * WAIT)).isEqualTo(30);
   }
 
   @Test
   void shouldGiveUpOnAMessageAndThenWaitTwiceAsLongForItsCopy() {
-    assertThat(entries.willDeliver(10, WAIT + 1)).isFalse();
+    assertThat(entries.skip(10, WAIT + 1)).isEqualTo(10);
     entries.sent(3, 10, 19, 2 * WAIT);
-    assertThat(entries.willDeliver(10, 4 * WAIT)).isTrue();
-    assertThat(entries.willDeliver(10, 4 * WAIT + 1)).isFalse();
+    assertThat(entries.skip(10, 4 * WAIT)).isEqualTo(20);
+    assertThat(entries.skip(10, 4 * WAIT + 1)).isEqualTo(10);
   }
 }
