@@ -64,13 +64,15 @@ final class FaultyLinkTest {
                 .toArray(CompletableFuture<?>[]::new))
         .get();
     link.limit(1_500_000);
-    long before = link.bytes();
 
     cluster.start(FAR);
+    // Until the follower has said where its log ends, Ratis sends from a guessed position.
+    await("the first part of the backlog", () -> recordsOnFarNode() > 1);
+    long missingBytes = (1 + records - recordsOnFarNode()) * recordBytes;
+    long before = link.bytes();
     awaitOnFarNode(1 + records);
 
-    // A late error from before the follower's return can abandon a stream with one message on it.
-    assertThat(link.bytes() - before).isLessThan(BACKLOG_BYTES * 14L / 10);
+    assertThat(link.bytes() - before).isLessThan(missingBytes + BACKLOG_BYTES / 5);
   }
 
   @Test
@@ -88,10 +90,14 @@ final class FaultyLinkTest {
   }
 
   private void awaitOnFarNode(long records) {
-    await(
-        "the far node to hold " + records + " records",
-        () ->
-            client.describe("t").join().partitions().get(0).replicaStates().stream()
-                .anyMatch(state -> state.node().equals(FAR) && state.highWatermark() == records));
+    await("the far node to hold " + records + " records", () -> recordsOnFarNode() == records);
+  }
+
+  private long recordsOnFarNode() {
+    return client.describe("t").join().partitions().get(0).replicaStates().stream()
+        .filter(state -> state.node().equals(FAR))
+        .mapToLong(state -> state.highWatermark())
+        .findFirst()
+        .orElse(0);
   }
 }
