@@ -23,7 +23,7 @@ public final class ExitCode {
   public static final int SAFETY = 4;
 
   /** A measured value outside of what theory allows. */
-  static final int OUTSIDE_BAND = 5;
+  public static final int OUTSIDE_BAND = 5;
 
   /** A machine, directory or service that does not allow a run. */
   public static final int MACHINE = 6;
