@@ -3,6 +3,8 @@ package io.rvi.raft.node;
 import io.rvi.raft.transport.PacedGrpc;
 import io.rvi.raft.tuning.ElectionTimers;
 import java.util.List;
+import java.util.Map;
+import java.util.WeakHashMap;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
@@ -13,7 +15,8 @@ import org.apache.ratis.util.TimeDuration;
 
 /**
  * Lengthens a node's first-election timeout while one of its replicas keeps timing out as a
- * candidate, and its regular election timeouts as {@link TimeoutStretch} decides.
+ * candidate, and its regular election timeouts as {@link TimeoutStretch} and {@link FutileTerms}
+ * decide.
  *
  * <p>The first-election timeout is short so that a new group gets its leader quickly. Ratis also
  * uses this timeout to limit each round of voting, and starts the next round as soon as one times
@@ -38,6 +41,8 @@ final class ElectionBackoff {
   private final long timeoutMinMs;
   private final long timeoutMaxMs;
   private final TimeoutStretch stretch;
+
+  private final Map<RaftServer.Division, FutileTerms> futileTerms = new WeakHashMap<>();
 
   private long currentMs;
 
@@ -66,9 +71,7 @@ final class ElectionBackoff {
             .map(role -> role.getRoleElapsedTimeMs())
             .toList();
     updateFirstElections(campaignsMs.stream().max(Long::compare).orElse(0L));
-    if (properties.getBoolean(PacedGrpc.SHARED_KEY, true)) {
-      updateRegularElections(groups, sleptMs, campaignsMs);
-    }
+    updateRegularElections(groups, sleptMs, campaignsMs);
   }
 
   private void updateRegularElections(
@@ -76,11 +79,27 @@ final class ElectionBackoff {
     // A node that knows no leader at all is cut off, not overloaded.
     boolean isConnected = groups.stream().anyMatch(group -> group.getInfo().getLeaderId() != null);
     int replicas = groups.size() - 1; // Without the catalog.
-    double factor = stretch.next(replicas, sleptMs, isConnected ? campaignsMs : List.of());
+    double factor =
+        properties.getBoolean(PacedGrpc.SHARED_KEY, true)
+            ? stretch.next(replicas, sleptMs, isConnected ? campaignsMs : List.of())
+            : 1;
     for (RaftServer.Division group : groups) {
+      // A leader steps down after the maximum timeout without a majority.
+      double maxFactor = Math.max(factor, leaderFactor(group));
       ElectionTimers.set(
-          group, Math.round(factor * timeoutMinMs), Math.round(factor * timeoutMaxMs));
+          group, Math.round(factor * timeoutMinMs), Math.round(maxFactor * timeoutMaxMs));
     }
+  }
+
+  private int leaderFactor(RaftServer.Division group) {
+    DivisionInfo info = group.getInfo();
+    FutileTerms.Role role = FutileTerms.Role.FOLLOWS;
+    if (info.isLeader()) {
+      role = info.isLeaderReady() ? FutileTerms.Role.LEADS : FutileTerms.Role.LEADS_WITHOUT_COMMIT;
+    }
+    return futileTerms
+        .computeIfAbsent(group, opened -> new FutileTerms())
+        .observe(role, info.getCurrentTerm(), System.nanoTime());
   }
 
   /**
