@@ -2,6 +2,7 @@ package io.rvi.bench.overlap;
 
 import io.rvi.api.NodeId;
 import io.rvi.bench.lab.Cluster;
+import io.rvi.bench.lab.LoopVolume;
 import io.rvi.bench.lab.Waits;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -63,6 +64,8 @@ final class Backups {
     long changed = changedFiles(node);
     Directories.delete(cluster.dataDir(node));
     Directories.copy(backup(node), cluster.dataDir(node));
+    // The node's files were durable, and a later power loss must not empty their copies.
+    cluster.volume(node).ifPresent(LoopVolume::writeBack);
     if (changed > 0) {
       effectiveRestores++;
     }
