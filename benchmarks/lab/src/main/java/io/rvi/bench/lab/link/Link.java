@@ -84,7 +84,7 @@ public final class Link implements AutoCloseable {
     }
   }
 
-  /** Changes how a direction carries bytes; those under way keep the times they have. */
+  /** Changes how a direction carries bytes; those in flight keep the times they have. */
   public void shape(Direction direction, LinkShape shape) {
     call(
         () -> {
