@@ -24,9 +24,10 @@ public final class ClassArchive {
   private ClassArchive() {}
 
   /**
-   * Makes the archive, in a JVM that starts a cluster of every backend and ends.
+   * Finds the archive that an earlier run left beside the jar, or else makes one in a JVM that
+   * starts a cluster of every backend and ends.
    *
-   * @param directory where it is put, which exists
+   * @param directory where a new one is made, which exists
    * @return its file; empty where the class path has directories, which a JVM does not archive
    * @throws IOException when it was not made, with what the JVM said
    * @throws InterruptedException when the thread is interrupted; the JVM is ended
@@ -39,6 +40,13 @@ public final class ClassArchive {
     if (!onlyFiles) {
       return Optional.empty();
     }
+    Optional<ArchiveCache> cache = ArchiveCache.of(classPath);
+    Optional<Path> cached = cache.flatMap(ArchiveCache::find);
+    return cached.isPresent() ? cached : Optional.of(train(classPath, directory, cache));
+  }
+
+  private static Path train(String classPath, Path directory, Optional<ArchiveCache> cache)
+      throws IOException, InterruptedException {
     if (directory.toString().contains(File.pathSeparator)) {
       // -XX:SharedArchiveFile takes a list of paths, and has no quoting.
       throw new IOException("a JVM cannot load a class archive from a path with a colon");
@@ -64,14 +72,18 @@ public final class ClassArchive {
             .start();
     try {
       boolean ended = process.waitFor(REHEARSAL_MAX_S, TimeUnit.SECONDS);
-      if (!ended || process.exitValue() != 0 || !Files.isRegularFile(archive)) {
+      boolean isWhole = ended && process.exitValue() == 0;
+      boolean isPartial = ended && process.exitValue() == ClassArchiveTraining.EXIT_PARTIAL;
+      if (!(isWhole || isPartial) || !Files.isRegularFile(archive)) {
         throw new IOException(
             "no class archive: "
                 + (ended ? "exit code " + process.exitValue() : "no end in 120 s")
                 + "; it said: "
                 + lastLine(log));
       }
-      return Optional.of(archive);
+      // A partial archive would slow down every later run.
+      cache.filter(unused -> isWhole).ifPresent(one -> one.store(archive));
+      return archive;
     } finally {
       process.destroyForcibly();
     }

@@ -27,6 +27,9 @@ import java.util.Map;
  * loads are the ones that servers load.
  */
 final class ClassArchiveTraining {
+  /** The exit code if some backend's rehearsal ended early. */
+  static final int EXIT_PARTIAL = 64;
+
   private static final String TOPIC = "rehearsal";
   private static final int NODES = 3;
   private static final int APPENDS = 50;
@@ -46,26 +49,29 @@ final class ClassArchiveTraining {
     parent.setDaemon(true);
     parent.start();
     refuse(Path.of(arguments[0]));
+    boolean isWhole = true;
     try (Lab lab = Lab.open(Path.of(arguments[0]))) {
       for (LogBackend backend : Lab.backends()) {
         if (!(backend instanceof ServerBackend)) {
-          attempt(lab, backend.name());
+          isWhole &= attempt(lab, backend.name());
         }
       }
     }
     // Also when a library's thread would keep the JVM alive.
-    System.exit(ServerProcess.EXIT_FINE);
+    System.exit(isWhole ? ServerProcess.EXIT_FINE : EXIT_PARTIAL);
   }
 
   /**
    * Goes as far as it gets: on a busy machine an append may miss its deadline. The classes that
    * were loaded until then are worth archiving; servers load the others as ever.
    */
-  private static void attempt(Lab lab, String backend) {
+  private static boolean attempt(Lab lab, String backend) {
     try {
       rehearse(lab, backend);
+      return true;
     } catch (StartException | RuntimeException e) {
       System.err.println("the rehearsal of " + backend + " ended early: " + e);
+      return false;
     }
   }
 

@@ -1,0 +1,85 @@
+package io.rvi.bench.lab.internal.server;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.regex.Pattern;
+
+/**
+ * Keeps one class archive beside the jar, for later runs with the same jar and JDK. A run works
+ * without it, so a directory that cannot be written is no error.
+ *
+ * @param file the archive's place, whose name depends on all that a JVM checks when it loads one
+ */
+record ArchiveCache(Path jar, Path file) {
+  private static final String SUFFIX = ".jsa";
+
+  /** Empty for several jars, which belong to an application and not to rvi. */
+  static Optional<ArchiveCache> of(String classPath) throws IOException {
+    if (classPath.contains(File.pathSeparator)) {
+      return Optional.empty();
+    }
+    Path jar = Path.of(classPath).toAbsolutePath();
+    String identity =
+        String.join(
+            "\n",
+            classPath,
+            jar.toString(),
+            Long.toString(Files.size(jar)),
+            Files.getLastModifiedTime(jar).toString(),
+            System.getProperty("java.home"),
+            System.getProperty("java.vm.version"));
+    UUID key = UUID.nameUUIDFromBytes(identity.getBytes(StandardCharsets.UTF_8));
+    Path file = jar.resolveSibling(jar.getFileName() + "." + key + SUFFIX);
+    // -XX:SharedArchiveFile takes a list of paths, and has no quoting.
+    return file.toString().contains(File.pathSeparator)
+        ? Optional.empty()
+        : Optional.of(new ArchiveCache(jar, file));
+  }
+
+  Optional<Path> find() {
+    return Optional.of(file).filter(Files::isReadable);
+  }
+
+  /** Replaces the archives of other builds. A JVM whose archive has gone loads its classes anew. */
+  void store(Path archive) {
+    Path copy = file.resolveSibling(file.getFileName() + "." + UUID.randomUUID() + SUFFIX);
+    try {
+      try {
+        deleteOthers();
+        Files.copy(archive, copy);
+        // A JVM does not check an archive's contents, so a torn one must never get this name.
+        try (FileChannel channel = FileChannel.open(copy, StandardOpenOption.READ)) {
+          channel.force(true);
+        }
+        Files.move(copy, file, StandardCopyOption.ATOMIC_MOVE);
+      } finally {
+        Files.deleteIfExists(copy);
+      }
+    } catch (IOException e) {
+      System.getLogger(ArchiveCache.class.getName())
+          .log(System.Logger.Level.DEBUG, "the class archive was not cached", e);
+    }
+  }
+
+  private void deleteOthers() throws IOException {
+    String ours = Pattern.quote(jar.getFileName().toString()) + "(\\.[-0-9a-f]{36}\\.jsa)+";
+    try (DirectoryStream<Path> others =
+        Files.newDirectoryStream(
+            Objects.requireNonNull(jar.getParent()),
+            path -> path.getFileName().toString().matches(ours))) {
+      for (Path other : others) {
+        Files.deleteIfExists(other);
+      }
+    }
+  }
+}
