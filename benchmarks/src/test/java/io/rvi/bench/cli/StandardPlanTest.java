@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the published presets measure. */
@@ -65,6 +66,27 @@ final class StandardPlanTest {
     assertThat(restarts).hasSameElementsAs(DESIGNS);
     assertThat(LoadFigures.hasInterval(restarts.size() / DESIGNS.size(), 2)).isTrue();
     assertThat(DecisionTables.isPreview(plan)).isFalse();
+  }
+
+  @ParameterizedTest
+  @EnumSource(
+      mode = EnumSource.Mode.EXCLUDE,
+      names = {"NONE", "LEADER_KILL", "FOLLOWER_KILL", "ROLLING_RESTART"})
+  void shouldGiveEachMinorOutageEventFiveTrials(OutageEvent event) {
+    List<String> trials = outageCells(planned("preset=standard"), event);
+
+    assertThat(trials).filteredOn("isr-n3-none-1024"::equals).hasSize(5);
+    assertThat(trials).isSubsetOf("isr-n3-none-1024", "raft-n3-none-1024");
+    assertThat(outageCells(planned("preset=standard", "outageEvents=none"), event)).isEmpty();
+  }
+
+  @Test
+  void shouldGiveEveryOutageClusterItsOwnNumber() {
+    assertThat(planned("preset=standard").steps())
+        .filteredOn(Step.OutageStep.class::isInstance)
+        .map(step -> step.name() + "/" + step.fork())
+        .contains("outage-raft-n3-none-1024/3")
+        .doesNotHaveDuplicates();
   }
 
   @Test

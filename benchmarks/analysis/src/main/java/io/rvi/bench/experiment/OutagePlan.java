@@ -23,7 +23,8 @@ public record OutagePlan(
   }
 
   /**
-   * The trials of a cell.
+   * The trials of a cell. A second scope of the same cell adds other events on further clusters,
+   * each with the full number of trials.
    *
    * @param clusters fresh clusters, 1 or more; trials are spread over them
    * @param trials of each class of events that applies, 1 or more, on all clusters together; of the

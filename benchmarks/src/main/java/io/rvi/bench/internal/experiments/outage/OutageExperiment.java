@@ -28,6 +28,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Injects one failure after another under load, and times the stall after each. */
 public final class OutageExperiment implements Experiment {
@@ -73,6 +75,19 @@ public final class OutageExperiment implements Experiment {
           "Subset of outageEvents to run at other replica counts.",
           KeyChecks::validateList);
 
+  private static final String NOTHING = "nothing";
+  public static final Setting<List<String>> MINOR_EVENTS =
+      new Setting<>(
+          "outageMinorEvents",
+          KeyChecks.listOf(SettingType.NAME),
+          NOTHING,
+          "Further events at outageReplicas that get only five trials each, or nothing. Setting"
+              + " outageEvents drops those of a preset.",
+          KeyChecks::validateList);
+
+  /** The fewest trials that give an interval. */
+  private static final int MINOR_TRIALS = 5;
+
   /**
    * Trials of a class on one cluster before a fresh one is taken: a replica of the majority log
    * that is started again reads its whole log.
@@ -113,7 +128,8 @@ public final class OutageExperiment implements Experiment {
 
   @Override
   public List<Setting<?>> keys() {
-    return List.of(TRIALS, TRIALS_ELSEWHERE, REPLICAS, RATE, EVENTS, EVENTS_ELSEWHERE);
+    return List.of(
+        TRIALS, TRIALS_ELSEWHERE, REPLICAS, RATE, EVENTS, EVENTS_ELSEWHERE, MINOR_EVENTS);
   }
 
   @Override
@@ -140,29 +156,52 @@ public final class OutageExperiment implements Experiment {
         outageEvents("outageEventsElsewhere", experiments.outageEventsElsewhere()).stream()
             .filter(events::contains)
             .toList();
+    List<OutageEvent> minor =
+        minorEvents(config).stream().filter(event -> !events.contains(event)).toList();
     List<OutagePlan.Scope> scopes = new ArrayList<>();
     for (Grid.Point point : draft.points()) {
       boolean isMain = experiments.outageReplicas().contains(point.replicas());
       int trials = isMain ? experiments.outageTrials() : experiments.outageTrialsElsewhere();
       if (point.flush() == config.grid().mainFlush() && trials > 0) {
         Cell configured = draft.cell(point, Map.of());
-        // Trials that suffice for an interval also need a second cluster.
-        int clusters =
-            Math.max(LoadFigures.hasInterval(trials, 2) ? 2 : 1, trials / TRIALS_A_CLUSTER);
         List<OutageEvent> wanted = isMain ? events : elsewhere;
         for (Cell cell : isMain ? draft.designs(configured) : List.of(configured)) {
-          SkippedEvents.note(draft, cell, wanted);
-          if (wanted.stream().anyMatch(event -> OutageAnalysis.appliesTo(event, cell))) {
-            scopes.add(new OutagePlan.Scope(cell, clusters, trials, isMain ? null : elsewhere));
+          if (hasAny(draft, cell, wanted)) {
+            scopes.add(scope(cell, trials, isMain && minor.isEmpty() ? null : wanted));
           } else {
             draft.note(
                 cell.name() + " skips outage: none of its events applies; add one to outageEvents");
           }
         }
+        if (isMain && hasAny(draft, configured, minor)) {
+          scopes.add(scope(configured, MINOR_TRIALS, minor));
+        }
       }
     }
-    OutagePlan own = new OutagePlan(scopes, experiments.outageRatePerSecond(), events);
-    draft.trials(all -> new Plan.Trials(own, all.durability(), all.slow(), all.rate()));
+    List<OutageEvent> all = Stream.concat(events.stream(), minor.stream()).sorted().toList();
+    OutagePlan own = new OutagePlan(scopes, experiments.outageRatePerSecond(), all);
+    draft.trials(others -> new Plan.Trials(own, others.durability(), others.slow(), others.rate()));
+  }
+
+  /** Whether any of the events can happen to a cell. The user is told of those that cannot. */
+  private static boolean hasAny(PlanDraft draft, Cell cell, List<OutageEvent> events) {
+    SkippedEvents.note(draft, cell, events);
+    return events.stream().anyMatch(event -> OutageAnalysis.appliesTo(event, cell));
+  }
+
+  private static OutagePlan.Scope scope(Cell cell, int trials, @Nullable List<OutageEvent> events) {
+    // Trials that suffice for an interval also need a second cluster.
+    int clusters = Math.max(LoadFigures.hasInterval(trials, 2) ? 2 : 1, trials / TRIALS_A_CLUSTER);
+    return new OutagePlan.Scope(cell, clusters, trials, events);
+  }
+
+  private static List<OutageEvent> minorEvents(RunConfig config) {
+    List<String> names = config.value(MINOR_EVENTS);
+    boolean isOverridden =
+        config.origin(EVENTS).isUsers() && !config.origin(MINOR_EVENTS).isUsers();
+    return isOverridden || names.equals(List.of(NOTHING))
+        ? List.of()
+        : outageEvents(MINOR_EVENTS.key(), names);
   }
 
   private static List<OutageEvent> outageEvents(String key, List<String> names) {

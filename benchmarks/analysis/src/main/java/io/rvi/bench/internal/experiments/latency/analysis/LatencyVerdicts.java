@@ -13,6 +13,7 @@ import io.rvi.bench.report.internal.CellName;
 import io.rvi.bench.report.internal.Columns;
 import io.rvi.bench.report.internal.DescribedFigure;
 import io.rvi.bench.report.internal.Figures;
+import io.rvi.bench.report.internal.Measurement;
 import io.rvi.bench.report.internal.document.Section;
 import io.rvi.bench.result.FigureId;
 import io.rvi.bench.result.internal.meaning.Problem;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -44,6 +46,8 @@ public final class LatencyVerdicts {
               + " the cell is then compared with others only in pairs.",
           "Use rvi sensitivity to see how a ratio depends on other settings.");
 
+  private static final String MEANING =
+      "A latency percentile over that of another backend, or odd over even repetitions.";
   private static final String ITSELF = "itself";
   private static final String NOT_JUDGED = "not judged";
   private static final String AGAINST = ".against-";
@@ -61,7 +65,11 @@ public final class LatencyVerdicts {
       int forks,
       boolean isPaired) {
     String id() {
-      return StoredValues.VERDICT + "/" + cell + "/" + percentile + AGAINST + against;
+      return id(percentile);
+    }
+
+    String id(String of) {
+      return StoredValues.VERDICT + "/" + cell + "/" + of + AGAINST + against;
     }
 
     boolean involves(String other) {
@@ -195,12 +203,23 @@ public final class LatencyVerdicts {
 
   /** The ratios. Each inherits the marks that its two terms have in the table. */
   public List<DescribedFigure> figures(DecisionTable table) {
-    return columns(table)
-        .described(
-            ratios,
-            ratio ->
-                LatencyReporter.loads(ratio.cell(), ratio.forks())
-                    .comparing(cells(FigureId.parse(ratio.id()))));
+    List<DescribedFigure> figures =
+        new ArrayList<>(columns(table).described(ratios, LatencyVerdicts::how));
+    Set<String> ids = ratios.stream().map(Ratio::id).collect(Collectors.toSet());
+    // Programs expect the id of a p99 verdict beside each median's, with or without a value.
+    for (Ratio median : ratios) {
+      String id = median.id("p99");
+      if (ids.add(id)) {
+        Figure missing = Figure.missing("x", "a verdict needs a p99 from each repetition");
+        figures.add(how(median).statistic(Figures.cite(id, missing), MEANING));
+      }
+    }
+    return figures;
+  }
+
+  private static Measurement how(Ratio ratio) {
+    return LatencyReporter.loads(ratio.cell(), ratio.forks())
+        .comparing(cells(FigureId.parse(ratio.id())));
   }
 
   private Figure figure(Ratio ratio, DecisionTable table) {
@@ -220,9 +239,7 @@ public final class LatencyVerdicts {
     c.show("cell", Ratio::cell);
     c.show("percentile", Ratio::percentile);
     c.show("against", Ratio::against);
-    c.show("ratio", ratio -> figure(ratio, table))
-        .cite("")
-        .means("A latency percentile over that of another backend, or odd over even repetitions.");
+    c.show("ratio", ratio -> figure(ratio, table)).cite("").means(MEANING);
     c.show(
         "95 % interval", ratio -> Figures.cite(ratio.id(), figure(ratio, table)).shortInterval());
     c.show("verdict", this::verdict);

@@ -53,7 +53,7 @@ record OldLeaderClaims(Plan plan, Findings findings) {
     OutagePlan outages = plan.outages();
     return outages == null
         ? List.of()
-        : outages.cells().stream().map(OutagePlan.Scope::cell).toList();
+        : outages.cells().stream().map(OutagePlan.Scope::cell).distinct().toList();
   }
 
   private List<Affected> affectedBy(OutageEvent event) {

@@ -79,16 +79,26 @@ public final class OutageAnalysis implements ExperimentAnalysis {
           int trials =
               scope.trials() / scope.clusters()
                   + (fork < scope.trials() % scope.clusters() ? 1 : 0);
+          int firstFork = firstFork(own, scope);
           List<OutageEvent> events = new ArrayList<>();
           for (OutageEvent event : OutageEvent.values()) {
             if (has(own, scope, event)) {
-              events.addAll(Collections.nCopies(trialsOf(event, trials), event));
+              int count = firstFork == 0 ? trialsOf(event, trials) : trials;
+              events.addAll(Collections.nCopies(count, event));
             }
           }
           return fork < scope.clusters()
-              ? List.of(new Step.OutageStep(scope.cell(), fork, order.shuffled(events)))
+              ? List.of(new Step.OutageStep(scope.cell(), firstFork + fork, order.shuffled(events)))
               : List.of();
         });
+  }
+
+  /** A cell's clusters are numbered through all of its scopes. */
+  private static int firstFork(OutagePlan plan, OutagePlan.Scope scope) {
+    return plan.cells().subList(0, plan.cells().indexOf(scope)).stream()
+        .filter(earlier -> earlier.cell().equals(scope.cell()))
+        .mapToInt(OutagePlan.Scope::clusters)
+        .sum();
   }
 
   @Override

@@ -85,6 +85,7 @@ final class OutageClaims {
         ? List.of()
         : plan.outages().cells().stream()
             .map(OutagePlan.Scope::cell)
+            .distinct()
             .filter(cell -> !cell.has(Cell.Trait.FIXED_DETECTION))
             .filter(which)
             .toList();
