@@ -72,8 +72,14 @@ class RealTrialsTest {
         Cluster cluster = lab.start(CellCluster.spec(cell))) {
       Path history = directory.resolve("history");
       finding =
-          new CrashTrial(new Machines(cluster, false), cell, SHAPE, variant, history, 5)
+          new CrashTrial(
+                  new Machines(cluster, false),
+                  List.of(new CrashTrial.Subject(cell, history)),
+                  SHAPE,
+                  variant,
+                  5)
               .run()
+              .get(0)
               .finding();
     }
 

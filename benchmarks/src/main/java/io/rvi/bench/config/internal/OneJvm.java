@@ -10,7 +10,7 @@ public final class OneJvm {
           "latencyInOneJvm",
           SettingType.BOOLEAN,
           "false",
-          "Whether the latency experiment runs all nodes in the client's JVM, which warms up sooner but is not citable. Crash trials then send at most 150 appends a second. Only the default run sets it.");
+          "Whether the latency experiment runs all nodes in the client's JVM, which warms up sooner but is not citable. The replica counts then share one crash cluster, and crash trials send at most 150 appends a second. The default run and the preset brief set it.");
 
   private OneJvm() {}
 }

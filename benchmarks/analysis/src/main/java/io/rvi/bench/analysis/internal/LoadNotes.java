@@ -99,12 +99,18 @@ public final class LoadNotes {
         "A repetition starts fresh clusters that are alive together. Each load takes "
             + Loads.rounds(plan.shape())
             + " slices, in random order with the others. Crash trials use separate clusters.");
-    if (new SharedClusters(plan).mixFlushClasses()) {
+    if (new SharedClusters(plan).mixFlushClasses() && !Pairing.isInOneJvm(plan)) {
       notes.add("Each node process ran one node for every flush class.");
     }
     if (Pairing.isInOneJvm(plan)) {
       notes.add(
           "Under load, the nodes of all backends and the client shared one JVM; crash trials use processes.");
+    }
+    if (Pairing.isShortened(plan)) {
+      notes.add(
+          "Where a backend can reassign partitions, its replica counts were crashed together, as"
+              + " topics of one cluster. Raft derives its election timeout from the size of that"
+              + " cluster, which lengthens the leader stall of a narrower topic.");
     }
     if (findings.cells().stream()
         .flatMap(found -> Stream.ofNullable(found.load()))

@@ -31,6 +31,11 @@ public final class Pairing {
     return plan.load() != null && Objects.equals(plan.load().oneJvm(), true);
   }
 
+  /** Whether the plan is a preview in one JVM that saves time wherever its figures allow. */
+  public static boolean isShortened(Plan plan) {
+    return Rules.of(plan).shortensPreviews() && isInOneJvm(plan);
+  }
+
   /** Whether some repetition had a cell and another backend's counterpart in different sets. */
   public static boolean wasApart(Plan plan, Findings findings, Cell cell) {
     return plan.cells().stream()

@@ -109,4 +109,12 @@ public record Rules(int version) {
   public boolean usesStudentIntervals() {
     return version >= 9;
   }
+
+  /**
+   * Whether a preview in one JVM warms its flush classes together, shortens its baselines, and
+   * crashes its replica counts on one cluster.
+   */
+  public boolean shortensPreviews() {
+    return version >= 10;
+  }
 }

@@ -21,7 +21,9 @@ public record SharedClusters(Plan plan) {
     return new Cell(
         cell.backend(),
         1,
-        renewsNodes(cell) || sharesJvms(cell) ? Flush.NONE : cell.flush(),
+        renewsNodes(cell) || sharesJvms(cell) || Pairing.isShortened(plan)
+            ? Flush.NONE
+            : cell.flush(),
         cell.recordBytes(),
         cell.topology(),
         cell.settings(),

@@ -170,7 +170,8 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
    */
   private WarmUpLoad shapes(List<LoadTrial> primed) {
     WarmUpLoad paced = onAllTopics(LoadTrial::openLoop);
-    if (shape.saturation().isZero() || !new SharedClusters(plan).sharesJvms(widest())) {
+    boolean isOwn = Pairing.isShortened(plan) || new SharedClusters(plan).sharesJvms(widest());
+    if (shape.saturation().isZero() || !isOwn) {
       return paced;
     }
     List<WarmUpLoad> shapes = new ArrayList<>(List.of(paced));
@@ -206,8 +207,9 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
   private Cluster startCluster(Cell cell) throws StartException {
     ClusterSpec own = spec.withSettings(context.spec(cell).settings());
     Lab lab = context.lab();
-    Cluster cluster =
-        held.add(clusters.isEmpty() ? lab.start(spec) : lab.startBeside(clusters.get(0), own));
+    // Embedded nodes are in the same JVM anyway.
+    boolean isGuest = !clusters.isEmpty() && spec.topology() != Topology.EMBEDDED;
+    Cluster cluster = held.add(isGuest ? lab.startBeside(clusters.get(0), own) : lab.start(own));
     clusters.add(cluster);
     return cluster;
   }

@@ -17,6 +17,7 @@ import io.rvi.bench.internal.trial.LoadTarget;
 import io.rvi.bench.internal.trial.MemoryBudget;
 import io.rvi.bench.internal.trial.PairedGroup;
 import io.rvi.bench.internal.trial.SlicedBaseline;
+import io.rvi.bench.internal.trial.Slicing;
 import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.Topology;
@@ -80,8 +81,13 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
   /** None for several partitions or clients: the baseline replicates one log for one sender. */
   private List<SlicedBaseline> baselines(long seed) {
     return Pairing.applies(plan) && Layouts.isSingle(plan.shape())
-        ? BaselineTarget.under(step.cells(), plan.shape(), seed)
+        ? BaselineTarget.under(step.cells(), baselineShape(), seed)
         : List.of();
+  }
+
+  /** A preview reports only the medians of its baselines, which need far fewer appends. */
+  private Shape baselineShape() {
+    return Pairing.isShortened(plan) ? Slicing.forMedians(plan.shape()) : plan.shape();
   }
 
   /** The memory of each set that {@link #run} would like to keep alive together. */

@@ -13,22 +13,26 @@ import io.rvi.bench.lab.Cluster;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
-/** One repetition of a cell: crashes and then disk losses, on a fresh cluster. */
+/** One repetition of cells that share a crash cluster: crashes, and then disk losses. */
 final class CellTrial {
   private final TrialContext context;
   private final Shape shape;
-  private final Step.CellStep step;
+  private final List<Cell> cells;
+  private final int fork;
+  private final Map<Cell, LossFinding> losses = new HashMap<>();
 
-  private @Nullable LossFinding loss;
-
-  CellTrial(TrialContext context, Shape shape, Step.CellStep step) {
+  /** The narrowest of the cells comes first. */
+  CellTrial(TrialContext context, Shape shape, List<Cell> cells, int fork) {
     this.context = context;
     this.shape = shape;
-    this.step = step;
+    this.cells = List.copyOf(cells);
+    this.fork = fork;
   }
 
   /** Disk losses start from the smallest acknowledging set, which only the protocol tells. */
@@ -38,36 +42,45 @@ final class CellTrial {
         && !cell.has(Cell.Trait.NO_OFFLINE_READING);
   }
 
-  /** Runs the trial, unless a load in the same step has just failed, and records the finding. */
-  CellFinding run() throws InterruptedException {
+  /** Runs the trial, unless a load in the same step has just failed, and records the findings. */
+  List<CellFinding> run() throws InterruptedException {
     List<CellFinding> earlier = context.found().cells;
     boolean loadFailed = Loads.hasLoad(shape) && earlier.get(earlier.size() - 1).failure() != null;
-    CrashSeries crashes = new CrashSeries(context, shape, step, false);
-    String failure =
-        step.cell().crashes() && !loadFailed
-            ? StepWork.failure(
-                () -> crashes.run(context.spec(step.cell()).startingOften(), this::loseDisks))
-            : null;
-    CellFinding found =
-        new CellFinding(step.name(), step.fork(), null, crashes.finding(), loss, failure);
-    context.found().add(found);
-    return found;
+    boolean runs = cells.get(0).crashes() && !loadFailed;
+    CrashSeries crashes = new CrashSeries(context, shape, cells, fork, false);
+    String common =
+        runs ? StepWork.failure(() -> crashes.run(spec -> spec, this::loseDisks)) : null;
+    List<CellFinding> all = new ArrayList<>();
+    for (Cell cell : cells) {
+      String failure =
+          runs && common == null ? StepWork.failure(() -> loseDisksUnlessDone(cell)) : common;
+      all.add(
+          new CellFinding(
+              cell.name(), fork, null, crashes.finding(cell), losses.get(cell), failure));
+    }
+    all.forEach(context.found()::add);
+    return all;
   }
 
-  private void loseDisks(Cluster cluster)
+  /** Disk losses destroy a cluster, so only the widest cell can use that of the crashes. */
+  private void loseDisksUnlessDone(Cell cell)
       throws StartException, TrialException, IOException, InterruptedException {
-    if (triesLosses(shape, step.cell())) {
-      Path directory =
-          Objects.requireNonNull(context.raw().file(step, "loss-appends.history").getParent());
-      loss =
-          new LossTrial(
-                  cluster,
-                  step.cell(),
-                  shape,
-                  Variants.loss(step.fork()),
-                  directory,
-                  context.seed())
-              .run();
+    if (triesLosses(shape, cell) && !losses.containsKey(cell)) {
+      try (Cluster cluster = context.lab().start(context.spec(cell).startingOften())) {
+        loseDisks(cell, cluster);
+      }
+    }
+  }
+
+  private void loseDisks(Cell cell, Cluster cluster)
+      throws StartException, TrialException, IOException, InterruptedException {
+    if (triesLosses(shape, cell)) {
+      Path history = context.raw().file(new Step.CellStep(cell, fork), "loss-appends.history");
+      Path directory = Objects.requireNonNull(history.getParent());
+      losses.put(
+          cell,
+          new LossTrial(cluster, cell, shape, Variants.loss(fork), directory, context.seed())
+              .run());
     }
   }
 }

@@ -3,11 +3,10 @@ package io.rvi.bench.internal.experiments.tolerance;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
-import io.rvi.bench.experiment.Step;
 import io.rvi.bench.internal.experiments.tolerance.analysis.Colocation;
 import io.rvi.bench.internal.trial.StepWork;
 import io.rvi.bench.internal.trial.TrialContext;
-import io.rvi.bench.lab.ClusterSpec;
+import java.util.List;
 
 /** A crash trial on a fresh cluster in which each kill takes a ZooKeeper server too. */
 final class ColocatedTrial {
@@ -25,16 +24,15 @@ final class ColocatedTrial {
   Colocation.Finding run() throws InterruptedException {
     Cell cell = trial.cell();
     int servers = Colocation.servers(cell.replicas());
-    ClusterSpec spec = context.spec(cell).startingOften();
-    CrashSeries crashes =
-        new CrashSeries(context, shape, new Step.CellStep(cell, trial.fork()), true);
+    CrashSeries crashes = new CrashSeries(context, shape, List.of(cell), trial.fork(), true);
     String failure =
         StepWork.failure(
             () ->
                 crashes.run(
-                    spec.withServices(spec.services().withServers(servers)), cluster -> {}));
+                    spec -> spec.withServices(spec.services().withServers(servers)),
+                    (own, cluster) -> {}));
     Colocation.Finding found =
-        new Colocation.Finding(cell.name(), trial.fork(), servers, crashes.finding(), failure);
+        new Colocation.Finding(cell.name(), trial.fork(), servers, crashes.finding(cell), failure);
     context.store(trial, found);
     return found;
   }

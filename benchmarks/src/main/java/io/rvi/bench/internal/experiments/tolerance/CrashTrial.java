@@ -1,6 +1,7 @@
 package io.rvi.bench.internal.experiments.tolerance;
 
 import io.rvi.api.LogClient;
+import io.rvi.api.NodeId;
 import io.rvi.bench.experiment.AckAudit;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CrashFinding;
@@ -8,82 +9,165 @@ import io.rvi.bench.experiment.CrashVariant;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.TrialException;
 import io.rvi.bench.internal.trial.LoadedCluster;
+import io.rvi.bench.internal.trial.OpenResources;
+import io.rvi.bench.internal.trial.Topics;
 import io.rvi.bench.internal.trial.audit.CheckedLoad;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.load.OpenLoopPlan;
 import io.rvi.bench.load.OperationLog;
 import io.rvi.spi.StartException;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 
 /**
  * Kills replicas under load, in turn or at once, and checks after each kill whether writes resume.
- * Then restarts all of them and reads the whole log back.
+ * Then restarts all of them and reads every log back.
+ *
+ * <p>Several cells can share a trial that kills the leader first. Each gets a topic on the first
+ * nodes of the widest, so that all have the same leader.
+ *
+ * @param subjects the narrowest first; the widest has a replica on every machine
  */
 public record CrashTrial(
-    Machines machines, Cell cell, Shape shape, CrashVariant variant, Path historyFile, long seed) {
+    Machines machines, List<Subject> subjects, Shape shape, CrashVariant variant, long seed) {
   private static final String TOPIC = "crash";
 
   /** The trial stops the load itself; this bounds one that went wrong. */
   private static final Duration LOAD_MAX = Duration.ofMinutes(20);
 
-  /** What the trial showed, and the load that it was computed from. */
+  /** A cell, and the file for the history of its topic. */
+  public record Subject(Cell cell, Path historyFile) {}
+
+  /** What the trial showed of one cell, and the load that it was computed from. */
   public record Result(CrashFinding finding, LoadedCluster.Ended load) {}
 
-  /** Runs it on a cluster whose nodes are all up. They are all up again afterwards. */
-  public Result run() throws TrialException, InterruptedException, StartException, IOException {
-    return run(shape.ratePerSecond());
+  public CrashTrial {
+    subjects = List.copyOf(subjects);
+    if (subjects.size() != 1 && variant != CrashVariant.IN_TURN_LEADER_FIRST) {
+      throw new IllegalArgumentException(subjects.size() + " cells cannot share " + variant);
+    }
   }
 
-  Result run(double ratePerSecond)
+  /**
+   * Runs it on a cluster whose nodes are all up. They are all up again afterwards.
+   *
+   * @return one result for each subject
+   */
+  public List<Result> run()
       throws TrialException, InterruptedException, StartException, IOException {
-    Cluster cluster = machines.cluster();
-    long fittingS = (long) (OpenLoopPlan.OPERATIONS_MAX / 2.0 / ratePerSecond);
-    CheckedLoad.Schedule load =
-        new CheckedLoad.Schedule(
-            ratePerSecond, Duration.ofSeconds(Math.min(LOAD_MAX.toSeconds(), fittingS)));
-    try (LogClient client = cluster.connect("crash", Map.of());
-        LoadedCluster loaded = new LoadedCluster(cluster, client, cell, TOPIC, load, historyFile)) {
-      CrashedCluster scene = new CrashedCluster(machines, loaded, cell, shape, TOPIC, seed);
-      FollowerCrash follower = new FollowerCrash(scene);
-      KillSequence sequence = new KillSequence(scene, variant == CrashVariant.IN_TURN_LEADER_FIRST);
+    OpenResources held = new OpenResources();
+    try (Closeable unused = held::close) {
+      LogClient admin = held.add(machines.cluster().connect("topics", Map.of()));
+      CrashedCluster scene = new CrashedCluster(machines, startLoads(admin, held), seed);
+      FollowerCrash follower = new FollowerCrash(scene, variant);
+      List<CrashedTopic> whole = follower.run();
+      KillSequence sequence =
+          new KillSequence(scene, whole, variant == CrashVariant.IN_TURN_LEADER_FIRST);
       SimultaneousKills crowds =
           new SimultaneousKills(scene, variant == CrashVariant.AT_ONCE_WITH_LEADER);
-      boolean timesFollower = !machines.hostZooKeeper() && FollowerCrash.precedes(variant, cell);
       if (Variants.atOnce(variant)) {
         crowds.run();
-      } else if (!timesFollower || follower.run()) {
+      } else {
+        // The first kill times the leader stall of every topic.
+        for (CrashedTopic topic : subjects.size() > 1 ? whole : List.<CrashedTopic>of()) {
+          Topics.spreadLeaders(machines.cluster(), admin, topic.name);
+        }
         sequence.run();
       }
-      long restartNs = scene.nowNs();
-      scene.restart();
+      List<Result> results = new ArrayList<>();
+      for (Restart restart : restart(scene)) {
+        CrashedTopic topic = restart.topic();
+        LoadedCluster.Ended ended = topic.loaded.end();
+        requireRead(ended.audit());
+        OperationLog operations = ended.load().operations();
+        CrashFinding finding =
+            new CrashFinding(
+                sequence.findings(topic, operations, restart.atNs()),
+                ended.audit(),
+                ended.load().counts(),
+                restart.tookMs(),
+                variant,
+                seed,
+                crowds.findings(operations),
+                sequence.refusal(topic),
+                follower.finding(topic, operations),
+                shape.ratePerSecond(),
+                scene.undecided(),
+                null);
+        results.add(new Result(finding, ended));
+      }
+      return results;
+    }
+  }
+
+  /** Each topic has a client of its own, so that one whose writes stop holds up no other. */
+  private List<CrashedTopic> startLoads(LogClient admin, OpenResources held)
+      throws TrialException, InterruptedException, StartException, IOException {
+    Cluster cluster = machines.cluster();
+    List<NodeId> nodes = createTopics(admin);
+    long fittingS = (long) (OpenLoopPlan.OPERATIONS_MAX / 2.0 / shape.ratePerSecond());
+    CheckedLoad.Schedule load =
+        new CheckedLoad.Schedule(
+            shape.ratePerSecond(), Duration.ofSeconds(Math.min(LOAD_MAX.toSeconds(), fittingS)));
+    List<CrashedTopic> topics = new ArrayList<>();
+    for (Subject subject : subjects) {
+      Cell cell = subject.cell();
+      String name = topic(cell);
+      LogClient client = topics.isEmpty() ? admin : held.add(cluster.connect(name, Map.of()));
+      LoadedCluster loaded =
+          held.add(new LoadedCluster(cluster, client, cell, name, load, subject.historyFile()));
+      topics.add(
+          new CrashedTopic(
+              cell, name, nodes.subList(0, cell.replicas()), loaded, shape.resumeMax()));
+    }
+    return topics;
+  }
+
+  /** Returns the nodes in the order in which topics use them. */
+  private List<NodeId> createTopics(LogClient admin) throws TrialException, InterruptedException {
+    Cluster cluster = machines.cluster();
+    Topics.create(admin, TOPIC, cluster.nodes().size());
+    if (subjects.size() == 1) {
+      return cluster.nodes();
+    }
+    List<NodeId> nodes = Topics.placement(admin, TOPIC);
+    for (Subject subject : subjects.subList(0, subjects.size() - 1)) {
+      Cell cell = subject.cell();
+      Topics.createOn(cluster, admin, topic(cell), nodes.subList(0, cell.replicas()));
+    }
+    Topics.spreadLeaders(cluster, admin, TOPIC);
+    return nodes;
+  }
+
+  private String topic(Cell cell) {
+    return cell.replicas() == machines.cluster().nodes().size()
+        ? TOPIC
+        : TOPIC + "-" + cell.replicas();
+  }
+
+  /** When the nodes were restarted, on a topic's clock, and how long its writes took to resume. */
+  private record Restart(CrashedTopic topic, long atNs, long tookMs) {}
+
+  private static List<Restart> restart(CrashedCluster scene)
+      throws TrialException, InterruptedException, StartException {
+    List<Long> times = scene.topics.stream().map(CrashedTopic::nowNs).toList();
+    scene.restart();
+    List<Restart> restarts = new ArrayList<>();
+    for (CrashedTopic topic : scene.topics) {
+      long atNs = times.get(restarts.size());
       // An overloaded cluster may not catch up before its load stops.
       if (scene.undecided() == null) {
         LoadedCluster.awaitAck(
-            loaded.loop(), restartNs, "writes did not resume after all replicas were restarted");
+            topic.loaded.loop(), atNs, "writes did not resume after all replicas were restarted");
       }
-      long restartedMs = (scene.nowNs() - restartNs) / 1_000_000;
-      LoadedCluster.Ended ended = loaded.end();
-      requireRead(ended.audit());
-      OperationLog operations = ended.load().operations();
-      return new Result(
-          new CrashFinding(
-              sequence.findings(operations, restartNs),
-              ended.audit(),
-              ended.load().counts(),
-              restartedMs,
-              variant,
-              seed,
-              crowds.findings(operations),
-              sequence.refusal(),
-              follower.finding(operations),
-              ratePerSecond,
-              scene.undecided(),
-              null),
-          ended);
+      restarts.add(new Restart(topic, atNs, (topic.nowNs() - atNs) / 1_000_000));
     }
+    return restarts;
   }
 
   /** A read that timed out shows neither that records are lost nor that they are safe. */

@@ -1,35 +1,34 @@
 package io.rvi.bench.internal.experiments.tolerance;
 
 import io.rvi.api.NodeId;
-import io.rvi.api.TopicDescription;
-import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.experiment.CrashFinding;
 import io.rvi.bench.experiment.DecisionTable.Tolerance;
-import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.TrialException;
+import io.rvi.bench.internal.experiments.tolerance.CrashedTopic.Crash;
 import io.rvi.bench.internal.trial.BoundedWait;
 import io.rvi.bench.internal.trial.LoadedCluster;
 import io.rvi.bench.internal.trial.recovery.Recovery;
 import io.rvi.bench.internal.trial.recovery.RecoveryWatch;
-import io.rvi.bench.internal.trial.recovery.StopTheory;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.fault.Health;
 import io.rvi.bench.lab.internal.fleet.Fleet;
-import io.rvi.bench.load.OpenLoop;
-import io.rvi.bench.load.OperationLog;
-import io.rvi.bench.load.Outage;
 import io.rvi.spi.StartException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A loaded cluster whose replicas are killed. It knows which are down, and whether the trial can
- * still decide anything.
+ * A cluster whose nodes are killed while its topics are under load. It knows which nodes are down,
+ * and whether the trial can still decide anything.
  */
 final class CrashedCluster {
   /** How long a cluster may take to keep up. Cold JVMs on an idle machine need a few seconds. */
@@ -41,96 +40,53 @@ final class CrashedCluster {
   private static final Duration SETTLE = Duration.ofMillis(300);
 
   final Machines machines;
-  final LoadedCluster loaded;
-  final Cell cell;
-  final String topic;
-  final Random random;
 
-  private final RecoveryWatch watch;
+  /** The narrowest first. Each topic's replicas include those of the topic before it. */
+  final List<CrashedTopic> topics;
+
+  final Random random;
   private final List<NodeId> down = new ArrayList<>();
   private @Nullable String undecided;
 
-  /** A kill, and what followed; {@code recovery} is null if nobody waited for one. */
-  record Crash(List<NodeId> nodes, int down, long atNs, @Nullable Recovery recovery, String proof) {
-    boolean resumed() {
-      return recovery == Recovery.RESUMED;
-    }
-
-    /** The finding of a single kill, whose outage is watched until {@code untilNs}. */
-    CrashFinding.Kill asKill(boolean ofLeader, OperationLog operations, long untilNs) {
-      boolean isKnown = resumed() || recovery == Recovery.STOPPED;
-      return new CrashFinding.Kill(
-          nodes.get(0),
-          ofLeader,
-          down,
-          atNs / 1_000_000,
-          isKnown ? resumed() : null,
-          outageNs(operations, untilNs),
-          proof);
-    }
-
-    /** The longest gap between two acknowledgements; null unless writes resumed. */
-    @Nullable Long outageNs(OperationLog operations, long untilNs) {
-      return Outage.after(operations, atNs, untilNs)
-          .filter(unused -> resumed())
-          // Without a stall, the open gap after the last acknowledgement can be the longest.
-          .flatMap(
-              gap -> gap.ended() ? Optional.of(gap) : Outage.after(operations, atNs, gap.fromNs()))
-          .filter(Outage::ended)
-          .map(Outage::lengthNs)
-          .orElse(null);
-    }
-  }
-
-  CrashedCluster(
-      Machines machines, LoadedCluster loaded, Cell cell, Shape shape, String topic, long seed) {
+  CrashedCluster(Machines machines, List<CrashedTopic> topics, long seed) {
     this.machines = machines;
-    this.loaded = loaded;
-    this.cell = cell;
-    this.topic = topic;
+    this.topics = List.copyOf(topics);
     this.random = new Random(seed);
-    this.watch = new RecoveryWatch(loaded.cluster(), topic, shape.resumeMax());
   }
 
   Cluster cluster() {
-    return loaded.cluster();
+    return machines.cluster();
   }
 
-  long nowNs() {
-    return loaded.loop().elapsedNs();
+  /** A topic's running replicas, in the order of their ids. */
+  List<NodeId> alive(CrashedTopic topic) {
+    return topic.replicas.stream().filter(node -> !down.contains(node)).toList();
   }
 
-  /** The running replicas, in the order of their ids. */
-  List<NodeId> alive() {
-    return cluster().nodes().stream().filter(node -> !down.contains(node)).toList();
-  }
-
-  /** Why the trial cannot give a count; null while it can. */
+  /** Why the trial cannot give any count; null while it can. */
   @Nullable String undecided() {
     return undecided;
   }
 
   /**
-   * Waits until the running replicas are in sync and keep up with the load. Theory says nothing
-   * about a crash in any other state: a replica that is out of sync has already failed.
+   * Waits until the running replicas of some topics are in sync and keep up with the load, all at
+   * the same time. Theory says nothing about a crash in any other state: a replica that is out of
+   * sync has already failed.
    *
-   * @return the leader; empty if that state was not reached, which leaves the trial undecided
+   * @return their leaders; empty if that state was not reached, which leaves the trial undecided
    */
-  Optional<NodeId> awaitReady() throws InterruptedException {
-    long endNs = nowNs() + KEEP_UP_MAX.toNanos();
-    while (BoundedWait.until(loaded::keepsUp, Duration.ofNanos(endNs - nowNs()))
-        && nowNs() < endNs) {
-      Optional<NodeId> leader =
-          cluster()
-              .describe(topic)
-              .map(described -> described.partitions().get(LoadedCluster.PARTITION))
-              .filter(partition -> partition.inSync().containsAll(alive()))
-              // A majority protocol lists a voter that has not yet opened its replica.
-              .filter(partition -> partition.replicaStates().size() == alive().size())
-              .flatMap(TopicDescription.Partition::leader)
-              .filter(alive()::contains);
-      if (leader.isPresent() && loaded.keepsUp()) {
-        return leader;
+  Optional<Map<CrashedTopic, NodeId>> awaitReady(List<CrashedTopic> some)
+      throws InterruptedException {
+    BooleanSupplier allKeepUp = () -> some.stream().allMatch(topic -> topic.loaded.keepsUp());
+    long endNs = System.nanoTime() + KEEP_UP_MAX.toNanos();
+    while (BoundedWait.until(allKeepUp, Duration.ofNanos(endNs - System.nanoTime()))
+        && System.nanoTime() - endNs < 0) {
+      Map<CrashedTopic, NodeId> leaders = new HashMap<>();
+      for (CrashedTopic topic : some) {
+        topic.leaderIfReady(alive(topic)).ifPresent(leader -> leaders.put(topic, leader));
+      }
+      if (leaders.size() == some.size() && allKeepUp.getAsBoolean()) {
+        return Optional.of(leaders);
       }
       Thread.sleep(BETWEEN_DESCRIPTIONS.toMillis());
     }
@@ -140,53 +96,79 @@ final class CrashedCluster {
     return Optional.empty();
   }
 
-  /** Kills replicas at once, and waits for evidence on whether writes resume. */
-  Crash killAndWatch(List<NodeId> nodes) throws TrialException, InterruptedException {
-    Crash crash = kill(nodes);
-    OpenLoop loop = loaded.loop();
-    // A replica that was killed may have acknowledged an append sent before this.
-    long downNs = nowNs();
-    int theory = machines.theory(cell);
-    boolean isStopPredicted = theory != Tolerance.NO_THEORY && down.size() > theory;
-    Recovery recovery =
-        watch.await(
-            () -> loop.committedSince(downNs), StopTheory.predicted(isStopPredicted), Set.of());
-    loaded.requireRunning();
-    if (recovery == Recovery.UNDECIDED) {
-      undecided = RecoveryWatch.TOO_SLOW;
-    } else if (recovery == Recovery.RESUMED) {
+  /**
+   * Kills nodes at once, and waits for evidence on whether the watched topics resume their writes.
+   *
+   * @return the crash of each topic that had a replica on one of the nodes
+   */
+  Map<CrashedTopic, Crash> kill(List<NodeId> nodes, Collection<CrashedTopic> watched)
+      throws TrialException, InterruptedException {
+    Map<CrashedTopic, Crash> crashes = kill(nodes);
+    // Watching for a stop takes CPU time, so the recoveries that are timed come first.
+    for (CrashedTopic topic :
+        watched.stream().sorted(Comparator.comparing(this::isStopPredicted)).toList()) {
+      Crash crash = crashes.get(topic);
+      if (crash != null && undecided == null) {
+        Crash seen = topic.watch(crash, isStopPredicted(topic));
+        crashes.put(topic, seen);
+        if (seen.recovery() == Recovery.UNDECIDED) {
+          undecided = RecoveryWatch.TOO_SLOW;
+        }
+      }
+    }
+    if (crashes.values().stream().anyMatch(Crash::resumed)) {
       Thread.sleep(SETTLE.toMillis());
     }
-    return new Crash(nodes, crash.down(), crash.atNs(), recovery, crash.proof());
+    return crashes;
   }
 
-  /** Kills replicas at once. */
-  Crash kill(List<NodeId> nodes) throws TrialException {
-    long atNs = nowNs();
-    loaded.faultBegins();
+  private Map<CrashedTopic, Crash> kill(List<NodeId> nodes) throws TrialException {
+    Map<CrashedTopic, Long> times = new LinkedHashMap<>();
+    for (CrashedTopic topic : topics) {
+      if (!Collections.disjoint(topic.replicas, nodes)) {
+        times.put(topic, topic.nowNs());
+        topic.loaded.faultBegins();
+      }
+    }
     down.addAll(nodes);
-    return new Crash(nodes, down.size(), atNs, null, machines.kill(nodes));
+    String proof = machines.kill(nodes);
+    Map<CrashedTopic, Crash> crashes = new LinkedHashMap<>();
+    times.forEach(
+        (topic, atNs) -> crashes.put(topic, new Crash(nodes, down(topic), atNs, null, proof)));
+    return crashes;
   }
 
-  /** Restarts every replica that is down. */
+  private int down(CrashedTopic topic) {
+    return topic.replicas.size() - alive(topic).size();
+  }
+
+  private boolean isStopPredicted(CrashedTopic topic) {
+    int theory = machines.theory(topic.cell);
+    return theory != Tolerance.NO_THEORY && down(topic) > theory;
+  }
+
+  /** Restarts every node that is down. */
   void restart() throws StartException, InterruptedException {
     machines.restart(List.copyOf(down));
     down.clear();
   }
 
-  /** Restarts every replica that is down. Unless all catch up, the trial is undecided. */
+  /** Restarts every node that is down. Unless all replicas catch up, the trial is undecided. */
   boolean heal() throws StartException, InterruptedException {
     restart();
-    new Health(cluster(), topic)
-        .await(LoadedCluster.LEVEL_MAX)
+    topics.stream()
+        .map(topic -> new Health(cluster(), topic.name).await(LoadedCluster.LEVEL_MAX))
+        .filter(Optional::isPresent)
+        .findFirst()
+        .flatMap(why -> why)
         .ifPresent(
             why -> undecided = "replicas did not catch up after a restart: " + Fleet.redact(why));
     return undecided == null;
   }
 
-  /** The running replicas other than the leader. */
-  List<NodeId> followers(NodeId leader) {
-    return alive().stream().filter(node -> !node.equals(leader)).toList();
+  /** A topic's running replicas other than its leader. */
+  List<NodeId> followers(CrashedTopic topic, @Nullable NodeId leader) {
+    return alive(topic).stream().filter(node -> !node.equals(leader)).toList();
   }
 
   NodeId pick(List<NodeId> nodes) {

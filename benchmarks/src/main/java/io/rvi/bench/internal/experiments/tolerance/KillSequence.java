@@ -10,12 +10,14 @@ import io.rvi.bench.check.HistoryClock;
 import io.rvi.bench.check.RecordedProducer;
 import io.rvi.bench.experiment.CrashFinding;
 import io.rvi.bench.experiment.TrialException;
+import io.rvi.bench.internal.experiments.tolerance.CrashedTopic.Crash;
 import io.rvi.bench.internal.trial.recovery.Recovery;
 import io.rvi.bench.load.OperationLog;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.StartException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,6 +32,9 @@ import org.jspecify.annotations.Nullable;
  * Kills every replica, one after the other, and sees after each whether writes resume. Once they
  * have stopped they cannot resume by further kills, nor after the last replica's: these kills are
  * made, but nothing is asked after them.
+ *
+ * <p>The replicas of the narrowest topic die first. They are replicas of all wider topics too, so
+ * one sequence gives the count of every topic.
  */
 final class KillSequence {
   /** For the answer that a client gets where writes have stopped. */
@@ -44,44 +49,67 @@ final class KillSequence {
   private static final int READ_BYTES = 1 << 16;
 
   private final CrashedCluster scene;
+  private final List<CrashedTopic> topics;
   private final boolean leaderFirst;
   private final List<PendingKill> kills = new ArrayList<>();
-  private CrashFinding.@Nullable Refusal refusal;
+  private final Map<CrashedTopic, CrashFinding.@Nullable Refusal> refusals = new HashMap<>();
 
-  KillSequence(CrashedCluster scene, boolean leaderFirst) {
+  /** The topics whose writes have resumed after every kill so far. */
+  private final List<CrashedTopic> writing;
+
+  /** {@code topics} are those of the scene that still need a count, the narrowest first. */
+  KillSequence(CrashedCluster scene, List<CrashedTopic> topics, boolean leaderFirst) {
     this.scene = scene;
+    this.topics = List.copyOf(topics);
     this.leaderFirst = leaderFirst;
+    this.writing = new ArrayList<>(topics);
   }
 
   void run() throws TrialException, InterruptedException, StartException {
-    boolean isWriting = true;
-    while (isWriting && scene.alive().size() > 1) {
-      Optional<NodeId> leader = scene.awaitReady();
-      if (leader.isEmpty()) {
-        return;
+    for (CrashedTopic narrowest : topics) {
+      while (scene.undecided() == null && !scene.alive(narrowest).isEmpty()) {
+        killOneOf(narrowest);
       }
-      NodeId victim = victim(leader.get());
-      CrashedCluster.Crash crash = scene.killAndWatch(List.of(victim));
-      kills.add(new PendingKill(crash, victim.equals(leader.get())));
-      if (crash.recovery() == Recovery.STOPPED && !leaderFirst) {
-        refusal = askWhatIsRefused(crash.down());
-      }
-      isWriting = crash.resumed();
-    }
-    // A single replica needs acknowledged records at risk too.
-    if (kills.isEmpty() && scene.awaitReady().isEmpty()) {
-      return;
-    }
-    while (scene.undecided() == null && !scene.alive().isEmpty()) {
-      kills.add(new PendingKill(scene.kill(List.of(scene.pick(scene.alive()))), isWriting));
     }
   }
 
-  private NodeId victim(NodeId leader) {
-    if (!leaderFirst) {
-      return scene.pick(scene.followers(leader));
+  private void killOneOf(CrashedTopic narrowest)
+      throws TrialException, InterruptedException, StartException {
+    List<CrashedTopic> watched =
+        writing.stream().filter(topic -> scene.alive(topic).size() > 1).toList();
+    // A single replica needs acknowledged records at risk too.
+    Optional<Map<CrashedTopic, NodeId>> ready =
+        scene.awaitReady(kills.isEmpty() ? writing : watched);
+    if (ready.isEmpty()) {
+      return;
     }
-    return kills.isEmpty() ? leader : scene.pick(scene.alive());
+    Map<CrashedTopic, NodeId> leaders = ready.get();
+    NodeId victim = victim(narrowest, leaders.get(narrowest));
+    Map<CrashedTopic, Crash> crashes = scene.kill(List.of(victim), watched);
+    crashes.keySet().retainAll(topics);
+    for (Map.Entry<CrashedTopic, Crash> hit : crashes.entrySet()) {
+      CrashedTopic topic = hit.getKey();
+      Crash crash = hit.getValue();
+      // The last replica of a topic that still writes is its leader.
+      boolean ofLeader =
+          watched.contains(topic) ? victim.equals(leaders.get(topic)) : writing.contains(topic);
+      kills.add(new PendingKill(topic, crash, ofLeader));
+      if (crash.recovery() == Recovery.STOPPED && !leaderFirst) {
+        refusals.put(topic, askWhatIsRefused(topic, crash.down()));
+      }
+      if (!crash.resumed()) {
+        writing.remove(topic);
+      }
+    }
+  }
+
+  /** The leader is null if the topic has stopped or has only one replica left. */
+  private NodeId victim(CrashedTopic topic, @Nullable NodeId leader) {
+    if (leader != null && leaderFirst && kills.isEmpty()) {
+      return leader;
+    }
+    boolean sparesLeader = !leaderFirst && scene.alive(topic).size() > 1;
+    return scene.pick(sparesLeader ? scene.followers(topic, leader) : scene.alive(topic));
   }
 
   /**
@@ -89,7 +117,7 @@ final class KillSequence {
    * min.insync.replicas the leader is expected to respond, so a timeout shows nothing, and the
    * result is null if there is no other.
    */
-  private CrashFinding.@Nullable Refusal askWhatIsRefused(int down)
+  private CrashFinding.@Nullable Refusal askWhatIsRefused(CrashedTopic topic, int down)
       throws InterruptedException, StartException {
     try (LogClient client =
         scene
@@ -97,13 +125,13 @@ final class KillSequence {
             .connect(
                 "refused",
                 Map.of(CommonSettings.REQUEST_DEADLINE.key(), REFUSAL_MAX.toMillis() + "ms"))) {
-      ReplicatedLog log = client.open(scene.topic, 0);
+      ReplicatedLog log = client.open(topic.name, 0);
       // An append that times out may still commit later, so the history has to know it.
-      try (RecordedProducer probe = scene.loaded.probe(log, scene.cell.recordBytes())) {
+      try (RecordedProducer probe = topic.loaded.probe(log, topic.cell.recordBytes())) {
         for (int attempt = 0; attempt < REFUSAL_ATTEMPTS; attempt++) {
           Answer append = answer(probe.append(HistoryClock.nowNs()));
           Answer read = answer(log.read(0, READ_BYTES, Consistency.COMMITTED));
-          if (scene.cell.minInSync() == 1 || !(append.isTimeout() || read.isTimeout())) {
+          if (topic.cell.minInSync() == 1 || !(append.isTimeout() || read.isTimeout())) {
             return new CrashFinding.Refusal(down, append.code(), read.code());
           }
         }
@@ -128,19 +156,20 @@ final class KillSequence {
     }
   }
 
-  CrashFinding.@Nullable Refusal refusal() {
-    return refusal;
+  CrashFinding.@Nullable Refusal refusal(CrashedTopic topic) {
+    return refusals.get(topic);
   }
 
-  List<CrashFinding.Kill> findings(OperationLog operations, long restartNs) {
+  List<CrashFinding.Kill> findings(CrashedTopic topic, OperationLog operations, long restartNs) {
+    List<PendingKill> own = kills.stream().filter(kill -> kill.topic().equals(topic)).toList();
     List<CrashFinding.Kill> findings = new ArrayList<>();
-    for (int i = 0; i < kills.size(); i++) {
-      PendingKill kill = kills.get(i);
-      long untilNs = i + 1 < kills.size() ? kills.get(i + 1).crash().atNs() : restartNs;
+    for (int i = 0; i < own.size(); i++) {
+      PendingKill kill = own.get(i);
+      long untilNs = i + 1 < own.size() ? own.get(i + 1).crash().atNs() : restartNs;
       findings.add(kill.crash().asKill(kill.leader(), operations, untilNs));
     }
     return findings;
   }
 
-  private record PendingKill(CrashedCluster.Crash crash, boolean leader) {}
+  private record PendingKill(CrashedTopic topic, Crash crash, boolean leader) {}
 }

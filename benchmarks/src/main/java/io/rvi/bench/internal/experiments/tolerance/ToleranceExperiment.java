@@ -23,6 +23,7 @@ import io.rvi.bench.internal.engine.Trial;
 import io.rvi.bench.internal.experiments.tolerance.analysis.Colocation;
 import io.rvi.bench.internal.experiments.tolerance.analysis.ToleranceAnalysis;
 import io.rvi.bench.internal.trial.Estimates;
+import io.rvi.bench.report.internal.document.Sentence;
 import io.rvi.spi.Feature;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingType;
@@ -223,20 +224,39 @@ public final class ToleranceExperiment implements Experiment {
         Loads.withRate(
             Repetitions.of(plan).shape(planned),
             crashRate(plan.shape().ratePerSecond(), Pairing.isInOneJvm(plan)));
-    Cell cell = own.cell();
-    double seconds =
-        Estimates.start(cell, 1)
-            + 2 * Estimates.READ_BACK_S
-            + crash(shape, cell, Predictions.tolerance(cell).writesResume())
-            + (FollowerCrash.precedes(Variants.crash(own.fork(), cell), cell)
-                ? 2 * KILL_S + Estimates.restart(cell)
-                : 0)
-            + (CellTrial.triesLosses(shape, cell) ? loss(shape, cell, own.fork()) : 0);
+    List<Cell> cells = SharedCrashes.of(plan, own);
+    Cell widest = cells.get(cells.size() - 1);
+    // The plan lists a step for each cell, but those of narrower cells are part of the widest's.
+    if (!widest.equals(own.cell())) {
+      return Optional.empty();
+    }
+    String counts = Sentence.names(cells.stream().map(cell -> Integer.toString(cell.replicas())));
     return Optional.of(
         new Task(
-            "",
-            cell.crashes() ? seconds : 0,
-            trial -> TrialLines.of(new CellTrial(trial, shape, own).run())));
+            cells.size() == 1 ? "" : "with topics of " + counts + " replicas",
+            widest.crashes() ? seconds(shape, cells, own.fork()) : 0,
+            trial -> TrialLines.of(new CellTrial(trial, shape, cells, own.fork()).run())));
+  }
+
+  private static double seconds(Shape shape, List<Cell> cells, int fork) {
+    Cell widest = cells.get(cells.size() - 1);
+    double seconds =
+        Estimates.start(widest, 1)
+            + 2 * Estimates.READ_BACK_S
+            + crash(shape, widest, Predictions.tolerance(widest).writesResume())
+            + (FollowerCrash.precedes(Variants.crash(fork, widest), widest)
+                ? 2 * KILL_S + Estimates.restart(widest)
+                : 0)
+            + (CellTrial.triesLosses(shape, widest) ? loss(shape, widest, fork) : 0);
+    for (Cell cell : cells.subList(0, cells.size() - 1)) {
+      seconds +=
+          Estimates.READ_BACK_S
+              + stop(shape, cell, Predictions.tolerance(cell).writesResume())
+              + (CellTrial.triesLosses(shape, cell)
+                  ? Estimates.start(cell, 1) + loss(shape, cell, fork)
+                  : 0);
+    }
+    return seconds;
   }
 
   /** A rate that suits warm nodes in one JVM would overload cold processes. */
@@ -245,11 +265,14 @@ public final class ToleranceExperiment implements Experiment {
   }
 
   private static double crash(Shape shape, Cell cell, int writesResume) {
-    boolean stops = writesResume < cell.replicas() - 1;
     return KILL_S * cell.replicas()
-        + (stops ? Estimates.seconds(shape.resumeMax()) : 0)
+        + stop(shape, cell, writesResume)
         + DETECTIONS_PER_TRIAL * Estimates.extraDetection(cell)
         + Estimates.server(cell) * cell.replicas();
+  }
+
+  private static double stop(Shape shape, Cell cell, int writesResume) {
+    return writesResume < cell.replicas() - 1 ? Estimates.seconds(shape.resumeMax()) : 0;
   }
 
   private static double loss(Shape shape, Cell cell, int fork) {

@@ -7,6 +7,7 @@ import io.rvi.bench.experiment.LossFinding;
 import io.rvi.bench.internal.experiments.tolerance.analysis.Colocation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The progress line of a repetition. A narrow terminal drops its last clauses. */
@@ -17,8 +18,26 @@ final class TrialLines {
     return "co-located, " + join(found.crash(), null, found.failure());
   }
 
-  static String of(CellFinding found) {
-    return join(found.crash(), found.loss(), found.failure());
+  /** Of several cells it gives only the sum, because a table of their counts follows. */
+  static String of(List<CellFinding> found) {
+    if (found.size() == 1) {
+      return join(found.get(0).crash(), found.get(0).loss(), found.get(0).failure());
+    }
+    List<CrashFinding> trials =
+        CrashCounts.allTrials(
+            found.stream().flatMap(one -> Stream.ofNullable(one.crash())).toList());
+    return found.stream()
+        .flatMap(one -> Stream.ofNullable(one.failure()))
+        .findFirst()
+        .map(failure -> "FAILED: " + failure)
+        .orElse(found.size() + " replica counts; " + losses(trials));
+  }
+
+  private static String losses(List<CrashFinding> trials) {
+    return trials.stream().mapToLong(one -> one.audit().lost()).sum()
+        + " of "
+        + trials.stream().mapToLong(one -> one.audit().atRisk()).sum()
+        + " acked records lost";
   }
 
   private static String join(
@@ -29,12 +48,7 @@ final class TrialLines {
           "crashes tolerated: "
               + (crash.undecided() == null ? CrashCounts.least(crash) : CrashCounts.UNDECIDED));
       List<CrashFinding> trials = crash.allTrials();
-      clauses.add(
-          trials.stream().mapToLong(one -> one.audit().lost()).sum()
-              + " of "
-              + trials.stream().mapToLong(one -> one.audit().atRisk()).sum()
-              + " acked records lost"
-              + (trials.size() > 1 ? " in " + trials.size() + " trials" : ""));
+      clauses.add(losses(trials) + (trials.size() > 1 ? " in " + trials.size() + " trials" : ""));
     }
     if (loss != null) {
       clauses.add("worst-case disk losses tolerated: " + survived(loss, loss.permanentLoss()));

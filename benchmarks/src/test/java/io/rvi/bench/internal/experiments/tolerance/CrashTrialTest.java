@@ -13,6 +13,7 @@ import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Tag;
@@ -43,8 +44,13 @@ class CrashTrialTest {
     try (Lab lab = Lab.open(directory.resolve("lab"));
         Cluster cluster = lab.start(CellCluster.spec(cell))) {
       return new CrashTrial(
-              new Machines(cluster, false), cell, SHAPE, variant, directory.resolve("history"), 3)
+              new Machines(cluster, false),
+              List.of(new CrashTrial.Subject(cell, directory.resolve("history"))),
+              SHAPE,
+              variant,
+              3)
           .run()
+          .get(0)
           .finding();
     }
   }

@@ -17,6 +17,7 @@ import io.rvi.bench.lab.Topology;
 import io.rvi.bench.lab.ZooKeeperEnsemble;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -68,12 +69,12 @@ class ColocationTest {
       CrashFinding found =
           new CrashTrial(
                   new Machines(cluster, true),
-                  cell,
+                  List.of(new CrashTrial.Subject(cell, directory.resolve("history"))),
                   shape,
                   variant,
-                  directory.resolve("history"),
                   1)
               .run()
+              .get(0)
               .finding();
 
       assertThat(found.writesResume()).as("%s", found).isEqualTo(tolerated);
