@@ -7,7 +7,6 @@ import io.rvi.bench.analysis.internal.engine.RunVerdict;
 import io.rvi.bench.cli.internal.CliException;
 import io.rvi.bench.cli.internal.Context;
 import io.rvi.bench.cli.internal.ExitCode;
-import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.cli.internal.checks.MachineCheck;
 import io.rvi.bench.config.ConfigFile;
 import io.rvi.bench.config.ParitySheet;
@@ -31,10 +30,8 @@ import io.rvi.bench.lab.internal.fleet.Fleet;
 import io.rvi.bench.lab.internal.fleet.RemoteHost;
 import io.rvi.bench.load.Calibration;
 import io.rvi.bench.report.Conditions;
-import io.rvi.bench.report.Rederivation;
 import io.rvi.bench.report.RunJson;
 import io.rvi.bench.report.internal.Figures;
-import io.rvi.bench.report.internal.document.TextRenderer;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.BundleWriter;
@@ -266,14 +263,13 @@ final class RunSession {
       journal.delete();
     }
     BundleCloser.updateIndex(config.output(), context.terminal()::say);
+    RunEnding ending = new RunEnding(context.terminal(), config);
     if (json) {
       context.terminal().out().print(report.json());
     } else {
-      context.terminal().say("");
-      report.summary(RunProgress.width(context.terminal())).forEach(context.terminal()::print);
+      ending.results(report);
     }
-    conclude(verdict, writer);
-
+    ending.verdict(verdict, writer.directory());
     if (lost != null) {
       throw new CliException(
           ExitCode.MACHINE,
@@ -285,14 +281,5 @@ final class RunSession {
               + writer.directory());
     }
     return ExitCode.of(verdict);
-  }
-
-  private void conclude(RunVerdict verdict, BundleWriter writer) {
-    Terminal terminal = context.terminal();
-    for (String line : verdict.lines()) {
-      TextRenderer.wrap(line, RunProgress.width(terminal)).forEach(terminal::say);
-    }
-    Path report = writer.directory().resolve(Rederivation.HTML_PATH);
-    terminal.say("Report: " + report + " (or rvi show " + writer.id() + ")");
   }
 }

@@ -41,7 +41,11 @@ public enum Preset {
   /** isr and raft beside Kafka, etcd, ZooKeeper and MySQL, at three replicas. */
   REFERENCE,
   /** Latency of the backends and both baseline rules at three round trips between nodes. */
-  DISTANCE;
+  DISTANCE,
+  /**
+   * Crashes tolerated, stalls and median latency at 1, 2, 3 and 5 replicas, in under three minutes.
+   */
+  BRIEF;
 
   /** The texts that it sets, by key. */
   Map<String, String> texts() {

@@ -33,7 +33,7 @@ public final class RunKeys {
           "preset",
           SettingType.oneOf(Preset.class),
           "quick",
-          "Starting values, which other keys override: smoke, quick, standard, full,"
+          "Starting values, which other keys override: smoke, brief, quick, standard, full,"
               + " parity, kafka-defaults, ratis-defaults, three-zones, distance or reference.");
 
   static final Setting<List<String>> BACKEND =

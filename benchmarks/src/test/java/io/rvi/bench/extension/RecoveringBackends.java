@@ -26,6 +26,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** In-memory backends that declare an in-sync set, and each depart from it in one way. */
 public final class RecoveringBackends {
@@ -59,6 +61,37 @@ public final class RecoveringBackends {
     @Override
     public String name() {
       return "boastful";
+    }
+  }
+
+  /** Acknowledges every fiftieth append like the one before it, and does not store it. */
+  public static final class Forgetful extends InMemory {
+    @Override
+    public String name() {
+      return "forgetful";
+    }
+
+    @Override
+    public LogClient connect(ClientSpec spec) throws StartException {
+      return proxy(LogClient.class, super.connect(spec));
+    }
+
+    private static <T> T proxy(Class<T> type, T real) {
+      AtomicLong appends = new AtomicLong();
+      AtomicReference<Object> previous = new AtomicReference<>();
+      InvocationHandler handler =
+          (proxy, method, arguments) -> {
+            if (method.getName().equals("append")) {
+              if (appends.incrementAndGet() % 50 != 0) {
+                previous.set(method.invoke(real, arguments));
+              }
+              return previous.get();
+            }
+            Object result = method.invoke(real, arguments);
+            return result instanceof ReplicatedLog log ? proxy(ReplicatedLog.class, log) : result;
+          };
+      return type.cast(
+          Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
     }
   }
 

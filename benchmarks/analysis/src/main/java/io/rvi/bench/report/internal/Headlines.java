@@ -32,6 +32,8 @@ public final class Headlines {
     POWER_LOSSES,
     POWER_TRIALS,
     P50,
+    /** The paired median over that of the first backend. */
+    P50_RATIO,
     P99,
     FOLLOWER_STALL,
     FAILOVER

@@ -17,6 +17,7 @@ public final class Outline {
   final Map<String, String> unmeasured = new LinkedHashMap<>();
   private final List<Sentence> warnings = new ArrayList<>();
   private final Map<Topic, List<Sentence>> conclusions = new EnumMap<>(Topic.class);
+  private final Map<Topic, Sentence> claims = new EnumMap<>(Topic.class);
   private final Map<Topic, List<Answer>> answers = new EnumMap<>(Topic.class);
   private final Headlines headlines;
   boolean hasSteadyLoad;
@@ -39,17 +40,25 @@ public final class Outline {
 
   /** What a conclusion follows from. */
   public enum Cause {
-    PROTOCOL(" Cause: the protocol."),
-    IMPLEMENTATION(" Cause: the implementation, not the protocol."),
-    FLUSH_CLASS(" Cause: the flush class, not the protocol."),
-    UNKNOWN(" This run cannot tell protocol from implementation."),
+    PROTOCOL(" Cause: the protocol.", ". This follows from the protocol."),
+    IMPLEMENTATION(
+        " Cause: the implementation, not the protocol.",
+        ". The implementation causes this, not the protocol."),
+    FLUSH_CLASS(" Cause: the flush class, not the protocol.", ", because of the flush class."),
+    UNKNOWN(
+        " This run cannot tell protocol from implementation.",
+        ". This run cannot tell protocol from implementation."),
     /** It states one backend's figure, or compares equals. */
-    NONE("");
+    NONE("", ".");
 
     private final String words;
 
-    Cause(String words) {
+    /** Ends a claim that stands without its evidence. */
+    private final String clause;
+
+    Cause(String words, String clause) {
       this.words = words;
+      this.clause = clause;
     }
   }
 
@@ -77,6 +86,13 @@ public final class Outline {
 
   /** Offers a conclusion for the first screen: the claim, then its numbers, without a full stop. */
   public void conclude(Topic topic, Cause cause, Sentence sentence) {
+    conclude(topic, cause, sentence, new Sentence());
+  }
+
+  /** The same in two parts. A summary that has the numbers in a table omits the evidence. */
+  public void conclude(Topic topic, Cause cause, Sentence claim, Sentence evidence) {
+    claims.putIfAbsent(topic, claim.between("", cause.clause));
+    Sentence sentence = new Sentence().append(claim).append(evidence);
     conclusions
         .computeIfAbsent(topic, absent -> new ArrayList<>())
         .add(sentence.between("", "." + cause.words));
@@ -114,6 +130,11 @@ public final class Outline {
             warnings.stream(),
             conclusions.values().stream().flatMap(List::stream).filter(kept::contains))
         .toList();
+  }
+
+  /** The warnings, and each topic's first conclusion without its evidence. */
+  List<Sentence> claims() {
+    return Stream.concat(warnings.stream(), claims.values().stream()).toList();
   }
 
   List<Answer> answers() {

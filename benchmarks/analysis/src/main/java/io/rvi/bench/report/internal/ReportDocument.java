@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -86,6 +87,11 @@ public final class ReportDocument {
     blocks.add(new Items(outline.findings()));
     blocks.add(new Paragraph(new ConditionsText(data).line(outline)));
     return blocks;
+  }
+
+  /** One table by replica count and the conclusions; empty if that would hide a result. */
+  public Optional<List<Block>> brief() {
+    return new BriefSummary(designs(), outline).blocks();
   }
 
   private Designs designs() {

@@ -1,7 +1,9 @@
 package io.rvi.bench.analysis.internal.engine;
 
+import io.rvi.bench.analysis.internal.CellFilter;
 import io.rvi.bench.analysis.internal.CellWarnings;
 import io.rvi.bench.analysis.internal.DecisionTables;
+import io.rvi.bench.analysis.internal.Loads;
 import io.rvi.bench.analysis.internal.RunData;
 import io.rvi.bench.analysis.internal.raw.RawCheck;
 import io.rvi.bench.experiment.Findings;
@@ -40,6 +42,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -226,6 +229,20 @@ public final class RunReport {
       blocks.addAll(document.decision());
     }
     return TextRenderer.render(blocks, width);
+  }
+
+  /** A short form of {@link #summary}; empty if the run has results that it cannot show. */
+  public Optional<List<String>> brief(int width) {
+    Plan plan = run.plan();
+    boolean hasMore =
+        CellFilter.trialCells(plan).findAny().isPresent()
+            || !plan.extras().isEmpty()
+            || !plan.differences().isEmpty()
+            || !plan.shape().saturation().isZero()
+            || Loads.lossRecords(plan.shape()) > 0;
+    return Optional.ofNullable(hasMore ? null : document)
+        .flatMap(ReportDocument::brief)
+        .map(blocks -> TextRenderer.render(blocks, width));
   }
 
   /** What {@code run --json} prints after {@link #write}. */

@@ -47,15 +47,13 @@ record LatencyConclusion(ReportData data, Outline outline) {
     }
 
     Contrast contrast = split.get();
-    Sentence words =
+    Sentence claim =
         Sentence.of(
-                contrast.high().subject("appends", "append")
-                    + "more slowly than "
-                    + contrast.low().names()
-                    + under
-                    + ": ")
-            .append(medians.values())
-            .say(medians.limits("cluster"));
+            contrast.high().subject("appends", "append")
+                + "more slowly than "
+                + contrast.low().names()
+                + under);
+    Sentence words = medians.values().between(": ", medians.limits("cluster"));
     if (medians.all().size() == 2) {
       ratio(
               medians.rows().get(1).cell(),
@@ -69,7 +67,7 @@ record LatencyConclusion(ReportData data, Outline outline) {
                               " as long")));
     }
     Cause cause = explain(medians, contrast, words);
-    outline.conclude(Topic.LATENCY, cause, words);
+    outline.conclude(Topic.LATENCY, cause, claim, words);
   }
 
   /**

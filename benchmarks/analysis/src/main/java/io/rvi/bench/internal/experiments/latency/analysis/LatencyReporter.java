@@ -31,6 +31,7 @@ import io.rvi.bench.report.internal.Headlines;
 import io.rvi.bench.report.internal.Headlines.Role;
 import io.rvi.bench.report.internal.Measurement;
 import io.rvi.bench.report.internal.Outline;
+import io.rvi.bench.report.internal.RatioTable;
 import io.rvi.bench.report.internal.ReportData;
 import io.rvi.bench.report.internal.document.Section;
 import io.rvi.bench.result.FigureId;
@@ -219,6 +220,11 @@ public final class LatencyReporter implements ExperimentReport {
     Headlines headlines = outline.headlines();
     headlines.offerForAnyMinIsr(Role.P50, NAME, P50);
     headlines.offerForAnyMinIsr(Role.P99, NAME, P99);
+    for (String first : data.backends().stream().limit(1).toList()) {
+      String metric = LatencyRatios.P50_AGAINST + first;
+      headlines.offer(Role.P50_RATIO, LatencyRatios.RATIO, metric);
+      headlines.offer(Role.P50_RATIO, LatencyRatios.RATIO, metric + RatioTable.WITHIN_RUN);
+    }
   }
 
   @Override

@@ -104,27 +104,26 @@ record OutageAnswers(ReportData data, Outline outline) {
     }
 
     Optional<Contrast> split = Contrast.of(gaps, STALL);
-    String opening =
-        split
-            .map(
-                one ->
-                    "A follower crash stalls "
-                        + one.high().backends()
-                        + " far longer than "
-                        + one.low().backends()
-                        + ": with ")
-            .orElse("After a follower crash with ");
-    Sentence words =
-        gaps.values()
-            .between(
-                opening + gaps.replicas() + ", the gap in writes was ",
-                split.isPresent() ? gaps.limits(TRIAL) : gaps.reservations(TRIAL));
-    String detection = new ConditionsText(data).detection();
-    Cause cause = split.map(one -> one.cause(ReplicationProtocol.IN_SYNC_SET)).orElse(Cause.NONE);
-    if (cause == Cause.PROTOCOL && !detection.isEmpty()) {
-      words.say("; the longer gap follows from " + detection);
+    String gap = gaps.replicas() + ", the gap in writes was";
+    if (split.isEmpty()) {
+      outline.conclude(
+          Topic.STALLS, Cause.NONE, gaps.statement("After a follower crash with " + gap, TRIAL));
+      return;
     }
-    outline.conclude(Topic.STALLS, cause, words);
+    Contrast contrast = split.get();
+    Sentence claim =
+        Sentence.of(
+            "A follower crash stalls "
+                + contrast.high().backends()
+                + " far longer than "
+                + contrast.low().backends());
+    Sentence evidence = gaps.values().between(": with " + gap + " ", gaps.limits(TRIAL));
+    String detection = new ConditionsText(data).detection();
+    Cause cause = contrast.cause(ReplicationProtocol.IN_SYNC_SET);
+    if (cause == Cause.PROTOCOL && !detection.isEmpty()) {
+      evidence.say("; the longer gap follows from " + detection);
+    }
+    outline.conclude(Topic.STALLS, cause, claim, evidence);
   }
 
   private Optional<OutageEvent> first(List<OutageEvent> events) {

@@ -166,11 +166,12 @@ record ToleranceAnswers(ReportData data, Outline outline) {
               + more.where(one -> one.row().replicas() == replicas).subject("needs", "need")
               + replicas);
     }
-    words.say(all.reservations("trial")).append(service(few));
+    words.append(service(few));
     outline.conclude(
         Topic.CRASHES,
         more.isEmpty() ? Cause.NONE : cause(new Contrast(more, few), ReplicationProtocol.MAJORITY),
-        words);
+        words,
+        Sentence.of(all.reservations("trial")));
     return true;
   }
 

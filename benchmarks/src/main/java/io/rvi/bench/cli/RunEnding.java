@@ -1,0 +1,57 @@
+package io.rvi.bench.cli;
+
+import io.rvi.bench.analysis.internal.engine.RunReport;
+import io.rvi.bench.analysis.internal.engine.RunVerdict;
+import io.rvi.bench.cli.internal.Terminal;
+import io.rvi.bench.config.Preset;
+import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.config.internal.OneJvm;
+import io.rvi.bench.report.Rederivation;
+import io.rvi.bench.report.internal.document.TextRenderer;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** What a run prints last: its results, what they are good for, and the command to run next. */
+record RunEnding(Terminal terminal, RunConfig config) {
+  /** Prints the tables and the conclusions. */
+  void results(RunReport report) {
+    int width = RunProgress.width(terminal);
+    Optional<List<String>> brief =
+        config.preset() == Preset.BRIEF ? report.brief(width) : Optional.empty();
+    terminal.say("");
+    brief.orElseGet(() -> report.summary(width)).forEach(terminal::print);
+    if (config.preset() == Preset.BRIEF) {
+      say(
+          config.value(OneJvm.KEY)
+              ? "Published times differ: they come from another machine and separate processes."
+              : "Published times differ: they come from another machine and longer loads.");
+    }
+  }
+
+  /** Prints the verdict, the report's path and the next command. */
+  void verdict(RunVerdict verdict, Path bundle) {
+    verdict.lines().forEach(this::say);
+    boolean hasPassed = verdict.failure().isEmpty();
+    if (config.preset() == Preset.SMOKE) {
+      say(hasPassed ? "The installation works." : "The installation check failed.");
+    }
+    terminal.say("Report: " + bundle.resolve(Rederivation.HTML_PATH));
+    String show = "./rvi show " + bundle;
+    terminal.say("Next: " + (hasPassed ? next().orElse(show) : show));
+  }
+
+  /** The run that answers what a preview leaves open. The comment is one to a shell too. */
+  private Optional<String> next() {
+    return Optional.ofNullable(
+        switch (config.preset()) {
+          case SMOKE -> "./rvi run --preset brief  # a first answer in about three minutes";
+          case BRIEF -> "./rvi run  # adds fsync, disk losses, p99 latency and throughput";
+          default -> null;
+        });
+  }
+
+  private void say(String text) {
+    TextRenderer.wrap(text, RunProgress.width(terminal)).forEach(terminal::say);
+  }
+}

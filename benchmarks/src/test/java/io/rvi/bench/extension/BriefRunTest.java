@@ -1,0 +1,113 @@
+package io.rvi.bench.extension;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rvi.bench.experiment.CellFinding;
+import io.rvi.bench.experiment.CrashFinding;
+import io.rvi.bench.experiment.DecisionTable;
+import io.rvi.bench.report.Rederivation;
+import io.rvi.bench.report.RunJson;
+import io.rvi.bench.result.Bundle;
+import io.rvi.spi.LogBackend;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Whole runs of preset {@code brief} on in-memory backends, whose replica counts share kills. */
+@Tag("slow")
+@Timeout(value = 6, unit = TimeUnit.MINUTES)
+final class BriefRunTest {
+  private static final String BRIEF =
+      "run --preset brief -P backendPath=backends.jar -P topology=embedded -P warmup=100ms"
+          + " -P latencyRounds=5 -P failureDetection=100ms -P resumeMax=1s";
+
+  @TempDir Path temp;
+  private Rvi rvi;
+
+  @BeforeEach
+  void packBackends() throws IOException {
+    Rvi.jar(
+        temp.resolve("backends.jar"),
+        LogBackend.class,
+        RecoveringBackends.Boastful.class,
+        RecoveringBackends.Forgetful.class);
+    rvi = new Rvi(temp, List.of());
+  }
+
+  private Bundle verified() throws IOException {
+    Bundle bundle = rvi.bundle();
+    assertThat(bundle.verify()).isEmpty();
+    assertThat(new Rederivation(bundle).verify()).isEmpty();
+    return bundle;
+  }
+
+  private static List<Integer> counts(Bundle bundle, String backend) throws IOException {
+    return RunJson.table(bundle.read(RunJson.TABLE_PATH)).rows().stream()
+        .filter(row -> row.backend().equals(backend))
+        .map(DecisionTable.Row::faults)
+        .map(faults -> Objects.requireNonNull(faults.writesResume().measured()))
+        .toList();
+  }
+
+  private static List<CrashFinding> crashes(Bundle bundle) throws IOException {
+    return RunJson.findings(bundle.read(RunJson.FINDINGS_PATH)).cells().stream()
+        .map(CellFinding::crash)
+        .map(Objects::requireNonNull)
+        .toList();
+  }
+
+  @Test
+  void shouldCountEveryReplicaCountFromOneSequenceAndEndShortly() throws Exception {
+    String output =
+        rvi.run(0, BRIEF + " -P backend=boastful,memory -P boastful.memory.replication=in-sync");
+
+    Bundle bundle = verified();
+    assertThat(counts(bundle, "boastful")).containsExactly(0, 1, 2, 4);
+    assertThat(counts(bundle, "memory")).containsExactly(0, 0, 1, 2);
+    assertThat(crashes(bundle))
+        .allSatisfy(crash -> assertThat(crash.kills().get(0).leader()).isTrue())
+        .allSatisfy(crash -> assertThat(crash.audit().atRisk()).isPositive())
+        .allSatisfy(
+            crash -> assertThat(crash.follower() != null).isEqualTo(crash.writesResume() > 0))
+        .extracting(crash -> crash.kills().size())
+        .containsExactlyInAnyOrder(1, 1, 2, 2, 3, 3, 5, 5);
+    assertThat(output)
+        .contains("3 steps", "survives 2 crashes on 3 replicas, where memory needs 5")
+        .containsPattern("(?m)^ *5 +4 / 2 .*x ")
+        .containsPattern("(?m)^ *2 +1 / 0 .*/ stops$")
+        .containsPattern("Published times differ(?s).*Report: .*\\nNext: \\S*rvi run ");
+    assertThat(output.lines().filter(line -> !line.contains("running for")))
+        .hasSizeLessThanOrEqualTo(25);
+  }
+
+  @Test
+  void shouldExitWithFiveAndTheTrueCountsIfABackendToleratesLessThanItDeclares() throws Exception {
+    // A stop that theory excludes takes ten seconds to prove, so the widest topic is left out.
+    rvi.run(5, BRIEF + " -P backend=boastful -P replicas=1,2,3");
+
+    Bundle bundle = verified();
+    assertThat(counts(bundle, "boastful")).containsExactly(0, 0, 1);
+    assertThat(crashes(bundle))
+        .extracting(crash -> crash.allTrials().size())
+        .containsExactlyInAnyOrder(1, 2, 2);
+  }
+
+  @Test
+  void shouldExitWithFourIfABackendDropsARecord() throws Exception {
+    String output =
+        rvi.run(
+            4,
+            BRIEF
+                + " -P backend=forgetful -P forgetful.memory.replication=in-sync -P replicas=2,3");
+
+    assertThat(crashes(verified())).hasSize(2).noneMatch(crash -> crash.audit().clean());
+    assertThat(output).containsPattern("Next: \\S*rvi show ");
+  }
+}
