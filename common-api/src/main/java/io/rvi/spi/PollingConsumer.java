@@ -53,7 +53,8 @@ public final class PollingConsumer implements LogConsumer {
     long startNanos = System.nanoTime();
     while (true) {
       List<ConsumedRecord> records = readPartitions();
-      if (!records.isEmpty() || System.nanoTime() - startNanos >= timeout.toNanos()) {
+      Duration waited = Duration.ofNanos(System.nanoTime() - startNanos);
+      if (!records.isEmpty() || waited.compareTo(timeout) >= 0) {
         return records;
       }
       pause();

@@ -11,9 +11,12 @@ import io.rvi.api.LogException;
 import io.rvi.api.ReplicatedLog;
 import io.rvi.api.RequestFailedException;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -85,6 +88,42 @@ abstract class ConsumerContract extends ContractPart {
       List<ConsumedRecord> consumed = Outcomes.result(poll);
       assertThat(consumed).hasSize(1);
       assertThat(Outcomes.text(consumed.get(0).record().payload())).isEqualTo("news");
+    }
+  }
+
+  @Test
+  void shouldCheckOnceWithAnyNegativeTimeout() throws Exception {
+    // given
+    LogClient client = client();
+    try (LogConsumer consumer = client.consumer(freshLog(client).topic())) {
+      // when, then
+      assertThat(consumer.poll(Duration.ofNanos(-1))).isEmpty();
+      assertThat(consumer.poll(Duration.ofSeconds(Long.MIN_VALUE))).isEmpty();
+    }
+  }
+
+  @Test
+  void shouldWaitForARecordWithTheLongestTimeouts() throws Exception {
+    // given
+    ReplicatedLog log = freshLog(client());
+    try (LogConsumer consumer = client().consumer(log.topic())) {
+      assertThat(consumer.poll(Duration.ZERO)).isEmpty();
+      for (Duration timeout :
+          List.of(
+              Duration.ofNanos(Long.MAX_VALUE),
+              Duration.ofMillis(Long.MAX_VALUE),
+              ChronoUnit.FOREVER.getDuration())) {
+        CompletableFuture<List<ConsumedRecord>> poll =
+            CompletableFuture.supplyAsync(() -> consumer.poll(timeout), ConsumerContract::run);
+        assertThatExceptionOfType(TimeoutException.class)
+            .isThrownBy(() -> poll.get(SHORT.toMillis(), TimeUnit.MILLISECONDS));
+
+        // when
+        Outcomes.append(log, "news");
+
+        // then
+        assertThat(Outcomes.result(poll)).hasSize(1);
+      }
     }
   }
 

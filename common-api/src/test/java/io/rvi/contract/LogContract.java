@@ -55,6 +55,14 @@ public abstract class LogContract {
   }
 
   @Nested
+  final class Configuration extends SettingsContract {
+    @Override
+    ContractClusters clusters() {
+      return LogContract.this.clusters();
+    }
+  }
+
+  @Nested
   final class Resources extends ResourceContract {
     @Override
     ContractClusters clusters() {

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The settings of the ISR backend, under the names that Apache Kafka and ZooKeeper gave them, and
@@ -112,15 +113,11 @@ public final class IsrSettings {
 
   /** {@code log.retention.ms}. */
   public static final Setting<Duration> RETENTION_MS =
-      new Setting<>(
+      Setting.of(
           "log.retention.ms",
           limit(SettingType.DURATION, "ms"),
           "0ms",
-          "Age after which old segments are deleted; -1 or 0ms means no limit.",
-          value ->
-              value.compareTo(Duration.ofMillis(Long.MAX_VALUE)) > 0
-                  ? "must be at most " + Long.MAX_VALUE + "ms"
-                  : "");
+          "Age after which old segments are deleted; -1 or 0ms means no limit.");
 
   /** {@code truncation}. */
   public static final Setting<TruncationStrategy> TRUNCATION =
@@ -148,7 +145,7 @@ public final class IsrSettings {
           "5s",
           "How long a restarted leader or an unclean election waits for absent replicas, whose"
               + " logs may be more complete.",
-          value -> value.toMillis() < 1 ? "must be at least 1ms" : "");
+          value -> millis(value) < 1 ? "must be at least 1ms" : "");
 
   /** {@code storage.boot.token}. */
   public static final Setting<String> BOOT_TOKEN =
@@ -166,7 +163,7 @@ public final class IsrSettings {
           SettingType.DURATION,
           "15s",
           "How long a starting node waits for ZooKeeper.",
-          value -> value.toMillis() < 100 ? "must be at least 100ms" : "");
+          value -> millis(value) < 100 ? "must be at least 100ms" : "");
 
   private static final int BATCHES_REMEMBERED_MIN = 64;
   private static final int PRODUCERS_MAX = 10_000;
@@ -287,7 +284,7 @@ public final class IsrSettings {
    */
   private static Retention retention(Settings settings) {
     long bytes = settings.get(RETENTION_BYTES);
-    long ageMs = settings.get(RETENTION_MS).toMillis();
+    long ageMs = millis(settings.get(RETENTION_MS));
     if (bytes == 0 && ageMs == 0) {
       return Retention.ALL;
     }
@@ -350,7 +347,12 @@ public final class IsrSettings {
         usual.proposalRetryMs(),
         usual.checkpointMs(),
         usual.tickMs(),
-        settings.get(RECOVERY_WAIT_MAX).toMillis());
+        millis(settings.get(RECOVERY_WAIT_MAX)));
+  }
+
+  /** Saturates, where {@link Duration#toMillis} would throw. */
+  private static long millis(Duration duration) {
+    return TimeUnit.MILLISECONDS.convert(duration);
   }
 
   private static Duration orElse(Settings settings, Setting<Duration> setting, Duration derived) {

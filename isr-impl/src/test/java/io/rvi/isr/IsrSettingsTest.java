@@ -9,6 +9,8 @@ import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingException;
 import io.rvi.spi.Settings;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +40,22 @@ final class IsrSettingsTest {
             () -> retention(Map.of("log.retention.ms", "19999ms", "request.deadline", "10s")))
         .withMessageContaining("log.retention.ms")
         .withMessageContaining("20000ms");
+  }
+
+  @Test
+  void shouldAcceptForeverWhereThereIsNoUpperLimit() {
+    Duration forever = ChronoUnit.FOREVER.getDuration();
+    Settings given =
+        Settings.defaults()
+            .with(IsrSettings.RETENTION_MS, forever)
+            .with(IsrSettings.RECOVERY_WAIT_MAX, forever)
+            .with(IsrSettings.START_TIMEOUT, forever);
+
+    NodeSettings settings = IsrSettings.ofNode(given, 3);
+
+    assertThat(settings.log().retention().ageMsMax()).isEqualTo(Long.MAX_VALUE);
+    assertThat(settings.controller().recoveryWaitMs()).isEqualTo(Long.MAX_VALUE);
+    assertThat(settings.startTimeout().getSeconds()).isEqualTo(Long.MAX_VALUE);
   }
 
   @Test

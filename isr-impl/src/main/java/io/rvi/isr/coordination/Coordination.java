@@ -98,7 +98,8 @@ public final class Coordination {
    *     told all; or exceptionally, within the start timeout, with a {@link StartException}
    */
   public CompletableFuture<UUID> start() {
-    ScheduledFuture<?> unused = after(spec.startTimeout().toMillis(), this::startTimedOut);
+    ScheduledFuture<?> unused =
+        after(TimeUnit.MILLISECONDS.convert(spec.startTimeout()), this::startTimedOut);
     connection.start();
     return started;
   }

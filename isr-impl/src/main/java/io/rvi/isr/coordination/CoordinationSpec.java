@@ -27,7 +27,8 @@ public record CoordinationSpec(
     Duration startTimeout) {
   public CoordinationSpec {
     Objects.requireNonNull(connectString, "connectString");
-    if (sessionTimeout.toMillis() < 1 || startTimeout.toMillis() < 1) {
+    Duration least = Duration.ofMillis(1);
+    if (sessionTimeout.compareTo(least) < 0 || startTimeout.compareTo(least) < 0) {
       throw new IllegalArgumentException(
           "timeouts are 1 ms or more, not " + sessionTimeout + " and " + startTimeout);
     }

@@ -118,7 +118,8 @@ final class NextState {
     long waitedMs = control.awaitReadmission(eligible != null, nowMs);
     // A leader that has not changed the ISR in its epoch may still be comparing logs, and a replica
     // that appears late in that wait starts it over.
-    long comparisonMs = control.hasLeaderWritten() ? 0 : 2 * config.recoveryWaitMs();
+    long recoveryMs = Math.min(config.recoveryWaitMs(), Long.MAX_VALUE / 4); // The sum must fit.
+    long comparisonMs = control.hasLeaderWritten() ? 0 : 2 * recoveryMs;
     long readmissionMs = READMISSION_RETRIES * config.metadataRetryMs();
     int doublings = Math.min(DOUBLINGS_MAX, control.futileReplacements(state, readmissionMs));
     if (waitedMs < (readmissionMs << doublings) + comparisonMs) {

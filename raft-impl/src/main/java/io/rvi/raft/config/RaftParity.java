@@ -121,8 +121,10 @@ public final class RaftParity {
     ElectionTimeouts derived =
         ElectionTimeouts.forDetection(settings.get(CommonSettings.FAILURE_DETECTION), nodes);
     return new ElectionTimeouts(
-        RatisProperties.orDerived(settings, RaftSettings.TIMEOUT_MIN, derived.min()),
-        RatisProperties.orDerived(settings, RaftSettings.TIMEOUT_MAX, derived.max()));
+        RatisProperties.capped(
+            RatisProperties.orDerived(settings, RaftSettings.TIMEOUT_MIN, derived.min())),
+        RatisProperties.capped(
+            RatisProperties.orDerived(settings, RaftSettings.TIMEOUT_MAX, derived.max())));
   }
 
   private static String detection(Settings settings, int nodes) {

@@ -18,20 +18,28 @@ import java.util.List;
  * it: {@code unsafe-flush} and {@code async-flush} ({@code flush}), the corruption policy.
  */
 public final class RaftSettings {
-  private static final Duration DURATION_MAX = Duration.ofNanos(Long.MAX_VALUE);
-
   static final Setting<Duration> TIMEOUT_MIN =
       duration(
           "raft.server.rpc.timeout.min",
           "306ms",
           "Minimum election timeout; derived from failureDetection and the node count.");
   static final Setting<Duration> TIMEOUT_MAX =
-      duration(
+      timeout(
           "raft.server.rpc.timeout.max",
           "612ms",
           "Maximum election timeout; derived as twice the minimum.");
-  static final Setting<Duration> REQUEST_TIMEOUT =
+  static final Setting<Duration> FIRST_TIMEOUT_MIN =
       duration(
+          "raft.server.rpc.first-election.timeout.min",
+          "150ms",
+          "Minimum election timeout at startup.");
+  static final Setting<Duration> FIRST_TIMEOUT_MAX =
+      duration(
+          "raft.server.rpc.first-election.timeout.max",
+          "300ms",
+          "Maximum election timeout at startup.");
+  static final Setting<Duration> REQUEST_TIMEOUT =
+      timeout(
           "raft.server.rpc.request.timeout",
           "612ms",
           "Timeout for a peer's response; derived as the maximum election timeout.");
@@ -42,7 +50,7 @@ public final class RaftSettings {
           "How long a leader that lost its majority waits to campaign; derived as the"
               + " maximum election timeout.");
   static final Setting<Duration> SLEEP_DEVIATION =
-      duration(
+      timeout(
           "raft.server.sleep.deviation.threshold",
           "612ms",
           "A follower paused for longer skips that election; derived as the maximum"
@@ -55,7 +63,7 @@ public final class RaftSettings {
           "Backoff and count pairs for failed sends; the longer backoff is derived as a"
               + " quarter of the minimum election timeout.");
   static final Setting<Duration> CLIENT_REQUEST_TIMEOUT =
-      duration(
+      timeout(
           "raft.client.rpc.request.timeout",
           "2400ms",
           "Timeout per client attempt; derived as four times failureDetection, at least" + " 2s.");
@@ -156,14 +164,8 @@ public final class RaftSettings {
               "raft.server.log.segment.cache.size.max",
               "64MiB",
               "Maximum bytes of closed segments cached per group."),
-          duration(
-              "raft.server.rpc.first-election.timeout.min",
-              "150ms",
-              "Minimum election timeout at startup."),
-          duration(
-              "raft.server.rpc.first-election.timeout.max",
-              "300ms",
-              "Maximum election timeout at startup."),
+          FIRST_TIMEOUT_MIN,
+          FIRST_TIMEOUT_MAX,
           duration(
               "raft.server.rpc.slowness.timeout",
               "60000ms",
@@ -225,15 +227,13 @@ public final class RaftSettings {
   }
 
   private static Setting<Duration> duration(String key, String value, String meaning) {
+    return Setting.of(key, SettingType.DURATION, value, meaning);
+  }
+
+  /** A limit that nothing could meet if it were zero. */
+  private static Setting<Duration> timeout(String key, String value, String meaning) {
     return new Setting<>(
-        key,
-        SettingType.DURATION,
-        value,
-        meaning,
-        time ->
-            time.compareTo(DURATION_MAX) > 0
-                ? "must be at most " + DURATION_MAX.toHours() + "h"
-                : "");
+        key, SettingType.DURATION, value, meaning, time -> time.isZero() ? "must be above 0" : "");
   }
 
   private static Setting<Integer> bytes(String key, String value, String meaning) {

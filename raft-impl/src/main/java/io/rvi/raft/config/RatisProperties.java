@@ -22,6 +22,12 @@ public final class RatisProperties {
   /** Records that one batch may gather: bounds the overhead of empty ones. */
   public static final int BATCH_RECORDS_MAX = 16_384;
 
+  /**
+   * The longest duration that Ratis is given. It counts election timeouts in an {@code int} of
+   * milliseconds, and an overflow ends the thread that would start elections.
+   */
+  public static final Duration DURATION_MAX = Duration.ofDays(24);
+
   /** What Ratis adds to a batch in a log entry and a message, with room to spare. */
   private static final int ENVELOPE_BYTES = 64 << 10;
 
@@ -103,7 +109,7 @@ public final class RatisProperties {
   /** How long a client waits for one attempt. */
   public static Duration attemptTimeout(Settings settings) {
     if (settings.isSet(RaftSettings.CLIENT_REQUEST_TIMEOUT)) {
-      return settings.get(RaftSettings.CLIENT_REQUEST_TIMEOUT);
+      return capped(settings.get(RaftSettings.CLIENT_REQUEST_TIMEOUT));
     }
     Duration derived = settings.get(CommonSettings.FAILURE_DETECTION).multipliedBy(4);
     return derived.compareTo(Duration.ofSeconds(2)) < 0 ? Duration.ofSeconds(2) : derived;
@@ -160,18 +166,14 @@ public final class RatisProperties {
   private static void putTimeouts(RaftProperties properties, Settings settings, int nodes) {
     ElectionTimeouts derived =
         ElectionTimeouts.forDetection(settings.get(CommonSettings.FAILURE_DETECTION), nodes);
-    Duration min = orDerived(settings, RaftSettings.TIMEOUT_MIN, derived.min());
-    Duration max = orDerived(settings, RaftSettings.TIMEOUT_MAX, derived.max());
-    if (max.compareTo(min) < 0) {
-      throw new SettingException(
-          RaftSettings.TIMEOUT_MAX.key(),
-          max.toMillis()
-              + "ms is below "
-              + RaftSettings.TIMEOUT_MIN.key()
-              + ", "
-              + min.toMillis()
-              + "ms; set both");
-    }
+    Duration min = capped(orDerived(settings, RaftSettings.TIMEOUT_MIN, derived.min()));
+    Duration max = capped(orDerived(settings, RaftSettings.TIMEOUT_MAX, derived.max()));
+    requireOrder(RaftSettings.TIMEOUT_MIN, min, RaftSettings.TIMEOUT_MAX, max);
+    requireOrder(
+        RaftSettings.FIRST_TIMEOUT_MIN,
+        capped(settings.get(RaftSettings.FIRST_TIMEOUT_MIN)),
+        RaftSettings.FIRST_TIMEOUT_MAX,
+        capped(settings.get(RaftSettings.FIRST_TIMEOUT_MAX)));
     put(properties, RaftSettings.TIMEOUT_MIN, min);
     put(properties, RaftSettings.TIMEOUT_MAX, max);
     for (Setting<Duration> follows :
@@ -188,6 +190,19 @@ public final class RatisProperties {
             settings,
             RaftSettings.APPENDER_RETRY,
             "1ms,10," + Math.max(1, min.toMillis() / 4) + "ms,100000"));
+  }
+
+  private static void requireOrder(
+      Setting<Duration> lower, Duration min, Setting<Duration> upper, Duration max) {
+    if (max.compareTo(min) < 0) {
+      throw new SettingException(
+          upper.key(),
+          max.toMillis() + "ms is below " + lower.key() + ", " + min.toMillis() + "ms; set both");
+    }
+  }
+
+  static Duration capped(Duration duration) {
+    return duration.compareTo(DURATION_MAX) > 0 ? DURATION_MAX : duration;
   }
 
   private static void putFlush(RaftProperties properties, Settings settings) {
@@ -213,7 +228,7 @@ public final class RatisProperties {
   private static void put(RaftProperties properties, Setting<?> setting, Object value) {
     String text =
         value instanceof Duration duration
-            ? duration.toNanos() / 1_000 + "us"
+            ? capped(duration).toNanos() / 1_000 + "us"
             : String.valueOf(value);
     properties.set(setting.key(), text);
   }

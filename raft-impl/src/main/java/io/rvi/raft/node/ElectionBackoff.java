@@ -1,5 +1,6 @@
 package io.rvi.raft.node;
 
+import io.rvi.raft.config.RatisProperties;
 import io.rvi.raft.transport.PacedGrpc;
 import io.rvi.raft.tuning.ElectionTimers;
 import java.util.List;
@@ -55,7 +56,7 @@ final class ElectionBackoff {
         RaftServerConfigKeys.Rpc.timeoutMin(properties).toLong(TimeUnit.MILLISECONDS);
     this.timeoutMaxMs =
         RaftServerConfigKeys.Rpc.timeoutMax(properties).toLong(TimeUnit.MILLISECONDS);
-    this.limitMs = 2 * timeoutMaxMs;
+    this.limitMs = stretched(2, timeoutMaxMs);
     this.stretch = new TimeoutStretch(timeoutMinMs, GroupMonitor.PERIOD_MS);
     this.currentMs = configuredMs;
   }
@@ -87,8 +88,12 @@ final class ElectionBackoff {
       // A leader steps down after the maximum timeout without a majority.
       double maxFactor = Math.max(factor, leaderFactor(group));
       ElectionTimers.set(
-          group, Math.round(factor * timeoutMinMs), Math.round(maxFactor * timeoutMaxMs));
+          group, stretched(factor, timeoutMinMs), stretched(maxFactor, timeoutMaxMs));
     }
+  }
+
+  private static long stretched(double factor, long timeoutMs) {
+    return Math.min(Math.round(factor * timeoutMs), RatisProperties.DURATION_MAX.toMillis());
   }
 
   private int leaderFactor(RaftServer.Division group) {

@@ -81,6 +81,34 @@ final class RatisPropertiesTest {
   }
 
   @Test
+  void shouldShortenDurationsToWhatRatisCanCount() {
+    String forever = Long.MAX_VALUE + "s";
+    int longestMs = Math.toIntExact(RatisProperties.DURATION_MAX.toMillis());
+
+    RaftProperties properties =
+        server(
+            Map.of(
+                RaftSettings.TIMEOUT_MIN.key(), "30d",
+                RaftSettings.TIMEOUT_MAX.key(), forever,
+                RaftSettings.FIRST_TIMEOUT_MAX.key(), forever));
+
+    assertThat(RaftServerConfigKeys.Rpc.timeoutMin(properties).toIntExact(MS)).isEqualTo(longestMs);
+    assertThat(RaftServerConfigKeys.Rpc.timeoutMax(properties).toIntExact(MS)).isEqualTo(longestMs);
+    assertThat(RaftServerConfigKeys.Rpc.firstElectionTimeoutMax(properties).toIntExact(MS))
+        .isEqualTo(longestMs);
+  }
+
+  @Test
+  void shouldRefuseTimeoutsWithWhichNoElectionCouldSucceed() {
+    assertThatExceptionOfType(SettingException.class)
+        .isThrownBy(() -> server(Map.of(RaftSettings.FIRST_TIMEOUT_MIN.key(), "5s")))
+        .withMessageContainingAll(RaftSettings.FIRST_TIMEOUT_MAX.key(), "set both");
+    assertThatExceptionOfType(SettingException.class)
+        .isThrownBy(() -> server(Map.of(RaftSettings.REQUEST_TIMEOUT.key(), "0ms")))
+        .withMessageContainingAll(RaftSettings.REQUEST_TIMEOUT.key(), "above 0");
+  }
+
+  @Test
   void shouldRefuseSettingsThatContradictEachOther() {
     assertThatExceptionOfType(SettingException.class)
         .isThrownBy(() -> server(Map.of("flush", "each", "raft.server.log.force.sync.num", "128")))
