@@ -3,7 +3,7 @@ package io.rvi.spi;
 /**
  * A TCP address.
  *
- * @param host a name or literal address
+ * @param host a name or literal address; an IPv6 address may be written with or without brackets
  * @param port 1 to 65535
  */
 public record Endpoint(String host, int port) {

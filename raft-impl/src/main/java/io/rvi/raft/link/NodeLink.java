@@ -70,7 +70,7 @@ public final class NodeLink {
     RaftClientRpc rpc = new GrpcFactory(new Parameters()).newRaftClientRpc(clientId, properties);
     RaftPeerId peer = Names.peer(node);
     rpc.addRaftPeers(
-        List.of(RaftPeer.newBuilder().setId(peer).setAddress(endpoint.toString()).build()));
+        List.of(RaftPeer.newBuilder().setId(peer).setAddress(Addresses.of(endpoint)).build()));
     return new NodeLink(peer, clientId, rpc);
   }
 

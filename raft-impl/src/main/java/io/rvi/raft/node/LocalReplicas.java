@@ -4,6 +4,7 @@ import static io.rvi.raft.node.GroupRecovery.openFailure;
 
 import io.rvi.api.NodeId;
 import io.rvi.raft.config.RatisProperties;
+import io.rvi.raft.link.Addresses;
 import io.rvi.raft.storage.LogDamage;
 import io.rvi.raft.storage.RefillMarker;
 import io.rvi.raft.wire.Names;
@@ -295,7 +296,7 @@ final class LocalReplicas {
     if (endpoint == null) {
       throw new IllegalStateException("no address for node " + node + "; peers " + spec.peers());
     }
-    return RaftPeer.newBuilder().setId(Names.peer(node)).setAddress(endpoint.toString()).build();
+    return RaftPeer.newBuilder().setId(Names.peer(node)).setAddress(Addresses.of(endpoint)).build();
   }
 
   private void requireNewestSegment(GroupEntry entry, Path home) throws StartException {

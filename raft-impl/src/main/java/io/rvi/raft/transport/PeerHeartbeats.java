@@ -1,5 +1,6 @@
 package io.rvi.raft.transport;
 
+import io.rvi.raft.link.Addresses;
 import io.rvi.spi.Endpoint;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -92,7 +93,7 @@ final class PeerHeartbeats {
     }
     if (channel == null) {
       channel =
-          NettyChannelBuilder.forTarget(endpoint.toString())
+          NettyChannelBuilder.forTarget(Addresses.of(endpoint))
               .proxyDetector(address -> null)
               .usePlaintext()
               .disableRetry()

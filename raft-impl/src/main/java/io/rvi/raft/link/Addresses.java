@@ -1,0 +1,36 @@
+package io.rvi.raft.link;
+
+import io.rvi.spi.Endpoint;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.Locale;
+import java.util.Set;
+
+/** Writes endpoints as gRPC targets, which is what Ratis takes a peer's address for. */
+public final class Addresses {
+  /** gRPC would read these host names as the schemes of its resolvers. */
+  private static final Set<String> SCHEMES = Set.of("dns", "unix");
+
+  private Addresses() {}
+
+  /**
+   * The target that reaches an endpoint. It is plain {@code host:port} wherever gRPC accepts that,
+   * because Ratis stores targets in its logs and sends them to nodes of earlier releases.
+   */
+  public static String of(Endpoint endpoint) {
+    String host = endpoint.host();
+    boolean lacksBrackets = host.contains(":") && !host.startsWith("[");
+    String plain = (lacksBrackets ? "[" + host + "]" : host) + ":" + endpoint.port();
+    return hasUriHost(plain) && !SCHEMES.contains(host.toLowerCase(Locale.ROOT))
+        ? plain
+        : AnyHostResolver.target(endpoint);
+  }
+
+  private static boolean hasUriHost(String address) {
+    try {
+      return new URI("//" + address).getHost() != null;
+    } catch (URISyntaxException e) {
+      return false;
+    }
+  }
+}
