@@ -1,9 +1,11 @@
 package io.rvi.isr.coordination;
 
+import java.util.Properties;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.state.ConnectionState;
 import org.apache.curator.retry.RetryNTimes;
+import org.apache.zookeeper.client.ZKClientConfig;
 
 /**
  * Keeps a session with the ensemble alive through Curator, which replaces the handle when a session
@@ -15,6 +17,19 @@ import org.apache.curator.retry.RetryNTimes;
  */
 final class Connection {
   private static final int CLOSE_WAIT_MS = 2_000;
+
+  private static final String RENEGOTIATION_PROPERTY = "jdk.tls.rejectClientInitiatedRenegotiation";
+
+  static {
+    // ZooKeeper's first client configuration sets this property, even without TLS. That would
+    // change every TLS server of the application.
+    Properties properties = System.getProperties();
+    boolean wasSet = properties.containsKey(RENEGOTIATION_PROPERTY);
+    var unused = new ZKClientConfig();
+    if (!wasSet) {
+      properties.remove(RENEGOTIATION_PROPERTY);
+    }
+  }
 
   private final CuratorFramework curator;
   private final LoopExecutor loopExecutor;

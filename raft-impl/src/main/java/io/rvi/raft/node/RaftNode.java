@@ -8,6 +8,7 @@ import io.rvi.raft.transport.LeadershipChecks;
 import io.rvi.raft.transport.NodeServices;
 import io.rvi.raft.transport.OpenedGate;
 import io.rvi.raft.transport.SharedHeartbeats;
+import io.rvi.raft.tuning.JvmWideState;
 import io.rvi.raft.wire.Names;
 import io.rvi.spi.Endpoint;
 import io.rvi.spi.LogNode;
@@ -31,7 +32,6 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.statemachine.StateMachine;
-import org.apache.ratis.util.ExitUtils;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -150,6 +150,7 @@ public final class RaftNode implements LogNode {
     RaftServer built =
         RaftServer.newBuilder()
             .setServerId(Names.peer(spec.id()))
+            .setThreadGroup(new NodeThreadGroup(spec.id()))
             .setProperties(properties)
             .setParameters(parameters())
             .setStateMachineRegistry(this::machine)
@@ -164,7 +165,7 @@ public final class RaftNode implements LogNode {
    * @throws StartException with the cause in its message; nothing is left running
    */
   public static RaftNode start(NodeSpec spec) throws StartException {
-    ExitUtils.disableSystemExit(); // Otherwise Ratis exits the JVM if it cannot bind its port.
+    JvmWideState.disableExit();
     NodeDirectory directory =
         NodeDirectory.open(spec.dataDir(), spec.cluster(), spec.id(), spec.peers().keySet());
     RaftNode node;

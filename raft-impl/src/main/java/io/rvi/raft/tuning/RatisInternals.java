@@ -79,7 +79,7 @@ public final class RatisInternals {
   }
 
   /**
-   * Checks the Ratis on the class path.
+   * Checks and loads the Ratis on the class path.
    *
    * @throws StartException if it is another release, or lacks a member
    */
@@ -89,6 +89,7 @@ public final class RatisInternals {
     }
     try {
       requireVersion();
+      JvmWideState.loadGrpc();
       loaded = new RatisInternals();
     } catch (IOException | ReflectiveOperationException | LinkageError e) {
       throw refusal("has been changed (" + e + ")", e);

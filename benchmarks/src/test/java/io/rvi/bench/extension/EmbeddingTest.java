@@ -1,0 +1,88 @@
+package io.rvi.bench.extension;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rvi.contract.FreePorts;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.apache.zookeeper.server.ServerCnxnFactory;
+import org.apache.zookeeper.server.ZooKeeperServer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * An application runs a cluster on every kind of address and with endless timeouts, and finds its
+ * JVM unchanged. It gets a JVM of its own, because libraries make such changes only on first use.
+ */
+@Tag("slow")
+final class EmbeddingTest {
+  private static final int TICK_MS = 100;
+  private static final int CONNECTIONS_MAX = 60;
+
+  @TempDir private Path directory;
+
+  @ParameterizedTest
+  @ValueSource(strings = {"isr", "raft"})
+  void shouldServeOnAnyAddressAndLeaveTheJvmAsItWas(String backend) throws Exception {
+    // given
+    Path output = directory.resolve("output");
+    Path stored = Files.createDirectory(directory.resolve("zookeeper"));
+    ServerCnxnFactory zooKeeper =
+        ServerCnxnFactory.createFactory(
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), CONNECTIONS_MAX);
+    try {
+      zooKeeper.startup(new ZooKeeperServer(stored.toFile(), stored.toFile(), TICK_MS));
+
+      // when
+      Process application =
+          new ProcessBuilder(command(backend, "127.0.0.1:" + zooKeeper.getLocalPort()))
+              .redirectErrorStream(true)
+              .redirectOutput(output.toFile())
+              .start();
+
+      // then its checks pass, and no thread keeps it from ending
+      try {
+        boolean ended = application.waitFor(100, TimeUnit.SECONDS);
+        String printed = Files.readString(output);
+        assertThat(ended).as("ended, after printing:%n%s", printed).isTrue();
+        assertThat(application.exitValue()).as("exit code, after printing:%n%s", printed).isZero();
+      } finally {
+        application.destroyForcibly().waitFor();
+      }
+    } finally {
+      zooKeeper.shutdown();
+    }
+  }
+
+  private List<String> command(String backend, String zooKeeper) throws IOException {
+    Path hosts = Files.writeString(directory.resolve("hosts"), "127.0.0.1 localhost app_node_1\n");
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "--add-opens=java.base/java.lang=ALL-UNNAMED",
+                "-Djdk.net.hosts.file=" + hosts,
+                "-cp",
+                System.getProperty("java.class.path"),
+                EmbeddingApplication.class.getName(),
+                backend,
+                directory.resolve("nodes").toString(),
+                zooKeeper));
+    boolean hasIpv6 = NetworkInterface.getByInetAddress(InetAddress.getAllByName("::1")[0]) != null;
+    for (String host :
+        hasIpv6 ? List.of("app_node_1", "::1", "[::1]") : List.of("app_node_1", "localhost")) {
+      command.add(host + ":" + FreePorts.next().port());
+    }
+    return command;
+  }
+}

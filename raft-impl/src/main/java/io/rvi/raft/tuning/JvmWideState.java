@@ -1,0 +1,39 @@
+package io.rvi.raft.tuning;
+
+import java.util.Properties;
+import org.apache.ratis.grpc.GrpcFactory;
+import org.apache.ratis.util.ExitUtils;
+
+/**
+ * Initializes the classes of Ratis that change the whole JVM when they are first used, and undoes
+ * those changes. The methods are synchronized, so that none takes Ratis's change for the
+ * application's own state.
+ */
+public final class JvmWideState {
+  /**
+   * {@link GrpcFactory} sets this to false, which is also the default of the Netty that reads it.
+   */
+  private static final String CACHE_PROPERTY =
+      "org.apache.ratis.thirdparty.io.netty.allocator.useCacheForAllThreads";
+
+  private JvmWideState() {}
+
+  /**
+   * Makes Ratis throw if it cannot bind its port, instead of exiting the JVM. That initializes
+   * {@link ExitUtils}, which replaces the default handler for uncaught exceptions.
+   */
+  public static synchronized void disableExit() {
+    Thread.UncaughtExceptionHandler own = Thread.getDefaultUncaughtExceptionHandler();
+    ExitUtils.disableSystemExit();
+    Thread.setDefaultUncaughtExceptionHandler(own);
+  }
+
+  static synchronized void loadGrpc() throws ClassNotFoundException {
+    Properties properties = System.getProperties();
+    boolean wasSet = properties.containsKey(CACHE_PROPERTY);
+    Class.forName(GrpcFactory.class.getName());
+    if (!wasSet) {
+      properties.remove(CACHE_PROPERTY);
+    }
+  }
+}
