@@ -79,6 +79,7 @@ public final class IsrBackend implements LogBackend {
 
   @Override
   public LogNode startNode(NodeSpec spec) throws StartException {
+    NettyCheck.require();
     try {
       return IsrNode.start(spec, IsrSettings.ofNode(spec.settings(), spec.peers().size()));
     } catch (SettingException e) {
@@ -90,6 +91,7 @@ public final class IsrBackend implements LogBackend {
   /** Each client is a producer of its own, by a random id of 63 bits. */
   @Override
   public LogClient connect(ClientSpec spec) throws StartException {
+    NettyCheck.require();
     return IsrLogClient.connect(spec, new SecureRandom().nextLong() & Long.MAX_VALUE);
   }
 
