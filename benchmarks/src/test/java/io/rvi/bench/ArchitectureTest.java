@@ -114,7 +114,7 @@ final class ArchitectureTest {
           .resideOutsideOfPackage("..bench.cli..")
           .should()
           .dependOnClassesThat()
-          .resideInAnyPackage("picocli..", "me.tongfei.progressbar..");
+          .resideInAPackage("picocli..");
 
   @ArchTest
   static final ArchRule PROPERTIES_ARE_READ_IN_THE_COMMAND_LINE =

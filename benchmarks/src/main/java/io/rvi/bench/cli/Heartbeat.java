@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Decides when a run without a progress bar says that it is still working. Times are arguments. */
+/** Decides when a run without a terminal says that it is still working. Times are arguments. */
 final class Heartbeat {
   /** Leaves room for the polling interval within the 30 s that a run promises. */
   static final Duration SILENCE_MAX = Duration.ofSeconds(25);

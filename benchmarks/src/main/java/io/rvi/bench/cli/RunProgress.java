@@ -2,30 +2,32 @@ package io.rvi.bench.cli;
 
 import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.experiment.Step;
+import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.internal.engine.Trial;
+import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import me.tongfei.progressbar.ConsoleProgressBarConsumer;
-import me.tongfei.progressbar.ProgressBar;
-import me.tongfei.progressbar.ProgressBarBuilder;
-import me.tongfei.progressbar.ProgressBarStyle;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Reports progress on standard error: one line per trial, and a bar on a terminal or else a
- * heartbeat. Baselines are many and short, so they get a line only if they fail.
+ * Reports progress on standard error: one line per trial, and below them a line that is redrawn
+ * every second on a terminal, or else a heartbeat. Baselines are many and short, so they get a line
+ * only if they fail.
  */
 final class RunProgress implements AutoCloseable {
-  /** Clears what the bar left on the present line. */
   private static final String CLEAR_LINE = "\r\u001b[K";
 
-  private static final int REFRESH_MS = 500;
+  // A line that wraps, in a window that was made narrower, could not be erased.
+  private static final String WRAP_OFF = "\u001b[?7l";
+  private static final String WRAP_ON = "\u001b[?7h";
+
   private static final int WIDTH_MAX = 120;
 
   private final Terminal terminal;
   private final Heartbeat heartbeat = new Heartbeat(System.nanoTime());
+  private final ProgressLine line = new ProgressLine(System.nanoTime());
   private final ScheduledExecutorService timer =
       Executors.newSingleThreadScheduledExecutor(
           work -> {
@@ -34,33 +36,50 @@ final class RunProgress implements AutoCloseable {
             return thread;
           });
 
-  /** Null until the number of steps is known, and where no person watches. */
-  private @Nullable ProgressBar bar;
-
   private int number;
   private int of;
   private volatile boolean silent;
 
   RunProgress(Terminal terminal) {
     this.terminal = terminal;
-    if (!terminal.isInteractive()) {
-      var unused =
-          timer.scheduleWithFixedDelay(
-              () -> heartbeat.due(System.nanoTime()).ifPresent(this::say), 1, 1, TimeUnit.SECONDS);
+    var unused = timer.scheduleWithFixedDelay(this::tick, 1, 1, TimeUnit.SECONDS);
+  }
+
+  private synchronized void tick() {
+    if (terminal.isInteractive()) {
+      draw();
+    } else {
+      heartbeat.due(System.nanoTime()).ifPresent(this::say);
     }
   }
 
-  /** Names what the run does from now on, for the heartbeat. */
+  private synchronized void draw() {
+    if (!silent) {
+      String text = printable(line.text(System.nanoTime(), width() - 1));
+      terminal.err().print(CLEAR_LINE + WRAP_OFF + text + WRAP_ON);
+      terminal.err().flush();
+    }
+  }
+
+  /** Takes all trials of the run, including those that a resumed run has finished. */
+  void expect(List<Trial> trials) {
+    line.expect(trials.stream().map(RunProgress::plannedTime).toList());
+  }
+
+  private static Duration plannedTime(Trial trial) {
+    return PlannedRun.times(List.of(trial)).values().stream().reduce(Duration.ZERO, Duration::plus);
+  }
+
+  /** Names what the run does from now on, outside its trials. */
   void doing(String activity) {
     heartbeat.began(activity, System.nanoTime());
+    line.phase(activity);
   }
 
-  /** Names the phase of the current trial. */
+  /** Names the phase of the current trial. It prints nothing, so a terminal cannot block it. */
   void phase(String phase) {
     heartbeat.phase(phase);
-    if (bar != null) {
-      bar.setExtraMessage(phase);
-    }
+    line.phase(phase);
   }
 
   /** The width of everything that a run prints. */
@@ -75,38 +94,22 @@ final class RunProgress implements AutoCloseable {
   void began(Trial trial, int number, int of) {
     this.number = number;
     this.of = of;
-    doing(position(trial));
-    if (silent || !terminal.isInteractive()) {
-      return;
+    heartbeat.began(position(trial), System.nanoTime());
+    line.began(number - 1, trial.name(), System.nanoTime());
+    line.phase(trial.experiment() + " experiment");
+    if (terminal.isInteractive()) {
+      draw();
     }
-    ProgressBar current = bar;
-    if (current == null) {
-      current =
-          new ProgressBarBuilder()
-              .setTaskName("rvi")
-              .setInitialMax(of)
-              .setStyle(ProgressBarStyle.ASCII)
-              .setUpdateIntervalMillis(REFRESH_MS)
-              .setConsumer(new ConsoleProgressBarConsumer(terminal.err(), width(terminal) - 1))
-              .build();
-      bar = current;
-    }
-    current.setExtraMessage(trial.name());
   }
 
   void ended(Trial trial, String summary, boolean hasFailed) {
-    if (silent) {
-      return;
-    }
+    line.ended();
     String prefix = position(trial) + ": ";
     // A trial without a step may have no table, so its line is never cut.
     if (trial.step() == null || hasFailed) {
       say(prefix + summary);
     } else if (!(trial.step() instanceof Step.FloorStep)) {
       say(prefix + shorten(summary, width(terminal) - prefix.length()));
-    }
-    if (bar != null) {
-      bar.stepTo(number);
     }
   }
 
@@ -124,12 +127,15 @@ final class RunProgress implements AutoCloseable {
   }
 
   /** Says a line of something that is no step. */
-  void say(String line) {
+  synchronized void say(String text) {
     if (!silent) {
       heartbeat.printed(System.nanoTime());
-      String clear = terminal.isInteractive() ? CLEAR_LINE : "";
-      terminal.say(clear + line.replaceAll("\\p{Cntrl}", " "));
+      terminal.say((terminal.isInteractive() ? CLEAR_LINE : "") + printable(text));
     }
+  }
+
+  private static String printable(String text) {
+    return text.replaceAll("\\p{Cntrl}", " ");
   }
 
   /** Says nothing more, whatever happens: the run was interrupted. */
@@ -137,11 +143,14 @@ final class RunProgress implements AutoCloseable {
     silent = true;
   }
 
+  /** Erases the redrawn line, so that others can print. Closing again does nothing. */
   @Override
-  public void close() {
+  public synchronized void close() {
     timer.shutdownNow();
-    if (bar != null) {
-      bar.close();
+    if (!silent && terminal.isInteractive()) {
+      terminal.err().print(CLEAR_LINE);
+      terminal.err().flush();
     }
+    silence();
   }
 }

@@ -29,6 +29,7 @@ final class TrialLoop {
 
   /** Returns the findings, which are incomplete if a host was lost or the process is ending. */
   Findings run(List<Trial> trials) throws InterruptedException {
+    progress.expect(trials);
     for (int i = journal.finished().size(); i < trials.size(); i++) {
       Trial trial = trials.get(i);
       Findings before = runner.findings();

@@ -1,0 +1,128 @@
+package io.rvi.bench.cli;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * The text of the line that a run redraws on a terminal. Each step has a share of the bar in
+ * proportion to its planned time. Times are arguments.
+ */
+final class ProgressLine {
+  /** A step without an estimate still moves the bar. */
+  private static final double STEP_MIN_S = 1;
+
+  /** The share of a step that fills at the planned pace. The rest is kept for an overrun. */
+  private static final double AT_PLANNED_PACE = 0.8;
+
+  private static final int BAR_WIDTH = 10;
+
+  /** Below this width, the bar and the time left would leave no room for the phase. */
+  private static final int WIDE_COLUMNS = 79;
+
+  private final long sinceNs;
+  private List<Double> plannedS = List.of();
+  private String phase = "preparing";
+  private String name = "";
+
+  /** The index of the current step; negative before the first. */
+  private int step = -1;
+
+  private long stepSinceNs;
+  private boolean hasStepEnded;
+
+  /** Where and when this process began its steps; a resumed run does not start at zero. */
+  private double firstPositionS;
+
+  private long firstStepNs;
+
+  ProgressLine(long nowNs) {
+    sinceNs = nowNs;
+  }
+
+  /** Sets the planned time of every step of the run. */
+  synchronized void expect(List<Duration> planned) {
+    plannedS = planned.stream().map(time -> Math.max(STEP_MIN_S, time.toMillis() / 1e3)).toList();
+  }
+
+  /** Begins the step with this index, from 0. */
+  synchronized void began(int index, String stepName, long nowNs) {
+    if (step < 0) {
+      firstPositionS = plannedBefore(index);
+      firstStepNs = nowNs;
+    }
+    step = index;
+    name = stepName;
+    stepSinceNs = nowNs;
+    hasStepEnded = false;
+  }
+
+  synchronized void ended() {
+    hasStepEnded = true;
+  }
+
+  synchronized void phase(String what) {
+    phase = what;
+  }
+
+  /** The line, in at most so many columns. */
+  synchronized String text(long nowNs, int columns) {
+    long seconds = Duration.ofNanos(nowNs - sinceNs).toSeconds();
+    String elapsed = String.format(Locale.ROOT, "%d:%02d", seconds / 60, seconds % 60);
+    String text =
+        step < 0 || step >= plannedS.size()
+            ? elapsed + " " + phase
+            : ofStep(elapsed, nowNs, columns);
+    return text.substring(0, Math.min(text.length(), columns));
+  }
+
+  private String ofStep(String elapsed, long nowNs, int columns) {
+    // The line is erased when the run is over, so it never has to show 100.
+    int percent = Math.min(99, (int) (100 * positionS(nowNs) / plannedBefore(plannedS.size())));
+    int filled = percent * BAR_WIDTH / 100;
+    String bar = "[" + "#".repeat(filled) + " ".repeat(BAR_WIDTH - filled) + "] ";
+    String text =
+        String.format(
+            Locale.ROOT,
+            "%2d%% %s, step %d/%d: %s",
+            percent,
+            columns < WIDE_COLUMNS ? elapsed : bar + elapsed + timeLeft(nowNs),
+            step + 1,
+            plannedS.size(),
+            phase);
+    String withName = text + " (" + name + ")";
+    return withName.length() <= columns ? withName : text;
+  }
+
+  /** Extrapolates the pace so far. Nobody can tell when an overdue step will end. */
+  private String timeLeft(long nowNs) {
+    double position = positionS(nowNs);
+    if (position <= firstPositionS || shareOfPlannedTime(nowNs) > 1) {
+      return "";
+    }
+    double pace = (nowNs - firstStepNs) / 1e9 / (position - firstPositionS);
+    double leftS = pace * (plannedBefore(plannedS.size()) - position);
+    return ", about " + Math.max(1, Math.round(leftS / 60)) + " min left";
+  }
+
+  /** The planned seconds that count as done. */
+  private double positionS(long nowNs) {
+    return plannedBefore(step)
+        + plannedS.get(step) * (hasStepEnded ? 1 : filled(shareOfPlannedTime(nowNs)));
+  }
+
+  private double shareOfPlannedTime(long nowNs) {
+    return (nowNs - stepSinceNs) / 1e9 / plannedS.get(step);
+  }
+
+  /** Follows the clock at first, and then slows down so that it never reaches 1. */
+  private static double filled(double shareOfPlannedTime) {
+    double beyond = shareOfPlannedTime - AT_PLANNED_PACE;
+    double rest = 1 - AT_PLANNED_PACE;
+    return beyond <= 0 ? shareOfPlannedTime : AT_PLANNED_PACE + rest * beyond / (beyond + rest);
+  }
+
+  private double plannedBefore(int index) {
+    return plannedS.stream().limit(index).mapToDouble(Double::doubleValue).sum();
+  }
+}
