@@ -4,6 +4,7 @@ import io.rvi.bench.config.Preset;
 import io.rvi.bench.config.RunKeys;
 import io.rvi.bench.config.internal.KeyNames;
 import io.rvi.spi.CommonSettings;
+import io.rvi.spi.Settings;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -16,10 +17,24 @@ final class ArgumentHints {
 
   /** The end of an error message; empty if there is no advice. */
   static String of(UnmatchedArgumentException e) {
-    return configuration(e.getCommandLine().getCommandSpec(), e.getUnmatched())
-        .or(() -> e.getSuggestions().stream().findFirst())
-        .map(meant -> "; did you mean " + meant + "?")
+    CommandSpec command = e.getCommandLine().getCommandSpec();
+    return configuration(command, e.getUnmatched())
+        .map(ArgumentHints::question)
+        .or(() -> subcommand(command, e.getUnmatched()))
+        .or(() -> e.getSuggestions().stream().findFirst().map(ArgumentHints::question))
         .orElse("");
+  }
+
+  private static String question(String meant) {
+    return "; did you mean " + meant + "?";
+  }
+
+  /** Compares by edit distance, because picocli's pairs of letters miss a swap in a short name. */
+  private static Optional<String> subcommand(CommandSpec command, List<String> unmatched) {
+    return unmatched.stream()
+        .findFirst()
+        .filter(word -> !command.subcommands().isEmpty() && !word.startsWith("-"))
+        .map(word -> Settings.suggestion(word, command.subcommands().keySet()));
   }
 
   private static Optional<String> configuration(CommandSpec command, List<String> unmatched) {

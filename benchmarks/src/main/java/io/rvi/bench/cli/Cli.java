@@ -9,6 +9,7 @@ import io.rvi.spi.BackendCommand;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.ServiceLoader;
@@ -16,11 +17,14 @@ import java.util.TreeMap;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
+import picocli.CommandLine.IHelpSectionRenderer;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
 
 /** The command line as a whole. */
 final class Cli {
   private static final String JMH = "jmh";
+  private static final String VERBOSE = "--verbose";
 
   private final Context context;
   private final Map<String, BackendCommand> backendCommands = new TreeMap<>();
@@ -45,17 +49,20 @@ final class Cli {
 
   private int dispatch(List<String> arguments) {
     CommandLine commandLine = commandLine();
-    String first = arguments.isEmpty() ? "" : arguments.get(0);
+    List<String> words = arguments.stream().dropWhile(VERBOSE::equals).toList();
+    String first = words.isEmpty() ? "" : words.get(0);
     Terminal terminal = context.terminal();
-    List<String> rest = arguments.subList(Math.min(1, arguments.size()), arguments.size());
+    List<String> rest = words.stream().skip(1).toList();
     // These have option syntaxes of their own, so what follows their names is not parsed here.
     try {
       if (first.equals(JMH)) {
-        return new JmhLauncher(context).run(rest);
+        // JMH knows only the short option.
+        List<String> options = asksForHelp(rest) ? List.of("-h") : rest;
+        return withExamples(JMH, rest, new JmhLauncher(context).run(options));
       }
       BackendCommand backendCommand = backendCommands.get(first);
       if (backendCommand != null) {
-        return backendCommand.run(rest, terminal.out(), terminal.err());
+        return withExamples(first, rest, backendCommand.run(rest, terminal.out(), terminal.err()));
       }
       if (arguments.isEmpty()) {
         commandLine.usage(terminal.err());
@@ -64,8 +71,20 @@ final class Cli {
       return commandLine.execute(arguments.toArray(new String[0]));
     } catch (RuntimeException | Error e) {
       // picocli hands exceptions to Failures itself, but not errors such as a missing class.
-      return new ErrorReporter(terminal).report(e, rest.contains("--verbose"));
+      return new ErrorReporter(terminal).report(e, arguments.contains(VERBOSE));
     }
+  }
+
+  private static boolean asksForHelp(List<String> options) {
+    return options.contains("--help") || options.contains("-h");
+  }
+
+  /** Completes the help that a command has printed itself, and passes its exit code on. */
+  private int withExamples(String command, List<String> options, int exitCode) {
+    if (exitCode == ExitCode.FINE && asksForHelp(options)) {
+      context.terminal().out().print(HelpExamples.section(command));
+    }
+    return exitCode;
   }
 
   CommandLine commandLine() {
@@ -88,13 +107,19 @@ final class Cli {
             .addSubcommand("report", new ReportCommand(context))
             .addSubcommand("node", new NodeCommand(context))
             .addSubcommand("zookeeper", new ZooKeeperCommand(context))
-            .addSubcommand(JMH, described("Run JMH benchmarks; \"rvi jmh -h\" lists the options."));
+            .addSubcommand(JMH, described("Run JMH benchmarks, with JMH's own options."));
     backendCommands
         .values()
         .forEach(
             command -> commandLine.addSubcommand(command.name(), described(command.summary())));
-    commandLine.addSubcommand("completion", completion());
+    commandLine.addSubcommand(completion());
+    commandLine.addSubcommand("help", new HelpCommand(this::dispatch));
+    Map<String, IHelpSectionRenderer> sections = new HashMap<>(commandLine.getHelpSectionMap());
+    sections.put(
+        UsageMessageSpec.SECTION_KEY_FOOTER_HEADING,
+        help -> HelpExamples.section(help.commandSpec().name()));
     return commandLine
+        .setHelpSectionMap(sections)
         .setOut(new PrintWriter(terminal.out(), true, UTF_8))
         .setErr(new PrintWriter(terminal.err(), true, UTF_8))
         .setColorScheme(
@@ -117,6 +142,7 @@ final class Cli {
     CommandLine commandLine = new CommandLine(new AutoComplete.GenerateCompletion());
     commandLine
         .getCommandSpec()
+        .name("completion")
         .usageMessage()
         .description(
             "Print a completion script for bash and zsh.",

@@ -15,15 +15,7 @@ import picocli.CommandLine.ScopeType;
       "Compare Raft and ISR log replication under the same load, faults and settings.",
       ""
     },
-    footerHeading = "%nExamples:%n",
     footer = {
-      "  rvi doctor                 check this machine",
-      "  rvi run                    compare both backends (10 to 15 minutes)",
-      "  rvi run -P backend=raft    measure one backend",
-      "  rvi predict FILE           model your own deployment",
-      "  rvi config                 list all settings",
-      "  rvi show                   list result bundles",
-      "  rvi verify ID              check a bundle's integrity",
       "",
       "Exit codes: 0 success, 1 internal error, 2 usage, 3 configuration,",
       "4 safety violation, 5 result contradicts the model, 6 machine unfit,",

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import io.rvi.bench.cli.internal.Context;
 import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.docs.DocumentedCommand;
+import io.rvi.bench.docs.Page;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.lab.Lab;
@@ -23,7 +24,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** The help is complete, and the commands in the manual are accepted. Nothing is measured. */
+/**
+ * The help is complete, and the commands in it and in the manual are accepted. Nothing is measured.
+ */
 final class DocumentedUsageTest {
   private final ByteArrayOutputStream output = new ByteArrayOutputStream();
 
@@ -57,6 +60,27 @@ final class DocumentedUsageTest {
     assertThatCode(() -> parse(command)).as("%s", command).doesNotThrowAnyException();
   }
 
+  static Stream<DocumentedCommand> examples() {
+    return Stream.concat(Stream.of("rvi"), HelpTest.commands().stream())
+        .map(name -> new Page(Page.ROOT.resolve(name), "```" + HelpExamples.section(name) + "```"))
+        .flatMap(page -> DocumentedCommand.on(page).stream());
+  }
+
+  @ParameterizedTest
+  @MethodSource("examples")
+  void shouldAcceptAnExampleOfTheHelp(DocumentedCommand example) {
+    Cli cli = new Cli(context(Map.of(), 80));
+    if (example.name().equals("jmh")) {
+      // With -lp, JMH checks the benchmarks and parameters, and runs none.
+      List<String> listing = Stream.concat(example.arguments().stream(), Stream.of("-lp")).toList();
+      assertThat(cli.run(listing)).as("%s", output).isZero();
+    } else if (example.options().contains("brief")) {
+      cli.commandLine().parseArgs(example.arguments().toArray(String[]::new));
+    } else {
+      assertThatCode(() -> parse(example)).as("%s", example).doesNotThrowAnyException();
+    }
+  }
+
   private void parse(DocumentedCommand command) {
     Context context = context(command.environment(), 80);
     Cli cli = new Cli(context);
@@ -74,7 +98,8 @@ final class DocumentedUsageTest {
     if (subcommand.getCommandSpec().userObject() == null) {
       // A backend's command cannot parse without running, so its help stands in for the parser.
       assertThat(cli.run(List.of(command.name(), "--help"))).isZero();
-      assertThat(output.toString(UTF_8).split("[^\\w-]+", -1))
+      String usage = output.toString(UTF_8).replace(HelpExamples.section(command.name()), "");
+      assertThat(usage.split("[^\\w-]+", -1))
           .containsAll(command.options().stream().filter(word -> word.startsWith("--")).toList());
       return;
     }

@@ -25,7 +25,8 @@ public record DocumentedCommand(
     return Page.all().stream().flatMap(page -> on(page).stream()).toList();
   }
 
-  static List<DocumentedCommand> on(Page page) {
+  /** The commands of one page. */
+  public static List<DocumentedCommand> on(Page page) {
     return page.code()
         .map(COMMAND::matcher)
         .flatMap(Matcher::results)
