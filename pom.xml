@@ -45,7 +45,6 @@
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.7</logback.version>
     <commons-math.version>3.6.1</commons-math.version>
-    <progressbar.version>0.10.2</progressbar.version>
     <json-schema-validator.version>3.0.9</json-schema-validator.version>
     <selenium.version>4.52.0</selenium.version>
     <jna.version>5.19.1</jna.version>
@@ -131,7 +130,6 @@
       <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>${logback.version}</version></dependency>
       <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-core</artifactId><version>${logback.version}</version></dependency>
       <dependency><groupId>org.apache.commons</groupId><artifactId>commons-math3</artifactId><version>${commons-math.version}</version></dependency>
-      <dependency><groupId>me.tongfei</groupId><artifactId>progressbar</artifactId><version>${progressbar.version}</version></dependency>
       <dependency><groupId>net.java.dev.jna</groupId><artifactId>jna</artifactId><version>${jna.version}</version></dependency>
       <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><version>${json-schema-validator.version}</version></dependency>
       <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-api</artifactId><version>${selenium.version}</version></dependency>

@@ -1,5 +1,6 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.config.Preset;
 import io.rvi.bench.analysis.internal.CellFilter;
 import io.rvi.bench.analysis.internal.RunData;
 import io.rvi.bench.analysis.internal.engine.RunReport;
@@ -209,7 +210,7 @@ final class RunSession {
       interruption.arm();
       try {
         shareClasses(lab, progress);
-        findings = new TrialLoop(runner, progress, plan, journal).run(trials);
+        findings = new TrialLoop(runner, progress, plan, journal, config.preset() != Preset.BRIEF).run(trials);
       } catch (CliException e) {
         // Resuming would run the benchmark again and hide its lost records. Any other failure is
         // recorded as the cause of the interruption.
@@ -225,7 +226,7 @@ final class RunSession {
     }
     try (RunProgress progress = new RunProgress(context.terminal())) {
       progress.doing("writing the report");
-      return finished ? conclude(plan, findings, writer, journal, json) : ExitCode.INTERRUPTED;
+      return finished ? conclude(plan, findings, writer, journal, progress, json) : ExitCode.INTERRUPTED;
     }
   }
 
@@ -236,6 +237,7 @@ final class RunSession {
       return;
     }
     try {
+      progress.doing("archiving classes");
       lab.shareClasses();
     } catch (IOException e) {
       progress.say("note: servers start slowly: " + e.getMessage());
@@ -243,7 +245,7 @@ final class RunSession {
   }
 
   private int conclude(
-      Plan plan, Findings findings, BundleWriter writer, Journal journal, boolean json)
+      Plan plan, Findings findings, BundleWriter writer, Journal journal, RunProgress progress, boolean json)
       throws IOException {
     RemoteHost lost = findings.complete() ? null : Fleet.current().lost().orElse(null);
     RunData run = new RunData(plan, findings, writer.directory());
@@ -262,6 +264,7 @@ final class RunSession {
     if (lost == null) {
       journal.delete();
     }
+    progress.close();
     BundleCloser.updateIndex(config.output(), context.terminal()::say);
     RunEnding ending = new RunEnding(context.terminal(), config);
     if (json) {

@@ -19,8 +19,11 @@ final class TrialLoop {
   private final RunProgress progress;
   private final Plan plan;
   private final Journal journal;
+  private final boolean printsEarlyTable;
 
-  TrialLoop(TrialRunner runner, RunProgress progress, Plan plan, Journal journal) {
+  /** The early table gives the failure results while the loads are still to come. */
+  TrialLoop(TrialRunner runner, RunProgress progress, Plan plan, Journal journal, boolean printsEarlyTable) {
+    this.printsEarlyTable = printsEarlyTable;
     this.runner = runner;
     this.progress = progress;
     this.plan = plan;
@@ -33,7 +36,8 @@ final class TrialLoop {
     for (int i = journal.finished().size(); i < trials.size(); i++) {
       Trial trial = trials.get(i);
       Findings before = runner.findings();
-      if (i > 0 && trials.get(i - 1).task().isEarly() && !trial.task().isEarly()) {
+      boolean endsFailures = i > 0 && trials.get(i - 1).task().isEarly() && !trial.task().isEarly();
+      if (endsFailures && printsEarlyTable) {
         new RunReport(new RunData(plan, before, journal.bundle()))
             .early(progress.width())
             .forEach(progress::say);

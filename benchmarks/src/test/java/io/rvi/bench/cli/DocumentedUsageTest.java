@@ -74,8 +74,6 @@ final class DocumentedUsageTest {
       // With -lp, JMH checks the benchmarks and parameters, and runs none.
       List<String> listing = Stream.concat(example.arguments().stream(), Stream.of("-lp")).toList();
       assertThat(cli.run(listing)).as("%s", output).isZero();
-    } else if (example.options().contains("brief")) {
-      cli.commandLine().parseArgs(example.arguments().toArray(String[]::new));
     } else {
       assertThatCode(() -> parse(example)).as("%s", example).doesNotThrowAnyException();
     }
