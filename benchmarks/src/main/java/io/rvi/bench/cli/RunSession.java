@@ -1,6 +1,5 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.config.Preset;
 import io.rvi.bench.analysis.internal.CellFilter;
 import io.rvi.bench.analysis.internal.RunData;
 import io.rvi.bench.analysis.internal.engine.RunReport;
@@ -11,6 +10,7 @@ import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.cli.internal.checks.MachineCheck;
 import io.rvi.bench.config.ConfigFile;
 import io.rvi.bench.config.ParitySheet;
+import io.rvi.bench.config.Preset;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Findings;
@@ -210,7 +210,9 @@ final class RunSession {
       interruption.arm();
       try {
         shareClasses(lab, progress);
-        findings = new TrialLoop(runner, progress, plan, journal, config.preset() != Preset.BRIEF).run(trials);
+        findings =
+            new TrialLoop(runner, progress, plan, journal, config.preset() != Preset.BRIEF)
+                .run(trials);
       } catch (CliException e) {
         // Resuming would run the benchmark again and hide its lost records. Any other failure is
         // recorded as the cause of the interruption.
@@ -226,7 +228,9 @@ final class RunSession {
     }
     try (RunProgress progress = new RunProgress(context.terminal())) {
       progress.doing("writing the report");
-      return finished ? conclude(plan, findings, writer, journal, progress, json) : ExitCode.INTERRUPTED;
+      return finished
+          ? conclude(plan, findings, writer, journal, progress, json)
+          : ExitCode.INTERRUPTED;
     }
   }
 
@@ -245,7 +249,12 @@ final class RunSession {
   }
 
   private int conclude(
-      Plan plan, Findings findings, BundleWriter writer, Journal journal, RunProgress progress, boolean json)
+      Plan plan,
+      Findings findings,
+      BundleWriter writer,
+      Journal journal,
+      RunProgress progress,
+      boolean json)
       throws IOException {
     RemoteHost lost = findings.complete() ? null : Fleet.current().lost().orElse(null);
     RunData run = new RunData(plan, findings, writer.directory());

@@ -6,6 +6,7 @@ import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.cli.internal.checks.PreflightChecks;
 import io.rvi.bench.config.ConfigException;
+import io.rvi.bench.config.Preset;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.config.internal.OneJvm;
 import io.rvi.bench.experiment.Cell;
@@ -16,6 +17,7 @@ import io.rvi.bench.lab.internal.fleet.Fleet;
 import io.rvi.bench.report.RunJson;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
+import io.rvi.spi.CommonSettings;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -105,6 +107,11 @@ final class SensitivityCommand implements Callable<Integer> {
       keys.add(variation);
     }
     RunConfig config = options.read(context, keys);
+    if (config.preset() == Preset.QUICK && !config.origin(CommonSettings.FLUSH).isUsers()) {
+      // The default preset adds a second flush class at three replicas.
+      keys.add("flush=" + CommonSettings.FLUSH.type().writer().apply(config.grid().mainFlush()));
+      config = options.read(context, keys);
+    }
     if (config.grid().backends().size() != 2 || config.grid().points().size() != 2) {
       throw new ConfigException(
           variation

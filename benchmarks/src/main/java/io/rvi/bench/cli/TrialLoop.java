@@ -22,7 +22,12 @@ final class TrialLoop {
   private final boolean printsEarlyTable;
 
   /** The early table gives the failure results while the loads are still to come. */
-  TrialLoop(TrialRunner runner, RunProgress progress, Plan plan, Journal journal, boolean printsEarlyTable) {
+  TrialLoop(
+      TrialRunner runner,
+      RunProgress progress,
+      Plan plan,
+      Journal journal,
+      boolean printsEarlyTable) {
     this.printsEarlyTable = printsEarlyTable;
     this.runner = runner;
     this.progress = progress;

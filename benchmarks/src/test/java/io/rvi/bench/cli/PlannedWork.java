@@ -113,7 +113,7 @@ final class PlannedWork {
     }
     if (repetitions >= (plan.path("rules").asInt(1) >= PAIRED_RULES ? 5 : 10)) {
       add("verdict", cell, "p50");
-      // From rules 10 on, a p99 that is only pooled has these ids too, without a value.
+      // Releases with rules 10 or later write these ids for a pooled p99 too, without a value.
       if (appends >= P99_APPENDS || plan.path("rules").asInt(1) >= 10) {
         add("verdict", cell, "p99");
       }

@@ -116,12 +116,20 @@ final class ReferencePlanTest {
   @Test
   void shouldInjectOnlyTheFaultsThatABackendCanSuffer() {
     assertThat(
-            planned("backend=raft,etcd", "replicas=3", "faults=[{fault: isolate, at: 1s, for: 1s}]")
+            planned(
+                    "backend=raft,etcd",
+                    "replicas=3",
+                    "flush=none",
+                    "faults=[{fault: isolate, at: 1s, for: 1s}]")
                 .extras())
         .extracting(trial -> trial.cell().backend())
         .containsExactly("raft");
     assertThat(
-            planned("backend=raft,etcd", "replicas=3", "faults=[{fault: kill, at: 1s, for: 1s}]")
+            planned(
+                    "backend=raft,etcd",
+                    "replicas=3",
+                    "flush=none",
+                    "faults=[{fault: kill, at: 1s, for: 1s}]")
                 .extras())
         .extracting(trial -> trial.cell().backend())
         .containsExactly("raft", "etcd");
@@ -129,7 +137,7 @@ final class ReferencePlanTest {
 
   @Test
   void shouldGiveEachReplicaCountItsOwnClusterWithoutPlacement() {
-    Plan plan = planned("backend=kafka,etcd", "replicas=1,3", "experiment=latency");
+    Plan plan = planned("backend=kafka,etcd", "replicas=1,3", "flush=none", "experiment=latency");
 
     assertThat(
             Groups.by(

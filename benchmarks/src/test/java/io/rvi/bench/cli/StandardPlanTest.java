@@ -81,6 +81,15 @@ final class StandardPlanTest {
   }
 
   @Test
+  void shouldNotPlanToStopAnExternalZooKeeper() {
+    PlannedRun run = run("preset=standard", "zookeeper=127.0.0.1:1");
+
+    assertThat(outageCells(run.plan(), OutageEvent.ZOOKEEPER_QUORUM_LOST)).isEmpty();
+    assertThat(outageCells(run.plan(), OutageEvent.CONTROLLER_KILL)).hasSize(5);
+    assertThat(run.notes()).anyMatch(note -> note.contains("does not stop an external ZooKeeper"));
+  }
+
+  @Test
   void shouldGiveEveryOutageClusterItsOwnNumber() {
     assertThat(planned("preset=standard").steps())
         .filteredOn(Step.OutageStep.class::isInstance)

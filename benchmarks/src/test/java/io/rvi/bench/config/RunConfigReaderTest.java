@@ -91,7 +91,10 @@ final class RunConfigReaderTest {
 
     assertThat(config.preset()).isEqualTo(Preset.QUICK);
     assertThat(config.grid().replicas()).containsExactly(1, 2, 3, 5);
-    assertThat(config.grid().points()).hasSize(8).allMatch(point -> point.flush() == Flush.NONE);
+    assertThat(config.grid().points())
+        .hasSize(10)
+        .filteredOn(point -> point.flush() != Flush.NONE)
+        .containsExactly(new Point("isr", 3, Flush.GROUP), new Point("raft", 3, Flush.GROUP));
     assertThat(read("preset=standard").grid().points()).hasSize(20);
     assertThat(read("preset=full").grid().points())
         .hasSize(14)

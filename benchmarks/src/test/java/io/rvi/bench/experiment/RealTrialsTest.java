@@ -24,6 +24,7 @@ import io.rvi.bench.model.Tolerance;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -71,16 +72,15 @@ class RealTrialsTest {
     try (Lab lab = Lab.open(directory.resolve("lab"));
         Cluster cluster = lab.start(CellCluster.spec(cell))) {
       Path history = directory.resolve("history");
-      finding =
-          new CrashTrial(
-                  new Machines(cluster, false),
-                  List.of(new CrashTrial.Subject(cell, history)),
-                  SHAPE,
-                  variant,
-                  5)
-              .run()
-              .get(0)
-              .finding();
+      List<CrashTrial.Result> results = new ArrayList<>();
+      new CrashTrial(
+              new Machines(cluster, false),
+              List.of(new CrashTrial.Subject(cell, history)),
+              SHAPE,
+              variant,
+              5)
+          .run(results::add);
+      finding = results.get(0).finding();
     }
 
     assertThat(finding.writesResume())

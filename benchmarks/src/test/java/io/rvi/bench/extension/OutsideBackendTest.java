@@ -117,8 +117,7 @@ final class OutsideBackendTest {
 
   @Test
   void shouldRefuseASensitivityRunThatCannotCompareBoth() throws Exception {
-    String command =
-        "sensitivity -P backendPath=lib -P backend=declared,undeclared -P replicas=3 -P flush=none";
+    String command = "sensitivity -P backendPath=lib -P backend=declared,undeclared -P replicas=3";
 
     // The invalid last variation keeps clusters from starting if a refusal is missed.
     assertThat(rvi.run(3, command + " --vary experiment=rate --vary replicas=0"))

@@ -15,7 +15,9 @@ import io.rvi.bench.load.floor.FloorSpec;
 import io.rvi.bench.load.floor.RunningFloor;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
 import org.HdrHistogram.Histogram;
@@ -26,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  * acknowledgement rules, so that nothing else differs between them.
  */
 public final class SlicedBaseline {
+  /** In a shorter slice, the queue of a real shortfall is no longer than a single fsync. */
+  private static final Duration JUDGED_MIN = Duration.ofMillis(500);
+
   private final Shape shape;
   private final long seed;
   private final boolean hasJitter;
@@ -153,7 +158,7 @@ public final class SlicedBaseline {
             rule.closed(),
             joined,
             2 * delay.meanNs(),
-            each.measured(),
+            Collections.max(List.of(each.measured(), JUDGED_MIN)),
             rounds.saturated());
     return all.failure() != null
         ? all

@@ -106,12 +106,16 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
         own.volumes());
   }
 
-  /** The flush classes share their node JVMs, but each has its own services. */
+  /** The flush classes share their node JVMs, but each has its own services or embedded nodes. */
   static MemoryBudget.Need need(ClusterSpec spec, List<Cell> cells) {
     MemoryBudget.Need one = MemoryBudget.Need.of(spec, cells.get(0));
-    long clusters = cells.stream().map(Cell::flush).distinct().count();
+    List<List<Cell>> classes = Groups.by(cells, Cell::flush);
+    int nodes =
+        one.isEmbedded()
+            ? classes.stream().mapToInt(own -> own.get(0).replicas()).sum()
+            : one.nodes();
     return new MemoryBudget.Need(
-        one.nodes(), one.nodeBytes(), clusters * one.serviceBytes(), one.isEmbedded());
+        nodes, one.nodeBytes(), classes.size() * one.serviceBytes(), one.isEmbedded());
   }
 
   private Optional<Delay> delay() {
@@ -179,13 +183,16 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
     return WarmUpLoad.inTurn(shapes);
   }
 
-  /** Starts the cluster of one flush class, as wide as the first, and returns its topics. */
+  /** Starts the cluster of one flush class, and returns its topics. */
   private List<CellTopic> startFlushClass(List<Cell> own)
       throws StartException, TrialException, InterruptedException {
     Cluster cluster = startCluster(own.get(0));
     LogClient client = held.add(cluster.connect("load", Map.of()));
 
     List<CellTopic> created = new ArrayList<>();
+    if (isEmbedded()) {
+      placement = List.of();
+    }
     for (Cell cell : own) {
       String name = created.isEmpty() ? LoadTrial.TOPIC : LoadTrial.TOPIC + "-" + created.size();
       if (placement.isEmpty()) {
@@ -205,13 +212,20 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
   }
 
   private Cluster startCluster(Cell cell) throws StartException {
-    ClusterSpec own = spec.withSettings(context.spec(cell).settings());
     Lab lab = context.lab();
-    // Embedded nodes are in the same JVM anyway.
-    boolean isGuest = !clusters.isEmpty() && spec.topology() != Topology.EMBEDDED;
-    Cluster cluster = held.add(isGuest ? lab.startBeside(clusters.get(0), own) : lab.start(own));
+    ClusterSpec own = context.spec(cell);
+    Cluster cluster =
+        held.add(
+            clusters.isEmpty() || isEmbedded()
+                ? lab.start(spec(plan, cell, own))
+                : lab.startBeside(clusters.get(0), spec.withSettings(own.settings())));
     clusters.add(cluster);
     return cluster;
+  }
+
+  /** Embedded nodes are all in one JVM, so their flush classes need no common size or leader. */
+  private boolean isEmbedded() {
+    return spec.topology() == Topology.EMBEDDED;
   }
 
   /** Its cell with the most replicas. */

@@ -157,7 +157,9 @@ public final class OutageExperiment implements Experiment {
             .filter(events::contains)
             .toList();
     List<OutageEvent> minor =
-        minorEvents(config).stream().filter(event -> !events.contains(event)).toList();
+        SkippedEvents.withoutExternal(draft, minorEvents(config)).stream()
+            .filter(event -> !events.contains(event))
+            .toList();
     List<OutagePlan.Scope> scopes = new ArrayList<>();
     for (Grid.Point point : draft.points()) {
       boolean isMain = experiments.outageReplicas().contains(point.replicas());

@@ -21,6 +21,12 @@ final class SkippedEvents {
           OutageEvent.ZOOKEEPER_QUORUM_LOST,
           OutageEvent.QUORUM_AND_FOLLOWER_LOST);
 
+  private static final Set<OutageEvent> OF_SERVERS =
+      Set.of(
+          OutageEvent.ZOOKEEPER_SERVER_LOST,
+          OutageEvent.ZOOKEEPER_QUORUM_LOST,
+          OutageEvent.QUORUM_AND_FOLLOWER_LOST);
+
   private SkippedEvents() {}
 
   static void note(PlanDraft draft, Cell cell, List<OutageEvent> wanted) {
@@ -46,6 +52,16 @@ final class SkippedEvents {
       draft.note(
           cell.backend() + " skips " + ofZooKeeper + ": it has no separate coordination service");
     }
+  }
+
+  /** The events that leave an external ZooKeeper alone, whose servers rvi cannot stop. */
+  static List<OutageEvent> withoutExternal(PlanDraft draft, List<OutageEvent> wanted) {
+    String skipped = labels(wanted, OF_SERVERS);
+    if (draft.config().ownsZooKeeper() || skipped.isEmpty()) {
+      return wanted;
+    }
+    draft.note("outage skips " + skipped + ": rvi does not stop an external ZooKeeper");
+    return wanted.stream().filter(event -> !OF_SERVERS.contains(event)).toList();
   }
 
   private static String labels(List<OutageEvent> wanted, Set<OutageEvent> among) {

@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** One repetition of cells that share a crash cluster: crashes, and then disk losses. */
 final class CellTrial {
@@ -26,6 +27,7 @@ final class CellTrial {
   private final List<Cell> cells;
   private final int fork;
   private final Map<Cell, LossFinding> losses = new HashMap<>();
+  private final Map<Cell, @Nullable String> lossFailures = new HashMap<>();
 
   /** The narrowest of the cells comes first. */
   CellTrial(TrialContext context, Shape shape, List<Cell> cells, int fork) {
@@ -49,17 +51,26 @@ final class CellTrial {
     boolean runs = cells.get(0).crashes() && !loadFailed;
     CrashSeries crashes = new CrashSeries(context, shape, cells, fork, false);
     String common =
-        runs ? StepWork.failure(() -> crashes.run(spec -> spec, this::loseDisks)) : null;
+        runs ? StepWork.failure(() -> crashes.run(spec -> spec, this::followCrashes)) : null;
+    // A failure that leaves no count open, such as one in closing, is the widest cell's.
+    List<Cell> failed =
+        crashes.open().isEmpty() ? List.of(cells.get(cells.size() - 1)) : crashes.open();
     List<CellFinding> all = new ArrayList<>();
     for (Cell cell : cells) {
-      String failure =
-          runs && common == null ? StepWork.failure(() -> loseDisksUnlessDone(cell)) : common;
+      String failure = failed.contains(cell) && common != null ? common : lossFailures.get(cell);
+      if (runs && failure == null) {
+        failure = StepWork.failure(() -> loseDisksUnlessDone(cell));
+      }
       all.add(
           new CellFinding(
               cell.name(), fork, null, crashes.finding(cell), losses.get(cell), failure));
     }
     all.forEach(context.found()::add);
     return all;
+  }
+
+  private void followCrashes(Cell cell, Cluster cluster) throws InterruptedException {
+    lossFailures.put(cell, StepWork.failure(() -> loseDisks(cell, cluster)));
   }
 
   /** Disk losses destroy a cluster, so only the widest cell can use that of the crashes. */

@@ -4,6 +4,7 @@ import io.rvi.api.NodeId;
 import io.rvi.bench.analysis.internal.Loads;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CrashFinding;
+import io.rvi.bench.experiment.CrashVariant;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.TrialException;
@@ -68,7 +69,8 @@ public final class CrashSeries {
     }
   }
 
-  private List<Cell> open() {
+  /** The cells that need a further trial; after a failure, those that it concerns. */
+  List<Cell> open() {
     return trials.keySet().stream().filter(cell -> !trials(cell).isOver()).toList();
   }
 
@@ -129,20 +131,19 @@ public final class CrashSeries {
       subjects.add(new CrashTrial.Subject(cell, file(cell, name + ".history")));
       rate = trials(cell).rate(rate);
     }
-    List<CrashTrial.Result> results =
-        new CrashTrial(
-                new Machines(cluster, isColocated),
-                subjects,
-                Loads.withRate(
-                    shape, cells.size() > 1 ? Math.min(rate, SHARED_RATE_PER_SECOND_MAX) : rate),
-                Variants.crash(fork, cells.get(0)),
-                context.seed())
-            .run();
-    for (int i = 0; i < cells.size(); i++) {
-      CrashTrial.Result result = results.get(i);
-      trials(cells.get(i)).add(result.finding());
-      Step step = new Step.CellStep(cells.get(i), fork);
-      result.load().files().write(context.raw(), step, name, killsNs(result.finding()));
+    Shape own =
+        Loads.withRate(shape, cells.size() > 1 ? Math.min(rate, SHARED_RATE_PER_SECOND_MAX) : rate);
+    CrashVariant variant = Variants.crash(fork, cells.get(0));
+    List<CrashTrial.Result> results = new ArrayList<>();
+    try {
+      new CrashTrial(new Machines(cluster, isColocated), subjects, own, variant, context.seed())
+          .run(results::add);
+    } finally {
+      for (CrashTrial.Result result : results) {
+        trials(result.cell()).add(result.finding());
+        Step step = new Step.CellStep(result.cell(), fork);
+        result.load().files().write(context.raw(), step, name, killsNs(result.finding()));
+      }
     }
   }
 

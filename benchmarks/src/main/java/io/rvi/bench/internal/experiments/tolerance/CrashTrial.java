@@ -8,6 +8,7 @@ import io.rvi.bench.experiment.CrashFinding;
 import io.rvi.bench.experiment.CrashVariant;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.TrialException;
+import io.rvi.bench.internal.trial.BoundedWait;
 import io.rvi.bench.internal.trial.LoadedCluster;
 import io.rvi.bench.internal.trial.OpenResources;
 import io.rvi.bench.internal.trial.Topics;
@@ -21,8 +22,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /**
  * Kills replicas under load, in turn or at once, and checks after each kill whether writes resume.
@@ -44,7 +48,7 @@ public record CrashTrial(
   public record Subject(Cell cell, Path historyFile) {}
 
   /** What the trial showed of one cell, and the load that it was computed from. */
-  public record Result(CrashFinding finding, LoadedCluster.Ended load) {}
+  public record Result(Cell cell, CrashFinding finding, LoadedCluster.Ended load) {}
 
   public CrashTrial {
     subjects = List.copyOf(subjects);
@@ -56,53 +60,81 @@ public record CrashTrial(
   /**
    * Runs it on a cluster whose nodes are all up. They are all up again afterwards.
    *
-   * @return one result for each subject
+   * @param results receives the result of every subject that has one, even if another's topic fails
+   *     the trial: a lost record must not be hidden by a neighbour's timeout
    */
-  public List<Result> run()
+  public void run(Consumer<Result> results)
       throws TrialException, InterruptedException, StartException, IOException {
     OpenResources held = new OpenResources();
-    try (Closeable unused = held::close) {
+    Closeable closer = held::close;
+    try (closer) {
       LogClient admin = held.add(machines.cluster().connect("topics", Map.of()));
       CrashedCluster scene = new CrashedCluster(machines, startLoads(admin, held), seed);
-      FollowerCrash follower = new FollowerCrash(scene, variant);
-      List<CrashedTopic> whole = follower.run();
-      KillSequence sequence =
-          new KillSequence(scene, whole, variant == CrashVariant.IN_TURN_LEADER_FIRST);
-      SimultaneousKills crowds =
-          new SimultaneousKills(scene, variant == CrashVariant.AT_ONCE_WITH_LEADER);
-      if (Variants.atOnce(variant)) {
-        crowds.run();
-      } else {
-        // The first kill times the leader stall of every topic.
-        for (CrashedTopic topic : subjects.size() > 1 ? whole : List.<CrashedTopic>of()) {
-          Topics.spreadLeaders(machines.cluster(), admin, topic.name);
-        }
-        sequence.run();
-      }
-      List<Result> results = new ArrayList<>();
+      Kills kills = kill(scene, admin);
+      List<TrialException> failures = new ArrayList<>();
       for (Restart restart : restart(scene)) {
-        CrashedTopic topic = restart.topic();
-        LoadedCluster.Ended ended = topic.loaded.end();
-        requireRead(ended.audit());
-        OperationLog operations = ended.load().operations();
-        CrashFinding finding =
-            new CrashFinding(
-                sequence.findings(topic, operations, restart.atNs()),
-                ended.audit(),
-                ended.load().counts(),
-                restart.tookMs(),
-                variant,
-                seed,
-                crowds.findings(operations),
-                sequence.refusal(topic),
-                follower.finding(topic, operations),
-                shape.ratePerSecond(),
-                scene.undecided(),
-                null);
-        results.add(new Result(finding, ended));
+        try {
+          results.accept(result(scene, kills, restart));
+        } catch (TrialException e) {
+          failures.add(e);
+        }
       }
-      return results;
+      if (!failures.isEmpty()) {
+        throw failures.get(0);
+      }
     }
+  }
+
+  private record Kills(FollowerCrash follower, KillSequence sequence, SimultaneousKills crowds) {}
+
+  private Kills kill(CrashedCluster scene, LogClient admin)
+      throws TrialException, InterruptedException, StartException {
+    FollowerCrash follower = new FollowerCrash(scene, variant);
+    List<CrashedTopic> whole = follower.run();
+    KillSequence sequence =
+        new KillSequence(scene, whole, variant == CrashVariant.IN_TURN_LEADER_FIRST);
+    SimultaneousKills crowds =
+        new SimultaneousKills(scene, variant == CrashVariant.AT_ONCE_WITH_LEADER);
+    if (Variants.atOnce(variant)) {
+      crowds.run();
+    } else {
+      // The first kill times the leader stall of every topic.
+      for (CrashedTopic topic : subjects.size() > 1 ? whole : List.<CrashedTopic>of()) {
+        Topics.spreadLeaders(machines.cluster(), admin, topic.name);
+      }
+      sequence.run();
+    }
+    return new Kills(follower, sequence, crowds);
+  }
+
+  private Result result(CrashedCluster scene, Kills kills, Restart restart)
+      throws TrialException, InterruptedException, StartException, IOException {
+    CrashedTopic topic = restart.topic();
+    if (!restart.isInTime()) {
+      throw new TrialException(
+          "writes did not resume after all replicas were restarted within "
+              + LoadedCluster.SERVING_MAX.toSeconds()
+              + " s",
+          null);
+    }
+    LoadedCluster.Ended ended = topic.loaded.end();
+    requireRead(ended.audit());
+    OperationLog operations = ended.load().operations();
+    CrashFinding finding =
+        new CrashFinding(
+            kills.sequence().findings(topic, operations, restart.atNs()),
+            ended.audit(),
+            ended.load().counts(),
+            restart.tookMs(),
+            variant,
+            seed,
+            kills.crowds().findings(operations),
+            kills.sequence().refusal(topic),
+            kills.follower().finding(topic, operations),
+            shape.ratePerSecond(),
+            scene.undecided(topic),
+            null);
+    return new Result(topic.cell, finding, ended);
   }
 
   /** Each topic has a client of its own, so that one whose writes stop holds up no other. */
@@ -151,21 +183,29 @@ public record CrashTrial(
   }
 
   /** When the nodes were restarted, on a topic's clock, and how long its writes took to resume. */
-  private record Restart(CrashedTopic topic, long atNs, long tookMs) {}
+  private record Restart(CrashedTopic topic, long atNs, long tookMs, boolean isInTime) {}
 
   private static List<Restart> restart(CrashedCluster scene)
-      throws TrialException, InterruptedException, StartException {
-    List<Long> times = scene.topics.stream().map(CrashedTopic::nowNs).toList();
+      throws InterruptedException, StartException {
+    Map<CrashedTopic, Long> waiting = new LinkedHashMap<>();
+    scene.topics.forEach(topic -> waiting.put(topic, topic.nowNs()));
     scene.restart();
+    // An overloaded cluster may not catch up before its load stops.
+    boolean isExcused = scene.undecided() != null;
     List<Restart> restarts = new ArrayList<>();
-    for (CrashedTopic topic : scene.topics) {
-      long atNs = times.get(restarts.size());
-      // An overloaded cluster may not catch up before its load stops.
-      if (scene.undecided() == null) {
-        LoadedCluster.awaitAck(
-            topic.loaded.loop(), atNs, "writes did not resume after all replicas were restarted");
-      }
-      restarts.add(new Restart(topic, atNs, (topic.nowNs() - atNs) / 1_000_000));
+    BooleanSupplier haveAllResumed =
+        () -> {
+          waiting.forEach(
+              (topic, atNs) -> {
+                if (isExcused || topic.loaded.loop().committedSince(atNs)) {
+                  restarts.add(new Restart(topic, atNs, (topic.nowNs() - atNs) / 1_000_000, true));
+                }
+              });
+          restarts.forEach(restart -> waiting.remove(restart.topic()));
+          return waiting.isEmpty();
+        };
+    if (!BoundedWait.until(haveAllResumed, LoadedCluster.SERVING_MAX)) {
+      waiting.forEach((topic, atNs) -> restarts.add(new Restart(topic, atNs, 0, false)));
     }
     return restarts;
   }

@@ -18,11 +18,13 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +48,7 @@ final class CrashedCluster {
 
   final Random random;
   private final List<NodeId> down = new ArrayList<>();
+  private final Set<CrashedTopic> counted = new HashSet<>();
   private @Nullable String undecided;
 
   CrashedCluster(Machines machines, List<CrashedTopic> topics, long seed) {
@@ -63,9 +66,19 @@ final class CrashedCluster {
     return topic.replicas.stream().filter(node -> !down.contains(node)).toList();
   }
 
-  /** Why the trial cannot give any count; null while it can. */
+  /** Why the trial cannot give any further count; null while it can. */
   @Nullable String undecided() {
     return undecided;
+  }
+
+  /** Why a topic has no count; null if it has one, or can still get one. */
+  @Nullable String undecided(CrashedTopic topic) {
+    return counted.contains(topic) ? null : undecided;
+  }
+
+  /** Records that a topic has its count, which later trouble with other topics does not undo. */
+  void count(CrashedTopic topic) {
+    counted.add(topic);
   }
 
   /**
@@ -104,6 +117,7 @@ final class CrashedCluster {
   Map<CrashedTopic, Crash> kill(List<NodeId> nodes, Collection<CrashedTopic> watched)
       throws TrialException, InterruptedException {
     Map<CrashedTopic, Crash> crashes = kill(nodes);
+    long killedNs = System.nanoTime();
     // Watching for a stop takes CPU time, so the recoveries that are timed come first.
     for (CrashedTopic topic :
         watched.stream().sorted(Comparator.comparing(this::isStopPredicted)).toList()) {
@@ -113,6 +127,9 @@ final class CrashedCluster {
         crashes.put(topic, seen);
         if (seen.recovery() == Recovery.UNDECIDED) {
           undecided = RecoveryWatch.TOO_SLOW;
+        } else if (seen.resumed()) {
+          Duration took = Duration.ofNanos(System.nanoTime() - killedNs);
+          topics.forEach(other -> other.watch.allowFor(took));
         }
       }
     }

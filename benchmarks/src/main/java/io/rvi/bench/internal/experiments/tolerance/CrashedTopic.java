@@ -23,7 +23,7 @@ final class CrashedTopic {
   final String name;
   final List<NodeId> replicas;
   final LoadedCluster loaded;
-  private final RecoveryWatch watch;
+  final RecoveryWatch watch;
 
   /** A kill, and what followed; {@code recovery} is null if nobody waited for one. */
   record Crash(List<NodeId> nodes, int down, long atNs, @Nullable Recovery recovery, String proof) {

@@ -9,6 +9,7 @@ import io.rvi.bench.experiment.DecisionTable.Tolerance;
 import io.rvi.bench.experiment.TrialException;
 import io.rvi.bench.experiment.internal.cell.CellSettings;
 import io.rvi.bench.internal.experiments.tolerance.CrashedTopic.Crash;
+import io.rvi.bench.internal.trial.recovery.Recovery;
 import io.rvi.bench.load.OperationLog;
 import io.rvi.spi.StartException;
 import java.util.ArrayList;
@@ -67,6 +68,9 @@ final class FollowerCrash {
           }
           if (!crash.resumed()) {
             going.remove(topic);
+          }
+          if (crash.recovery() == Recovery.STOPPED) {
+            scene.count(topic);
           }
         });
     return scene.undecided() == null && !going.isEmpty() && restore(going) ? going : List.of();

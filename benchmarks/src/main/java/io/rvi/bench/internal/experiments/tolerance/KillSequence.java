@@ -67,7 +67,7 @@ final class KillSequence {
 
   void run() throws TrialException, InterruptedException, StartException {
     for (CrashedTopic narrowest : topics) {
-      while (scene.undecided() == null && !scene.alive(narrowest).isEmpty()) {
+      while (scene.undecided(narrowest) == null && !scene.alive(narrowest).isEmpty()) {
         killOneOf(narrowest);
       }
     }
@@ -75,6 +75,10 @@ final class KillSequence {
 
   private void killOneOf(CrashedTopic narrowest)
       throws TrialException, InterruptedException, StartException {
+    if (scene.undecided() != null) {
+      // Only topics that have their count go on, so that their records are put at risk.
+      writing.clear();
+    }
     List<CrashedTopic> watched =
         writing.stream().filter(topic -> scene.alive(topic).size() > 1).toList();
     // A single replica needs acknowledged records at risk too.
@@ -96,6 +100,10 @@ final class KillSequence {
       kills.add(new PendingKill(topic, crash, ofLeader));
       if (crash.recovery() == Recovery.STOPPED && !leaderFirst) {
         refusals.put(topic, askWhatIsRefused(topic, crash.down()));
+      }
+      boolean wasLast = writing.contains(topic) && scene.alive(topic).isEmpty();
+      if (wasLast || crash.recovery() == Recovery.STOPPED) {
+        scene.count(topic);
       }
       if (!crash.resumed()) {
         writing.remove(topic);

@@ -73,9 +73,13 @@ public final class RecoveryWatch {
       }
       pause = BETWEEN_PROBES;
     }
-    // A cluster that needed this long once may need it again, also where theory predicts a stop.
-    long twiceNs = Math.min(2 * (System.nanoTime() - faultNs), LEARNT_WINDOW_MAX.toNanos());
-    window = Collections.max(List.of(window, Duration.ofNanos(twiceNs)));
+    allowFor(Duration.ofNanos(System.nanoTime() - faultNs));
     return Recovery.RESUMED;
+  }
+
+  /** A cluster that needed this long once may need it again, also where theory predicts a stop. */
+  public void allowFor(Duration recovery) {
+    Duration twice = Collections.min(List.of(recovery.multipliedBy(2), LEARNT_WINDOW_MAX));
+    window = Collections.max(List.of(window, twice));
   }
 }

@@ -13,6 +13,7 @@ import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -43,15 +44,15 @@ class CrashTrialTest {
             true);
     try (Lab lab = Lab.open(directory.resolve("lab"));
         Cluster cluster = lab.start(CellCluster.spec(cell))) {
-      return new CrashTrial(
+      List<CrashTrial.Result> results = new ArrayList<>();
+      new CrashTrial(
               new Machines(cluster, false),
               List.of(new CrashTrial.Subject(cell, directory.resolve("history"))),
               SHAPE,
               variant,
               3)
-          .run()
-          .get(0)
-          .finding();
+          .run(results::add);
+      return results.get(0).finding();
     }
   }
 

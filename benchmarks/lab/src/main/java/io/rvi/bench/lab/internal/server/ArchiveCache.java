@@ -52,22 +52,26 @@ record ArchiveCache(Path jar, Path file) {
 
   /** Replaces the archives of other builds. A JVM whose archive has gone loads its classes anew. */
   void store(Path archive) {
-    Path copy = file.resolveSibling(file.getFileName() + "." + UUID.randomUUID() + SUFFIX);
     try {
-      try {
-        deleteOthers();
-        Files.copy(archive, copy);
-        // A JVM does not check an archive's contents, so a torn one must never get this name.
-        try (FileChannel channel = FileChannel.open(copy, StandardOpenOption.READ)) {
-          channel.force(true);
-        }
-        Files.move(copy, file, StandardCopyOption.ATOMIC_MOVE);
-      } finally {
-        Files.deleteIfExists(copy);
-      }
+      deleteOthers();
+      publish(archive);
     } catch (IOException e) {
       System.getLogger(ArchiveCache.class.getName())
           .log(System.Logger.Level.DEBUG, "the class archive was not cached", e);
+    }
+  }
+
+  /** A JVM does not check an archive's contents, so a torn one must never get the final name. */
+  private void publish(Path archive) throws IOException {
+    Path copy = file.resolveSibling(file.getFileName() + "." + UUID.randomUUID() + SUFFIX);
+    try {
+      Files.copy(archive, copy);
+      try (FileChannel channel = FileChannel.open(copy, StandardOpenOption.READ)) {
+        channel.force(true);
+      }
+      Files.move(copy, file, StandardCopyOption.ATOMIC_MOVE);
+    } finally {
+      Files.deleteIfExists(copy);
     }
   }
 

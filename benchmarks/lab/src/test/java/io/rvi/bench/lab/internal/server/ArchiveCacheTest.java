@@ -10,6 +10,7 @@ import java.nio.file.attribute.FileTime;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/** Which archives stay beside a jar. */
 final class ArchiveCacheTest {
   @TempDir Path lib;
   @TempDir Path work;

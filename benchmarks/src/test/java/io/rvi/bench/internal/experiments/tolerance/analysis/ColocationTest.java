@@ -17,6 +17,7 @@ import io.rvi.bench.lab.Topology;
 import io.rvi.bench.lab.ZooKeeperEnsemble;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -66,16 +67,15 @@ class ColocationTest {
             lab.start(
                 spec.withServices(spec.services().withServers(Colocation.servers(machines))))) {
       ZooKeeperEnsemble ensemble = cluster.zooKeeper().orElseThrow();
-      CrashFinding found =
-          new CrashTrial(
-                  new Machines(cluster, true),
-                  List.of(new CrashTrial.Subject(cell, directory.resolve("history"))),
-                  shape,
-                  variant,
-                  1)
-              .run()
-              .get(0)
-              .finding();
+      List<CrashTrial.Result> results = new ArrayList<>();
+      new CrashTrial(
+              new Machines(cluster, true),
+              List.of(new CrashTrial.Subject(cell, directory.resolve("history"))),
+              shape,
+              variant,
+              1)
+          .run(results::add);
+      CrashFinding found = results.get(0).finding();
 
       assertThat(found.writesResume()).as("%s", found).isEqualTo(tolerated);
       assertThat(found.audit().clean()).as("%s", found).isTrue();
