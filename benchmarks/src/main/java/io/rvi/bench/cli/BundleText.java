@@ -4,6 +4,7 @@ import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.ResultId;
+import io.rvi.bench.result.Validity;
 import io.rvi.bench.result.internal.stored.MeaningFiles;
 import java.util.List;
 import tools.jackson.databind.node.ArrayNode;
@@ -50,6 +51,17 @@ final class BundleText {
           "note: " + bundle.id() + ": ignored desktop files: " + String.join(", ", ignored));
     }
     return bundle.verify();
+  }
+
+  /** Warns of a bundle whose figures must not be used. */
+  static void warnIfUnusable(Bundle bundle, Terminal terminal) {
+    if (bundle.validity() == Validity.INVALID) {
+      terminal.say(
+          "warning: bundle "
+              + bundle.id()
+              + (bundle.isComplete() ? " is INVALID" : " is INCOMPLETE")
+              + "; its figures must not be used");
+    }
   }
 
   static void describe(Bundle bundle, ObjectNode node) throws BundleException {

@@ -21,7 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Prints a citation. */
 @Command(description = "Print a citation for a bundle or figure.")
 final class CiteCommand implements Callable<Integer> {
-  @Mixin private BundleOptions options = new BundleOptions();
+  @Mixin private final BundleOptions options;
 
   @Parameters(
       paramLabel = "ID",
@@ -42,17 +42,19 @@ final class CiteCommand implements Callable<Integer> {
 
   CiteCommand(Context context) {
     this.context = context;
+    this.options = new BundleOptions(context);
   }
 
   @Override
   public Integer call() throws BundleException, NoSuchBundleException {
     Citation.Style chosen = style();
-    ResolvedId found = ResolvedId.of(options.shelf(), name);
+    ResolvedId found = ResolvedId.of(options, name);
     List<String> findings = BundleText.verify(found.bundle(), context.terminal());
     if (!findings.isEmpty()) {
       throw new CliException(
           ExitCode.VERIFICATION, "bundle " + found.bundle().id() + ": " + findings.get(0));
     }
+    BundleText.warnIfUnusable(found.bundle(), context.terminal());
     Citation citation = new Citation(found.bundle());
     CitedFigure figure = found.figure();
     String text =

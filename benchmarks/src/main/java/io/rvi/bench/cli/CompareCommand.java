@@ -31,7 +31,7 @@ import tools.jackson.databind.node.ObjectNode;
           + " more than 10 %% from 1, equivalent if it is within 10 %%, otherwise inconclusive."
     })
 final class CompareCommand implements Callable<Integer> {
-  @Mixin private BundleOptions options = new BundleOptions();
+  @Mixin private final BundleOptions options;
 
   @Parameters(index = "0", paramLabel = "A", description = "A bundle's directory or id.")
   private String first = "";
@@ -49,6 +49,7 @@ final class CompareCommand implements Callable<Integer> {
 
   CompareCommand(Context context) {
     this.context = context;
+    this.options = new BundleOptions(context);
   }
 
   @Override
@@ -67,7 +68,7 @@ final class CompareCommand implements Callable<Integer> {
   }
 
   private Bundle usable(String name) throws BundleException, NoSuchBundleException {
-    Bundle bundle = options.shelf().find(name);
+    Bundle bundle = options.findIntact(name);
     if (bundle.validity() == Validity.INVALID) {
       throw new CliException(
           ExitCode.RUN_INVALID,

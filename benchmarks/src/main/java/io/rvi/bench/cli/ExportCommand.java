@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
           + " to one file. omb-strict omits the fields that OMB's Java reader rejects."
     })
 final class ExportCommand implements Callable<Integer> {
-  @Mixin private BundleOptions options = new BundleOptions();
+  @Mixin private final BundleOptions options;
 
   @Parameters(paramLabel = "BUNDLE", description = "A bundle's directory or id, or rvi:<hex>.")
   private String name = "";
@@ -51,21 +51,23 @@ final class ExportCommand implements Callable<Integer> {
 
   ExportCommand(Context context) {
     this.context = context;
+    this.options = new BundleOptions(context);
   }
 
   @Override
   public Integer call() throws BundleException, NoSuchBundleException {
     Export.Format chosen = format();
-    Bundle bundle = options.shelf().find(name);
+    Bundle bundle = options.findIntact(name);
+    BundleText.warnIfUnusable(bundle, context.terminal());
     Map<String, String> files = Export.of(bundle, chosen);
     if (files.isEmpty()) {
       throw new CliException(
           ExitCode.RUN_INVALID, "bundle " + bundle.id() + " has no data to export as " + format);
     }
-    Path directory = to;
-    if (directory != null) {
+    if (to != null) {
+      Path directory = options.expand(to);
       files.keySet().forEach(file -> requireOwn(directory.resolve(file), bundle));
-      files.forEach((file, text) -> OutputFiles.write(directory.resolve(file), text));
+      OutputFiles.write(directory, files);
       files.keySet().forEach(file -> context.terminal().print(directory.resolve(file).toString()));
     } else if (files.size() == 1) {
       context.terminal().out().print(files.values().iterator().next());

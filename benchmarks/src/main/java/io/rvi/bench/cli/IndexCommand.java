@@ -7,6 +7,7 @@ import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.BundleIndex;
 import io.rvi.bench.result.NoSuchBundleException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -18,7 +19,7 @@ import picocli.CommandLine.Option;
 /** Writes the index of a directory of bundles. */
 @Command(description = "Rebuild the index of a results directory, or mark bundles as superseded.")
 final class IndexCommand implements Callable<Integer> {
-  @Mixin private BundleOptions options = new BundleOptions();
+  @Mixin private final BundleOptions options;
 
   @Option(
       names = "--supersede",
@@ -41,6 +42,7 @@ final class IndexCommand implements Callable<Integer> {
 
   IndexCommand(Context context) {
     this.context = context;
+    this.options = new BundleOptions(context);
   }
 
   @Override
@@ -54,10 +56,15 @@ final class IndexCommand implements Callable<Integer> {
           ExitCode.USAGE,
           "no bundles found; create one with \"rvi run\" or choose a directory with -o DIR");
     }
+    List<Bundle> bundles = new ArrayList<>();
+    for (Path directory : options.shelf().directories()) {
+      // Writing the index without a bundle that cannot be opened would drop its mark.
+      bundles.add(Bundle.open(directory));
+    }
     BundleIndex index = options.shelf().index();
     try {
       if (successor != null) {
-        index.supersede(find(older), options.shelf().find(successor));
+        index.supersede(find(older), options.find(successor));
       } else if (!reinstated.isEmpty()) {
         index.reinstate(find(reinstated));
       } else {
@@ -66,7 +73,8 @@ final class IndexCommand implements Callable<Integer> {
     } catch (IllegalArgumentException e) {
       throw new CliException(ExitCode.USAGE, String.valueOf(e.getMessage()));
     }
-    context.terminal().say(options.shelf().directories().size() + " bundles listed");
+    bundles.forEach(bundle -> BundleText.warnIfUnusable(bundle, context.terminal()));
+    context.terminal().say(bundles.stream().filter(Bundle::isComplete).count() + " bundles listed");
     // A mark whose successor was removed is kept, because only the user knows what should replace
     // it.
     List<String> problems = index.verify();
@@ -77,7 +85,7 @@ final class IndexCommand implements Callable<Integer> {
   private List<Bundle> find(List<String> names) throws BundleException, NoSuchBundleException {
     List<Bundle> bundles = new ArrayList<>();
     for (String name : names) {
-      bundles.add(options.shelf().find(name));
+      bundles.add(options.find(name));
     }
     return bundles;
   }

@@ -2,23 +2,54 @@ package io.rvi.bench.cli;
 
 import io.rvi.bench.cli.internal.CliException;
 import io.rvi.bench.cli.internal.ExitCode;
+import io.rvi.bench.result.BundleException;
+import io.rvi.bench.result.Sha256;
+import io.rvi.bench.result.internal.stored.Places;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 
 /** Files that a command was told to write. */
 final class OutputFiles {
   private OutputFiles() {}
 
-  /** Writes a file and the directories above it; what was there before is replaced. */
-  static void write(Path file, String text) {
+  /**
+   * Writes texts by their paths below a directory, or none if one would land in a closed bundle.
+   *
+   * @return the paths of the files that had other content before
+   */
+  static List<String> write(Path directory, Map<String, String> texts) throws BundleException {
+    Places.requireOutsideClosedBundles(directory);
+    for (String path : texts.keySet()) {
+      // The file itself, or a directory on the way, may be a link.
+      Places.requireOutsideClosedBundles(directory.resolve(path));
+    }
+    List<String> replaced = new ArrayList<>();
+    texts.forEach(
+        (path, text) -> {
+          if (write(directory.resolve(path), text)) {
+            replaced.add(path);
+          }
+        });
+    return replaced;
+  }
+
+  /** Returns whether it replaced other content. */
+  private static boolean write(Path file, String text) {
     try {
       Path parent = file.toAbsolutePath().getParent();
       if (parent != null) {
         Files.createDirectories(parent);
       }
-      Files.writeString(file, text);
+      byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+      boolean replaces = Files.isRegularFile(file) && !Sha256.of(file).equals(Sha256.of(bytes));
+      Files.write(file, bytes);
+      return replaces;
     } catch (IOException e) {
       String reason = e instanceof FileSystemException system ? system.getReason() : e.getMessage();
       throw new CliException(

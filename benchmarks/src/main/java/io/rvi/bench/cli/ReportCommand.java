@@ -3,6 +3,7 @@ package io.rvi.bench.cli;
 import io.rvi.bench.cli.internal.CliException;
 import io.rvi.bench.cli.internal.Context;
 import io.rvi.bench.cli.internal.ExitCode;
+import io.rvi.bench.internal.engine.BundleCloser;
 import io.rvi.bench.report.Renewal;
 import io.rvi.bench.report.ReportFiles;
 import io.rvi.bench.result.Bundle;
@@ -22,7 +23,7 @@ import picocli.CommandLine.Parameters;
 /** Makes a bundle's report again. */
 @Command(description = "Print or regenerate a bundle's report.")
 final class ReportCommand implements Callable<Integer> {
-  @Mixin private BundleOptions options = new BundleOptions();
+  @Mixin private final BundleOptions options;
 
   @Parameters(paramLabel = "BUNDLE", description = "A bundle's directory or id, or rvi:<hex>.")
   private String name = "";
@@ -52,21 +53,13 @@ final class ReportCommand implements Callable<Integer> {
 
   ReportCommand(Context context) {
     this.context = context;
+    this.options = new BundleOptions(context);
   }
 
   @Override
   public Integer call() throws IOException, NoSuchBundleException {
     if (renew) {
-      Bundle bundle = options.shelf().find(name);
-      Renewal.of(bundle);
-      // The bundle may be named by a path or a link outside the directory that -o names.
-      for (Path root : List.of(options.root(), bundle.directory().resolve(".."))) {
-        BundleIndex index = new BundleIndex(root);
-        if (index.exists()) {
-          index.update();
-        }
-      }
-      context.terminal().say("Renewed: " + bundle.directory());
+      renew(options.find(name));
       return ExitCode.FINE;
     }
     String printed =
@@ -78,14 +71,36 @@ final class ReportCommand implements Callable<Integer> {
               throw new CliException(
                   ExitCode.USAGE, "--format must be markdown, html or adr, not \"" + format + "\"");
         };
-    Map<String, String> files = ReportFiles.of(options.shelf().find(name));
-    Path directory = to;
-    if (directory == null) {
+    Bundle bundle = options.findIntact(name);
+    Map<String, String> files = ReportFiles.of(bundle);
+    BundleText.warnIfUnusable(bundle, context.terminal());
+    if (to == null) {
       context.terminal().out().print(files.get(printed));
     } else {
-      files.forEach((path, text) -> OutputFiles.write(directory.resolve(path), text));
+      Path directory = options.expand(to);
+      note("replaced in " + directory, OutputFiles.write(directory, files));
       context.terminal().say(files.size() + " files in " + directory);
     }
     return ExitCode.FINE;
+  }
+
+  private void renew(Bundle bundle) throws IOException {
+    Renewal.of(bundle);
+    BundleText.warnIfUnusable(bundle, context.terminal());
+    // A file that someone saved in report/ during the run is in the manifest, and is now gone.
+    note("removed", bundle.files("").stream().filter(path -> !bundle.has(path)).toList());
+    // The bundle may be named by a path or a link outside the directory that -o names.
+    for (Path root : List.of(options.root(), bundle.directory().resolve(".."))) {
+      if (new BundleIndex(root).exists()) {
+        BundleCloser.updateIndex(root, context.terminal()::say);
+      }
+    }
+    context.terminal().say("Renewed: " + bundle.directory());
+  }
+
+  private void note(String what, List<String> paths) {
+    if (!paths.isEmpty()) {
+      context.terminal().say("note: " + what + ": " + String.join(", ", paths));
+    }
   }
 }

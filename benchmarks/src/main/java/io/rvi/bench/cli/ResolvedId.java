@@ -2,7 +2,6 @@ package io.rvi.bench.cli;
 
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
-import io.rvi.bench.result.BundleShelf;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.NoSuchBundleException;
 import io.rvi.bench.result.ResultId;
@@ -19,16 +18,17 @@ import org.jspecify.annotations.Nullable;
  */
 record ResolvedId(Bundle bundle, @Nullable CitedFigure figure) {
   /**
-   * Resolves an id.
+   * Resolves an id, and checks the hashes of its bundle's data.
    *
-   * @param shelf where to look
+   * @param options where to look
    * @param typed the name of a bundle, or a result id
    */
-  static ResolvedId of(BundleShelf shelf, String typed)
+  static ResolvedId of(BundleOptions options, String typed)
       throws BundleException, NoSuchBundleException {
-    String name = Files.isDirectory(Path.of(typed)) ? typed : withoutBibtex(typed);
-    if (!name.contains("#") || Files.isDirectory(Path.of(name))) {
-      return new ResolvedId(shelf.find(name), null);
+    boolean isDirectory = Files.isDirectory(options.expand(Path.of(typed)));
+    String name = isDirectory ? typed : withoutBibtex(typed);
+    if (isDirectory || !name.contains("#")) {
+      return new ResolvedId(options.findIntact(name), null);
     }
     ResultId id;
     try {
@@ -36,7 +36,7 @@ record ResolvedId(Bundle bundle, @Nullable CitedFigure figure) {
     } catch (IllegalArgumentException e) {
       throw new NoSuchBundleException(String.valueOf(e.getMessage()));
     }
-    Bundle bundle = shelf.find("rvi:" + id.bundle());
+    Bundle bundle = options.findIntact("rvi:" + id.bundle());
     List<CitedFigure> figures = bundle.figures();
     for (CitedFigure figure : figures) {
       if (figure.id().equals(id.figure())) {

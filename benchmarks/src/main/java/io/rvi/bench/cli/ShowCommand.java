@@ -1,5 +1,6 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.result.internal.stored.Integrity;
 import io.rvi.bench.analysis.internal.engine.RunReport;
 import io.rvi.bench.analysis.internal.engine.StoredReport;
 import io.rvi.bench.cli.internal.Context;
@@ -37,7 +38,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class ShowCommand implements Callable<Integer> {
   private static final int REASONS_MAX = 2;
 
-  @Mixin private BundleOptions options = new BundleOptions();
+  @Mixin private final BundleOptions options;
 
   @Parameters(
       arity = "0..1",
@@ -55,15 +56,16 @@ final class ShowCommand implements Callable<Integer> {
 
   ShowCommand(Context context) {
     this.context = context;
+    this.options = new BundleOptions(context);
   }
 
   @Override
   public Integer call() throws BundleException, NoSuchBundleException {
     if (name == null) {
-      list(options.shelf());
-      return ExitCode.FINE;
+      return list(options.shelf());
     }
-    ResolvedId found = ResolvedId.of(options.shelf(), name);
+    ResolvedId found = ResolvedId.of(options, name);
+    BundleText.warnIfUnusable(found.bundle(), context.terminal());
     CitedFigure figure = found.figure();
     if (figure != null) {
       showFigure(found.bundle(), figure);
@@ -73,18 +75,21 @@ final class ShowCommand implements Callable<Integer> {
     return ExitCode.FINE;
   }
 
-  private void list(BundleShelf shelf) throws BundleException {
+  private int list(BundleShelf shelf) throws BundleException {
+    int exitCode = ExitCode.FINE;
     ArrayNode nodes = Json.object().putArray("bundles");
     for (Path directory : shelf.directories()) {
       ObjectNode node = nodes.addObject().put("directory", directory.toString());
       String line;
       try {
         Bundle bundle = Bundle.open(directory);
+        Integrity.checkSummary(bundle);
         line = BundleText.summary(bundle);
         BundleText.describe(bundle, node);
       } catch (BundleException e) {
         line = directory.getFileName() + "  damaged: " + e.getMessage();
         node.put("damage", e.getMessage());
+        exitCode = ExitCode.VERIFICATION;
       }
       if (!json) {
         context.terminal().print(line);
@@ -95,6 +100,7 @@ final class ShowCommand implements Callable<Integer> {
     } else if (nodes.isEmpty()) {
       context.terminal().say("No bundles yet; \"rvi run\" creates one.");
     }
+    return exitCode;
   }
 
   private void showFigure(Bundle bundle, CitedFigure figure) throws BundleException {

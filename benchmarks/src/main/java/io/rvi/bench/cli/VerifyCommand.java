@@ -25,7 +25,7 @@ import tools.jackson.databind.node.ObjectNode;
           + " data, and checks the index. Without arguments, checks every bundle in the directory."
     })
 final class VerifyCommand implements Callable<Integer> {
-  @Mixin private BundleOptions options = new BundleOptions();
+  @Mixin private final BundleOptions options;
 
   @Parameters(
       arity = "0..*",
@@ -40,6 +40,7 @@ final class VerifyCommand implements Callable<Integer> {
 
   VerifyCommand(Context context) {
     this.context = context;
+    this.options = new BundleOptions(context);
   }
 
   @Override
@@ -91,7 +92,7 @@ final class VerifyCommand implements Callable<Integer> {
    */
   private List<String> findings(String name) throws NoSuchBundleException {
     try {
-      Bundle bundle = options.shelf().find(name);
+      Bundle bundle = options.find(name);
       List<String> findings = BundleText.verify(bundle, context.terminal());
       return findings.isEmpty() ? new Rederivation(bundle).verify() : findings;
     } catch (BundleException e) {

@@ -2,6 +2,8 @@ package io.rvi.bench.cli;
 
 import io.rvi.bench.cli.internal.CliException;
 import io.rvi.bench.cli.internal.ExitCode;
+import io.rvi.bench.result.BundleException;
+import io.rvi.bench.result.internal.stored.Places;
 import java.io.IOException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
@@ -25,7 +27,8 @@ final class WorkDirectory {
     this.directory = directory;
   }
 
-  void open() {
+  void open() throws BundleException {
+    Places.requireOutsideClosedBundles(directory);
     made = !Files.exists(directory);
     try {
       Files.createDirectories(directory);

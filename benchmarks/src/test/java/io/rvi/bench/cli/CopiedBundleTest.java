@@ -99,7 +99,7 @@ final class CopiedBundleTest {
     Path findings = copy.resolve("raw/findings.json");
     Files.writeString(findings, Files.readString(findings).replace("\"TIMED_OUT\"", "\"OTHER\""));
 
-    rvi.run(6, "compare", copy, copy);
+    rvi.run(8, "compare", copy, copy);
     assertThat(rvi.errors()).hasLineCount(1).contains("raw/findings.json");
   }
 }

@@ -16,6 +16,15 @@ import java.util.stream.Stream;
 /** Runs commands in this process, and keeps the output of the last one. */
 final class Shell {
   private final ByteArrayOutputStream err = new ByteArrayOutputStream();
+  private final Map<String, String> environment;
+
+  Shell() {
+    this(Map.of());
+  }
+
+  Shell(Map<String, String> environment) {
+    this.environment = environment;
+  }
 
   /** Checks the exit code and returns standard output. */
   String run(int exitCode, Object... arguments) {
@@ -33,7 +42,7 @@ final class Shell {
             false,
             false,
             120);
-    int code = new Cli(new Context(terminal, Map.of(), Lab.backends())).run(arguments);
+    int code = new Cli(new Context(terminal, environment, Lab.backends())).run(arguments);
     assertThat(code).as("%s%n%s%s", arguments, out, errors()).isEqualTo(exitCode);
   }
 

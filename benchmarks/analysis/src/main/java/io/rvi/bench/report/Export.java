@@ -12,6 +12,7 @@ import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureFiles;
 import io.rvi.bench.result.ResultId;
+import io.rvi.bench.result.Validity;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -52,7 +53,7 @@ public final class Export {
   /**
    * Exports.
    *
-   * @param bundle a complete one
+   * @param bundle if it is incomplete or invalid, every file says so after the bundle's name
    * @return the files' texts by name; empty where the bundle recorded nothing of the kind
    * @throws BundleException when a raw file cannot be read
    */
@@ -62,7 +63,7 @@ public final class Export {
         List<CitedFigure> figures = bundle.figures();
         yield figures.isEmpty()
             ? Map.of()
-            : Map.of("figures.csv", FigureFiles.csv(figures, source(bundle)));
+            : Map.of("figures.csv", FigureFiles.csv(figures, label(bundle)));
       }
       case OMB, OMB_STRICT, HGRM -> repetitions(bundle, format);
     };
@@ -78,6 +79,16 @@ public final class Export {
         .digest()
         .map(digest -> "rvi-" + digest.substring(0, ResultId.HEX_DIGITS))
         .orElse(bundle.id());
+  }
+
+  /**
+   * A file outlives the terminal's warning, and its source is the only text that all formats have.
+   */
+  private static String label(Bundle bundle) {
+    if (bundle.validity() != Validity.INVALID) {
+      return source(bundle);
+    }
+    return source(bundle) + (bundle.isComplete() ? "-INVALID" : "-INCOMPLETE");
   }
 
   private static Map<String, String> repetitions(Bundle bundle, Format format)
@@ -103,14 +114,14 @@ public final class Export {
         if (format == Format.HGRM) {
           texts.put(
               parts[1] + suffix + ".hgrm",
-              distribution(raw, load.warmUp().toNanos()) + "#[Bundle = " + source(bundle) + "]\n");
+              distribution(raw, load.warmUp().toNanos()) + "#[Bundle = " + label(bundle) + "]\n");
         } else {
           texts.put(
               parts[1] + suffix + ".json",
               OmbExport.json(
                   raw,
                   raw.resolveSibling(file + Layouts.END_TO_END_FILE),
-                  subject(cell(plan, parts[1]), suffix + "-" + source(bundle), load, raw),
+                  subject(cell(plan, parts[1]), suffix + "-" + label(bundle), load, raw),
                   format == Format.OMB_STRICT));
         }
       } catch (IOException e) {

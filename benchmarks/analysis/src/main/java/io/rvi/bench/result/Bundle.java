@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** An existing bundle, complete or not, for reading. */
@@ -248,11 +249,20 @@ public final class Bundle {
    * @throws BundleException when a file cannot be read
    */
   public List<String> verify() throws BundleException {
+    return verify(path -> true);
+  }
+
+  /**
+   * Like {@link #verify()}, for the manifest and some of the files.
+   *
+   * @param paths accepts the paths to check, which are relative to the bundle, with slashes
+   */
+  public List<String> verify(Predicate<String> paths) throws BundleException {
     if (manifest == null) {
       return List.of("incomplete: " + incompleteness());
     }
     try {
-      return ManifestCheck.findings(directory, manifest);
+      return ManifestCheck.findings(directory, manifest, paths);
     } catch (IOException e) {
       throw new BundleException("bundle " + directory + ": " + e.getMessage(), e);
     }

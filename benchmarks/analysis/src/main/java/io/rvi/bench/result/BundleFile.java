@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -37,8 +38,14 @@ record BundleFile(String path, long bytes, String sha256) {
    * listed}: release 0.1.0 sealed those that appeared during a run.
    */
   static List<BundleFile> scan(Path directory, Collection<String> listed) throws IOException {
+    return scan(directory, listed, path -> true);
+  }
+
+  /** The same for the wanted paths only. */
+  static List<BundleFile> scan(Path directory, Collection<String> listed, Predicate<String> wanted)
+      throws IOException {
     List<BundleFile> files = new ArrayList<>();
-    for (String path : list(directory)) {
+    for (String path : list(directory).stream().filter(wanted).toList()) {
       if (BundleLayout.isDesktopFile(path)
           ? listed.contains(path)
           : !BundleLayout.isUnlisted(path)) {

@@ -1,5 +1,7 @@
 package io.rvi.bench.result;
 
+import io.rvi.bench.result.internal.stored.Integrity;
+import io.rvi.bench.result.internal.stored.Places;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -16,7 +18,7 @@ import tools.jackson.databind.node.ObjectNode;
  * from the marks of superseded bundles in {@code index.json}, so they can be made again and
  * compared.
  *
- * <p>Bundles that are incomplete or damaged are not in it: a run that was killed leaves it true.
+ * <p>Bundles without a readable manifest are not in it: a run that was killed leaves it true.
  */
 public final class BundleIndex {
   /** The list for programs. */
@@ -33,7 +35,8 @@ public final class BundleIndex {
 
   private final Path root;
 
-  private record Entry(Manifest manifest, boolean isCold, @Nullable String successor) {}
+  private record Entry(
+      Bundle bundle, Manifest manifest, boolean isCold, @Nullable String successor) {}
 
   /**
    * The index of a directory.
@@ -48,7 +51,8 @@ public final class BundleIndex {
    * Writes both lists anew, each whole or not at all; the README's other text and the marks of
    * superseded bundles are kept.
    *
-   * @throws BundleException when a file cannot be read or written
+   * @throws BundleException when a file cannot be read or written, or a bundle's entry would come
+   *     from a file that has changed
    */
   public void update() throws BundleException {
     write(Successors.read(root));
@@ -108,7 +112,12 @@ public final class BundleIndex {
   }
 
   private void write(Successors successors) throws BundleException {
+    Places.requireOutsideClosedBundles(root);
     List<Entry> entries = entries(successors);
+    for (Entry entry : entries) {
+      // Otherwise the index would give an edited manifest a new seal.
+      Integrity.checkSummary(entry.bundle());
+    }
     byte[] json = json(entries);
     BundleSchemas.check(JSON_NAME, json);
     try {
@@ -172,7 +181,7 @@ public final class BundleIndex {
   /** Release 0.1.0 wrote no notes and no singular. Its indexes must still pass. */
   private static boolean isAsReleased(List<Entry> entries, String stored, String readme) {
     List<Entry> plain =
-        entries.stream().map(one -> new Entry(one.manifest(), false, null)).toList();
+        entries.stream().map(one -> new Entry(one.bundle(), one.manifest(), false, null)).toList();
     return stored.equals(new String(json(plain), StandardCharsets.UTF_8))
         && readme.equals(withTable(readme, table(plain).replace("(1 reason ", "(1 reasons ")));
   }
@@ -190,7 +199,10 @@ public final class BundleIndex {
         if (manifest != null) {
           entries.add(
               new Entry(
-                  manifest, bundle.hasColdJvms(), successors.of(manifest.key()).orElse(null)));
+                  bundle,
+                  manifest,
+                  bundle.hasColdJvms(),
+                  successors.of(manifest.key()).orElse(null)));
         }
       } catch (BundleException e) {
         if (!e.isDamaged()) {

@@ -2,6 +2,7 @@ package io.rvi.bench.result;
 
 import static io.rvi.bench.result.WriteFailures.wrap;
 
+import io.rvi.bench.result.internal.stored.Places;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
@@ -91,7 +92,7 @@ public final class BundleWriter {
   public static BundleWriter reopen(Bundle bundle) throws BundleException {
     Path directory = bundle.directory();
     // Running out of space halfway would leave a finished bundle incomplete.
-    checkPlace(directory);
+    checkRoom(directory);
     Instant started = Instant.parse(bundle.started().orElseThrow());
     List<String> report = bundle.files(Section.REPORT.directory() + "/");
     BundleWriter writer = new BundleWriter(directory, started);
@@ -124,9 +125,15 @@ public final class BundleWriter {
    * Checks that bundles can be made in a directory; makes nothing.
    *
    * @param parent the directory of all bundles, possibly absent
-   * @throws BundleException when the place is not writable or has too little room
+   * @throws BundleException when the place is in a closed bundle, is not writable or has too little
+   *     room
    */
   public static void checkPlace(Path parent) throws BundleException {
+    Places.requireOutsideClosedBundles(parent);
+    checkRoom(parent);
+  }
+
+  private static void checkRoom(Path parent) throws BundleException {
     try {
       Path place = nearestExisting(parent);
       if (!Files.isDirectory(place)) {

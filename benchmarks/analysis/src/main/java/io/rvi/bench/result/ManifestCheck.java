@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Compares the files of a bundle with its manifest. */
@@ -20,14 +21,19 @@ final class ManifestCheck {
 
   private ManifestCheck() {}
 
-  /** What differs. Converted line endings affect most text files, so they make one finding. */
-  static List<String> findings(Path directory, Manifest sealed) throws IOException {
+  /**
+   * What differs in the manifest and the wanted files. Converted line endings affect most text
+   * files, so they make one finding.
+   */
+  static List<String> findings(Path directory, Manifest sealed, Predicate<String> wanted)
+      throws IOException {
     List<String> findings = new ArrayList<>();
     if (!BundleFile.digest(sealed.files()).equals(sealed.digest())) {
       findings.add(BundleLayout.MANIFEST + ": bundle digest does not follow from the files");
     }
     Map<String, BundleFile> listed = byPath(sealed.files());
-    Map<String, BundleFile> found = byPath(BundleFile.scan(directory, listed.keySet()));
+    listed.keySet().removeIf(wanted.negate());
+    Map<String, BundleFile> found = byPath(BundleFile.scan(directory, listed.keySet(), wanted));
     String manifest = BundleLayout.MANIFEST;
     byte[] bytes = sealed.bytes();
     listed.put(manifest, new BundleFile(manifest, bytes.length, Sha256.of(bytes)));

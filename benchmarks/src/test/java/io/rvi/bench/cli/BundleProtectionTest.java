@@ -1,0 +1,182 @@
+package io.rvi.bench.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rvi.bench.cli.internal.ExitCode;
+import io.rvi.bench.result.Bundle;
+import io.rvi.bench.result.BundleWriter;
+import io.rvi.bench.result.Validity;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What commands do with an edited, unfinished or closed bundle. */
+final class BundleProtectionTest {
+  private static final String ID = "20261220T125532Z-5922653b";
+  private static final String KEY = "rvi:338679cd5bb8";
+  private static final String FIGURE = KEY + "#latency/isr-n3-none-1024/append.response.p50";
+
+  @TempDir Path home;
+  private Shell shell = new Shell();
+  private Path bundle;
+
+  @BeforeEach
+  void copy() throws IOException {
+    shell = new Shell(Map.of("HOME", home.toString()));
+    Path source = Path.of("../results", ID);
+    bundle = Files.createDirectory(home.resolve("shelf")).resolve(ID);
+    try (Stream<Path> files = Files.walk(source)) {
+      for (Path file : files.toList()) {
+        Files.copy(file, bundle.resolve(source.relativize(file)));
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "derived/figures.json, 7, 1",
+    "raw/findings.json, 7, 1",
+    "manifest.json, DEGRADED, INVALID"
+  })
+  void shouldRefuseToReadAnEditedFile(String path, String was, String is) throws IOException {
+    replace(path, was, is);
+
+    for (String command :
+        List.of(
+            "show " + ID,
+            "show " + FIGURE,
+            "cite " + FIGURE,
+            "report " + ID,
+            "report --renew " + ID,
+            "export --format csv " + ID,
+            "export --format hgrm --to ~/out " + ID,
+            "compare ../results/" + ID + " " + ID)) {
+      assertThat(rvi(ExitCode.VERIFICATION, command)).as(command).isEmpty();
+      assertThat(shell.errors()).as(command).hasLineCount(1).contains(path);
+    }
+  }
+
+  @Test
+  void shouldRefuseAMissingFileAndAnAddedOne() throws IOException {
+    Files.delete(bundle.resolve("derived/curves.json"));
+    rvi(ExitCode.VERIFICATION, "show " + ID);
+    assertThat(shell.errors()).contains("derived/curves.json: missing");
+
+    Files.writeString(bundle.resolve("config/deviations.json"), "{}");
+    rvi(ExitCode.VERIFICATION, "show " + ID);
+    assertThat(shell.errors()).contains("config/deviations.json: not in the manifest");
+  }
+
+  @Test
+  void shouldReadABundleWhoseReportWasEdited() throws IOException {
+    Files.writeString(bundle.resolve("report/report.md"), "edited");
+    Files.writeString(bundle.resolve("notes.txt"), "added");
+
+    assertThat(rvi(ExitCode.FINE, "show " + FIGURE)).contains("ms");
+    rvi(ExitCode.VERIFICATION, "cite " + FIGURE);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"manifest.json, DEGRADED, INVALID", "config/resolved.json, false, true"})
+  void shouldNeitherListNorIndexAnEditedBundle(String path, String was, String is)
+      throws IOException {
+    rvi(ExitCode.FINE, "index");
+    String index = Files.readString(home.resolve("shelf/index.json"));
+    replace(path, was, is);
+
+    assertThat(rvi(ExitCode.VERIFICATION, "show")).contains("damaged", path).doesNotContain(KEY);
+    rvi(ExitCode.VERIFICATION, "index");
+    assertThat(shell.errors()).contains(path);
+    assertThat(home.resolve("shelf/index.json")).content(UTF_8).isEqualTo(index);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"INCOMPLETE, hgrm", "INCOMPLETE, omb-strict", "INVALID, hgrm", "INVALID, csv"})
+  void shouldWarnOnTheTerminalAndInEachExportedFile(String standing, String format)
+      throws IOException {
+    Files.writeString(bundle.resolve("INCOMPLETE"), "interrupted");
+    if (standing.equals("INVALID")) {
+      BundleWriter.resume(bundle, Instant.EPOCH).close(Validity.INVALID, List.of("a step failed"));
+    }
+
+    for (String command :
+        List.of("export --to ~/out --format " + format + " " + ID, "show --json " + ID, "index")) {
+      rvi(ExitCode.FINE, command);
+      assertThat(shell.errors()).as(command).contains("warning: bundle " + ID + " is " + standing);
+    }
+    try (Stream<Path> files = Files.list(home.resolve("out"))) {
+      assertThat(files.toList())
+          .isNotEmpty()
+          .allSatisfy(file -> assertThat(file).content(UTF_8).contains("-" + standing));
+    }
+  }
+
+  @Test
+  void shouldWriteNothingIntoAClosedBundle() throws IOException {
+    Files.createSymbolicLink(home.resolve("link"), bundle.resolve("raw"));
+    Path out = Files.createDirectory(home.resolve("out"));
+    Files.createSymbolicLink(out.resolve("figures.csv"), bundle.resolve("absent.csv"));
+    Files.createSymbolicLink(out.resolve("report.md"), bundle.resolve("absent.md"));
+
+    for (String place : List.of("~/shelf/" + ID, "~/link/new/deep", "~/link/..", "~/out")) {
+      for (String command : List.of("export --format csv ", "report ")) {
+        rvi(ExitCode.MACHINE, command + ID + " --to " + place);
+        assertThat(shell.errors()).contains("would change the closed bundle", ID);
+      }
+    }
+    for (String key : List.of("output=", "work=")) {
+      SmallRun.of("run", home, "backend=memory", "topology=embedded", key + bundle.resolve("new"))
+          .expect(ExitCode.MACHINE, "would change the closed bundle");
+    }
+    assertThat(Bundle.open(bundle).verify()).isEmpty();
+    assertThat(bundle.resolve("new")).doesNotExist();
+    assertThat(out.resolve("report.html")).doesNotExist();
+  }
+
+  @Test
+  void shouldNotTakeAnotherToolsManifestForABundle() throws IOException {
+    Files.writeString(home.resolve("manifest.json"), "{}");
+    Files.writeString(home.resolve("plan.json"), "{}");
+
+    rvi(ExitCode.FINE, "export --format csv --to=~/out ~/shelf/" + ID);
+
+    assertThat(home.resolve("out/figures.csv")).isRegularFile();
+  }
+
+  @Test
+  void shouldNameTheFilesThatAReportReplacesOrRemoves() throws IOException {
+    Files.writeString(bundle.resolve("INCOMPLETE"), "running");
+    Files.writeString(bundle.resolve("report/draft.md"), "saved during the run");
+    BundleWriter.resume(bundle, Instant.EPOCH).close(Validity.INVALID, List.of("a step failed"));
+    Files.writeString(Files.createDirectory(home.resolve("out")).resolve("report.md"), "edited");
+
+    rvi(ExitCode.FINE, "report --to ~/out " + ID);
+    assertThat(shell.errors())
+        .contains("is INVALID")
+        .containsPattern("replaced in .*: report.md\\R");
+    rvi(ExitCode.FINE, "report --renew " + ID);
+    assertThat(shell.errors()).containsPattern("removed: .*report/draft.md");
+    rvi(ExitCode.FINE, "cite " + FIGURE);
+    assertThat(shell.errors()).contains("is INVALID");
+  }
+
+  /** Keeps the file well-formed, so that only its hash shows the edit. */
+  private void replace(String path, String pattern, String replacement) throws IOException {
+    Path file = bundle.resolve(path);
+    Files.writeString(file, Files.readString(file).replaceFirst(pattern, replacement));
+  }
+
+  private String rvi(int exitCode, String command) {
+    return shell.run(exitCode, (Object[]) (command + " --output=~/shelf").split(" ", -1));
+  }
+}
