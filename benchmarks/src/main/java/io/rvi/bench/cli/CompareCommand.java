@@ -8,10 +8,13 @@ import io.rvi.bench.report.BundleComparison;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.FigureBasis;
 import io.rvi.bench.result.Json;
 import io.rvi.bench.result.NoSuchBundleException;
 import io.rvi.bench.result.Validity;
+import io.rvi.bench.result.internal.meaning.UnitScale;
 import io.rvi.bench.stats.Comparison;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -24,19 +27,26 @@ import tools.jackson.databind.node.ObjectNode;
 /** Puts two bundles side by side. */
 @Command(
     description = {
-      "Compare the figures of two bundles.",
+      "Compare the figures of two bundles, or two figures.",
       "Lists differing conditions, then the shared figures that changed most."
-          + " Latencies with at least 10 repetitions get a"
+          + " Bundles of different backends are compared by counterpart cells."
+          + " Latencies with at least 10 repetitions or forks get a"
           + " confidence interval for B/A and a verdict: faster or slower if the whole interval is"
           + " more than 10 %% from 1, equivalent if it is within 10 %%, otherwise inconclusive."
     })
 final class CompareCommand implements Callable<Integer> {
   @Mixin private final BundleOptions options;
 
-  @Parameters(index = "0", paramLabel = "A", description = "A bundle's directory or id.")
+  @Parameters(
+      index = "0",
+      paramLabel = "A",
+      description = "A bundle's directory or id, or rvi:<hex>#experiment/cell/metric.")
   private String first = "";
 
-  @Parameters(index = "1", paramLabel = "B", description = "The bundle to compare with A.")
+  @Parameters(
+      index = "1",
+      paramLabel = "B",
+      description = "The bundle or figure to compare with A.")
   private String second = "";
 
   @Option(names = "--all", description = "List every condition that differs and every figure.")
@@ -54,21 +64,43 @@ final class CompareCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws BundleException, NoSuchBundleException {
-    Bundle a = usable(first);
-    Bundle b = usable(second);
-    BundleComparison comparison = BundleComparison.of(a, b);
+    Compared compared = compare(usable(first), usable(second));
+    Terminal terminal = context.terminal();
     if (json) {
-      context.terminal().out().print(Json.text(tree(comparison)));
+      terminal.out().print(Json.text(tree(compared)));
+      if (compared.match() == Compared.Match.NONE) {
+        terminal.say("note: " + ComparisonText.NOTHING_SHARED);
+      }
     } else {
-      Terminal terminal = context.terminal();
-      ComparisonText text = new ComparisonText(a, b, comparison);
+      ComparisonText text = new ComparisonText(compared);
       (all ? text.all() : text.screen(terminal.columns())).forEach(terminal::print);
     }
     return ExitCode.FINE;
   }
 
-  private Bundle usable(String name) throws BundleException, NoSuchBundleException {
-    Bundle bundle = options.findIntact(name);
+  private static Compared compare(ResolvedId a, ResolvedId b) throws BundleException {
+    CitedFigure one = a.figure();
+    CitedFigure other = b.figure();
+    if (one == null && other == null) {
+      return Compared.bundles(a.bundle(), b.bundle());
+    }
+    if (one == null || other == null) {
+      throw new CliException(ExitCode.USAGE, "name two bundles or two result ids, not one of each");
+    }
+    String unit = new FigureBasis(a.bundle()).unit(one);
+    String otherUnit = new FigureBasis(b.bundle()).unit(other);
+    if (UnitScale.factor(otherUnit, unit).isEmpty()) {
+      throw new CliException(
+          ExitCode.USAGE,
+          (one.id() + " has the unit \"" + unit + "\", but " + other.id() + " has \"" + otherUnit)
+              + "\"; name two figures of the same kind");
+    }
+    return Compared.figures(a.bundle(), one, b.bundle(), other);
+  }
+
+  private ResolvedId usable(String name) throws BundleException, NoSuchBundleException {
+    ResolvedId found = ResolvedId.of(options, name);
+    Bundle bundle = found.bundle();
     if (bundle.validity() == Validity.INVALID) {
       throw new CliException(
           ExitCode.RUN_INVALID,
@@ -77,16 +109,22 @@ final class CompareCommand implements Callable<Integer> {
               + " must not be compared: "
               + String.join("; ", bundle.reasons()));
     }
-    return bundle;
+    return found;
   }
 
-  private static ObjectNode tree(BundleComparison comparison) {
+  private static ObjectNode tree(Compared compared) {
     ObjectNode root = Json.object();
     ArrayNode differences = root.putArray("differences");
-    comparison.differences().forEach(differences::add);
-    ArrayNode rows = root.putArray("figures");
-    for (BundleComparison.Row row : comparison.rows()) {
-      ObjectNode node = rows.addObject().put("id", row.id().toString());
+    compared.differences().forEach(differences::add);
+    root.put("match", compared.match().word());
+    add(compared.rows(), root.putArray("figures"));
+    add(compared.counterparts(), root.putArray("counterparts"));
+    return root;
+  }
+
+  private static void add(List<BundleComparison.Row> rows, ArrayNode nodes) {
+    for (BundleComparison.Row row : rows) {
+      ObjectNode node = nodes.addObject().put("id", row.id().toString());
       put(node, "a", row.a());
       put(node, "b", row.b());
       Double ratio = row.ratio();
@@ -106,7 +144,6 @@ final class CompareCommand implements Callable<Integer> {
             .put("verdict", ComparisonText.word(verdict));
       }
     }
-    return root;
   }
 
   private static void put(ObjectNode node, String name, @Nullable CitedFigure figure) {

@@ -1,22 +1,33 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.report.BundleComparison;
 import io.rvi.bench.report.BundleComparison.Row;
 import io.rvi.bench.report.TextTable;
-import io.rvi.bench.result.Bundle;
+import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.FigureBasis;
+import io.rvi.bench.result.FigureId;
+import io.rvi.bench.result.internal.meaning.UnitScale;
 import io.rvi.bench.stats.Comparison;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.OptionalDouble;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The text that {@code compare} prints. */
-record ComparisonText(Bundle a, Bundle b, BundleComparison comparison) {
+final class ComparisonText {
+  static final String NOTHING_SHARED =
+      "The bundles share no measurement. Run the same experiment with the same replicas, flush and"
+          + " recordBytes in both, or compare two result ids.";
+
+  private static final String ORDER = "largest relative change first:";
+
   /** A 24-line terminal, less the prompt. */
   private static final int SCREEN_LINES = 23;
 
@@ -36,25 +47,36 @@ record ComparisonText(Bundle a, Bundle b, BundleComparison comparison) {
   private static final Pattern SAMPLE_SIZE =
       Pattern.compile("(.*\\.)?(trials|acked|checked|max95)");
 
+  private final Compared compared;
+  private final FigureBasis first;
+  private final FigureBasis second;
+
+  ComparisonText(Compared compared) throws BundleException {
+    this.compared = compared;
+    this.first = new FigureBasis(compared.a());
+    this.second = new FigureBasis(compared.b());
+  }
+
   List<String> all() {
     List<String> lines = heading(Integer.MAX_VALUE);
-    lines.addAll(
-        table(Stream.concat(ranked().stream(), comparison.rows().stream()).distinct().toList()));
+    lines.addAll(table(everyRow()));
     return lines;
   }
 
   /** As many of the largest changes as fit when long lines wrap. */
   List<String> screen(int columns) {
     List<Row> ranked = ranked();
+    int total = everyRow().size();
     for (int shown = Math.min(ranked.size(), SCREEN_LINES); ; shown--) {
       List<String> lines = heading(CONDITIONS_MAX);
-      lines.add(
-          ranked.isEmpty()
-              ? "No result has a value in both bundles."
-              : shown + " of " + ranked.size() + " shared results, largest relative change first:");
+      switch (compared.match()) {
+        case IDS -> lines.add(shown + " of " + ranked.size() + " shared results, " + ORDER);
+        case COUNTERPARTS -> lines.add(shown + " of " + ranked.size() + " counterparts, " + ORDER);
+        case NAMED, NONE -> {}
+      }
       lines.addAll(table(ranked.subList(0, shown)));
-      if (shown < comparison.rows().size()) {
-        lines.add("--all lists the other " + (comparison.rows().size() - shown) + " figures.");
+      if (shown < total) {
+        lines.add("--all lists the other " + (total - shown) + " figures.");
       }
       int height = lines.stream().mapToInt(line -> 1 + (line.length() - 1) / columns).sum();
       if (height <= SCREEN_LINES || shown <= 1) {
@@ -63,27 +85,65 @@ record ComparisonText(Bundle a, Bundle b, BundleComparison comparison) {
     }
   }
 
+  /** The ranked rows first. A figure that has a counterpart is not listed again as absent. */
+  private List<Row> everyRow() {
+    Set<FigureId> paired =
+        compared.counterparts().stream()
+            .flatMap(row -> Stream.of(row.id(), secondId(row)))
+            .collect(Collectors.toSet());
+    return Stream.of(
+            ranked().stream(),
+            compared.counterparts().stream(),
+            compared.rows().stream().filter(row -> !paired.contains(row.id())))
+        .flatMap(rows -> rows)
+        .distinct()
+        .toList();
+  }
+
   private List<String> heading(int conditionsMax) {
     List<String> lines =
-        new ArrayList<>(List.of("A: " + BundleText.line(a), "B: " + BundleText.line(b)));
-    int count = comparison.differences().size();
+        new ArrayList<>(
+            List.of("A: " + BundleText.line(compared.a()), "B: " + BundleText.line(compared.b())));
+    int count = compared.differences().size();
     if (count > 0) {
       String part =
           count > conditionsMax ? " (" + conditionsMax + " of " + count + "; see --all)" : "";
       lines.add("Conditions that differ and may affect the ratios" + part + ":");
     }
-    comparison.differences().stream()
+    compared.differences().stream()
         .sorted(
             Comparator.comparing((String line) -> !WORKLOAD.matcher(line).matches())
                 .thenComparing(line -> !MAIN_CONDITION.matcher(line).matches()))
         .limit(conditionsMax)
         .forEach(line -> lines.add("  " + line));
+    lines.addAll(remark());
     return lines;
   }
 
-  /** Single trials of two runs share an id only by chance, so they are not ranked. */
+  private List<String> remark() {
+    return switch (compared.match()) {
+      case IDS -> List.of();
+      case COUNTERPARTS ->
+          List.of(
+              "The bundles share no measurement, so cells of different backends are compared.",
+              "These ratios are unpaired; for paired ones, measure both backends in one run.");
+      case NAMED -> List.of("This ratio is unpaired; a run's report has its paired ratios.");
+      case NONE -> List.of(NOTHING_SHARED);
+    };
+  }
+
   private List<Row> ranked() {
-    return comparison.rows().stream()
+    return switch (compared.match()) {
+      case IDS -> ranked(compared.rows());
+      case COUNTERPARTS -> ranked(compared.counterparts());
+      case NAMED -> compared.rows();
+      case NONE -> List.of();
+    };
+  }
+
+  /** Single trials of two runs share an id only by chance, so they are not ranked. */
+  private static List<Row> ranked(List<Row> rows) {
+    return rows.stream()
         .filter(row -> !Double.isNaN(value(row.a())) && !Double.isNaN(value(row.b())))
         .filter(
             row -> !row.id().isSingleTrial() && !SAMPLE_SIZE.matcher(row.id().metric()).matches())
@@ -91,30 +151,61 @@ record ComparisonText(Bundle a, Bundle b, BundleComparison comparison) {
         .toList();
   }
 
-  /** Halving ranks with doubling, and a change from or to zero above any ratio. */
+  /**
+   * Halving ranks with doubling, a change from or to zero above any ratio, and figures of unlike
+   * units last.
+   */
   private static double change(Row row) {
-    double first = value(row.a());
-    double second = value(row.b());
-    return first == second ? 0 : Math.abs(second - first) / (Math.abs(first) + Math.abs(second));
+    OptionalDouble factor = factor(row);
+    if (factor.isEmpty()) {
+      return -1;
+    }
+    double from = value(row.a());
+    double to = value(row.b()) * factor.getAsDouble();
+    return from == to ? 0 : Math.abs(to - from) / (Math.abs(from) + Math.abs(to));
+  }
+
+  /** From the second figure's unit to the first's; empty if there is no conversion. */
+  private static OptionalDouble factor(Row row) {
+    CitedFigure a = row.a();
+    CitedFigure b = row.b();
+    return a == null || b == null ? OptionalDouble.of(1) : UnitScale.factor(b.unit(), a.unit());
   }
 
   private static double value(@Nullable CitedFigure figure) {
     return figure == null ? Double.NaN : Objects.requireNonNullElse(figure.value(), Double.NaN);
   }
 
-  private static List<String> table(List<Row> rows) {
+  private List<String> table(List<Row> rows) {
     TextTable table = new TextTable(List.of(false, false, false, false));
     for (Row row : rows) {
       Double ratio = row.ratio();
+      String without = factor(row).isEmpty() ? "units differ" : "";
       table.add(
           List.of(
-              row.id().toString(),
-              "A " + text(row.a()),
-              "B " + text(row.b()),
-              (ratio == null ? "" : String.format(Locale.ROOT, "B/A %.3f", ratio))
+              name(row),
+              "A " + text(row.a(), first),
+              "B " + text(row.b(), second),
+              (ratio == null ? without : String.format(Locale.ROOT, "B/A %.3f", ratio))
                   + verdict(row.comparison())));
     }
     return table.lines();
+  }
+
+  /** The id, followed by as much of the second figure's as is needed to tell them apart. */
+  private static String name(Row row) {
+    FigureId id = row.id();
+    FigureId other = secondId(row);
+    if (id.equals(other)) {
+      return id.toString();
+    }
+    boolean differsInCell = other.equals(new FigureId(id.experiment(), other.cell(), id.metric()));
+    return id + " against " + (differsInCell ? other.cell() : other.toString());
+  }
+
+  private static FigureId secondId(Row row) {
+    CitedFigure b = row.b();
+    return b == null ? row.id() : b.id();
   }
 
   /** Such as {@code [1.152, 1.243] B is slower}; nothing without a comparison. */
@@ -134,7 +225,7 @@ record ComparisonText(Bundle a, Bundle b, BundleComparison comparison) {
     return comparison.verdict().name().toLowerCase(Locale.ROOT);
   }
 
-  private static String text(@Nullable CitedFigure figure) {
-    return figure == null ? "absent" : figure.shortText();
+  private static String text(@Nullable CitedFigure figure, FigureBasis basis) {
+    return figure == null ? "absent" : basis.text(figure);
   }
 }

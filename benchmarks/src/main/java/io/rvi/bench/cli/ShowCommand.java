@@ -1,6 +1,5 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.result.internal.stored.Integrity;
 import io.rvi.bench.analysis.internal.engine.RunReport;
 import io.rvi.bench.analysis.internal.engine.StoredReport;
 import io.rvi.bench.cli.internal.Context;
@@ -21,6 +20,7 @@ import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureBasis;
 import io.rvi.bench.result.Json;
 import io.rvi.bench.result.NoSuchBundleException;
+import io.rvi.bench.result.internal.stored.Integrity;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -122,7 +122,7 @@ final class ShowCommand implements Callable<Integer> {
       return;
     }
     Terminal terminal = context.terminal();
-    terminal.print(figure.id() + ": " + figure.shortText());
+    terminal.print(figure.id() + ": " + basis.text(figure));
     if (!meaning.isEmpty()) {
       terminal.print(meaning);
     }

@@ -3,7 +3,16 @@ package io.rvi.bench.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.report.BundleComparison;
+import io.rvi.api.Flush;
+import io.rvi.bench.analysis.internal.RunData;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Findings;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.internal.experiments.jmh.analysis.JmhAnalysis;
+import io.rvi.bench.lab.Topology;
+import io.rvi.bench.report.RunJson;
+import io.rvi.bench.report.internal.DescribedFigure;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleWriter;
 import io.rvi.bench.result.CitedFigure;
@@ -14,18 +23,36 @@ import io.rvi.bench.result.Section;
 import io.rvi.bench.result.Validity;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** What {@code compare} shows first, and what it leaves to {@code --all}. */
 final class CompareCommandTest {
   private static final Path STANDARD = Path.of("../results/20261218T173512Z-b20d1058");
   private static final Path OUTAGES = Path.of("../results/20261220T075151Z-7529669e");
+  private static final String REFERENCE = "rvi:031565d3a2ff";
+  private static final CitedFigure CONSTANT =
+      new CitedFigure(
+          new FigureId("cost", "majority-w1", "replicas"), 3.0, null, null, false, 0, "", "");
+  private static final Plan PLAN =
+      Plan.of(
+          "test",
+          1,
+          1,
+          new Shape(1, Duration.ZERO, Duration.ofSeconds(1), Duration.ZERO, Duration.ZERO, 0),
+          List.of(cell("isr", 3), cell("isr", 5), cell("raft", 3), cell("raft", 5)),
+          null);
 
   private final Shell rvi = new Shell();
   @TempDir Path temp;
@@ -34,7 +61,7 @@ final class CompareCommandTest {
   void shouldFitOneScreenAtAnyWidth() throws IOException {
     Bundle a = Bundle.open(STANDARD);
     Bundle b = Bundle.open(OUTAGES);
-    ComparisonText text = new ComparisonText(a, b, BundleComparison.of(a, b));
+    ComparisonText text = new ComparisonText(Compared.bundles(a, b));
 
     for (int columns : List.of(80, 160)) {
       List<String> lines = text.screen(columns);
@@ -69,13 +96,158 @@ final class CompareCommandTest {
   void shouldTellTwoBuildsOfAnOutsideBackendApart() throws IOException {
     assertThat(rvi.run(0, "compare", bundle("1", Map.of()), bundle("2", Map.of())))
         .containsPattern("backendPath/outside\\.jar: 1+\\S* against 2+")
-        .contains("No result has a value in both");
+        .contains("share no measurement");
+  }
+
+  @Test
+  void shouldCompareCounterpartsOfTwoBackendsAndCallThemUnpaired() throws IOException {
+    Path isr = bundle("1", List.of(CONSTANT, p50("isr-n3", 2, "ms"), p50("isr-n5", 3, "ms")));
+    Path raft = bundle("1", List.of(CONSTANT, p50("raft-n3", 5, "ms")));
+
+    assertThat(rvi.run(0, "compare", isr, raft))
+        .contains("unpaired", "1 of 1 counterparts")
+        .containsPattern("isr-n3.* against raft-n3-none-1024  A 2 ms  B 5 ms  B/A 2.500")
+        .doesNotContain("cost/");
+    assertThat(rvi.run(0, "compare", isr, raft, "--all")).containsOnlyOnce("raft-n3-none-1024");
+    JsonNode json = Json.parse(rvi.run(0, "compare", isr, raft, "--json"));
+    assertThat(json.path("match").asString()).isEqualTo("counterparts");
+    assertThat(json.at("/counterparts/0/ratio").asDouble()).isEqualTo(2.5);
+    assertThat(json.path("figures")).hasSize(4);
+  }
+
+  @Test
+  void shouldSayThatOnlyConstantsAndBaselinesAreShared() throws IOException {
+    CitedFigure baseline =
+        CitedFigure.of(new FigureId("floor", "floor-n3", "floor.response.p50"), 1, "ms");
+    Path three = bundle("1", List.of(CONSTANT, baseline, p50("isr-n3", 2, "ms")));
+    Path five = bundle("1", List.of(CONSTANT, baseline, p50("raft-n5", 5, "ms")));
+
+    assertThat(rvi.run(0, "compare", three, five))
+        .contains("share no measurement", "same replicas")
+        .doesNotContain("B/A");
+    rvi.run(0, "compare", three, five, "--json");
+    assertThat(rvi.errors()).contains("share no measurement");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "420, us, 0.612, ms, B/A 1.457",
+    "24000, ops/s, 12, ops/ms, B/A 0.500",
+    "1, min, 30, s, B/A 0.500",
+    "420, us, 420, ops/s, units differ"
+  })
+  void shouldConvertUnitsOrGiveNoRatio(
+      double first, String unit, double second, String otherUnit, String expected)
+      throws IOException {
+    Path a = bundle("1", List.of(p50("isr-n3", first, unit)));
+    Path b = bundle("1", List.of(p50("isr-n3", second, otherUnit)));
+
+    assertThat(rvi.run(0, "compare", a, b).strip()).endsWith(expected);
+  }
+
+  @Test
+  void shouldCompareTwoResultIds() {
+    String isr = REFERENCE + "#latency/isr-n3-none-1024/append.response.p50";
+    String kafka = isr.replace("isr", "kafka");
+
+    JsonNode row = Json.parse(inResults(0, "compare", isr, kafka, "--json")).at("/figures/0");
+
+    assertThat(row.at("/b/id").asString()).contains("kafka");
+    assertThat(row.path("ratio").asDouble())
+        .isEqualTo(row.at("/b/value").asDouble() / row.at("/a/value").asDouble());
+    assertThat(inResults(0, "compare", isr, kafka))
+        .contains("against kafka-n3-none-1024", "B/A", "unpaired");
+    inResults(2, "compare", isr, REFERENCE);
+    assertThat(rvi.errors()).contains("two bundles or two result ids");
+  }
+
+  @Test
+  void shouldTellDiskLossesFromCrashes() {
+    String losses = "rvi:25d3670868ee#tolerance/raft-n3-none-1024/permanent-loss.measured";
+    String crashes = losses.replace("permanent-loss", "writes-resume");
+
+    assertThat(inResults(0, "compare", losses, losses)).contains("A 1 disk loss  B 1 disk loss ");
+    assertThat(inResults(0, "show", losses)).contains("measured: 1 disk loss\n");
+    inResults(2, "compare", losses, crashes);
+    assertThat(rvi.errors()).contains("disk losses", "crashes", "same kind");
+  }
+
+  @Test
+  void shouldCountJmhForksAsRepetitionsWhateverTheirUnit() throws IOException {
+    Path micros = jmh(10, 400, "us");
+
+    assertThat(rvi.run(0, "compare", micros, jmh(10, 0.8, "ms")))
+        .containsPattern("AppendLatency.p50 .* B/A 2.000 \\[1.9.*\\] B is slower")
+        .containsPattern("AppendLatency.mean .* B/A 2.000 \\[1.9.*\\] B is slower")
+        .containsPattern("AppendLatency.p99 .* B/A 2.000\\R");
+    assertThat(rvi.run(0, "compare", micros, jmh(9, 0.8, "ms")))
+        .contains("B/A")
+        .doesNotContain("[");
+  }
+
+  private String inResults(int exitCode, String... arguments) {
+    return rvi.run(
+        exitCode, Stream.concat(Stream.of(arguments), Stream.of("-o", "../results")).toArray());
+  }
+
+  private static CitedFigure p50(String cell, double value, String unit) {
+    return CitedFigure.of(
+        new FigureId("latency", cell + "-none-1024", "append.response.p50"), value, unit);
+  }
+
+  /** A sampling benchmark in the first format of {@code config/jmh.json}, which kept its unit. */
+  private Path jmh(int forks, double time, String unit) throws IOException {
+    String benchmark = "io.rvi.bench.jmh.AppendLatency.append";
+    ObjectNode plan = Json.object().put("version", 1);
+    ObjectNode combination = plan.putArray("combinations").addObject();
+    combination.put("benchmark", benchmark).put("forks", forks).putObject("params");
+    combination.putArray("cells").add(Json.parse(RunJson.write(cell("isr", 3))));
+    ObjectNode entry = Json.object().put("benchmark", benchmark).put("mode", "sample");
+    ObjectNode metric = entry.putObject("primaryMetric").put("scoreUnit", unit + "/op");
+    metric.putObject("scorePercentiles").put("50.0", time).put("99.0", 3 * time);
+    ArrayNode histograms = metric.putArray("rawDataHistogram");
+    for (int fork = 0; fork < forks; fork++) {
+      ArrayNode samples = histograms.addArray().addArray();
+      samples.addArray().add(3 * time).add(10);
+      samples.addArray().add(time * (0.98 + 0.005 * fork)).add(90);
+    }
+    BundleWriter writer = start("1");
+    writer.add(Section.CONFIG, "jmh.json", Json.text(plan));
+    writer.add(Section.RAW, "jmh.json", "[" + entry + "]");
+    Findings none = new Findings(List.of(), List.of(), List.of(), true);
+    writer.add(Section.RAW, "findings.json", RunJson.write(none));
+    FigureFiles.write(
+        new JmhAnalysis()
+            .report().headlineFigures(new RunData(PLAN, none, writer.directory())).stream()
+                .map(DescribedFigure::figure)
+                .toList(),
+        writer);
+    writer.close(Validity.VALID, List.of());
+    return writer.directory();
+  }
+
+  private static Cell cell(String backend, int replicas) {
+    return new Cell(backend, replicas, Flush.NONE, 1024, Topology.PROCESSES, Map.of(), false);
   }
 
   private Path bundle(String hashDigit, Map<String, Integer> values) throws IOException {
+    List<CitedFigure> figures = new ArrayList<>();
+    values.forEach(
+        (metric, value) -> figures.add(CitedFigure.of(new FigureId("a", "b", metric), value, "")));
+    return bundle(hashDigit, figures);
+  }
+
+  private Path bundle(String hashDigit, List<CitedFigure> figures) throws IOException {
+    BundleWriter writer = start(hashDigit);
+    FigureFiles.write(figures, writer);
+    writer.close(Validity.VALID, List.of());
+    return writer.directory();
+  }
+
+  private BundleWriter start(String hashDigit) throws IOException {
     Bundle model = Bundle.open(OUTAGES);
     BundleWriter writer =
-        BundleWriter.create(temp, Instant.EPOCH, model.read("plan.json").getBytes(UTF_8));
+        BundleWriter.create(temp, Instant.EPOCH, RunJson.write(PLAN).getBytes(UTF_8));
     writer.add(Section.CONFIG, "resolved.json", model.read("config/resolved.json"));
     writer.add(Section.ENV, "environment.json", model.read("env/environment.json"));
     String jarHash = hashDigit.repeat(64);
@@ -83,11 +255,6 @@ final class CompareCommandTest {
     backends.putObject("backends");
     backends.putArray("backendPath").addObject().put("name", "outside.jar").put("sha256", jarHash);
     writer.add(Section.CONFIG, "backends.json", Json.text(backends));
-    List<CitedFigure> figures = new ArrayList<>();
-    values.forEach(
-        (metric, value) -> figures.add(CitedFigure.of(new FigureId("a", "b", metric), value, "")));
-    FigureFiles.write(figures, writer);
-    writer.close(Validity.VALID, List.of());
-    return writer.directory();
+    return writer;
   }
 }

@@ -45,9 +45,7 @@ final class CitationText {
                     + figure.id().metric()
                     + (figure.atLeast() ? " " : " = ")
                 : oneLine(meaning).replaceFirst("\\.?$", ": "))
-            + shown
-                .shortText(basis.unit(figure))
-                .replaceFirst("^(1 (crash|(disk )?loss|record|trial|replica|change))e?s$", "$1");
+            + basis.text(shown);
     String sample = basis.sample(figure);
     String interval = figure.low() == null ? "no interval" : "95% CI " + shown.shortInterval();
     boolean hasSample = figure.value() != null && !figure.note().contains(sample);

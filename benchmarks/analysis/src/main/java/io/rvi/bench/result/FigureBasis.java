@@ -34,7 +34,16 @@ public final class FigureBasis {
     return meanings.basis(figure).meaning();
   }
 
-  String unit(CitedFigure figure) {
+  /** The value with three digits and its unit in words, such as {@code 1 disk loss}. */
+  public String text(CitedFigure figure) {
+    return figure
+        .shortText(unit(figure))
+        .replaceFirst(
+            "^(1 (crash|(disk )?loss|record|trial|replica|change|kill))e?s\\b(?!/)", "$1");
+  }
+
+  /** The unit in words. The stored unit of disk losses is {@code crashes}. */
+  public String unit(CitedFigure figure) {
     return Objects.requireNonNullElseGet(
         meanings.basis(figure).unit(), () -> LegacyBases.unit(figure));
   }

@@ -1,0 +1,77 @@
+package io.rvi.bench.internal.comparison;
+
+import io.rvi.bench.analysis.internal.CellFilter;
+import io.rvi.bench.analysis.internal.RunData;
+import io.rvi.bench.analysis.internal.engine.RunReport;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Findings;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.experiments.jmh.analysis.ForkTimes;
+import io.rvi.bench.internal.experiments.latency.analysis.ForkLatencies;
+import io.rvi.bench.report.RunJson;
+import io.rvi.bench.report.internal.FigureIndex;
+import io.rvi.bench.result.Bundle;
+import io.rvi.bench.result.BundleException;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.FigureId;
+import io.rvi.bench.result.internal.meaning.Basis;
+import io.rvi.bench.result.internal.meaning.Meanings;
+import io.rvi.bench.result.internal.stored.MeaningFiles;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** What a comparison reads of one bundle. */
+final class Side {
+  private final Bundle bundle;
+  private final FigureIndex figures;
+  private final Meanings meanings;
+  private final Map<FigureId, double[]> repetitions = new HashMap<>();
+
+  Side(Bundle bundle) throws BundleException {
+    this.bundle = bundle;
+    this.figures = new FigureIndex(bundle.figures());
+    this.meanings = MeaningFiles.of(bundle);
+    if (bundle.has(RunJson.FINDINGS_PATH)) {
+      Plan plan = RunReport.parse(bundle, RunJson.PLAN_PATH, RunJson::plan);
+      Findings findings = RunReport.parse(bundle, RunJson.FINDINGS_PATH, RunJson::findings);
+      try {
+        repetitions.putAll(ForkLatencies.of(plan, findings));
+        repetitions.putAll(ForkTimes.of(new RunData(plan, findings, bundle.directory())));
+      } catch (IllegalArgumentException e) {
+        throw BundleException.damaged("bundle " + bundle.directory() + ": " + e.getMessage(), e);
+      }
+    }
+  }
+
+  Bundle bundle() {
+    return bundle;
+  }
+
+  FigureIndex figures() {
+    return figures;
+  }
+
+  /** A latency in nanoseconds for each repetition or fork; null if they carry no interval. */
+  double @Nullable [] repetitions(FigureId id) {
+    return repetitions.get(id);
+  }
+
+  /** Whether it measures a backend, unlike theory, a setting, a baseline or a single trial. */
+  boolean isMeasured(CitedFigure figure) {
+    if (figure.value() == null || figure.id().isSingleTrial()) {
+      return false;
+    }
+    Basis basis = meanings.basis(figure);
+    return basis.has(Basis.Trait.MEASURED) && !basis.subject().cells().isEmpty();
+  }
+
+  /** The planned cells by name. */
+  Map<String, Cell> cells() throws BundleException {
+    Map<String, Cell> cells = new TreeMap<>();
+    CellFilter.cells(RunReport.parse(bundle, RunJson.PLAN_PATH, RunJson::plan))
+        .forEach(cell -> cells.putIfAbsent(cell.name(), cell));
+    return cells;
+  }
+}

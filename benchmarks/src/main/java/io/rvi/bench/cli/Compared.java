@@ -1,0 +1,53 @@
+package io.rvi.bench.cli;
+
+import io.rvi.bench.internal.comparison.BundlePair;
+import io.rvi.bench.report.BundleComparison.Row;
+import io.rvi.bench.result.Bundle;
+import io.rvi.bench.result.BundleException;
+import io.rvi.bench.result.CitedFigure;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * What {@code compare} found.
+ *
+ * @param rows the figures by id, or the two that were named
+ * @param counterparts empty unless they are what is matched
+ */
+record Compared(
+    Bundle a,
+    Bundle b,
+    Match match,
+    List<String> differences,
+    List<Row> rows,
+    List<Row> counterparts) {
+
+  /** Which measurements are compared. */
+  enum Match {
+    IDS,
+    COUNTERPARTS,
+    NAMED,
+    NONE;
+
+    String word() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  static Compared bundles(Bundle a, Bundle b) throws BundleException {
+    BundlePair pair = new BundlePair(a, b);
+    if (pair.sharesMeasurement()) {
+      return new Compared(a, b, Match.IDS, pair.differences(), pair.rows(), List.of());
+    }
+    List<Row> counterparts = pair.counterparts();
+    Match match = counterparts.isEmpty() ? Match.NONE : Match.COUNTERPARTS;
+    return new Compared(a, b, match, pair.differences(), pair.rows(), counterparts);
+  }
+
+  static Compared figures(Bundle a, CitedFigure first, Bundle b, CitedFigure second)
+      throws BundleException {
+    BundlePair pair = new BundlePair(a, b);
+    return new Compared(
+        a, b, Match.NAMED, pair.differences(), List.of(pair.row(first, second)), List.of());
+  }
+}
