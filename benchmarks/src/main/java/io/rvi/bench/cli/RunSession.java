@@ -1,5 +1,6 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.config.internal.UserPaths;
 import io.rvi.bench.analysis.internal.CellFilter;
 import io.rvi.bench.analysis.internal.RunData;
 import io.rvi.bench.analysis.internal.engine.RunReport;
@@ -102,7 +103,7 @@ final class RunSession {
     workPlace.open();
     try {
       Plan plan =
-          journal.requireSame(planned, planned.plan().withDifferences(parity.differences()));
+          journal.requireSame(planned, planned.plan().withDifferences(parity.differences()), home());
       JsonNode surveyed =
           Json.parse(Bundle.open(journal.bundle()).read(Conditions.ENV_PATH)).get("hosts");
       hosts = surveyed == null ? null : RunJson.read(surveyed.toString(), FleetRecord.class);
@@ -171,12 +172,16 @@ final class RunSession {
   }
 
   private Journal startJournal(BundleWriter writer) throws IOException, StartException {
-    RunIdentity identity = RunIdentity.of(planned);
+    RunIdentity identity = RunIdentity.of(planned, home());
     try {
       return Journal.create(writer, identity);
     } catch (IOException e) {
       throw cannotWrite(writer, e);
     }
+  }
+
+  private String home() {
+    return UserPaths.home(context.environment());
   }
 
   private static BundleException cannotWrite(BundleWriter writer, Exception e) {

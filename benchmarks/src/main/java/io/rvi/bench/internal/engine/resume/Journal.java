@@ -30,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  * A trial counts as finished once its entry is durable, and its files are made durable BEFORE that.
  */
 public final class Journal implements AutoCloseable {
-  private static final int VERSION = 1;
+  /** Version 2 adds the places that paths lead to. */
+  private static final int VERSION = 2;
 
   private final JournalFile file;
   private final Start start;
@@ -124,7 +125,8 @@ public final class Journal implements AutoCloseable {
       if (lines.size() < 2) {
         throw new IllegalArgumentException("it ends before the first trial");
       }
-      if (Json.parse(lines.get(0)).path("version").asInt(0) != VERSION) {
+      int version = Json.parse(lines.get(0)).path("version").asInt(0);
+      if (version < 1 || version > VERSION) {
         throw new IllegalArgumentException("another version of rvi wrote it");
       }
       Journal journal = new Journal(bundle, file, RunFiles.read(lines.get(0), Start.class));
@@ -188,10 +190,11 @@ public final class Journal implements AutoCloseable {
    * The plan that the run continues with. Its predictions depend on the first calibration, so they
    * are the stored ones.
    *
+   * @param home what {@code ~} stands for
    * @throws StartException if the build, configuration or machine differs
    */
-  public Plan requireSame(PlannedRun run, Plan planned) throws IOException, StartException {
-    RunIdentity.of(run).requireSameAs(start.identity());
+  public Plan requireSame(PlannedRun run, Plan planned, String home) throws IOException, StartException {
+    RunIdentity.of(run, home).requireSameAs(start.identity());
     kept.check(bundle);
     String stored = Files.readString(bundle.resolve(RunFiles.PLAN));
     Plan plan = planned.withPredictions(RunFiles.plan(stored).predictions());

@@ -1,5 +1,11 @@
 package io.rvi.bench.internal.engine.resume;
 
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import io.rvi.bench.config.internal.HostKeys;
+import io.rvi.bench.config.internal.UserPaths;
+import io.rvi.bench.lab.internal.backend.BackendPath;
+import io.rvi.bench.result.internal.stored.Places;
 import io.rvi.bench.config.Assignment;
 import io.rvi.bench.config.Origin;
 import io.rvi.bench.config.RunKeys;
@@ -40,31 +46,49 @@ public record RunIdentity(List<Part> parts, List<String> options) {
     MACHINE
   }
 
-  /** One property of a run; a hidden value is stored as its hash. */
-  public record Part(Kind kind, String name, String value, boolean isHidden) {
+  /**
+   * One property of a run; a hidden value is stored as its hash.
+   *
+   * @param place the hash of where a local path leads; null for other values, and in version 1
+   */
+  public record Part(
+      Kind kind, String name, String value, boolean isHidden, @Nullable String place) {
+    static Part plain(Kind kind, String name, String value) {
+      return new Part(kind, name, value, false, null);
+    }
+
     static Part hidden(Kind kind, String name, String value) {
-      return new Part(
-          kind, name, Sha256.of(("rvi " + value).getBytes(StandardCharsets.UTF_8)), true);
+      return new Part(kind, name, hash(value), true, null);
+    }
+
+    /** Equal text is enough, so that a relative path survives a move of the directory above it. */
+    boolean matches(Part other) {
+      return name.equals(other.name)
+          && (value.equals(other.value) || (place != null && place.equals(other.place)));
     }
   }
 
-  /** The identity of this process's run. Its work directory exists and its hosts are connected. */
-  public static RunIdentity of(PlannedRun run) throws IOException, StartException {
+  private static String hash(String value) {
+    return Sha256.of(("rvi " + value).getBytes(StandardCharsets.UTF_8));
+  }
+
+  /**
+   * The identity of this process's run. Its work directory exists and its hosts are connected.
+   *
+   * @param home what {@code ~} stands for
+   */
+  public static RunIdentity of(PlannedRun run, String home) throws IOException, StartException {
     List<Part> parts = new ArrayList<>();
     List<String> options = new ArrayList<>();
     parts.add(Part.hidden(Kind.BUILD, "the build of rvi", ClassPathDigest.get()));
-    for (Assignment given : run.config().assignments()) {
-      // The bundle's directory takes the place of this key.
-      if (given.key().equals("output")) {
+    for (Assignment given : assignments(run).toList()) {
+      if (isHidden(given, run)) {
+        parts.add(
+            new Part(Kind.CONFIGURATION, given.key(), hash(given.text()), true, place(given, home)));
         continue;
       }
-      String json = Json.object().stringNode(given.text()).toString();
-      if (RunKeys.isPath(given.key()) || !run.withoutDirectories(json).equals(json)) {
-        parts.add(Part.hidden(Kind.CONFIGURATION, given.key(), given.text()));
-        continue;
-      }
-      parts.add(new Part(Kind.CONFIGURATION, given.key(), given.text(), false));
-      if (given.origin().isUsers() && given.origin().kind() != Origin.Kind.FILE) {
+      parts.add(Part.plain(Kind.CONFIGURATION, given.key(), given.text()));
+      if (isOption(given)) {
         options.add(given.key() + "=" + given.text());
       }
     }
@@ -86,9 +110,40 @@ public record RunIdentity(List<Part> parts, List<String> options) {
     return new RunIdentity(parts, options);
   }
 
+  /** The bundle's directory takes the place of the key {@code output}. */
+  private static Stream<Assignment> assignments(PlannedRun run) {
+    return run.config().assignments().stream().filter(given -> !given.key().equals("output"));
+  }
+
+  private static boolean isHidden(Assignment given, PlannedRun run) {
+    String json = Json.object().stringNode(given.text()).toString();
+    return RunKeys.isPath(given.key()) || !run.withoutDirectories(json).equals(json);
+  }
+
+  /** The bundle keeps the configuration file, so only the other sources must be given again. */
+  private static boolean isOption(Assignment given) {
+    return given.origin().isUsers() && given.origin().kind() != Origin.Kind.FILE;
+  }
+
+  private static @Nullable String place(Assignment given, String home) throws IOException {
+    if (Stream.of(HostKeys.HOSTS, HostKeys.GROUP, HostKeys.WORK, HostKeys.JAVA, HostKeys.SUDO)
+        .anyMatch(remote -> remote.key().equals(given.key()))) {
+      return null;
+    }
+    List<Path> paths =
+        given.key().equals("backendPath")
+            ? BackendPath.entries()
+            : List.of(Path.of(UserPaths.expand(given.text(), home)));
+    List<Path> places = new ArrayList<>();
+    for (Path path : paths) {
+      places.add(Places.real(path));
+    }
+    return hash(places.toString());
+  }
+
   private static void addMachine(String owner, JsonNode environment, List<Part> parts) {
     BiConsumer<String, String> add =
-        (name, value) -> parts.add(new Part(Kind.MACHINE, name + owner, value, false));
+        (name, value) -> parts.add(Part.plain(Kind.MACHINE, name + owner, value));
     add.accept("the number of processors", environment.at("/machine/processors").asString(""));
     add.accept("the CPU quota", environment.at("/machine/cpuQuota").asString("none"));
     add.accept("the processor", environment.at("/machine/processorModel").asString(""));
@@ -110,7 +165,7 @@ public record RunIdentity(List<Part> parts, List<String> options) {
     for (Part before : interrupted.parts) {
       Optional<Part> now =
           parts.stream().filter(part -> part.name().equals(before.name())).findFirst();
-      if (!now.equals(Optional.of(before))) {
+      if (now.filter(before::matches).isEmpty()) {
         String change =
             before.isHidden() || now.isEmpty() || now.get().isHidden()
                 ? " differs from the interrupted run's"
@@ -119,7 +174,7 @@ public record RunIdentity(List<Part> parts, List<String> options) {
       }
     }
     for (Part now : parts) {
-      if (!interrupted.parts.contains(now)) {
+      if (interrupted.parts.stream().noneMatch(now::matches)) {
         throw refusal(now.kind(), "the interrupted run did not set " + now.name());
       }
     }
