@@ -3,17 +3,21 @@ package io.rvi.bench.cli;
 import io.rvi.bench.cli.internal.Context;
 import io.rvi.bench.cli.internal.checks.PreflightChecks;
 import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.config.internal.UserPaths;
 import io.rvi.bench.internal.engine.resume.Journal;
 import io.rvi.bench.lab.internal.fleet.Fleet;
 import io.rvi.bench.result.NoSuchBundleException;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** Plans, runs, checks and reports. */
 @Command(
@@ -30,9 +34,13 @@ final class RunCommand implements Callable<Integer> {
 
   @Option(
       names = "--resume",
-      paramLabel = "DIR",
-      description = "Continue the interrupted run of this bundle. Give any paths and hosts again.")
-  private @Nullable Path resume;
+      paramLabel = "BUNDLE",
+      description =
+          "Continue the interrupted run of a bundle, named by its directory, id or journal."
+              + " Give any paths and hosts again.")
+  private @Nullable String resume;
+
+  @Spec private CommandSpec spec = CommandSpec.create();
 
   private final Context context;
 
@@ -46,7 +54,9 @@ final class RunCommand implements Callable<Integer> {
     if (resume == null) {
       return run(options.read(context), null);
     }
-    try (Journal journal = Journal.open(resume)) {
+    String root = Objects.requireNonNullElse(spec.findOption("--output").getValue(), "results");
+    Path bundle = Resumption.bundle(resume, root, UserPaths.home(context.environment()));
+    try (Journal journal = Journal.open(bundle)) {
       return run(options.read(context, journal), journal);
     }
   }

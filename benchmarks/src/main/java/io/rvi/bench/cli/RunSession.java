@@ -1,6 +1,5 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.config.internal.UserPaths;
 import io.rvi.bench.analysis.internal.CellFilter;
 import io.rvi.bench.analysis.internal.RunData;
 import io.rvi.bench.analysis.internal.engine.RunReport;
@@ -13,6 +12,7 @@ import io.rvi.bench.cli.internal.checks.MachineCheck;
 import io.rvi.bench.config.ConfigFile;
 import io.rvi.bench.config.ParitySheet;
 import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.config.internal.UserPaths;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
@@ -103,11 +103,12 @@ final class RunSession {
     workPlace.open();
     try {
       Plan plan =
-          journal.requireSame(planned, planned.plan().withDifferences(parity.differences()), home());
+          journal.requireSame(
+              planned, planned.plan().withDifferences(parity.differences()), home());
       JsonNode surveyed =
           Json.parse(Bundle.open(journal.bundle()).read(Conditions.ENV_PATH)).get("hosts");
       hosts = surveyed == null ? null : RunJson.read(surveyed.toString(), FleetRecord.class);
-      BundleWriter writer = journal.resume(trials);
+      BundleWriter writer = journal.resume(trials, note -> context.terminal().say("note: " + note));
       context
           .terminal()
           .say(
@@ -212,7 +213,13 @@ final class RunSession {
               (step, name) -> writer.raw(RunData.place(step.name(), step.fork()) + name));
       journal.finished().forEach(runner::restore);
       ShutdownHandler interruption =
-          new ShutdownHandler(context.terminal(), writer, runner::findings, progress, workPlace);
+          new ShutdownHandler(
+              context.terminal(),
+              writer,
+              runner::findings,
+              progress,
+              workPlace,
+              Resumption.command(planned, writer.directory(), json));
 
       interruption.arm();
       try {
@@ -280,14 +287,15 @@ final class RunSession {
     conclude(verdict, writer);
 
     if (lost != null) {
+      // An error message is cut if it is long, which would break the command.
+      context.terminal().say(Resumption.command(planned, writer.directory(), json));
       throw new CliException(
           ExitCode.MACHINE,
           "host "
               + lost.spec().destination()
               + ": "
               + lost.loss().orElseThrow()
-              + "; the bundle keeps the earlier results; check the host and add --resume "
-              + writer.directory());
+              + "; the bundle keeps the earlier results; check the host, then resume with the command above");
     }
     return ExitCode.of(verdict);
   }

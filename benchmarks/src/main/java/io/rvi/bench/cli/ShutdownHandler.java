@@ -18,6 +18,7 @@ final class ShutdownHandler {
   private final Supplier<Findings> findings;
   private final RunProgress progress;
   private final WorkDirectory workPlace;
+  private final String resumeCommand;
   private final Thread hook;
   private volatile boolean happened;
 
@@ -26,12 +27,14 @@ final class ShutdownHandler {
       BundleWriter writer,
       Supplier<Findings> findings,
       RunProgress progress,
-      WorkDirectory workPlace) {
+      WorkDirectory workPlace,
+      String resumeCommand) {
     this.terminal = terminal;
     this.writer = writer;
     this.findings = findings;
     this.progress = progress;
     this.workPlace = workPlace;
+    this.resumeCommand = resumeCommand;
     this.hook = new Thread(this::keep, "keep-partial-bundle");
   }
 
@@ -67,7 +70,8 @@ final class ShutdownHandler {
       terminal.say("");
       terminal.complain(
           "interrupted; the partial bundle is kept and marked incomplete: " + writer.directory());
-      terminal.say("To continue, add --resume " + writer.directory() + " to rvi run.");
+      terminal.say("To continue, run:");
+      terminal.say("  " + resumeCommand);
     } catch (BundleException | RuntimeException e) {
       terminal.complain("interrupted; could not update the partial bundle: " + e.getMessage());
     }

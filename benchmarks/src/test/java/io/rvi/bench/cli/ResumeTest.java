@@ -137,13 +137,91 @@ final class ResumeTest {
   }
 
   @Test
+  void shouldContinueByThePrintedCommandAndKeepTheUsersFiles() throws Exception {
+    String work = "work=it's $a dir";
+    Path bundle = interrupt(work);
+    List<String> printed = Files.readAllLines(temp.resolve("output.log"));
+    String command = printed.get(printed.indexOf("To continue, run:") + 1);
+    Files.writeString(Files.createDirectory(bundle.resolve("report")).resolve("draft.md"), "mine");
+    Files.writeString(bundle.resolve("raw/notes.txt"), "mine too");
+    Files.writeString(Files.createDirectories(bundle.resolve("raw/step/f01")).resolve("a.csv"), "");
+
+    assertEnds(launch(List.of("sh", "-c", "exec " + command)), ExitCode.FINE);
+
+    shell.run(ExitCode.FINE, "verify", bundle);
+    assertThat(temp.resolve("output.log"))
+        .content(UTF_8)
+        .containsPattern("removed .*raw/step/f01/a.csv")
+        .containsPattern("moved .*set-aside.*: raw/notes.txt, report/draft.md");
+    try (Stream<Path> all = Files.list(results())) {
+      Path aside = all.filter(one -> one.toString().contains("set-aside")).findAny().orElseThrow();
+      assertThat(aside.resolve("report/draft.md")).hasContent("mine");
+      assertThat(aside.resolve("raw/notes.txt")).hasContent("mine too");
+    }
+  }
+
+  @Test
+  void shouldFindTheBundleAndItsWorkDirectoryUnderAnyName() throws Exception {
+    Path bundle = interrupt("work=nodes");
+    Files.createSymbolicLink(temp.resolve("link"), temp);
+    Shell atHome = new Shell(Map.of("HOME", temp.toString()));
+
+    atHome.run(ExitCode.USAGE, "run", "--resume=~/results");
+    assertThat(atHome.errors()).contains("use --resume " + bundle);
+    for (Object name : List.of(journalFile(), bundle.getFileName())) {
+      atHome.run(ExitCode.CONFIGURATION, "run", "--resume", name, "-o", results(), "-P", work());
+      assertThat(atHome.errors()).contains("work differs");
+    }
+    assertOpensAsVersion1(bundle);
+    String name = "~/results/" + bundle.getFileName();
+    atHome.run(ExitCode.FINE, "run", "--resume", name, "-P", "work=~/link/./nodes/");
+
+    shell.run(ExitCode.FINE, "verify", bundle);
+  }
+
+  /** Version 1 has no places, so its paths are compared as text. */
+  private void assertOpensAsVersion1(Path bundle) throws IOException {
+    String journal = Files.readString(journalFile());
+    Files.writeString(
+        journalFile(),
+        journal
+            .replaceFirst("\"version\":2", "\"version\":1")
+            .replaceAll(",\"place\":(null|\"\\w+\")", ""));
+    shell.run(
+        ExitCode.CONFIGURATION, "run", "--resume", bundle, "-P", "work=" + temp.resolve("nodes"));
+    assertThat(shell.errors()).contains("work differs");
+    Files.writeString(journalFile(), journal);
+  }
+
+  /** Stops a short run after its first trial, and returns its bundle. */
+  private Path interrupt(String work) throws Exception {
+    Path config = Files.writeString(temp.resolve("run.yaml"), CONFIG);
+    Process run =
+        start("run", "-c", config, "-P", "experiment=latency", "-o", "results", "-P", work);
+    awaitLines(run, HEADER + 1);
+    run.destroy();
+    assertThat(run.waitFor(WAIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
+    return bundles().get(0);
+  }
+
+  private void assertEnds(Process process, int exitCode) throws Exception {
+    assertThat(process.waitFor(WAIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
+    assertThat(process.exitValue())
+        .as(Files.readString(temp.resolve("output.log")))
+        .isEqualTo(exitCode);
+  }
+
+  @Test
   void shouldSayWhatIsMissing() throws IOException {
     shell.run(ExitCode.USAGE, resume(temp.resolve("absent")));
-    assertThat(shell.errors()).contains("no such directory");
+    assertThat(shell.errors()).contains("no bundle");
     Path bare = Files.createDirectory(temp.resolve("20260101T000000Z-0123abcd"));
     shell.run(ExitCode.USAGE, resume(bare));
     assertThat(shell.errors())
         .contains("resume-20260101T000000Z-0123abcd.jsonl", "start a new run");
+    Files.writeString(Files.createDirectory(bare.resolve("config")).resolve("jmh.json"), "{}");
+    shell.run(ExitCode.USAGE, resume(bare));
+    assertThat(shell.errors()).contains("JMH commands cannot be resumed").doesNotContain("put");
   }
 
   private void assertRefusesAnotherRun(Path bundle) throws Exception {
@@ -238,16 +316,22 @@ final class ResumeTest {
   }
 
   private Process start(Object... arguments) throws IOException {
-    ProcessBuilder builder =
-        new ProcessBuilder(
-            ProcessHandle.current().info().command().orElse("java"),
-            "-XX:TieredStopAtLevel=1",
-            "-cp",
-            ManagementFactory.getRuntimeMXBean().getClassPath(),
-            Main.class.getName());
-    Stream.of(arguments).map(Object::toString).forEach(builder.command()::add);
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                ProcessHandle.current().info().command().orElse("java"),
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                ManagementFactory.getRuntimeMXBean().getClassPath(),
+                Main.class.getName()));
+    Stream.of(arguments).map(Object::toString).forEach(command::add);
+    return launch(command);
+  }
+
+  private Process launch(List<String> command) throws IOException {
     Process process =
-        builder
+        new ProcessBuilder(command)
+            .directory(temp.toFile())
             .redirectErrorStream(true)
             .redirectOutput(temp.resolve("output.log").toFile())
             .start();

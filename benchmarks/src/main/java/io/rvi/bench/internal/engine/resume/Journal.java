@@ -22,7 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,7 +60,8 @@ public final class Journal implements AutoCloseable {
     this.start = start;
   }
 
-  private static Path path(Path bundle) {
+  /** Where the journal of a bundle is, if it has one. */
+  public static Path path(Path bundle) {
     return bundle.resolveSibling("resume-" + bundle.getFileName() + ".jsonl");
   }
 
@@ -92,23 +93,10 @@ public final class Journal implements AutoCloseable {
 
   /** Opens the journal of an interrupted run. It changes nothing in the bundle. */
   public static Journal open(Path directory) throws IOException, NoSuchBundleException {
-    if (!Files.isDirectory(directory)) {
-      throw new NoSuchBundleException(
-          "cannot resume "
-              + directory
-              + ": no such directory; name the bundle that the run printed");
-    }
     Path bundle = directory.toRealPath();
-    boolean isComplete = Bundle.open(bundle).isComplete();
+    Bundle opened = Bundle.open(bundle);
     if (!Files.isRegularFile(path(bundle))) {
-      throw new NoSuchBundleException(
-          "cannot resume "
-              + directory
-              + (isComplete
-                  ? ": its run has ended; see it with rvi show"
-                  : ": it has no "
-                      + path(bundle).getFileName()
-                      + " beside it; put that back, or start a new run"));
+      throw new NoSuchBundleException("cannot resume " + directory + ": " + whyNoJournal(opened));
     }
     JournalFile file = lock(bundle);
     try {
@@ -117,6 +105,17 @@ public final class Journal implements AutoCloseable {
       file.close();
       throw e;
     }
+  }
+
+  private static String whyNoJournal(Bundle bundle) {
+    if (bundle.has("config/jmh.json")) {
+      return "JMH commands cannot be resumed; run the rvi jmh command again";
+    }
+    return bundle.isComplete()
+        ? "its run has ended; see it with rvi show"
+        : "it has no "
+            + path(bundle.directory()).getFileName()
+            + " beside it; put that back, or start a new run";
   }
 
   private static Journal read(Path bundle, JournalFile file) throws IOException {
@@ -183,7 +182,7 @@ public final class Journal implements AutoCloseable {
 
   /** Removes the files of the trial that was running. Some findings are files, and would count. */
   public void discardUnfinished() throws IOException {
-    kept.removeOthers(bundle, Set.of(Interruptions.PATH));
+    kept.removeUnfinished(bundle);
   }
 
   /**
@@ -193,7 +192,8 @@ public final class Journal implements AutoCloseable {
    * @param home what {@code ~} stands for
    * @throws StartException if the build, configuration or machine differs
    */
-  public Plan requireSame(PlannedRun run, Plan planned, String home) throws IOException, StartException {
+  public Plan requireSame(PlannedRun run, Plan planned, String home)
+      throws IOException, StartException {
     RunIdentity.of(run, home).requireSameAs(start.identity());
     kept.check(bundle);
     String stored = Files.readString(bundle.resolve(RunFiles.PLAN));
@@ -208,8 +208,11 @@ public final class Journal implements AutoCloseable {
    * Records the interruption, and returns a writer for a bundle with only the finished trials'
    * files. A bundle that was closed after the loss of a host may have been cited, so it is copied
    * and not changed.
+   *
+   * @param notes told of the files that leave the bundle
    */
-  public BundleWriter resume(List<Trial> trials) throws IOException, NoSuchBundleException {
+  public BundleWriter resume(List<Trial> trials, Consumer<String> notes)
+      throws IOException, NoSuchBundleException {
     Bundle before = Bundle.open(bundle);
     boolean isDone = finished.size() == trials.size();
     if (before.isComplete() && isDone) {
@@ -238,7 +241,11 @@ public final class Journal implements AutoCloseable {
       bundle = copy;
     }
     BundleWriter writer = BundleWriter.resume(bundle, Instant.parse(start.started()));
-    kept.removeOthers(bundle, Set.of());
+    List<String> removed = kept.removeUnfinished(bundle);
+    if (!removed.isEmpty()) {
+      notes.accept("removed the files of the unfinished step: " + String.join(", ", removed));
+    }
+    kept.setAsideOthers(bundle, notes);
     writer.add(
         Section.ENV, Interruptions.NAME, RunFiles.write(new Interruptions(1, interruptions)));
     return writer;

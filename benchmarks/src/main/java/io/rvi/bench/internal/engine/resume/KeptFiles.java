@@ -12,15 +12,23 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The files of a bundle that finished work has written, with their hashes. */
 final class KeptFiles {
   /** Written anew by each process, so they belong to no trial. */
   private static final Set<String> REWRITTEN = Set.of(RunFiles.FINDINGS, Interruptions.PATH);
+
+  /** What a trial writes: the files of its repetition, and the configurations of its servers. */
+  private static final Pattern OF_A_TRIAL =
+      Pattern.compile("raw/[^/]+/f\\d+/.+|config/servers-\\d+\\.json(\\.part)?");
 
   private final Map<String, String> hashes = new TreeMap<>();
 
@@ -60,13 +68,39 @@ final class KeptFiles {
     }
   }
 
-  /** Removes what an unfinished trial or report left behind. */
-  void removeOthers(Path bundle, Set<String> spared) throws IOException {
-    for (String path : list(bundle)) {
-      if (!hashes.containsKey(path) && !spared.contains(path)) {
-        Files.delete(bundle.resolve(path));
-      }
+  /** Removes what an unfinished trial left behind, and returns the paths. */
+  List<String> removeUnfinished(Path bundle) throws IOException {
+    List<String> paths = others(bundle).filter(OF_A_TRIAL.asMatchPredicate()).toList();
+    for (String path : paths) {
+      Files.delete(bundle.resolve(path));
     }
+    Files.deleteIfExists(bundle.resolve(RunFiles.FINDINGS));
+    return paths;
+  }
+
+  /**
+   * Moves all remaining files that are not kept into a new directory beside the bundle. They may be
+   * the user's, or part of an unfinished report, and must not be sealed as results.
+   */
+  void setAsideOthers(Path bundle, Consumer<String> notes) throws IOException {
+    List<String> paths = others(bundle).toList();
+    if (paths.isEmpty()) {
+      return;
+    }
+    Path aside =
+        Files.createTempDirectory(
+            bundle.resolve("..").normalize(), "set-aside-" + bundle.getFileName() + "-");
+    for (String path : paths) {
+      Path target = aside.resolve(path);
+      Files.createDirectories(target.getParent());
+      Files.move(bundle.resolve(path), target);
+    }
+    notes.accept("moved files of no finished step to " + aside + ": " + String.join(", ", paths));
+  }
+
+  private Stream<String> others(Path bundle) throws IOException {
+    return list(bundle).stream()
+        .filter(path -> !hashes.containsKey(path) && !REWRITTEN.contains(path));
   }
 
   void copy(Path from, Path to) throws IOException {

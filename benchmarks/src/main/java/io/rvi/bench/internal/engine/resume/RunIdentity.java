@@ -1,17 +1,14 @@
 package io.rvi.bench.internal.engine.resume;
 
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import io.rvi.bench.config.internal.HostKeys;
-import io.rvi.bench.config.internal.UserPaths;
-import io.rvi.bench.lab.internal.backend.BackendPath;
-import io.rvi.bench.result.internal.stored.Places;
 import io.rvi.bench.config.Assignment;
 import io.rvi.bench.config.Origin;
 import io.rvi.bench.config.RunKeys;
+import io.rvi.bench.config.internal.HostKeys;
+import io.rvi.bench.config.internal.UserPaths;
 import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.internal.engine.RunInputs;
 import io.rvi.bench.internal.engine.survey.Survey;
+import io.rvi.bench.lab.internal.backend.BackendPath;
 import io.rvi.bench.lab.internal.fleet.Fleet;
 import io.rvi.bench.lab.internal.fleet.RemoteHost;
 import io.rvi.bench.lab.internal.host.Linux;
@@ -19,6 +16,7 @@ import io.rvi.bench.lab.internal.ssh.HostSpec;
 import io.rvi.bench.result.Environment;
 import io.rvi.bench.result.Json;
 import io.rvi.bench.result.Sha256;
+import io.rvi.bench.result.internal.stored.Places;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -29,6 +27,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -84,7 +84,8 @@ public record RunIdentity(List<Part> parts, List<String> options) {
     for (Assignment given : assignments(run).toList()) {
       if (isHidden(given, run)) {
         parts.add(
-            new Part(Kind.CONFIGURATION, given.key(), hash(given.text()), true, place(given, home)));
+            new Part(
+                Kind.CONFIGURATION, given.key(), hash(given.text()), true, place(given, home)));
         continue;
       }
       parts.add(Part.plain(Kind.CONFIGURATION, given.key(), given.text()));
@@ -108,6 +109,14 @@ public record RunIdentity(List<Part> parts, List<String> options) {
       addMachine(" of " + host.name(), host.root(Survey.class).describe(), parts);
     }
     return new RunIdentity(parts, options);
+  }
+
+  /** The paths and hosts that a journal does not restore, as {@code key=value}. */
+  public static List<String> hiddenOptions(PlannedRun run) {
+    return assignments(run)
+        .filter(given -> isOption(given) && isHidden(given, run))
+        .map(given -> given.key() + "=" + given.text())
+        .toList();
   }
 
   /** The bundle's directory takes the place of the key {@code output}. */

@@ -1,0 +1,77 @@
+package io.rvi.bench.cli;
+
+import io.rvi.bench.config.internal.UserPaths;
+import io.rvi.bench.internal.engine.PlannedRun;
+import io.rvi.bench.internal.engine.resume.Journal;
+import io.rvi.bench.internal.engine.resume.RunIdentity;
+import io.rvi.bench.result.BundleShelf;
+import io.rvi.bench.result.NoSuchBundleException;
+import io.rvi.bench.result.internal.stored.Places;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** How a user names an interrupted run, and the command that continues one. */
+final class Resumption {
+  private Resumption() {}
+
+  /**
+   * Finds a bundle as the other commands do, or by its journal.
+   *
+   * @param root the directory in which ids are looked up
+   */
+  static Path bundle(String typed, String root, String home)
+      throws IOException, NoSuchBundleException {
+    String name = UserPaths.expand(typed, home);
+    Path place = Places.real(Path.of(name));
+    if (Files.isRegularFile(place)) {
+      for (Path bundle : new BundleShelf(place.resolve("..").normalize()).directories()) {
+        if (Journal.path(bundle).equals(place)) {
+          return bundle;
+        }
+      }
+    }
+    // The general advice would name the directory's oldest bundle, whose run has probably ended.
+    String interrupted =
+        new BundleShelf(Path.of(name))
+            .directories().stream()
+                .filter(bundle -> Files.isRegularFile(Journal.path(bundle)))
+                .map(bundle -> "--resume " + quoted(bundle.toString()))
+                .collect(Collectors.joining(" or "));
+    if (!interrupted.isEmpty()) {
+      throw new NoSuchBundleException(name + " contains bundles; use " + interrupted);
+    }
+    return new BundleShelf(Path.of(UserPaths.expand(root, home))).find(name).directory();
+  }
+
+  /** A line for a POSIX shell in this process's working directory. */
+  static String command(PlannedRun run, Path bundle, boolean json) {
+    List<String> words = new ArrayList<>(program());
+    words.addAll(List.of("run", "--resume", bundle.toAbsolutePath().toString()));
+    RunIdentity.hiddenOptions(run).forEach(option -> words.addAll(List.of("-P", option)));
+    if (json) {
+      words.add("--json");
+    }
+    return words.stream().map(Resumption::quoted).collect(Collectors.joining(" "));
+  }
+
+  /** The launcher as it was called, because {@code rvi} is often not on the path. */
+  private static List<String> program() {
+    String launcher = System.getProperty("rvi.launcher", "");
+    if (!launcher.isEmpty()) {
+      return List.of(launcher.contains("/") ? launcher : "./" + launcher);
+    }
+    return List.of(
+        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        "-cp",
+        System.getProperty("java.class.path"),
+        Main.class.getName());
+  }
+
+  private static String quoted(String word) {
+    return word.matches("[\\w/.-][\\w@%+=:,./-]*") ? word : "'" + word.replace("'", "'\\''") + "'";
+  }
+}
