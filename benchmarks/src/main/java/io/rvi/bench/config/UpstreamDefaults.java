@@ -7,7 +7,10 @@ import java.util.Map;
  * are left out, so that a common key such as {@code replicationWindow} can still change them.
  */
 final class UpstreamDefaults {
-  /** Apache Kafka 3.9.0 in ZooKeeper mode. */
+  /**
+   * Apache Kafka 3.9.0 in ZooKeeper mode. No key stands for {@code num.replica.fetchers=1}: one
+   * fetch of Kafka's carries all partitions from a broker, whereas each ISR partition has its own.
+   */
   static final Map<String, String> KAFKA =
       Map.ofEntries(
           // Kafka leaves flushing to the system unless log.flush.interval.* are set.

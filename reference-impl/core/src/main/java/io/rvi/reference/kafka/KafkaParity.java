@@ -14,7 +14,8 @@ final class KafkaParity {
       KafkaBackend.PRODUCT
           + " with KRaft, unmodified: the official producer, whose inFlight counts per broker and"
           + " whose batchBytes include record headers; with flush each, a follower syncs once per"
-          + " fetch; reads are plain fetch requests. Unlike Kafka's defaults: session, heartbeat,"
+          + " fetch, and by default one fetch carries all the partitions that it follows on a broker;"
+          + " reads are plain fetch requests. Unlike Kafka's defaults: session, heartbeat,"
           + " lag and fetch wait scaled to failureDetection, a producer request timeout of 5/3 of it"
           + " but at least 1 s (a paused leader stops writes for that long), size limits from"
           + " rvi's settings, a 10 ms fetch backoff, no controller linger, a 2 MiB compaction"
@@ -34,12 +35,17 @@ final class KafkaParity {
           ParityItem.RETRY_PAUSE, "producer\\.((retry|reconnect)\\.backoff|request\\.timeout)\\..*",
           ParityItem.LEADER_BALANCE, "(auto\\.leader\\.rebalance|leader\\.imbalance)\\..*");
 
+  private static final String SEGMENT_KEYS =
+      "log\\.(roll\\..*|(segment|index\\.size\\.max)\\.bytes)";
+
   private KafkaParity() {}
 
   static Map<ParityItem, String> effective(Settings settings) {
     Map<ParityItem, String> stated = ParityItem.ofCommon(settings);
     if (settings.get(CommonSettings.FLUSH) == Flush.NONE) {
-      stated.put(ParityItem.UNAWAITED_FSYNC, "left to the system until a segment is full");
+      stated.put(
+          ParityItem.UNAWAITED_FSYNC,
+          "left to the system until a segment is full" + overrides(settings, SEGMENT_KEYS));
     }
     if (!settings.get(CommonSettings.LINGER).isZero()) {
       long ms = settings.get(CommonSettings.LINGER).toMillis();

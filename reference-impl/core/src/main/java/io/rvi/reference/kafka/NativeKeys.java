@@ -1,10 +1,14 @@
 package io.rvi.reference.kafka;
 
+import io.rvi.api.Flush;
+import io.rvi.spi.CommonSettings;
 import io.rvi.spi.SettingException;
 import io.rvi.spi.Settings;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** Decides which of the user's native keys change Kafka's configuration, and which must not. */
 final class NativeKeys {
@@ -13,6 +17,19 @@ final class NativeKeys {
       Map.of("num.partitions", "partitions", "default.replication.factor", "replicas");
 
   private static final String UNCLEAN_ELECTION = "unclean.leader.election.enable";
+  private static final String CLEANUP_POLICY = "log.cleanup.policy";
+
+  /** The keys that end a segment early, with their defaults. Kafka syncs a segment when it ends. */
+  private static final Map<String, Long> SEGMENT_LIMITS =
+      Map.of(
+          "log.roll.ms",
+          Duration.ofDays(7).toMillis(),
+          "log.roll.hours",
+          Duration.ofDays(7).toHours(),
+          "log.segment.bytes",
+          1L << 30,
+          "log.index.size.max.bytes",
+          10L << 20);
 
   /** The keys that must keep the value in effect, with the reason. No key matches two patterns. */
   private static final Map<String, String> RESERVED =
@@ -27,7 +44,8 @@ final class NativeKeys {
           "producer\\.(acks|enable\\.idempotence|transactional\\.id|max\\.block\\.ms"
               + "|(key|value)\\.serializer|metadata\\.(recovery\\.strategy|max\\.idle\\.ms))",
           "appends must not block, and must commit once at dense offsets; remove the key",
-          "log\\.flush\\.interval\\..*",
+          // The scheduler's interval is also the default of log.flush.interval.ms.
+          "log\\.flush\\.(scheduler\\.)?interval\\..*",
           "results are labelled with their flush class; remove the key, and set flush=each for an"
               + " fsync per request or flush=none for none",
           "consumer\\..*",
@@ -44,6 +62,8 @@ final class NativeKeys {
           "log.flush.interval.messages",
           Long.toString(Long.MAX_VALUE),
           "log.flush.interval.ms",
+          Long.toString(Long.MAX_VALUE),
+          "log.flush.scheduler.interval.ms",
           Long.toString(Long.MAX_VALUE),
           "auto.leader.rebalance.enable",
           "true",
@@ -91,6 +111,11 @@ final class NativeKeys {
             }
           });
     }
+    if (changes.getOrDefault(CLEANUP_POLICY, "").contains("compact")) {
+      throw new SettingException(
+          CLEANUP_POLICY,
+          "a compacted topic refuses records without a key, and rvi's have none; remove the key");
+    }
     return changes;
   }
 
@@ -99,11 +124,23 @@ final class NativeKeys {
     return entry.getKey().equals("producer.acks") && value.equals("-1") ? "all" : value;
   }
 
+  /** What makes records more or less safe than their flush class says, by key. */
   static Map<String, String> durabilityChanges(Settings settings) {
-    String unclean = KafkaSettings.nativeKeys(settings).getOrDefault(UNCLEAN_ELECTION, "");
-    return Boolean.parseBoolean(unclean.trim())
-        ? Map.of(UNCLEAN_ELECTION, "unclean leader election")
-        : Map.of();
+    Map<String, String> given = KafkaSettings.nativeKeys(settings);
+    Map<String, String> changes = new TreeMap<>();
+    if (Boolean.parseBoolean(given.getOrDefault(UNCLEAN_ELECTION, "").trim())) {
+      changes.put(UNCLEAN_ELECTION, "unclean leader election");
+    }
+    if (settings.get(CommonSettings.FLUSH) == Flush.NONE) {
+      SEGMENT_LIMITS.forEach(
+          (key, standard) -> {
+            String value = given.getOrDefault(key, "").trim();
+            if (value.matches("\\d{1,18}") && Long.parseLong(value) < standard) {
+              changes.put(key, "more frequent background fsyncs (" + key + "=" + value + ")");
+            }
+          });
+    }
+    return changes;
   }
 
   /** Values that are not numbers are left to Kafka's own check. */

@@ -95,6 +95,9 @@ final class KafkaConfigurationTest {
     "listeners, x",
     "inter.broker.listener.name, x",
     "producer.acks, 1",
+    "log.flush.scheduler.interval.ms, 20",
+    "log.cleanup.policy, compact",
+    "log.cleanup.policy, 'delete, compact'",
     "consumer.fetch.min.bytes, 1",
     "inFlight, 6",
     "replicationWindow, 2",
@@ -184,6 +187,24 @@ final class KafkaConfigurationTest {
 
     assertThat(backend.durabilityChanges(settings(Map.of(key, "TRUE")))).containsOnlyKeys(key);
     assertThat(backend.durabilityChanges(settings(Map.of(key, "false")))).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "log.roll.ms, 20, 604800000",
+    "log.roll.hours, 1, 168",
+    "log.segment.bytes, 1048576, 1073741824",
+    "log.index.size.max.bytes, 64, 10485760"
+  })
+  void shouldDeclareTheFsyncsOfShortSegments(String key, String low, String standard) {
+    KafkaBackend backend = new KafkaBackend();
+    Settings shortened = settings(Map.of(key, low, "flush", "none"));
+
+    assertThat(backend.durabilityChanges(shortened).get(key)).contains("fsync", key + "=" + low);
+    assertThat(backend.effective(shortened).get(ParityItem.UNAWAITED_FSYNC)).contains(key);
+    assertThat(backend.durabilityChanges(settings(Map.of(key, low, "flush", "each")))).isEmpty();
+    assertThat(backend.durabilityChanges(settings(Map.of(key, standard, "flush", "none"))))
+        .isEmpty();
   }
 
   @Test

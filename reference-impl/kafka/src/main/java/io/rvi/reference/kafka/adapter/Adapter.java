@@ -6,7 +6,9 @@ import io.rvi.reference.kafka.KafkaSettings;
 import io.rvi.spi.ClientSpec;
 import io.rvi.spi.SettingException;
 import io.rvi.spi.Settings;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
@@ -14,6 +16,13 @@ import org.apache.kafka.server.config.AbstractKafkaConfig;
 
 /** The entry point into Kafka's class loader. */
 public final class Adapter implements KafkaAdapter {
+  /**
+   * Keys whose classes Kafka loads only at start, because their type is text. Those of remote
+   * storage are left out, as they have class paths of their own.
+   */
+  private static final String NAMES_CLASSES =
+      ".*metrics?\\.reporters|interceptor\\.classes|(?!remote\\.).*\\.class(\\.name)?";
+
   /** For {@link java.util.ServiceLoader}. */
   public Adapter() {}
 
@@ -29,16 +38,52 @@ public final class Adapter implements KafkaAdapter {
     ConfigDef known = isProducer ? ProducerConfig.configDef() : AbstractKafkaConfig.CONFIG_DEF;
     ConfigDef.ConfigKey definition = known.configKeys().get(name);
     if (definition == null) {
-      throw new SettingException(key, "no such key in rvi or Kafka" + hint(name, known));
+      String ofBroker = brokerKeysByTopicKey().get(key);
+      throw new SettingException(
+          key,
+          ofBroker == null
+              ? "no such key in rvi or Kafka" + hint(name, known)
+              : "is a setting of Kafka's topics, and rvi's topics have none; " + instead(ofBroker));
     }
     try {
       Object parsed = ConfigDef.parseType(name, value, definition.type);
       if (definition.validator != null) {
         definition.validator.ensureValid(name, parsed);
       }
+      if (name.matches(NAMES_CLASSES)) {
+        requireClasses(name, value);
+      }
     } catch (ConfigException e) {
       throw new SettingException(key, String.valueOf(e.getMessage()));
     }
+  }
+
+  private static void requireClasses(String name, String value) {
+    for (String className : value.split(",", -1)) {
+      if (!className.isBlank()) {
+        var unused = ConfigDef.parseType(name, className, ConfigDef.Type.CLASS);
+      }
+    }
+  }
+
+  /** Kafka's own table, which its artifacts put only on the run-time class path. */
+  private static Map<String, String> brokerKeysByTopicKey() {
+    try {
+      Class<?> synonyms = Class.forName("org.apache.kafka.server.config.ServerTopicConfigSynonyms");
+      Map<?, ?> table =
+          (Map<?, ?>) Objects.requireNonNull(synonyms.getField("TOPIC_CONFIG_SYNONYMS").get(null));
+      Map<String, String> keys = new HashMap<>();
+      table.forEach((topic, broker) -> keys.put(String.valueOf(topic), String.valueOf(broker)));
+      return keys;
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("this Kafka has no table of its topics' settings", e);
+    }
+  }
+
+  private static String instead(String brokerKey) {
+    return brokerKey.startsWith("log.flush.")
+        ? "remove the key, and set flush=each for an fsync per request or flush=none for none"
+        : "write the broker's key, kafka." + brokerKey;
   }
 
   private static String hint(String name, ConfigDef known) {

@@ -83,6 +83,8 @@ final class AdapterTest {
   @ParameterizedTest
   @CsvSource({
     "num.io.threads, 4",
+    "metric.reporters, org.apache.kafka.common.metrics.JmxReporter",
+    "authorizer.class.name, ''",
     "producer.compression.type, lz4",
     "producer.id.expiration.ms, 9"
   })
@@ -96,6 +98,16 @@ final class AdapterTest {
     "num.io.threads, many, Not a number",
     "num.io.threads, 0, at least 1",
     "producer.compression.type, rar, lz4",
+    "metric.reporters, com.example.Absent, com.example.Absent could not be found",
+    "kafka.metrics.reporters, com.example.Absent, could not be found",
+    "authorizer.class.name, com.example.Absent, could not be found",
+    "replica.selector.class, com.example.Absent, could not be found",
+    "producer.interceptor.classes, com.example.Absent, could not be found",
+    "producer.partitioner.class, com.example.Absent, could not be found",
+    "flush.messages, 1, set flush=each",
+    "flush.ms, 10, set flush=each",
+    "segment.ms, 3600000, kafka.log.roll.ms",
+    "max.message.bytes, 2000000, kafka.message.max.bytes",
     "batch.size, 1, kafka.producer.batch.size"
   })
   void shouldRejectWhatKafkaWouldIgnoreOrRefuse(String key, String value, String advice) {
