@@ -156,7 +156,7 @@ public final class EtcdBackend extends KvBackend {
   }
 
   private static Path executable(Settings settings) throws StartException {
-    return EtcdExecutable.find(settings.get(EXECUTABLE), System.getenv().getOrDefault("PATH", ""));
+    return EtcdExecutable.find(settings.get(EXECUTABLE), System.getenv());
   }
 
   @Override

@@ -29,15 +29,15 @@ final class EtcdExecutable {
 
   private EtcdExecutable() {}
 
-  /** Resolves a name without a slash in {@code searchPath}, as a shell does. */
-  static Path find(String name, String searchPath) throws StartException {
-    return SERVER.find(name, searchPath);
+  static Path find(String name, Map<String, String> environment) throws StartException {
+    return SERVER.find(name, environment);
   }
 
   static String version(Path executable) throws StartException {
-    Matcher version = VERSION.matcher(SERVER.versionOutput(executable));
+    String output = SERVER.versionOutput(executable);
+    Matcher version = VERSION.matcher(output);
     if (!version.find()) {
-      throw SERVER.unusable(executable + " --version names no etcd version");
+      throw SERVER.unusable(executable + " --version names no etcd version", output);
     }
     int[] parts = new int[OLDEST.length];
     Arrays.setAll(parts, i -> Integer.parseInt(version.group(i + 2)));

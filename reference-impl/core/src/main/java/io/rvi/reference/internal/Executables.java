@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -16,9 +17,13 @@ import java.util.concurrent.TimeUnit;
  */
 public record Executables(String backend, String remedy) {
   private static final long VERSION_SECONDS = 30;
+  private static final int QUOTED_MAX = 300;
 
-  /** Resolves a name without a slash in {@code searchPath}, as a shell does. */
-  public Path find(String name, String searchPath) throws StartException {
+  /** Expands {@code ~/}, and looks for a name without a slash in PATH, as a shell does. */
+  public Path find(String typed, Map<String, String> environment) throws StartException {
+    String home = environment.getOrDefault("HOME", "");
+    String name = typed.startsWith("~/") && !home.isEmpty() ? home + typed.substring(1) : typed;
+    String searchPath = environment.getOrDefault("PATH", "");
     boolean isPath = name.contains("/");
     try {
       for (String directory :
@@ -43,7 +48,12 @@ public record Executables(String backend, String remedy) {
         if (!process.waitFor(VERSION_SECONDS, TimeUnit.SECONDS)) {
           throw unusable(executable + " --version did not end");
         }
-        return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        if (process.exitValue() != 0) {
+          throw unusable(
+              executable + " --version ended with exit code " + process.exitValue(), output);
+        }
+        return output;
       } finally {
         process.destroyForcibly();
       }
@@ -54,6 +64,13 @@ public record Executables(String backend, String remedy) {
       throw new StartException(
           StartException.Kind.MACHINE, "backend " + backend + ": interrupted", e);
     }
+  }
+
+  /** A refusal that quotes what the program printed. */
+  public StartException unusable(String why, String output) {
+    String said = output.strip().replaceAll("\\s+", " ");
+    String quoted = said.length() > QUOTED_MAX ? said.substring(0, QUOTED_MAX) + "..." : said;
+    return unusable(why + (said.isEmpty() ? " (it prints nothing)" : " (it says: " + quoted + ")"));
   }
 
   /** A refusal that ends with the remedy. */

@@ -106,7 +106,9 @@ public final class MysqlBackend extends KvBackend {
     Map<String, String> unsupported = new HashMap<>(super.unsupportedExperiments());
     unsupported.put("detection", "its failure detection time is fixed");
     unsupported.put("rate", "its highest rate would measure SQL and InnoDB, not Paxos");
-    String rejoins = "a member that is silent for 5 s is expelled, and only rvi brings it back";
+    String rejoins =
+        "rvi configures the group to expel a member that is silent for 5 s, and turns off its"
+            + " automatic rejoining";
     unsupported.put("slow", rejoins);
     unsupported.put("faults", rejoins);
     return unsupported;
@@ -142,7 +144,12 @@ public final class MysqlBackend extends KvBackend {
             + " with a single primary and a single Paxos leader; latency includes SQL, the binary"
             + " log and InnoDB; acceptors keep their state only in memory; a member is suspected"
             + " after a fixed 5 s, whatever failureDetection says, so its outages do not compare"
-            + " with others; rvi's client starts the group and brings back expelled members");
+            + " with others. Unlike MySQL's defaults: a suspected member is expelled at once instead"
+            + " of 5 s later (member-expel-timeout=0), so outages are about 5 s shorter; it does not"
+            + " rejoin by itself (autorejoin-tries=0); a minority gives up after 1 s"
+            + " (unreachable-majority-timeout=1); the communication stack is MYSQL and"
+            + " paxos-single-leader is on; rvi's client starts the group and brings back expelled"
+            + " members");
     return stated;
   }
 
@@ -178,20 +185,24 @@ public final class MysqlBackend extends KvBackend {
       var unused = version(executable(settings));
       return Optional.empty();
     } catch (StartException e) {
-      return Optional.of("PATH has no MySQL " + OLDEST_MAJOR + " server; " + SERVER.remedy());
+      // The cause names a directory, which must not reach the bundle.
+      return Optional.of(
+          "PATH has no MySQL %s server that runs (\"rvi doctor -P backend=mysql\" says why); %s"
+              .formatted(OLDEST_MAJOR, SERVER.remedy()));
     }
   }
 
   private static String version(Path executable) throws StartException {
-    Matcher version = VERSION.matcher(SERVER.versionOutput(executable));
+    String output = SERVER.versionOutput(executable);
+    Matcher version = VERSION.matcher(output);
     if (!version.find() || Integer.parseInt(version.group(2)) < OLDEST_MAJOR) {
-      throw SERVER.unusable(executable + " is not MySQL " + OLDEST_MAJOR + " or later");
+      throw SERVER.unusable(executable + " is not MySQL " + OLDEST_MAJOR + " or later", output);
     }
     return version.group(1);
   }
 
   private static Path executable(Settings settings) throws StartException {
-    return SERVER.find(settings.get(EXECUTABLE), System.getenv().getOrDefault("PATH", ""));
+    return SERVER.find(settings.get(EXECUTABLE), System.getenv());
   }
 
   @Override

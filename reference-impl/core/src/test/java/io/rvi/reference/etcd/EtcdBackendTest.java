@@ -41,7 +41,7 @@ final class EtcdBackendTest {
     Path first = Files.createDirectories(directory.resolve("first/etcd")).getParent();
     Path program = program("etcd Version: 3.6.0-rc.1");
 
-    assertThat(EtcdExecutable.find("etcd", first + File.pathSeparator + directory))
+    assertThat(EtcdExecutable.find("etcd", Map.of("PATH", first + File.pathSeparator + directory)))
         .isEqualTo(program);
     assertThat(EtcdExecutable.version(program)).isEqualTo("3.6.0-rc.1");
   }
@@ -54,6 +54,14 @@ final class EtcdBackendTest {
     assertThatExceptionOfType(StartException.class)
         .isThrownBy(() -> EtcdExecutable.version(program))
         .withMessageContaining(complaint);
+  }
+
+  @Test
+  void shouldFindAProgramBelowTheHomeDirectory() throws Exception {
+    Path program = program("etcd Version: 3.6.0");
+
+    assertThat(EtcdExecutable.find("~/etcd", Map.of("HOME", directory.toString())))
+        .isEqualTo(program);
   }
 
   @Test

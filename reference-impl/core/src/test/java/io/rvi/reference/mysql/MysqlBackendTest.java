@@ -46,7 +46,31 @@ final class MysqlBackendTest {
 
     assertThatExceptionOfType(StartException.class)
         .isThrownBy(() -> BACKEND.install(settings("executable", file.toString())))
-        .withMessageContaining("is not MySQL 9 or later");
+        .withMessageContainingAll("is not MySQL 9 or later", output);
+  }
+
+  @Test
+  void shouldQuoteAProgramThatCannotStart() throws IOException {
+    String script = "#!/bin/sh\necho 'libaio.so.1 is missing' >&2\nexit 127";
+    Path file = Files.writeString(directory.resolve("mysqld"), script);
+    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
+
+    assertThatExceptionOfType(StartException.class)
+        .isThrownBy(() -> BACKEND.install(settings("executable", file.toString())))
+        .withMessageContainingAll("exit code 127", "libaio.so.1 is missing")
+        .withMessageNotContaining("is not MySQL");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"member-expel-timeout=0", "autorejoin-tries=0", "unreachable-majority-timeout=1"})
+  void shouldStateTheDefaultsThatItChangesForFailover(String option) throws StartException {
+    ServerLaunch launch = MysqlServers.launch(Path.of("mysqld"), new Site("127.0.0.1", "none"));
+
+    assertThat(launch.files().getOrDefault(Path.of("config/my.cnf"), "").lines())
+        .contains("loose-group-replication-" + option);
+    assertThat(BACKEND.effective(Settings.defaults()).get(ParityItem.IMPLEMENTATION))
+        .contains(option);
   }
 
   @Test
