@@ -3,6 +3,7 @@ package io.rvi.bench.load;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
@@ -32,6 +33,8 @@ public final class ClosedLoop {
   private final Recorder service = new Recorder(DIGITS);
   private final Map<Outcome, LongAdder> counts = new ConcurrentHashMap<>();
   private final AtomicLong started = new AtomicLong();
+  // Of operations that fail at the same time, any one may count as the first.
+  private volatile @Nullable Throwable firstError;
   private volatile boolean isChained;
   private volatile long fromNs;
   private volatile long toNs;
@@ -97,6 +100,11 @@ public final class ClosedLoop {
     return run();
   }
 
+  /** What the first failed operation ended with, if any has failed. */
+  public Optional<Throwable> firstError() {
+    return Optional.ofNullable(firstError);
+  }
+
   private void send(long index) {
     long sentNs = clock.nowNs();
     CompletableFuture<?> future;
@@ -123,6 +131,9 @@ public final class ClosedLoop {
 
   private long ended(long sentNs, @Nullable Throwable error) {
     long nowNs = clock.nowNs();
+    if (error != null && firstError == null) {
+      firstError = error;
+    }
     if (nowNs >= fromNs && nowNs < toNs) {
       Outcome how = Outcome.of(error);
       count(how, 1);

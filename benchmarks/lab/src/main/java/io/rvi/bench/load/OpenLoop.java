@@ -1,6 +1,7 @@
 package io.rvi.bench.load;
 
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -33,6 +34,8 @@ public final class OpenLoop {
   private final AtomicInteger inFlight = new AtomicInteger();
   // The latest send time of a committed operation; only grows.
   private final AtomicLong latestCommittedSendNs = new AtomicLong(Long.MIN_VALUE);
+  // Of operations that fail at the same time, any one may count as the first.
+  private volatile @Nullable Throwable firstError;
   private final CountDownLatch begun = new CountDownLatch(1);
   // Set once, before the latch opens.
   private volatile long startNs;
@@ -119,6 +122,9 @@ public final class OpenLoop {
   }
 
   private void ended(int index, @Nullable Throwable error) {
+    if (error != null && firstError == null) {
+      firstError = error;
+    }
     Outcome how = Outcome.of(error);
     log.ended(index, elapsedNs(), how);
     if (how == Outcome.COMMITTED) {
@@ -176,6 +182,11 @@ public final class OpenLoop {
       }
     }
     return other;
+  }
+
+  /** What the first failed operation ended with, if any has failed. */
+  public Optional<Throwable> firstError() {
+    return Optional.ofNullable(firstError);
   }
 
   /** The operations so far. */

@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.trial;
 
+import io.rvi.api.LogException;
 import io.rvi.bench.analysis.internal.Layouts;
 import io.rvi.bench.analysis.internal.LoadFigures;
 import io.rvi.bench.analysis.internal.Loads;
@@ -36,6 +37,8 @@ import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
 import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
@@ -89,6 +92,8 @@ public final class LoadTrial implements AutoCloseable {
   private @Nullable List<Long> ownNs;
   private LoadFinding.@Nullable Audit latencyFound;
   private boolean keepsSlowest;
+  private Optional<Throwable> latencyError = Optional.empty();
+  private Optional<Throwable> throughputError = Optional.empty();
   private LoadFindings.@Nullable Slicing slicing;
 
   /** Prepares loads on an existing topic. */
@@ -233,6 +238,7 @@ public final class LoadTrial implements AutoCloseable {
       if (counts) {
         watch.count(end, round.operations().size() - unwatched);
         rounds.add(round);
+        latencyError = latencyError.or(running.loop()::firstError);
         latencyAudit.keep(dropouts);
       }
       ClusterWarmUp.requireAllNodes(cluster);
@@ -268,7 +274,8 @@ public final class LoadTrial implements AutoCloseable {
     ClosedLoopPlan plan = new ClosedLoopPlan(inFlight, leadIn, length.minus(leadIn), deadline);
     for (int before = saturations.size(); saturations.size() == before; ) {
       try (LoadAudit.Round audited = throughputAudit.begin()) {
-        ClosedLoop.Result round = new ClosedLoop(plan, append).saturate();
+        ClosedLoop loop = new ClosedLoop(plan, append);
+        ClosedLoop.Result round = loop.saturate();
         List<String> dropouts = audited.finish();
         clients.awaitConsumers(deadline);
         ClusterWarmUp.requireAllNodes(cluster);
@@ -276,6 +283,7 @@ public final class LoadTrial implements AutoCloseable {
           throughputAudit.awaitReturn(dropouts);
         } else {
           saturations.add(round);
+          throughputError = throughputError.or(loop::firstError);
           throughputAudit.keep(dropouts);
         }
       }
@@ -319,10 +327,10 @@ public final class LoadTrial implements AutoCloseable {
     double throughput =
         saturations.stream().mapToDouble(ClosedLoop.Result::committedPerSecond).average().orElse(0);
     if (all.achievedPerSecond() == 0 && load.counts().of(Outcome.COMMITTED) == 0) {
-      throw nothingCommitted("the open loop", load.counts());
+      throw nothingCommitted("the open loop", load.counts(), latencyError);
     }
     if (!saturations.isEmpty() && throughput == 0) {
-      throw nothingCommitted("the load at full speed", new OutcomeCounts(counts));
+      throw nothingCommitted("the load at full speed", new OutcomeCounts(counts), throughputError);
     }
     LoadConditions conditions = watch.conditions(load.sender(), pauseLogs);
     return new LoadFinding(
@@ -358,14 +366,16 @@ public final class LoadTrial implements AutoCloseable {
         LoadFindings.slices(slicing, all, watch.cpu()));
   }
 
-  private static TrialException nothingCommitted(String load, OutcomeCounts counts) {
+  private static TrialException nothingCommitted(
+      String load, OutcomeCounts counts, Optional<Throwable> error) {
+    String cause =
+        error
+            .map(e -> e instanceof CompletionException && e.getCause() != null ? e.getCause() : e)
+            .map(e -> "the first error was: " + (e instanceof LogException ? e.getMessage() : e))
+            .orElse(
+                "none ended in time, so check the disk of the work directory or measure longer");
     return new TrialException(
-        load
-            + " committed nothing ("
-            + counts.failures()
-            + " operations failed); check the free space of the work directory, or measure for"
-            + " longer",
-        null);
+        load + " committed nothing (" + counts.failures() + " operations failed); " + cause, null);
   }
 
   private Duration perRound(Duration whole) {

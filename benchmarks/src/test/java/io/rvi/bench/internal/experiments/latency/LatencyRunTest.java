@@ -229,7 +229,8 @@ final class LatencyRunTest {
     CellFinding finding = run(refusing).get(0);
 
     assertThat(finding.load()).isNull();
-    assertThat(finding.failure()).contains("committed nothing");
+    assertThat(finding.failure())
+        .contains("committed nothing", "the first error was", "record.bytes.max");
   }
 
   @ParameterizedTest

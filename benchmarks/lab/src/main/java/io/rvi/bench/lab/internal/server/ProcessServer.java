@@ -18,7 +18,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -31,9 +30,6 @@ import org.jspecify.annotations.Nullable;
 public final class ProcessServer implements Server {
   /** More lines than a server may owe at a time: one answer, and the last word before it. */
   private static final int LINES_MAX = 16;
-
-  /** Enough of a dead server's log to see why it died, few enough for one message. */
-  private static final int LAST_LOG_LINES = 4;
 
   private static final long POLL_MS = 20;
 
@@ -156,11 +152,7 @@ public final class ProcessServer implements Server {
 
   private String lastWords() {
     try {
-      List<String> all = Files.readAllLines(log, StandardCharsets.UTF_8);
-      List<String> last = all.subList(Math.max(0, all.size() - LAST_LOG_LINES), all.size());
-      return last.isEmpty()
-          ? "; its log is empty"
-          : "; the end of its log: " + String.join(" | ", last);
+      return "; " + LogExcerpt.of(new String(Files.readAllBytes(log), StandardCharsets.UTF_8));
     } catch (IOException e) {
       return "; its log " + log + " cannot be read: " + e;
     }
