@@ -82,8 +82,8 @@ final class HostAgent {
   }
 
   /** Without them nodes cannot be paused, and fall back from epoll to NIO. */
-  private static void requireNativeLibraries(Path work) throws Refusal {
-    Optional<String> failure = NativeLibraries.failure();
+  private static void requireNativeLibraries(Path work) throws IOException {
+    Optional<String> failure = NativeLibraries.failureBelow(work);
     if (failure.isPresent()) {
       throw new Refusal(
           SetupStage.WORK_DIRECTORY,

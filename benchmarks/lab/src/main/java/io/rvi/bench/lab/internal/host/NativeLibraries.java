@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** JNA and Netty's epoll, which unpack a library into a directory and load it from there. */
 public final class NativeLibraries {
@@ -48,6 +49,25 @@ public final class NativeLibraries {
       return Optional.empty();
     } catch (LinkageError e) {
       return Optional.of(String.valueOf(Objects.requireNonNullElse(e.getCause(), e).getMessage()));
+    }
+  }
+
+  /**
+   * As {@link #failure}, for a process that ends by halting. JNA deletes a library that it could
+   * not load only at an orderly exit, so this has it unpack in a directory that is then removed.
+   */
+  public static Optional<String> failureBelow(Path directory) throws IOException {
+    Path own = Files.createTempDirectory(directory, "jna");
+    System.setProperty(JNA_DIRECTORY, own.toString());
+    try {
+      return failure();
+    } finally {
+      System.setProperty(JNA_DIRECTORY, directory.toString());
+      try (Stream<Path> files = Files.list(own)) {
+        // On NFS, a library that is in use keeps a file until the process ends.
+        files.forEach(file -> file.toFile().delete());
+      }
+      var unused = own.toFile().delete();
     }
   }
 
