@@ -32,9 +32,12 @@ public record MemoryCheck(PlannedRun run) {
             + " MiB total, about "
             + (needed >> 20)
             + " MiB needed for the largest cluster";
-    return totalBytes < needed
-        ? new Result("memory", Grade.UNFIT, text + "; lower replicas or " + keys(largest))
-        : new Result("memory", Grade.FINE, text);
+    if (totalBytes < needed) {
+      return new Result("memory", Grade.UNFIT, text + "; lower replicas or " + keys(largest));
+    }
+    long paired = mostNeeded(machines(1));
+    String pairing = ", and " + (paired >> 20) + " MiB to keep each paired set alive together";
+    return new Result("memory", Grade.FINE, paired > needed ? text + pairing : text);
   }
 
   /** The cause and remedy if a host cannot hold a node. */
@@ -74,16 +77,19 @@ public record MemoryCheck(PlannedRun run) {
 
   /** What pairing takes of hosts whose memory is unknown; empty if the run pairs nothing. */
   public Optional<String> neededOfHosts(int hosts) {
-    MemoryBudget memory =
-        new MemoryBudget(
-            IntStream.range(0, hosts).mapToObj(i -> new Host.Kernel("" + i, 1, 0)).toList(), 0);
-    long needed = mostNeeded(memory);
+    long needed = mostNeeded(machines(hosts));
     return needed == 0
         ? Optional.empty()
         : Optional.of(
             "with less than about "
                 + (needed >> 20)
                 + " MiB per host, paired clusters may be measured apart; rvi doctor checks that");
+  }
+
+  /** Machines whose memory is unknown. */
+  private static MemoryBudget machines(int count) {
+    return new MemoryBudget(
+        IntStream.range(0, count).mapToObj(i -> new Host.Kernel("" + i, 1, 0)).toList(), 0);
   }
 
   private long mostNeeded(MemoryBudget memory) {

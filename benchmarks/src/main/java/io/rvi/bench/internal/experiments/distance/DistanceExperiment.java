@@ -16,6 +16,7 @@ import io.rvi.bench.internal.experiments.distance.analysis.Distance;
 import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.bench.internal.trial.MemoryBudget;
 import io.rvi.bench.internal.trial.Slicing;
+import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Feature;
@@ -123,7 +124,15 @@ public final class DistanceExperiment implements Experiment {
         run.shapes().size() + " round trips",
         run.seconds(),
         run.scalableSeconds(),
-        trial -> run.run(trial, MemoryBudget.here()));
+        new Measurement(run));
+  }
+
+  /** Keeps the run within reach of {@link #pairedSets}, because a plan holds no distances. */
+  private record Measurement(DistanceRun run) implements Task.Work {
+    @Override
+    public String run(TrialContext trial) throws InterruptedException {
+      return run.run(trial, MemoryBudget.here());
+    }
   }
 
   /**
@@ -160,10 +169,10 @@ public final class DistanceExperiment implements Experiment {
       Plan plan, Trial trial, Function<Cell, ClusterSpec> specs) {
     List<MemoryBudget.Need> needs = new ArrayList<>();
     trial.cells().forEach(cell -> needs.add(MemoryBudget.Need.of(specs.apply(cell), cell)));
-    // The plan does not hold the distances, so this counts the baselines of the default ones.
+    // Each distance has a baseline of its own.
     needs.addAll(
         Collections.nCopies(
-            ROUND_TRIPS.parse(ROUND_TRIPS.defaultText()).size(),
+            ((Measurement) trial.task().work()).run().shapes().size(),
             MemoryBudget.Need.ofBaseline(trial.cells().get(0).replicas())));
     return List.of(needs);
   }

@@ -1,5 +1,6 @@
 package io.rvi.bench.cli.internal.checks;
 
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.cli.SmallRun;
@@ -18,6 +19,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -106,7 +108,8 @@ final class PreflightChecksTest {
             new Result(
                 "memory",
                 Grade.FINE,
-                "8192 MiB total, about 2848 MiB needed for the largest cluster"));
+                "8192 MiB total, about 2848 MiB needed for the largest cluster, and 3525 MiB to keep"
+                    + " each paired set alive together"));
     Result etcd = memory(run + "etcd").local(8 * GIB);
     assertThat(etcd.grade()).isEqualTo(Grade.UNFIT);
     assertThat(etcd.text()).contains("46012 MiB needed", "recordBytes").doesNotContain("nodeHeap");
@@ -122,6 +125,18 @@ final class PreflightChecksTest {
     assertThat(memory.local(4 * GIB).grade()).isEqualTo(Grade.FINE);
     assertThat(memory.pairing(room(4)).orElseThrow().text()).contains("measure them apart");
     assertThat(memory.pairing(room(16))).isEmpty();
+  }
+
+  @Test
+  void shouldCountTheBaselineOfEachDistance() {
+    String run = "backend=isr,raft replicas=3 experiment=distance roundTrips=";
+    String thirty = IntStream.rangeClosed(1, 30).mapToObj(ms -> ms + "ms").collect(joining(","));
+
+    // Six nodes of 712 MiB, ZooKeeper's 300 MiB and 192 MiB a baseline take 80% of the memory.
+    assertThat(memory(run + "1ms").local(8 * GIB).text()).contains("5955 MiB");
+    assertThat(memory(run + thirty).local(8 * GIB).text()).contains("12915 MiB");
+    assertThat(memory(run + "1ms").pairing(room(8))).isEmpty();
+    assertThat(memory(run + thirty).pairing(room(8)).orElseThrow().text()).contains("12915 MiB");
   }
 
   @Test
