@@ -289,7 +289,8 @@ final class RunConfigReaderTest {
       delimiter = '|',
       textBlock =
           """
-          experiment=latency   | lognormal(10, 1)     | is not a delay; for example
+          experiment=latency   | lognormal(10, 1)     | write a delay with its unit
+          experiment=latency   | 1                    | "1": is not a valid delay: write a delay with
           experiment=latency   | recorded(none.hlog)  | no histogram log
           experiment=latency   | uniform(80ms, 100ms) | the mean round trip of 180.0 ms exceeds
           experiment=latency   | lognormal(50ms, 1)   | the mean round trip of 164.9 ms exceeds

@@ -185,16 +185,18 @@ public sealed interface Delay {
         return new Lognormal(nanos(first), Double.parseDouble(second));
       }
     } catch (IllegalArgumentException e) {
-      throw new IllegalArgumentException(complaint(text) + " (" + e.getMessage() + ")", e);
+      // A malformed duration has no message but its own text.
+      String detail = text.strip().equals(e.getMessage()) ? "" : " (" + e.getMessage() + ")";
+      throw new IllegalArgumentException(complaint(text) + detail, e);
     }
     throw new IllegalArgumentException(complaint(text));
   }
 
   private static String complaint(String text) {
-    return "\""
+    return "write a delay with its unit, as in 5ms, uniform(1ms, 5ms), lognormal(5ms, 0.5) or"
+        + " recorded(FILE.hlog), instead of \""
         + text
-        + "\" is not a delay; for example 5ms, uniform(1ms, 5ms), lognormal(5ms, 0.5),"
-        + " recorded(FILE.hlog)";
+        + "\"";
   }
 
   private static long nanos(String text) {

@@ -61,7 +61,7 @@ class FaultScheduleTest {
         Arguments.of(
             one(Map.of("fault", "slow-link", "at", "1s", "for", "1s", "delay", "slow")),
             "faults[0]",
-            "\"slow\" is not a delay"),
+            "instead of \"slow\""),
         Arguments.of(
             List.of(
                 Map.of("fault", "kill", "at", "1s", "for", "3s"),
