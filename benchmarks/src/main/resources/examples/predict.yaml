@@ -1,6 +1,6 @@
 # What theory expects with one's own round trips, fsync times and failure rates; no cluster is started:
 #   ./rvi predict benchmarks/src/main/resources/examples/predict.yaml
-# Units: us, ms, s, min, h; B, KiB, MiB, GiB. Keys that are left out are listed as assumed.
+# Units: us, ms, s, min, h, d, y; B, KiB, MiB, GiB. Keys that are left out are listed as assumed.
 replicas: [1, 2, 3, 5, 7, 9]
 minInSync: 1                   # of ISR; or majority
 ratePerSecond: 500
@@ -26,7 +26,7 @@ commonMttr: 1h
 zookeeperServers: 3            # shown on dedicated machines and co-located with the replicas
 diskMttf: 438000h              # a yearly failure rate of 2 %
 diskRepair: 6h
-pageCacheAge: 30s              # what a power loss takes under flush none
+# pageCacheAge: 30s            # what a power loss takes under flush none
 
 # Model only: any of these adds one row for each replica count. The sizes must fit every count, so try replicas: [5, 7].
 # writeQuorum: 2               # a number, majority or auto

@@ -1,5 +1,7 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.config.internal.OpenEnds.Figure;
+import io.rvi.bench.config.internal.OpenEnds.Mark;
 import io.rvi.bench.model.internal.Forecast;
 import io.rvi.bench.model.internal.Quorums;
 import io.rvi.bench.report.TextTable;
@@ -8,22 +10,38 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The table and legend that {@code predict} prints, within 120 columns. */
 final class ForecastText {
   private static final int WIDTH = 120;
 
-  private record Column(String title, boolean isNumber, Function<Forecast, Object> cell) {}
+  private record Column(
+      String title, boolean isNumber, @Nullable Figure figure, Function<Forecast, Object> cell) {
+    Column(String title, boolean isNumber, Function<Forecast, Object> cell) {
+      this(title, isNumber, null, cell);
+    }
+
+    String text(Forecast row, List<Mark> marks) {
+      return marks.stream()
+              .filter(mark -> mark.design() == row.design() && mark.replicas() == row.replicas())
+              .filter(mark -> mark.figure() == figure)
+              .map(ForecastText::sign)
+              .collect(Collectors.joining())
+          + cell.apply(row);
+    }
+  }
 
   private static final List<Column> COLUMNS =
       List.of(
           new Column("n", true, Forecast::replicas),
           new Column("design", false, ForecastText::design),
           new Column("hosts", true, Forecast::machines),
-          new Column("p50 ms", true, row -> milliseconds(row.latency().p50Ms())),
-          new Column("p99 ms", true, row -> milliseconds(row.latency().p99Ms())),
-          new Column("max/s", true, row -> format("%.0f", row.latency().rateMax())),
+          new Column("p50 ms", true, Figure.P50, row -> milliseconds(row.latency().p50Ms())),
+          new Column("p99 ms", true, Figure.P99, row -> milliseconds(row.latency().p99Ms())),
+          new Column(
+              "max/s", true, Figure.RATE_MAX, row -> format("%.0f", row.latency().rateMax())),
           new Column("by", false, row -> row.latency().tightest()),
           new Column("W", true, row -> row.tolerance().writesResume()),
           new Column("Wh", true, Forecast::machineFailuresTolerated),
@@ -48,6 +66,12 @@ final class ForecastText {
               + " failures of all disks at once.",
           "  Its bound assumes that every record stays on the fewest replicas allowed.");
 
+  private static final List<String> MARKS =
+      List.of(
+          "- A marked figure depends on delays outside the given quantiles. The true one is at least"
+              + " (>) or at most (<) this,",
+          "  or may be on either side (~). Give p0 and p100 to remove" + " the marks.");
+
   private static final String MODEL_ONLY =
       "Model only, no backend implements these (w, e: write and election quorum; the witnesses"
           + " count towards n):";
@@ -56,11 +80,11 @@ final class ForecastText {
 
   /** The model-only forecasts must come last. */
   static List<String> lines(
-      List<Forecast> forecasts, double lostInPowerLoss, List<String> assumed) {
+      List<Forecast> forecasts, List<Mark> marks, double lostInPowerLoss, List<String> assumed) {
     TextTable table = new TextTable(COLUMNS.stream().map(Column::isNumber).toList());
     table.add(COLUMNS.stream().map(Column::title).toList());
     for (Forecast row : forecasts) {
-      table.add(COLUMNS.stream().map(column -> column.cell().apply(row).toString()).toList());
+      table.add(COLUMNS.stream().map(column -> column.text(row, marks)).toList());
     }
     List<String> lines = new ArrayList<>(table.lines());
     int modelOnly = (int) forecasts.stream().filter(Forecast::modelOnly).count();
@@ -68,6 +92,9 @@ final class ForecastText {
       lines.add(lines.size() - modelOnly, MODEL_ONLY);
     }
     lines.addAll(LEGEND);
+    if (!marks.isEmpty()) {
+      lines.addAll(MARKS);
+    }
     lines.add(
         format(
             "- Every design sends n - 1 copies and stores n, less its witnesses."
@@ -90,6 +117,14 @@ final class ForecastText {
     if (!assumed.isEmpty()) {
       lines.add(line.toString());
     }
+  }
+
+  private static String sign(Mark mark) {
+    return switch (mark.relation()) {
+      case AT_LEAST -> ">";
+      case AT_MOST -> "<";
+      case EITHER_SIDE -> "~";
+    };
   }
 
   private static String design(Forecast row) {

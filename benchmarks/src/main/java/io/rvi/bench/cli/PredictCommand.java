@@ -5,6 +5,8 @@ import io.rvi.bench.cli.internal.Context;
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.config.ScenarioFile;
+import io.rvi.bench.config.internal.OpenEnds;
+import io.rvi.bench.config.internal.UserPaths;
 import io.rvi.bench.model.Outlook;
 import io.rvi.bench.model.Protocol;
 import io.rvi.bench.model.internal.Forecast;
@@ -55,20 +57,26 @@ final class PredictCommand implements Callable<Integer> {
    * @param assumed keys that the file leaves to their defaults
    * @param outlooks one for each replica count and protocol; programs rely on their positions, so
    *     further designs do not go here
+   * @param beyondQuantiles the figures that depend on delays outside the given quantiles
    */
   private record Answer(
       Map<String, String> conditions,
       List<String> assumed,
       List<String> notes,
       List<Forecast> designs,
-      List<Outlook> outlooks) {}
+      List<Outlook> outlooks,
+      List<OpenEnds.Mark> beyondQuantiles) {}
 
   @Override
   public Integer call() {
     if (file == null) {
       throw new CliException(ExitCode.USAGE, "FILE is missing");
     }
-    ScenarioFile given = ScenarioFile.read(file);
+    Terminal terminal = context.terminal();
+    ScenarioFile given =
+        ScenarioFile.read(
+            UserPaths.expand(file, UserPaths.home(context.environment())),
+            note -> terminal.say("note: " + note));
     List<Outlook> outlooks = new ArrayList<>();
     List<Forecast> designs = new ArrayList<>();
     for (int replicas : given.replicas()) {
@@ -82,13 +90,14 @@ final class PredictCommand implements Callable<Integer> {
       QuorumKeys.resolve(given.effective(), replicas)
           .ifPresent(quorums -> designs.add(Forecast.of(given.scenario(), quorums)));
     }
-    Terminal terminal = context.terminal();
+    List<OpenEnds.Mark> marks = OpenEnds.of(designs, given.scenario(), given.effective());
     if (json) {
-      Answer answer = new Answer(given.effective(), given.assumed(), NOTES, designs, outlooks);
+      Answer answer =
+          new Answer(given.effective(), given.assumed(), NOTES, designs, outlooks, marks);
       terminal.out().print(RunJson.write(answer));
     } else {
       double lostInPowerLoss = outlooks.get(0).durability().lostInPowerLoss();
-      ForecastText.lines(designs, lostInPowerLoss, given.assumed()).forEach(terminal::print);
+      ForecastText.lines(designs, marks, lostInPowerLoss, given.assumed()).forEach(terminal::print);
     }
     return ExitCode.FINE;
   }

@@ -4,6 +4,9 @@ import io.rvi.bench.config.internal.GivenValues;
 import io.rvi.bench.config.internal.Input;
 import io.rvi.bench.config.internal.KeyChecks;
 import io.rvi.bench.config.internal.KeyNames;
+import io.rvi.bench.config.internal.Lifetimes;
+import io.rvi.bench.config.internal.Quantiles;
+import io.rvi.bench.internal.input.Deviation;
 import io.rvi.bench.internal.input.Problems;
 import io.rvi.bench.model.Delay;
 import io.rvi.bench.model.Scenario;
@@ -15,21 +18,23 @@ import io.rvi.spi.Settings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The conditions of a prediction, as a YAML file has them.
  *
  * @param replicas the replica counts to predict for
  * @param scenario everything else
- * @param effective every key with its text, defaults included
+ * @param effective every key with its text, defaults included, sorted by key
  * @param assumed the keys that nobody set
  */
 public record ScenarioFile(
@@ -38,9 +43,6 @@ public record ScenarioFile(
     Map<String, String> effective,
     List<String> assumed) {
   private static final String MAJORITY = ExperimentChoice.MAJORITY;
-
-  /** {@code linkRtt.p99.9} and the like. */
-  private static final Pattern QUANTILE = Pattern.compile("(linkRtt|fsync)\\.p(\\d+(?:\\.\\d+)?)");
 
   private static final Setting<List<Integer>> REPLICAS =
       new Setting<>(
@@ -119,7 +121,7 @@ public record ScenarioFile(
 
   public ScenarioFile {
     replicas = List.copyOf(replicas);
-    effective = Map.copyOf(effective);
+    effective = Collections.unmodifiableMap(new TreeMap<>(effective));
     assumed = List.copyOf(assumed);
   }
 
@@ -130,12 +132,21 @@ public record ScenarioFile(
    * @throws ConfigException naming the file, the key and what to do
    */
   public static ScenarioFile read(Path file) {
+    return read(file, note -> {});
+  }
+
+  /**
+   * The same as {@link #read(Path)}.
+   *
+   * @param notes told of the keys that are set and have no effect
+   */
+  public static ScenarioFile read(Path file, Consumer<String> notes) {
     List<Input> inputs =
         Input.of(ConfigFile.read(file)).stream().map(ScenarioFile::withDelayKey).toList();
     List<Setting<?>> quantiles =
         inputs.stream()
             .map(Input::key)
-            .filter(QUANTILE.asMatchPredicate())
+            .filter(Quantiles.KEY.asMatchPredicate())
             .distinct()
             .<Setting<?>>map(key -> duration(key, "1ms", ""))
             .toList();
@@ -145,7 +156,16 @@ public record ScenarioFile(
         new GivenValues(new KeyNames().add("", KEYS).add("", quantiles), inputs, problems, known);
     problems.throwIfAny();
     try {
-      return of(given.texts());
+      ScenarioFile read = of(given.texts());
+      List<Deviation> unused = new ArrayList<>();
+      given
+          .values()
+          .forEach(
+              (key, value) ->
+                  read.whyUnused(key)
+                      .ifPresent(why -> unused.add(Deviation.unused(key, value.origin(), why))));
+      Deviation.notes(unused).forEach(notes);
+      return read;
     } catch (SettingException e) {
       Origin origin =
           given.values().entrySet().stream()
@@ -157,18 +177,45 @@ public record ScenarioFile(
     }
   }
 
-  /** A delay given as one value is its median, and so a constant. */
+  private Optional<String> whyUnused(String key) {
+    String name = key.split("\\.", 2)[0];
+    boolean isSynced = scenario.load().persistence() != Scenario.Persistence.NONE;
+    if (name.equals("fsync") && !isSynced) {
+      return Optional.of("flush is none, not group or each");
+    }
+    if (name.equals(PAGE_CACHE.key()) && isSynced) {
+      return Optional.of("flush is not none");
+    }
+    if (name.equals(COMMON_MTTR.key()) && scenario.failures().commonShare() == 0) {
+      return Optional.of("commonShare is 0");
+    }
+    boolean needsFollowers =
+        name.equals("linkRtt")
+            || Stream.of(LINK_RATE, RECORD_BYTES, PIPELINED, CRASHES, DETECTION, ELECTION)
+                .anyMatch(setting -> setting.key().equals(name));
+    return needsFollowers && replicas.equals(List.of(1))
+        ? Optional.of("a single replica has no links and no failover")
+        : Optional.empty();
+  }
+
+  /** A delay given as one value is its median, and so a constant. Its extremes are quantiles. */
   private static Input withDelayKey(Input input) {
-    String key = input.key().toLowerCase(Locale.ROOT).replaceFirst("^link[-_]?rtt", "linkRtt");
+    String key =
+        input
+            .key()
+            .toLowerCase(Locale.ROOT)
+            .replaceFirst("^link[-_]?rtt", "linkRtt")
+            .replaceFirst("\\.min(imum)?$", ".p0")
+            .replaceFirst("\\.max(imum)?$", ".p100");
     if (key.equals("linkRtt") || key.equals("fsync")) {
       return input.withKey(key + ".median");
     }
-    return QUANTILE.matcher(key).matches() ? input.withKey(key) : input;
+    return Quantiles.KEY.matcher(key).matches() ? input.withKey(key) : input;
   }
 
   private static ScenarioFile of(Map<String, String> texts) {
     Map<String, String> plain = new TreeMap<>(texts);
-    plain.keySet().removeIf(key -> QUANTILE.matcher(key).matches());
+    plain.keySet().removeIf(key -> Quantiles.KEY.matcher(key).matches());
     Settings given = Settings.resolve(KEYS, plain);
     List<Integer> replicas = given.get(REPLICAS).stream().sorted().distinct().toList();
     Optional<Integer> min =
@@ -202,12 +249,15 @@ public record ScenarioFile(
         effective.put(key.key(), key.defaultText());
       }
     }
+    for (String name : List.of("linkRtt", "fsync")) {
+      Quantiles.of(name, texts).map(Quantiles::assumed).ifPresent(assumed::addAll);
+    }
     return new ScenarioFile(replicas, scenario, effective, assumed);
   }
 
   /** Whether a quantile takes the place of a median or its spread. */
   private static boolean replaces(String text, String key) {
-    Matcher quantile = QUANTILE.matcher(text);
+    Matcher quantile = Quantiles.KEY.matcher(text);
     return quantile.matches() && key.startsWith(quantile.group(1) + ".");
   }
 
@@ -228,50 +278,13 @@ public record ScenarioFile(
 
   /** Quantiles where there are any, else lognormal around a median, else a constant. */
   private static Delay delay(String name, Settings given, Map<String, String> texts) {
-    TreeMap<Double, Double> quantiles = new TreeMap<>();
-    texts.forEach(
-        (key, text) -> {
-          Matcher matcher = QUANTILE.matcher(key);
-          if (matcher.matches() && matcher.group(1).equals(name)) {
-            quantiles.put(
-                share(key, matcher.group(2)), seconds(duration(key, "1ms", "").parse(text)));
-          }
-        });
-    if (!quantiles.isEmpty()) {
-      return ofQuantiles(name, given, quantiles);
+    Optional<Quantiles> quantiles = Quantiles.of(name, texts);
+    if (quantiles.isPresent()) {
+      return quantiles.get().delay();
     }
     double median = seconds(given, median(name));
     double sigma = given.get(sigma(name));
     return sigma == 0 ? u -> median : Delay.logNormal(median, sigma);
-  }
-
-  private static double share(String key, String percent) {
-    double share = Double.parseDouble(percent) / 100;
-    if (share > 1) {
-      throw new SettingException(key, "a quantile is p0 to p100");
-    }
-    return share;
-  }
-
-  private static Delay ofQuantiles(String name, Settings given, TreeMap<Double, Double> quantiles) {
-    if (given.isSet(median(name)) || given.isSet(sigma(name))) {
-      throw new SettingException(name, "has quantiles and a median or sigma; use only one form");
-    }
-    if (quantiles.size() < 2) {
-      throw new SettingException(name, "needs at least two quantiles, such as p50 and p99");
-    }
-    quantiles.putIfAbsent(0.0, quantiles.firstEntry().getValue());
-    double before = 0;
-    for (Map.Entry<Double, Double> quantile : quantiles.entrySet()) {
-      if (quantile.getValue() < before) {
-        throw new SettingException(
-            name, "quantiles must not decrease, but do at p" + quantile.getKey() * 100);
-      }
-      before = quantile.getValue();
-    }
-    return Delay.ofQuantiles(
-        quantiles.keySet().stream().mapToDouble(Double::doubleValue).toArray(),
-        quantiles.values().stream().mapToDouble(Double::doubleValue).toArray());
   }
 
   private static Setting<Duration> median(String name) {
@@ -296,16 +309,11 @@ public record ScenarioFile(
 
   private static Setting<Duration> duration(String key, String text, String meaning) {
     return new Setting<>(
-        key, SettingType.DURATION, text, meaning, value -> value.isZero() ? "must be above 0" : "");
+        key, Lifetimes.TYPE, text, meaning, value -> value.isZero() ? "must be above 0" : "");
   }
 
   private static double seconds(Settings given, Setting<Duration> setting) {
-    return seconds(given.get(setting));
-  }
-
-  /** As a number: a duration of long centuries has no nanoseconds. */
-  private static double seconds(Duration duration) {
-    return duration.getSeconds() + duration.getNano() / 1e9;
+    return Lifetimes.seconds(given.get(setting));
   }
 
   private static List<Setting<?>> keys() {

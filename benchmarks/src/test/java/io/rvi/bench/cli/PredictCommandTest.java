@@ -17,6 +17,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,7 +42,8 @@ final class PredictCommandTest {
     assertThat(out.toString(UTF_8).lines().filter(line -> line.matches(" *[1-9]  .*")))
         .hasSize(18)
         .allSatisfy(line -> assertThat(line).containsAnyOf("isr m=1", "raft"));
-    assertThat(out.toString(UTF_8)).doesNotContain("SATURATED", "NaN", "Model only");
+    assertThat(out.toString(UTF_8)).doesNotContain("SATURATED", "NaN", "Model only", "marked");
+    assertThat(err.toString(UTF_8)).isEmpty();
     assertThat(out.toString(UTF_8).lines())
         .hasSizeLessThanOrEqualTo(30)
         .allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(120));
@@ -144,6 +147,7 @@ final class PredictCommandTest {
           replicas: 3, electionQuorum: 0             | electionQuorum: "0": must be 1 to 9, majority or auto
           replicas: [2, 5], witnesses: 2             | witnesses: 2 leaves no full replica at replicas 2
           witnesses: -1                              | witnesses: "-1": must be 0 or more
+          mttf: 3 weeks                              | mttf: "3 weeks" is not a duration with its unit (us, ms, s, min, h, d, y)
           mttf: 0h                                   | mttf: "0h": must be above 0
           commonShare: 2                             | commonShare: "2": must be 0.0 to 1.0
           commonShare: NaN                           | commonShare: "NaN": must be 0.0 to 1.0
@@ -159,6 +163,79 @@ final class PredictCommandTest {
         .contains(complaint.replaceFirst(": ", " (file " + file + ", line 1): "))
         .hasLineCount(1);
     assertThat(out.toString(UTF_8)).isEmpty();
+  }
+
+  @Test
+  void shouldMarkTheFiguresThatLieBeyondTheGivenQuantiles() throws Exception {
+    String text = predict("replicas: 5, ratePerSecond: 10, linkRtt: {p50: 1ms, p99: 10ms}");
+
+    // The slowest of four followers needs a link's p99.75, and the second fastest its p39.
+    assertThat(text)
+        .containsPattern("isr m=1 dedicated +8 +[\\d.]+ +>[\\d.]+ +20000")
+        .containsPattern("raft +5 +<[\\d.]+ +[\\d.]+ +20000")
+        .contains("Give p0 and p100", "linkRtt.p0 1ms", "linkRtt.p100 10ms");
+    assertThat(text.lines()).allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(120));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          replicas: 2, linkRtt: {p50: 1ms, p99: 10ms}                    | ''
+          replicas: 5, linkRtt: {min: 1ms, p99: 10ms, max: 90ms}         | ''
+          replicas: 5, linkRtt: {p0: 1ms, p99: 10ms, p99.9: 80ms}        | ''
+          replicas: 5, fsync: {p50: 1ms, p90: 10ms}                      | ''
+          replicas: 1, flush: group, fsync: {p0: 1ms, p90: 10ms}         | P99 AT_LEAST
+          replicas: 2, flush: group, fsync: {p50: 1ms, p100: 2ms}, linkRtt: {p0: 1us, p100: 1ms} | P50 AT_MOST
+          replicas: 1, flush: each, fsync: {p50: 1ms, p99: 2ms}          | P50 AT_LEAST, P99 AT_LEAST, RATE_MAX EITHER_SIDE
+          """)
+  void shouldMarkOnlyWhatTheQuantilesLeaveOpen(String keys, String marks) throws Exception {
+    JsonNode answer = Json.parse(predict("ratePerSecond: 10, " + keys, "--json"));
+
+    assertThat(
+            answer
+                .path("beyondQuantiles")
+                .valueStream()
+                .filter(mark -> mark.path("design").asString().equals("RAFT"))
+                .map(
+                    mark -> mark.path("figure").asString() + " " + mark.path("relation").asString())
+                .collect(Collectors.joining(", ")))
+        .isEqualTo(marks);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          replicas: 3, fsync: {p50: 8ms, p99: 30ms}   | flush is none, not group or each: fsync.p50, fsync.p99
+          replicas: 3, flush: each, pageCacheAge: 5s  | flush is not none: pageCacheAge
+          replicas: 3, commonShare: 0, commonMttr: 2h | commonShare is 0: commonMttr
+          replicas: 1, linkRtt: 9ms, election: 1s     | a single replica has no links and no failover: linkRtt.median, election
+          """)
+  void shouldNoteTheKeysThatHaveNoEffect(String keys, String note) throws Exception {
+    predict(keys);
+
+    assertThat(err.toString(UTF_8).lines()).containsExactly("note: not used, because " + note);
+  }
+
+  @Test
+  void shouldReadADataSheetAndListItsKeysInOrder() throws Exception {
+    String common = "replicas: 3, flush: group, ";
+    String typed = predict(common + "fsync: {p50: 1ms, Max: 20ms}, diskMttf: 2 years", "--json");
+
+    assertThat(typed)
+        .isEqualTo(predict(common + "diskMttf: 17532h, fsync: {p100: 20ms, p50: 1ms}", "--json"));
+    assertThat(List.copyOf(Json.parse(typed).path("conditions").propertyNames())).isSorted();
+  }
+
+  private String predict(String keys, String... options) throws Exception {
+    Path file = Files.writeString(temp.resolve("a.yaml"), "{" + keys + "}");
+    out.reset();
+    Stream<String> command = Stream.concat(Stream.of("predict", "" + file), Stream.of(options));
+    assertThat(rvi(command.toArray(String[]::new))).as(err.toString(UTF_8)).isZero();
+    return out.toString(UTF_8);
   }
 
   @Test

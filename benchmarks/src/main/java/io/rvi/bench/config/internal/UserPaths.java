@@ -39,6 +39,11 @@ public final class UserPaths {
     return home + text.substring(1);
   }
 
+  /** The same for a path, as in {@code --config=~/run.yaml}. */
+  public static Path expand(Path path, String home) {
+    return Path.of(expand(path.toString(), home));
+  }
+
   private static String complaint(String text, String kind) {
     if (text.isBlank()) {
       return "must name a " + kind;

@@ -83,10 +83,21 @@ public record Forecast(
 
   /** A model-only design. Its leader pushes records, like Raft's, and to witnesses too. */
   public static Forecast of(Scenario scenario, Quorums quorums) {
-    AckWait followers = AckWait.fastest(quorums.write() - 1, quorums.replicas() - 1);
-    Outlook.Latency latency =
-        AppendLatency.of(scenario.load(), scenario.delays(), quorums.replicas(), followers, false);
+    Outlook.Latency latency = pushed(scenario.load(), scenario.delays(), quorums);
     return quorums(Design.CUSTOM_QUORUMS, scenario.failures(), quorums, latency, null);
+  }
+
+  /** The latency of this design under other conditions. */
+  public Outlook.Latency latencyUnder(Scenario.Load load, Scenario.Delays delays) {
+    return quorums == null
+        ? Outlook.latency(load, delays, Protocol.IN_SYNC_SET, replicas)
+        : pushed(load, delays, quorums);
+  }
+
+  private static Outlook.Latency pushed(
+      Scenario.Load load, Scenario.Delays delays, Quorums quorums) {
+    AckWait followers = AckWait.fastest(quorums.write() - 1, quorums.replicas() - 1);
+    return AppendLatency.of(load, delays, quorums.replicas(), followers, false);
   }
 
   private static Forecast quorums(

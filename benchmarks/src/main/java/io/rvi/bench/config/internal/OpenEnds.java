@@ -1,0 +1,104 @@
+package io.rvi.bench.config.internal;
+
+import io.rvi.bench.model.Delay;
+import io.rvi.bench.model.Outlook.Latency;
+import io.rvi.bench.model.Scenario;
+import io.rvi.bench.model.internal.Forecast;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * Finds the figures that depend on delays outside a scenario's quantiles. The model is monotonic in
+ * its delays, so these are the figures that change under the shortest or the longest delays that
+ * the quantiles allow.
+ */
+public final class OpenEnds {
+  /** Smaller changes are within the error of the model's arithmetic. */
+  private static final double TOLERANCE = 0.02;
+
+  /** A field of {@link Latency}. */
+  public enum Figure {
+    P50,
+    P99,
+    RATE_MAX;
+
+    /** The latency of a saturated design is infinite. */
+    private double of(Latency latency) {
+      return switch (this) {
+        case P50 -> Objects.requireNonNullElse(latency.p50Ms(), Double.POSITIVE_INFINITY);
+        case P99 -> Objects.requireNonNullElse(latency.p99Ms(), Double.POSITIVE_INFINITY);
+        case RATE_MAX -> latency.rateMax();
+      };
+    }
+  }
+
+  /** How the true figure relates to the predicted one. */
+  public enum Relation {
+    AT_LEAST,
+    AT_MOST,
+    EITHER_SIDE
+  }
+
+  /**
+   * A figure that the quantiles do not determine. {@code predict --json} prints it as it stands.
+   */
+  public record Mark(Forecast.Design design, int replicas, Figure figure, Relation relation) {}
+
+  private OpenEnds() {}
+
+  /** The marks of some forecasts, given their scenario and its values by key. */
+  public static List<Mark> of(
+      List<Forecast> forecasts, Scenario scenario, Map<String, String> values) {
+    Optional<Quantiles> link = open("linkRtt", values);
+    Optional<Quantiles> fsync = open("fsync", values);
+    if (link.isEmpty() && fsync.isEmpty()) {
+      return List.of();
+    }
+    List<Scenario.Delays> extremes =
+        List.of(
+            with(scenario.delays(), link.map(Quantiles::shortest), fsync.map(Quantiles::shortest)),
+            with(scenario.delays(), link.map(Quantiles::longest), fsync.map(Quantiles::longest)));
+    List<Mark> marks = new ArrayList<>();
+    for (Forecast forecast : forecasts) {
+      List<Latency> others =
+          extremes.stream().map(delays -> forecast.latencyUnder(scenario.load(), delays)).toList();
+      for (Figure figure : Figure.values()) {
+        relation(figure.of(forecast.latency()), others.stream().map(figure::of).toList())
+            .ifPresent(
+                how -> marks.add(new Mark(forecast.design(), forecast.replicas(), figure, how)));
+      }
+    }
+    return marks;
+  }
+
+  private static Optional<Quantiles> open(String name, Map<String, String> values) {
+    return Quantiles.of(name, values).filter(quantiles -> !quantiles.assumed().isEmpty());
+  }
+
+  private static Scenario.Delays with(
+      Scenario.Delays delays, Optional<Delay> link, Optional<Delay> fsync) {
+    return new Scenario.Delays(
+        delays.clientRtt(),
+        delays.serviceS(),
+        link.orElse(delays.linkRtt()),
+        delays.linkBytesPerSecond(),
+        fsync.orElse(delays.fsync()),
+        delays.isFetchPipelined());
+  }
+
+  private static Optional<Relation> relation(double predicted, List<Double> others) {
+    if (Double.isInfinite(predicted)) {
+      // There is no figure to mark. The mark of the highest rate says if saturation is in doubt.
+      return Optional.empty();
+    }
+    boolean mayBeMore = others.stream().anyMatch(other -> other > predicted * (1 + TOLERANCE));
+    boolean mayBeLess = others.stream().anyMatch(other -> other < predicted * (1 - TOLERANCE));
+    if (mayBeMore) {
+      return Optional.of(mayBeLess ? Relation.EITHER_SIDE : Relation.AT_LEAST);
+    }
+    return mayBeLess ? Optional.of(Relation.AT_MOST) : Optional.empty();
+  }
+}

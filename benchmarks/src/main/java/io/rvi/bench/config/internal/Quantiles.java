@@ -1,0 +1,117 @@
+package io.rvi.bench.config.internal;
+
+import io.rvi.bench.model.Delay;
+import io.rvi.spi.SettingException;
+import io.rvi.spi.SettingType;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** A delay that a scenario file gives by its quantiles, which need not reach p0 and p100. */
+public final class Quantiles {
+  /** Keys such as {@code linkRtt.p99.9}; the groups are the delay and the percentage. */
+  public static final Pattern KEY = Pattern.compile("(linkRtt|fsync)\\.p(\\d+(?:\\.\\d+)?)");
+
+  /**
+   * The share of an open end that {@link #shortest} and {@link #longest} change. The model's table
+   * of a distribution is coarse, and would blur a step into the given quantile next to it.
+   */
+  private static final double CHANGED_SHARE = 0.9;
+
+  /** Stands for a delay without an upper limit. */
+  private static final double ENDLESS_S = 1e9;
+
+  private final String name;
+
+  /** The values as written, by share. There are at least two, and they do not decrease. */
+  private final NavigableMap<Double, String> texts;
+
+  private Quantiles(String name, NavigableMap<Double, String> texts) {
+    this.name = name;
+    this.texts = texts;
+  }
+
+  /**
+   * The quantiles of one delay; empty if there are none.
+   *
+   * @param values a scenario's values by key, in standard spelling
+   * @throws SettingException if they describe no distribution
+   */
+  public static Optional<Quantiles> of(String name, Map<String, String> values) {
+    NavigableMap<Double, String> texts = new TreeMap<>();
+    values.forEach(
+        (key, text) -> {
+          Matcher matcher = KEY.matcher(key);
+          if (matcher.matches() && matcher.group(1).equals(name)) {
+            double share = Double.parseDouble(matcher.group(2)) / 100;
+            if (share > 1) {
+              throw new SettingException(key, "a quantile is p0 to p100");
+            }
+            texts.put(share, text);
+          }
+        });
+    if (texts.isEmpty()) {
+      return Optional.empty();
+    }
+    if (values.containsKey(name + ".median") || values.containsKey(name + ".sigma")) {
+      throw new SettingException(name, "has quantiles and a median or sigma; use only one form");
+    }
+    if (texts.size() < 2) {
+      throw new SettingException(name, "needs at least two quantiles, such as p50 and p99");
+    }
+    double before = 0;
+    for (Map.Entry<Double, String> quantile : texts.entrySet()) {
+      if (seconds(quantile.getValue()) < before) {
+        String percent = BigDecimal.valueOf(quantile.getKey()).movePointRight(2).toPlainString();
+        throw new SettingException(name, "quantiles must not decrease, but do at p" + percent);
+      }
+      before = seconds(quantile.getValue());
+    }
+    return Optional.of(new Quantiles(name, texts));
+  }
+
+  private static double seconds(String text) {
+    return Lifetimes.seconds(SettingType.DURATION.parse(text));
+  }
+
+  /** In seconds: linear between the quantiles, and equal to the nearest one outside them. */
+  public Delay delay() {
+    NavigableMap<Double, String> all = new TreeMap<>(texts);
+    all.putIfAbsent(0.0, texts.firstEntry().getValue());
+    return Delay.ofQuantiles(
+        all.keySet().stream().mapToDouble(Double::doubleValue).toArray(),
+        all.values().stream().mapToDouble(Quantiles::seconds).toArray());
+  }
+
+  /** The ends that {@link #delay} assumes, each as a key and its value. */
+  public List<String> assumed() {
+    List<String> assumed = new ArrayList<>();
+    if (texts.firstKey() > 0) {
+      assumed.add(name + ".p0 " + texts.firstEntry().getValue());
+    }
+    if (texts.lastKey() < 1) {
+      assumed.add(name + ".p100 " + texts.lastEntry().getValue());
+    }
+    return assumed;
+  }
+
+  /** As {@link #delay}, but zero below the first quantile. */
+  Delay shortest() {
+    Delay given = delay();
+    double from = CHANGED_SHARE * texts.firstKey();
+    return u -> u < from ? 0 : given.quantile(u);
+  }
+
+  /** As {@link #delay}, but endless above the last quantile. */
+  Delay longest() {
+    Delay given = delay();
+    double to = 1 - CHANGED_SHARE * (1 - texts.lastKey());
+    return u -> u > to ? ENDLESS_S : given.quantile(u);
+  }
+}
