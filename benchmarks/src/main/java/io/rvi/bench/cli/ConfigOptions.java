@@ -6,6 +6,7 @@ import io.rvi.bench.config.ConfigFile;
 import io.rvi.bench.config.ConfigSources;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.config.RunConfigReader;
+import io.rvi.bench.config.internal.UserPaths;
 import io.rvi.bench.internal.engine.resume.Journal;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -69,7 +70,7 @@ final class ConfigOptions {
     addOption("seed", seed, all);
     all.addAll(more);
     if (file != null && content == null) {
-      content = ConfigFile.read(file);
+      content = ConfigFile.read(UserPaths.expand(file, UserPaths.home(context.environment())));
     }
     return new RunConfigReader(context.backends())
         .read(
@@ -89,7 +90,9 @@ final class ConfigOptions {
       file = stored;
     }
     Path home = journal.bundle().resolve("..").normalize();
-    if (output != null && !isSameDirectory(output, home)) {
+    if (output != null
+        && !isSameDirectory(
+            UserPaths.expand(output, UserPaths.home(context.environment())), home)) {
       throw new ConfigException(
           "--output: a resumed run stays in " + home + "; leave the option out");
     }
@@ -112,9 +115,9 @@ final class ConfigOptions {
     }
   }
 
-  /** The file as the first {@link #read} found it. */
+  /** The file as the first {@link #read} found it, without secrets, for the bundle. */
   @Nullable ConfigFile file() {
-    return content;
+    return content == null ? null : content.withoutSecrets();
   }
 
   private static void addOption(String key, @Nullable String text, List<String> properties) {

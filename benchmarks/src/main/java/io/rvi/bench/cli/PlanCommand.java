@@ -12,6 +12,7 @@ import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.internal.engine.Trial;
 import io.rvi.bench.internal.trial.MemoryBudget;
 import io.rvi.bench.lab.Topology;
+import io.rvi.bench.lab.internal.secret.Secrets;
 import io.rvi.bench.report.RunJson;
 import java.time.Duration;
 import java.util.List;
@@ -52,7 +53,7 @@ final class PlanCommand implements Callable<Integer> {
     List<String> hosts = RunHosts.lines(run, context);
     if (json) {
       hosts.forEach(terminal::say);
-      terminal.out().print(RunJson.write(plan));
+      terminal.out().print(Secrets.inJson(RunJson.write(plan)));
       return ExitCode.FINE;
     }
     List<String> lines = JmhTrials.after(run).stream().map(Trial::description).toList();
@@ -70,7 +71,9 @@ final class PlanCommand implements Callable<Integer> {
       terminal.print("  " + (i + 1) + ". " + lines.get(i));
     }
     hosts.forEach(terminal::print);
-    terminal.print("Expected:");
+    if (!plan.predictions().isEmpty()) {
+      terminal.print("Expected:");
+    }
     for (Prediction prediction : plan.predictions()) {
       terminal.print(
           "  "

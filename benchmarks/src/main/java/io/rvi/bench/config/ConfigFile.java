@@ -1,5 +1,6 @@
 package io.rvi.bench.config;
 
+import io.rvi.bench.config.internal.SharedFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.AccessDeniedException;
@@ -36,6 +37,11 @@ public final class ConfigFile {
       complaint = "cannot be read: " + e.getMessage();
     }
     throw new ConfigException("file " + path + ": " + complaint);
+  }
+
+  /** This valid configuration as it may be shared: unchanged unless it may hold a secret. */
+  public ConfigFile withoutSecrets() {
+    return new ConfigFile(path, SharedFile.of(this));
   }
 
   /** The path as given. */

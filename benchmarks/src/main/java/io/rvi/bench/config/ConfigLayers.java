@@ -16,6 +16,7 @@ import io.rvi.bench.internal.input.Deviation;
 import io.rvi.bench.internal.input.Problems;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.lab.internal.backend.BackendPath;
+import io.rvi.bench.lab.internal.secret.Secrets;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.Setting;
@@ -34,6 +35,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +50,7 @@ final class ConfigLayers implements HostKeys.Values {
   private static final long ONE_JVM_HEAP_BYTES = 1_000L << 20;
 
   private static final String KEY_ADVICE = "\"rvi config\" lists the keys";
+  private static final Pattern RECORDED_AT_HOME = Pattern.compile("recorded\\s*\\(\\s*~/");
   private static final Origin DEFAULT = new Origin(Kind.DEFAULT, "");
 
   private final KeyNames names = new KeyNames().add("", RunKeys.all()).add("", COMMON);
@@ -84,6 +88,7 @@ final class ConfigLayers implements HostKeys.Values {
     deviations.addAll(Variables.removeUnknown(inputs, names));
     GivenValues values = new GivenValues(names, inputs, problems, KEY_ADVICE);
     given.putAll(values.values());
+    given.replaceAll((key, value) -> new Sourced(withHome(key, value.text()), value.origin()));
     deviations.addAll(values.overridden());
     for (String key : given.keySet()) {
       if (!names.all().containsKey(key)) {
@@ -111,6 +116,19 @@ final class ConfigLayers implements HostKeys.Values {
     BackendPath.addTo(builtIn).stream()
         .filter(backend -> value(RunKeys.BACKEND).contains(backend.name()))
         .forEach(this::noteSuperseded);
+  }
+
+  /**
+   * Expands the paths that are read where the home directory is unknown: a backend's own, and those
+   * of recorded delays. The run's other paths are expanded where they are used.
+   */
+  private String withHome(String key, String text) {
+    if (backends.contains(key.split("\\.", 2)[0]) && text.startsWith("~/")) {
+      return expand(text);
+    }
+    return RECORDED_AT_HOME
+        .matcher(text)
+        .replaceAll(found -> Matcher.quoteReplacement("recorded(" + expand("~/")));
   }
 
   private void noteSuperseded(LogBackend backend) {
@@ -226,7 +244,10 @@ final class ConfigLayers implements HostKeys.Values {
     for (String property : sources.properties()) {
       String[] parts = property.split("=", 2);
       if (parts.length < 2 || parts[0].isBlank()) {
-        problems.add("command line -P " + property + ": expected key=value, as in -P backend=isr");
+        problems.add(
+            "command line -P "
+                + Secrets.inSource(property)
+                + ": expected key=value, as in -P backend=isr");
       } else {
         Origin origin = new Origin(Kind.COMMAND_LINE, "-P");
         inputs.add(new Input(parts[0].strip(), parts[1].strip(), origin));

@@ -1,5 +1,6 @@
 package io.rvi.bench.config;
 
+import io.rvi.bench.config.internal.UserPaths;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,8 @@ public record ConfigSources(
   }
 
   @Nullable ConfigFile readFile() {
-    return file == null ? null : ConfigFile.read(file);
+    return file == null
+        ? null
+        : ConfigFile.read(UserPaths.expand(file, UserPaths.home(environment)));
   }
 }

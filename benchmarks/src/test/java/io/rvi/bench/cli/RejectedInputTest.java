@@ -46,6 +46,9 @@ final class RejectedInputTest {
           linger.ms=5 / # more / acks=all        | 1 | write key: value
           seed: 1 / replicas:3                   | 2 | write key: value
           linger: 1ms / linger.ms: 2             | 2 | is given twice
+          seed: 1 / name: {{ cluster }}          | 2 | unfilled template placeholder
+          zookeeper: {{ host }}:2181             | 1 | unfilled template placeholder
+          seed: 1 / {% if big %} / jmh: no       | 2 | unfilled template placeholder
           work: *ssd                             | 1 | &ssd
           isr: &a {raft: *a}                     | 1 | &a
           seed: 1 / latencyReplicas: 4           | 2 | must be among replicas

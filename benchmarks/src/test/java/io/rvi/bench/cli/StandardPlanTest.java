@@ -95,6 +95,14 @@ final class StandardPlanTest {
     assertThat(DecisionTables.isPreview(planned("experiment=rate", "repetitions=5"))).isFalse();
   }
 
+  @Test
+  void shouldHeadTheExpectedFiguresOnlyIfThereAreAny() {
+    assertThat(Typed.rvi("plan", "--preset", "smoke").out()).contains("\nExpected:\n  ");
+    assertThat(Typed.rvi("plan", "--preset", "three-zones").out())
+        .contains("steps")
+        .doesNotContain("Expected:");
+  }
+
   private static List<String> sweeps(PlannedRun run) {
     return run.trials().stream()
         .filter(one -> one.experiment().equals("rate"))

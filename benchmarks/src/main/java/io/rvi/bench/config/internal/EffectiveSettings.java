@@ -8,6 +8,7 @@ import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.experiment.internal.cell.BackendSupport;
 import io.rvi.bench.experiment.internal.cell.LabZooKeeper;
 import io.rvi.bench.lab.Lab;
+import io.rvi.bench.lab.internal.secret.Secrets;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.Setting;
@@ -31,18 +32,24 @@ public final class EffectiveSettings {
 
   private EffectiveSettings() {}
 
-  /** The run's assignments with derived values filled in. Their origins are unchanged. */
+  /**
+   * The run's assignments with derived values filled in. Secrets are hidden, and origins are
+   * unchanged.
+   */
   public static List<Assignment> of(RunConfig config) {
     Map<String, String> derived = new HashMap<>();
     Lab.backends().stream()
         .filter(backend -> config.grid().backends().contains(backend.name()))
         .forEach(backend -> derived.putAll(derived(config, backend)));
     return config.assignments().stream()
-        .map(
-            a ->
-                new Assignment(
-                    a.key(), derived.getOrDefault(a.key(), a.text()), a.origin(), a.meaning()))
+        .map(a -> new Assignment(a.key(), shown(a, derived), a.origin(), a.meaning()))
         .toList();
+  }
+
+  private static String shown(Assignment given, Map<String, String> derived) {
+    return given.origin().isUsers() && Secrets.isKey(given.key())
+        ? Secrets.HIDDEN
+        : Secrets.inMessage(derived.getOrDefault(given.key(), given.text()));
   }
 
   /** The sizes that the run's clusters can have, ascending. */

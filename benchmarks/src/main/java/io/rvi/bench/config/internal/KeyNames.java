@@ -1,5 +1,6 @@
 package io.rvi.bench.config.internal;
 
+import io.rvi.bench.lab.internal.secret.Secrets;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.Setting;
@@ -34,6 +35,20 @@ public final class KeyNames {
   public record Match(String key, Setting<?> setting, String unit) {
     /** The standard spelling of a value, or a {@link SettingException}. */
     public String normalize(String text) {
+      try {
+        return withUnit(text);
+      } catch (SettingException e) {
+        if (!Secrets.isKey(key)) {
+          throw e;
+        }
+        // The complaint quotes the value.
+        throw new SettingException(
+            key,
+            "rvi cannot use this value, and does not show a secret; remove the key or change it");
+      }
+    }
+
+    private String withUnit(String text) {
       if (unit.isEmpty() || !text.strip().matches("(?!-).*[\\d.]")) {
         return setting.normalize(text);
       }

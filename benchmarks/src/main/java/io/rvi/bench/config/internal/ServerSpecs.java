@@ -40,7 +40,7 @@ public final class ServerSpecs {
 
   /** A node's spec, or a {@link ConfigException}. */
   public static String node(Path file, String home, Consumer<String> notes) {
-    ServerSpecs spec = new ServerSpecs(file);
+    ServerSpecs spec = new ServerSpecs(UserPaths.expand(file, home));
     spec.require(Setting.of("backend", SettingType.NAME, "isr", ""));
     spec.require(Setting.of("cluster", SettingType.TEXT, "demo", ""));
     spec.require(Setting.of("listen", ADDRESS, EXAMPLE, ""));
@@ -58,7 +58,7 @@ public final class ServerSpecs {
 
   /** A ZooKeeper server's spec, or a {@link ConfigException}. */
   public static String zooKeeper(Path file, String home, Consumer<String> notes) {
-    ServerSpecs spec = new ServerSpecs(file);
+    ServerSpecs spec = new ServerSpecs(UserPaths.expand(file, home));
     spec.require(Setting.of("client", ADDRESS, EXAMPLE, ""));
     spec.require(Setting.of("tickMs", SettingType.INT, "100", ""));
     for (String key : List.of("quorum", "election")) {

@@ -7,6 +7,7 @@ import io.rvi.bench.config.internal.YamlNode.Entry;
 import io.rvi.bench.config.internal.YamlNode.Mapping;
 import io.rvi.bench.config.internal.YamlNode.Scalar;
 import io.rvi.bench.config.internal.YamlNode.Sequence;
+import io.rvi.bench.lab.internal.secret.Secrets;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.Charset;
@@ -43,21 +44,33 @@ public final class YamlReader {
   /** The characters that all aliases together may stand for. */
   private static final int EXPANDED_MAX = 1 << 20;
 
+  /** What Jinja, Helm and similar tools replace, outside quotes and comments. */
+  private static final Pattern PLACEHOLDER = Pattern.compile("^[^#'\"]*\\{[{%]");
+
+  private static final String UNFILLED =
+      "has an unfilled template placeholder; replace it with a value, or render the template";
+
+  private static final String QUOTE_SECRET =
+      "check the indentation, and put the secret value in single quotes";
+
   /** Lines that explain a syntax error better than the parser does, with their remedies. */
   private static final List<Map.Entry<Pattern, String>> MISTAKES =
       List.of(
+          Map.entry(PLACEHOLDER, UNFILLED),
           Map.entry(Pattern.compile("^```"), "remove the Markdown code fence"),
           Map.entry(Pattern.compile("^[^#]*\\xA0"), "replace the no-break space with a space"),
           Map.entry(
               Pattern.compile("^\\s*[\\w.-]++(\\s*=|:\\S)"),
               "write key: value, with a colon and a space"));
 
+  private final String source;
   private final Iterator<Event> events;
   private final Map<String, YamlNode> anchors = new HashMap<>();
   private int expanded;
   private int line = 1;
 
   private YamlReader(String text) {
+    source = text;
     // With a smaller buffer, scanning a long scalar takes quadratic time.
     LoadSettings settings = LoadSettings.builder().setBufferSize(text.length() + 2).build();
     // JSON may be indented with tabs, which SnakeYAML rejects.
@@ -99,7 +112,7 @@ public final class YamlReader {
     }
   }
 
-  private static String decode(byte[] bytes) {
+  static String decode(byte[] bytes) {
     ByteBuffer in = ByteBuffer.wrap(bytes);
     boolean utf16 = bytes.length > 1 && (in.getChar(0) == 0xFEFF || in.getChar(0) == 0xFFFE);
     Charset charset = utf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
@@ -120,9 +133,12 @@ public final class YamlReader {
   private static String explain(String text, MarkedYamlEngineException e) {
     int line = lineOf(e.getProblemMark());
     String at = "not YAML at line " + line + ": ";
-    if (text.lines().skip(line - 1).limit(1).anyMatch(found -> found.contains("\t"))
-        && e.getProblem().contains("TAB")) {
+    if (lineAt(text, line).contains("\t") && e.getProblem().contains("TAB")) {
       return at + "replace the tab with spaces";
+    }
+    if (hasSecret(text, line)) {
+      // The parser's own message may quote a part of the value.
+      return findMistake(text, line).orElse(at + QUOTE_SECRET);
     }
     String context =
         e.getContextMark().isPresent() && lineOf(e.getContextMark()) != line
@@ -142,6 +158,15 @@ public final class YamlReader {
       }
     }
     return Optional.empty();
+  }
+
+  private static boolean hasSecret(String text, int line) {
+    String written = lineAt(text, line);
+    return !Secrets.inSource(written).equals(written);
+  }
+
+  private static String lineAt(String text, int line) {
+    return text.lines().skip(line - 1).findFirst().orElse("");
   }
 
   private static int lineOf(Optional<Mark> mark) {
@@ -171,7 +196,10 @@ public final class YamlReader {
       String name = alias.getAlias().getValue();
       YamlNode target = anchors.get(name);
       if (target == null) {
-        throw error("no complete &" + name + " precedes *" + name + "; add it or quote the value");
+        throw error(
+            hasSecret(source, line)
+                ? QUOTE_SECRET
+                : "no complete &" + name + " precedes *" + name + "; add it or quote the value");
       }
       expand(target, depth);
       return target;
@@ -208,11 +236,15 @@ public final class YamlReader {
     Map<String, Entry> entries = new LinkedHashMap<>();
     for (Event next = events.next(); !(next instanceof CollectionEndEvent); next = events.next()) {
       if (!(node(next, depth) instanceof Scalar key) || key.text().length() > KEY_LENGTH_MAX) {
-        throw error("a key must be a name of at most " + KEY_LENGTH_MAX + " characters");
+        throw error(
+            PLACEHOLDER.matcher(lineAt(source, line)).find()
+                ? UNFILLED
+                : "a key must be a name of at most " + KEY_LENGTH_MAX + " characters");
       }
       Entry first = entries.get(key.text());
       if (first != null) {
-        throw error(key.text() + " is given twice; remove it here or on line " + first.line());
+        String name = Secrets.inSource(key.text());
+        throw error(name + " is given twice; remove it here or on line " + first.line());
       }
       int keyLine = line;
       entries.put(key.text(), new Entry(key.text(), keyLine, node(events.next(), depth)));

@@ -2,6 +2,7 @@ package io.rvi.bench.internal.input;
 
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.Origin;
+import io.rvi.bench.lab.internal.secret.Secrets;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -16,15 +17,21 @@ public final class Problems {
   private final Set<String> lines = new LinkedHashSet<>();
 
   /** How a message names a key and where its value came from. */
-  public static String at(String key, Origin origin) {
+  public static String at(String typed, Origin origin) {
+    // With a wrong separator, the value becomes part of the key.
+    String key = Secrets.inSource(typed);
     if (origin.kind() == Origin.Kind.DEFAULT) {
       return key + ": ";
     }
     return key + " (" + origin + (origin.line() > 0 ? ", line " + origin.line() : "") + "): ";
   }
 
-  /** A message that quotes input, cut in the middle if long, with invisible characters shown. */
-  public static String oneLine(String message) {
+  /**
+   * A message that quotes input: without secrets, cut in the middle if long, and with invisible
+   * characters shown.
+   */
+  public static String oneLine(String text) {
+    String message = Secrets.inMessage(text);
     int kept = LENGTH_MAX / 4;
     String cut =
         message.length() > LENGTH_MAX

@@ -1,5 +1,6 @@
 package io.rvi.bench.lab.internal.ssh;
 
+import io.rvi.bench.lab.internal.secret.Secrets;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -48,7 +49,7 @@ final class Ansible implements AutoCloseable {
               + " cannot read "
               + subject
               + "; it says: "
-              + errors.join().strip().replaceAll("\\s+", " "));
+              + Secrets.inSource(errors.join()).strip().replaceAll("\\s+", " "));
     }
     return output.join();
   }

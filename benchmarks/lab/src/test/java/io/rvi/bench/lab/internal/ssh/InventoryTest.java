@@ -2,6 +2,7 @@ package io.rvi.bench.lab.internal.ssh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.rvi.bench.lab.internal.host.Commands;
@@ -137,6 +138,16 @@ final class InventoryTest {
         .isThrownBy(() -> one("\"" + key + "\": \"" + value + "\""))
         .withMessageStartingWith("host a: ")
         .withMessageContaining(advice);
+  }
+
+  @Test
+  void shouldNotQuoteThePasswordOfAMalformedInventory(@TempDir Path directory) throws IOException {
+    assumeTrue(Commands.exists("ansible-inventory"), "ansible-core is not installed");
+    Path file = Files.writeString(directory.resolve("hosts.ini"), "a ansible_password=\"hunter2\n");
+
+    assertThatThrownBy(() -> Inventory.read(file, "", DEFAULTS, directory, note -> {}))
+        .hasMessageContaining("cannot read")
+        .hasMessageNotContaining("hunter2");
   }
 
   private static List<HostSpec> one(String variables) {

@@ -1,0 +1,75 @@
+package io.rvi.bench.lab.internal.secret;
+
+import java.util.regex.Pattern;
+
+/** Recognizes passwords and the like by their keys' names, and removes them from texts. */
+public final class Secrets {
+  /** What takes a secret's place. */
+  public static final String HIDDEN = "<hidden>";
+
+  /** A JAAS entry has options of its own, and any of them may be secret. */
+  private static final String JAAS = "jaas[._-]?config";
+
+  /** How the name of a secret ends. */
+  private static final String NAME =
+      "(?:passw(?:or)?d|passphrase|[._-]pass|secret|token|credentials?|user[._-]?info"
+          + "|(?:secret|private|api|access|keystore)[._-]?key|"
+          + JAAS
+          + ")";
+
+  private static final String NOT_HIDDEN = "(?![\"']?" + HIDDEN + ")";
+  private static final String DOUBLE_QUOTED = "\"(?:[^\"\\\\]++|\\\\.)*+\"?";
+
+  private static final Pattern KEY = Pattern.compile("(?i)" + NAME + "$");
+
+  private static final Pattern IN_SOURCE =
+      Pattern.compile("(?i)(" + NAME + "[\"']?\\s*+[:=]\\s*+|[._]" + NAME + "\\h++).+");
+
+  /** A value without quotes ends where the message closes its own quotation. */
+  private static final Pattern IN_MESSAGE =
+      Pattern.compile(
+          "(?i)("
+              + NAME
+              + "(?:\\h*+=\\h*+|:(?=\\S)))"
+              + NOT_HIDDEN
+              + ("(?:" + DOUBLE_QUOTED + "|'[^']*+'?|.+?(?=[\"'](?:[\\s;:,]|$)|$))"),
+          Pattern.MULTILINE);
+
+  private static final Pattern JAAS_IN_MESSAGE =
+      Pattern.compile("(?i)(" + JAAS + "\\h*+=\\h*+)" + NOT_HIDDEN + ".+");
+
+  /** As in {@code user:password@host}. */
+  private static final Pattern LOGIN = Pattern.compile("(?<![\\w.-])([\\w.-]++:)[^\\s/@:]++(?=@)");
+
+  private static final Pattern IN_JSON =
+      Pattern.compile("(?i)(" + NAME + "\"\\s*+:\\s*+)" + DOUBLE_QUOTED);
+
+  private Secrets() {}
+
+  /** Whether the value of a key or variable is secret. */
+  public static boolean isKey(String key) {
+    return KEY.matcher(key).find();
+  }
+
+  /** Lines of a user's file or command, each hidden from a secret's value to its end. */
+  public static String inSource(String text) {
+    return hide(LOGIN, hide(IN_SOURCE, text));
+  }
+
+  /**
+   * A message that may quote input. Unlike {@link #inSource}, this keeps what follows {@code key:
+   * }, because that is how messages start their complaints.
+   */
+  public static String inMessage(String text) {
+    return hide(LOGIN, hide(IN_MESSAGE, hide(JAAS_IN_MESSAGE, text)));
+  }
+
+  /** JSON with the same structure, in which the texts of secret fields are hidden. */
+  public static String inJson(String json) {
+    return IN_JSON.matcher(json).replaceAll("$1\"" + HIDDEN + "\"");
+  }
+
+  private static String hide(Pattern secret, String text) {
+    return secret.matcher(text).replaceAll("$1" + HIDDEN);
+  }
+}

@@ -1,0 +1,100 @@
+package io.rvi.bench.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rvi.bench.cli.internal.ExitCode;
+import io.rvi.bench.config.ConfigFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** No message and no stored file shows a secret. In these fixtures, " / " starts a new line. */
+final class SecretsTest {
+  private static final String SECRET = "hunter2";
+
+  private final Shell shell = new Shell();
+
+  @TempDir private Path temp;
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          kafka.producer.sasl.jaas.config: M required password="hunter2";     | remove the key
+          kafka: /  sasl: /   jaas.config: M required user_a="hunter2";       | remove the key
+          kafka.ssl.key.password: hunter2                                     | remove the key
+          kafka.ssl.key.password: a;hunter2                                   | remove the key
+          sasl.jaas.config: M required password="hunter2";                    | no such key
+          ssl.key.password=hunter2                                            | write key: value
+          ssl.key.password=hunter2: b                                         | no such key
+          sasl.jaas.config=M required user_a="x" user_b="hunter2: b"          | no such key
+          {ssl.key.password:hunter2}                                          | no such key
+          {ssl.key.password hunter2: 1, seed: 1}                              | no such key
+          kafka.ssl.key.password: *hunter2                                    | single quotes
+          kafka.ssl.key.password: !hunter2!x y                                | single quotes
+          linger: 5ms /   password="hunter2"                                  | is not a duration
+          topology: hosts / hosts: ann:hunter2@alpha                          | hosts
+          """)
+  void shouldNotQuoteASecretOfAFile(String yaml, String complaint) throws IOException {
+    String out =
+        shell.run(
+            ExitCode.CONFIGURATION, "config", "--verbose", "-Pbackend=kafka", "-c", write(yaml));
+
+    assertThat(out + shell.errors()).contains(complaint).doesNotContain(SECRET);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          3 | -Pkafka.sasl.jaas.config=M required password="hunter2";
+          3 | -Pkafka.ssl.key.password:hunter2
+          3 | -Pkafka.ssl.key.password hunter2
+          3 | -Pkafka.ssl.key.password: hunter2=
+          2 | --kafka.ssl.key.password=hunter2
+          2 | kafka.ssl.key.password=a hunter2
+          2 | -Dkafka.sasl.jaas.config=M required user_a="x" user_b="hunter2";
+          """)
+  void shouldNotQuoteASecretOfTheCommandLine(int exitCode, String argument) {
+    String out = shell.run(exitCode, "config", "-Pbackend=kafka", argument);
+
+    assertThat(out + shell.errors()).contains("kafka.s").doesNotContain(SECRET);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "replicas: [1, 3] / kafka: /  ssl: /   key.password: > /    hunter2",
+        "{replicas: [1, 3], \"kafka.ssl.key.password\": hunter2}",
+        "replicas: [1, 3] / # ssl.key.password=hunter2"
+      })
+  void shouldStoreAnEquivalentFileWithoutTheSecret(String yaml) throws IOException {
+    Path file = write(yaml);
+    String plan = shell.run(ExitCode.FINE, "plan", "--json", "-c", file);
+
+    Files.write(file, ConfigFile.read(file).withoutSecrets().bytes());
+
+    assertThat(Files.readString(file)).doesNotContain(SECRET);
+    assertThat(shell.run(ExitCode.FINE, "plan", "--json", "-c", file)).isEqualTo(plan);
+  }
+
+  @Test
+  void shouldStoreAFileWithoutSecretsAsItIs() throws IOException {
+    Path file = write("# It takes no password. / replicas: 3");
+
+    assertThat(new String(ConfigFile.read(file).withoutSecrets().bytes(), UTF_8))
+        .isEqualTo(Files.readString(file));
+  }
+
+  private Path write(String yaml) throws IOException {
+    return Files.writeString(temp.resolve("run.yaml"), yaml.replace(" / ", "\n"));
+  }
+}

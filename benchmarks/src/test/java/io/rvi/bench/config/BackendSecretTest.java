@@ -1,0 +1,39 @@
+package io.rvi.bench.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rvi.bench.config.internal.EffectiveSettings;
+import io.rvi.bench.lab.internal.secret.Secrets;
+import io.rvi.bench.result.Json;
+import io.rvi.spi.Setting;
+import io.rvi.spi.SettingType;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** A user's own backend may need a password, which must reach it and nothing else. */
+final class BackendSecretTest {
+  @Test
+  void shouldGiveTheBackendItsSecretAndListItAsHidden() {
+    Setting<String> password = Setting.of("password", SettingType.TEXT, "none", "For the login.");
+    Map<String, String> variables = Map.of("RVI_BACKEND", "own", "RVI_OWN_PASSWORD", "hunter2");
+
+    RunConfig config =
+        new RunConfigReader(List.of(new StubBackend("own", List.of(password))))
+            .read(new ConfigSources(null, variables, List.of()));
+
+    assertThat(config.settingsOf("own").get(password)).isEqualTo("hunter2");
+    assertThat(EffectiveSettings.of(config))
+        .filteredOn(assignment -> assignment.key().equals("own.password"))
+        .extracting(Assignment::text)
+        .containsExactly(Secrets.HIDDEN);
+  }
+
+  @Test
+  void shouldHideASecretFieldAndKeepTheJsonValid() {
+    String json = Json.text(Json.object().put("db.password", "a\"hunter2").put("user", "ann"));
+
+    assertThat(Json.parse(Secrets.inJson(json)))
+        .isEqualTo(Json.object().put("db.password", Secrets.HIDDEN).put("user", "ann"));
+  }
+}
