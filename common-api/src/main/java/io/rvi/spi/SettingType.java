@@ -49,7 +49,7 @@ public record SettingType<T>(
   /** A length of time with its unit: {@code us}, {@code ms}, {@code s}, {@code min}, {@code h}. */
   public static final SettingType<Duration> DURATION =
       new SettingType<>(
-          "a duration with its unit (us, ms, s, min, h)",
+          "a duration with its unit (us, ms, s, min, h, d)",
           Quantities::duration,
           SettingType::showDuration);
 

@@ -1,5 +1,8 @@
 package io.rvi.bench.cli;
 
+import java.io.StringWriter;
+import java.io.PrintWriter;
+import io.rvi.bench.lab.internal.secret.Secrets;
 import io.rvi.bench.cli.internal.CliException;
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.cli.internal.Terminal;
@@ -37,12 +40,29 @@ final class ErrorReporter implements IExecutionExceptionHandler, IParameterExcep
   public int handleParseException(ParameterException e, String[] arguments) {
     String hint =
         e instanceof UnmatchedArgumentException unmatched ? ArgumentHints.of(unmatched) : "";
-    terminal.complain(firstLine(e) + Problems.oneLine(hint));
+    terminal.complain(withoutSecrets(firstLine(e) + Problems.oneLine(hint), arguments));
     terminal.say("See \"" + e.getCommandLine().getCommandSpec().qualifiedName() + " --help\".");
     if (Arrays.asList(arguments).contains("--verbose")) {
-      e.printStackTrace(terminal.err());
+      terminal.err().print(withoutSecrets(trace(e), arguments));
     }
     return ExitCode.USAGE;
+  }
+
+  private static String trace(Throwable e) {
+    StringWriter trace = new StringWriter();
+    e.printStackTrace(new PrintWriter(trace));
+    return Secrets.inMessage(trace.toString());
+  }
+
+  /** A secret that follows its key after a space, instead of an equals sign, is an argument. */
+  private static String withoutSecrets(String text, String[] arguments) {
+    String hidden = text;
+    for (int i = 1; i < arguments.length; i++) {
+      if (Secrets.isKey(arguments[i - 1])) {
+        hidden = hidden.replace("'" + arguments[i] + "'", "'" + Secrets.HIDDEN + "'");
+      }
+    }
+    return hidden;
   }
 
   /** Converts an argument. picocli's own converter would quote the exception. */
@@ -65,7 +85,7 @@ final class ErrorReporter implements IExecutionExceptionHandler, IParameterExcep
               : firstLine(e));
     }
     if (isVerbose) {
-      e.printStackTrace(terminal.err());
+      terminal.err().print(trace(e));
     }
     return exitCode;
   }

@@ -39,7 +39,7 @@ final class Resumption {
         new BundleShelf(Path.of(name))
             .directories().stream()
                 .filter(bundle -> Files.isRegularFile(Journal.path(bundle)))
-                .map(bundle -> "--resume " + quoted(bundle.toString()))
+                .map(bundle -> "--resume " + ShellCommand.quoted(bundle.toString()))
                 .collect(Collectors.joining(" or "));
     if (!interrupted.isEmpty()) {
       throw new NoSuchBundleException(name + " contains bundles; use " + interrupted);
@@ -49,29 +49,11 @@ final class Resumption {
 
   /** A line for a POSIX shell in this process's working directory. */
   static String command(PlannedRun run, Path bundle, boolean json) {
-    List<String> words = new ArrayList<>(program());
-    words.addAll(List.of("run", "--resume", bundle.toAbsolutePath().toString()));
+    List<String> words = new ArrayList<>(List.of("run", "--resume", bundle.toAbsolutePath().toString()));
     RunIdentity.hiddenOptions(run).forEach(option -> words.addAll(List.of("-P", option)));
     if (json) {
       words.add("--json");
     }
-    return words.stream().map(Resumption::quoted).collect(Collectors.joining(" "));
-  }
-
-  /** The launcher as it was called, because {@code rvi} is often not on the path. */
-  private static List<String> program() {
-    String launcher = System.getProperty("rvi.launcher", "");
-    if (!launcher.isEmpty()) {
-      return List.of(launcher.contains("/") ? launcher : "./" + launcher);
-    }
-    return List.of(
-        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-        "-cp",
-        System.getProperty("java.class.path"),
-        Main.class.getName());
-  }
-
-  private static String quoted(String word) {
-    return word.matches("[\\w/.-][\\w@%+=:,./-]*") ? word : "'" + word.replace("'", "'\\''") + "'";
+    return ShellCommand.of(words);
   }
 }

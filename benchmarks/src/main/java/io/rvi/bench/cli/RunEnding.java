@@ -37,16 +37,18 @@ record RunEnding(Terminal terminal, RunConfig config) {
       say(hasPassed ? "The installation works." : "The installation check failed.");
     }
     terminal.say("Report: " + bundle.resolve(Rederivation.HTML_PATH));
-    String show = "./rvi show " + bundle;
-    terminal.say("Next: " + (hasPassed ? next().orElse(show) : show));
+    String show = ShellCommand.of(List.of("show", bundle.toString()));
+    terminal.say(next().filter(unused -> hasPassed).orElse("Next, for all figures: " + show));
   }
 
-  /** The run that answers what a preview leaves open. The comment is one to a shell too. */
+  /** The run that answers what a preview leaves open. */
   private Optional<String> next() {
     return Optional.ofNullable(
         switch (config.preset()) {
-          case SMOKE -> "./rvi run --preset brief  # a first answer in about three minutes";
-          case BRIEF -> "./rvi run  # adds fsync, disk losses, p99 latency and throughput";
+          case SMOKE ->
+              "Next, for a first answer: " + ShellCommand.of(List.of("run", "--preset", Preset.BRIEF.label()));
+          case BRIEF ->
+              "Next, for fsync, disk losses, p99 and throughput: " + ShellCommand.of(List.of("run"));
           default -> null;
         });
   }

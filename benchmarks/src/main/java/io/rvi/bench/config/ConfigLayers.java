@@ -1,5 +1,8 @@
 package io.rvi.bench.config;
 
+import io.rvi.bench.internal.engine.Experiments;
+import io.rvi.bench.internal.trial.MemoryBudget;
+import io.rvi.bench.config.internal.OneJvm;
 import io.rvi.bench.config.Origin.Kind;
 import io.rvi.bench.config.internal.DriverFile;
 import io.rvi.bench.config.internal.GivenValues;
@@ -46,8 +49,10 @@ final class ConfigLayers implements HostKeys.Values {
   /** The settings that a run sets once for all backends; {@code flush} is an axis instead. */
   static final List<Setting<?>> COMMON = withoutFlush(CommonSettings.all());
 
-  /** For the ten nodes of the default run. */
-  private static final long ONE_JVM_HEAP_BYTES = 1_000L << 20;
+  /** The nodes that a preview keeps in this JVM: five of each backend, and three for fsync. */
+  private static final int BRIEF_NODES = 10;
+
+  private static final int FIRST_LOOK_NODES = 16;
 
   private static final String KEY_ADVICE = "\"rvi config\" lists the keys";
   private static final Pattern RECORDED_AT_HOME = Pattern.compile("recorded\\s*\\(\\s*~/");
@@ -98,14 +103,7 @@ final class ConfigLayers implements HostKeys.Values {
       }
     }
     Preset preset = value(RunKeys.PRESET);
-    Map<String, String> presets = new TreeMap<>(preset.texts());
-    if (preset == Preset.QUICK && overridden.isEmpty() && isFirstLook(BackendPath.addTo(builtIn))) {
-      presets.putAll(Preset.firstLook());
-    }
-    if (given.containsKey("experiment")) {
-      // A preset saves this time only among its own experiments.
-      presets.remove("slowMatchedWindows");
-    }
+    Map<String, String> presets = presetTexts(preset, overridden.isEmpty(), BackendPath.addTo(builtIn));
     Origin origin = new Origin(Kind.PRESET, preset.label());
     presets.forEach((key, text) -> given.putIfAbsent(key, new Sourced(text, origin)));
     loadWorkload(overridden, problems);
@@ -146,8 +144,37 @@ final class ConfigLayers implements HostKeys.Values {
     }
   }
 
-  /** Any further setting asks a question that needs processes, and so do some backends. */
-  private boolean isFirstLook(Collection<LogBackend> all) {
+  /** A preset's values, without those that do not suit what the user has asked for. */
+  private Map<String, String> presetTexts(
+      Preset preset, boolean isRun, Collection<LogBackend> all) {
+    Map<String, String> texts = new TreeMap<>(preset.texts());
+    if (preset == Preset.QUICK && isRun && isFirstLook() && fitsOneJvm(all, FIRST_LOOK_NODES)) {
+      texts.putAll(Preset.firstLook());
+    }
+    if (preset == Preset.BRIEF && !(isRun && fitsOneJvm(all, BRIEF_NODES))) {
+      // Separate processes need more CPU time for each append, and minutes to warm up.
+      texts.remove(OneJvm.KEY.key());
+      for (Setting<?> key : List.of(RunKeys.RATE_PER_SECOND, RunKeys.WARMUP_MAX)) {
+        texts.put(key.key(), Preset.QUICK.texts().getOrDefault(key.key(), key.defaultText()));
+      }
+    }
+    if (given.containsKey("experiment")) {
+      // A preset saves this time only among its own experiments.
+      texts.remove("slowMatchedWindows");
+    }
+    return texts;
+  }
+
+  private boolean fitsOneJvm(Collection<LogBackend> all, int nodes) {
+    return Runtime.getRuntime().maxMemory() >= nodes * MemoryBudget.EMBEDDED_NODE_BYTES
+        && value(RunKeys.TOPOLOGY) != Topology.HOSTS
+        && all.stream()
+            .filter(one -> value(RunKeys.BACKEND).contains(one.name()))
+            .allMatch(one -> new BackendSupport(one).lacks(Topology.EMBEDDED).isEmpty());
+  }
+
+  /** Any further setting asks a question that needs processes. */
+  private boolean isFirstLook() {
     Set<String> harmless =
         Stream.of(
                 RunKeys.PRESET,
@@ -158,11 +185,7 @@ final class ConfigLayers implements HostKeys.Values {
                 RunKeys.WORK)
             .map(Setting::key)
             .collect(Collectors.toSet());
-    return Runtime.getRuntime().maxMemory() >= ONE_JVM_HEAP_BYTES
-        && harmless.containsAll(given.keySet())
-        && all.stream()
-            .filter(one -> value(RunKeys.BACKEND).contains(one.name()))
-            .allMatch(one -> new BackendSupport(one).lacks(Topology.EMBEDDED).isEmpty());
+    return harmless.containsAll(given.keySet());
   }
 
   /** A reference backend that is not selected must not make a key of another ambiguous. */

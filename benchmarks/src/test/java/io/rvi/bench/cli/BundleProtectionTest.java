@@ -138,6 +138,9 @@ final class BundleProtectionTest {
       SmallRun.of("run", home, "backend=memory", "topology=embedded", key + bundle.resolve("new"))
           .expect(ExitCode.MACHINE, "would change the closed bundle");
     }
+    assertThat(shell.run(ExitCode.MACHINE, "doctor", "-Pwork=" + bundle.resolve("new")))
+        .contains("would change the closed bundle");
+
     assertThat(Bundle.open(bundle).verify()).isEmpty();
     assertThat(bundle.resolve("new")).doesNotExist();
     assertThat(out.resolve("report.html")).doesNotExist();

@@ -69,6 +69,14 @@ final class SecretsTest {
     assertThat(out + shell.errors()).contains("kafka.s").doesNotContain(SECRET);
   }
 
+  @Test
+  void shouldNotQuoteASecretThatFollowsItsKeyAfterASpace() {
+    String out =
+        shell.run(ExitCode.USAGE, "config", "--verbose", "-P", "kafka.ssl.key.password", SECRET);
+
+    assertThat(out + shell.errors()).contains("<hidden>").doesNotContain(SECRET);
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {

@@ -86,6 +86,16 @@ final class RunConfigReaderTest {
   }
 
   @Test
+  void shouldGiveBriefProcessesWhereNodesCannotShareTheJvm() {
+    assertThat(read("preset=brief", "recordBytes=100B").value(OneJvm.KEY)).isTrue();
+
+    RunConfig config = read("preset=brief", "backend=raft,kafka");
+
+    assertThat(config.value(OneJvm.KEY)).isFalse();
+    assertThat(config.load().ratePerSecond()).isEqualTo(150);
+  }
+
+  @Test
   void shouldReadThePresetQuickByDefault() {
     RunConfig config = read();
 

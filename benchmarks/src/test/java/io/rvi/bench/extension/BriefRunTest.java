@@ -82,7 +82,7 @@ final class BriefRunTest {
         .contains("3 steps", "survives 2 crashes on 3 replicas, where memory needs 5")
         .containsPattern("(?m)^ *5 +4 / 2 .*x ")
         .containsPattern("(?m)^ *2 +1 / 0 .*/ stops$")
-        .containsPattern("Published times differ(?s).*Report: .*\\nNext: \\S*rvi run ");
+        .containsPattern("Published times differ(?s).*Report: .*\\nNext, for fsync.* run\\n");
     assertThat(output.lines().filter(line -> !line.contains("running for")))
         .hasSizeLessThanOrEqualTo(25);
   }
@@ -108,6 +108,6 @@ final class BriefRunTest {
                 + " -P backend=forgetful -P forgetful.memory.replication=in-sync -P replicas=2,3");
 
     assertThat(crashes(verified())).hasSize(2).noneMatch(crash -> crash.audit().clean());
-    assertThat(output).containsPattern("Next: \\S*rvi show ");
+    assertThat(output).containsPattern("Next, .* show results/");
   }
 }

@@ -1,5 +1,7 @@
 package io.rvi.bench.config.internal;
 
+import io.rvi.bench.result.BundleException;
+import io.rvi.bench.result.internal.stored.Places;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.ConfigFile;
 import io.rvi.bench.config.Origin;
@@ -80,7 +82,14 @@ public final class ServerSpecs {
         input ->
             notes.accept(
                 Problems.oneLine(Problems.at(input.key(), input.origin()) + "not used" + advice)));
-    json.put(DATA_DIR.key(), UserPaths.expand(json.path(DATA_DIR.key()).asString(), home));
+    String directory = UserPaths.expand(json.path(DATA_DIR.key()).asString(), home);
+    try {
+      Places.requireOutsideClosedBundles(Path.of(directory));
+    } catch (BundleException e) {
+      problems.add(DATA_DIR.key(), origin, String.valueOf(e.getMessage()));
+      problems.throwIfAny();
+    }
+    json.put(DATA_DIR.key(), directory);
     return json.toString();
   }
 

@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.engine;
 
+import io.rvi.bench.lab.internal.secret.Secrets;
 import io.rvi.bench.analysis.internal.CellFilter;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.experiment.Cell;
@@ -105,7 +106,7 @@ public record PlannedRun(
 
   /**
    * JSON for the bundle: a backend setting that names a file keeps only the file's own name, and an
-   * external ZooKeeper loses its address.
+   * external ZooKeeper loses its address. Secrets are hidden.
    */
   public String withoutDirectories(String json) {
     String text =
@@ -120,7 +121,7 @@ public record PlannedRun(
         }
       }
     }
-    return text;
+    return Secrets.inJson(text);
   }
 
   private static String quoted(String value) {

@@ -33,7 +33,7 @@ public record MemoryBudget(List<Host.Kernel> kernels, long ownHeapBytes) {
 
   private static final long SERVICE_BYTES = 300L << 20;
   private static final long BASELINE_NODE_BYTES = 64L << 20;
-  private static final long EMBEDDED_NODE_BYTES = 100L << 20;
+  public static final long EMBEDDED_NODE_BYTES = 100L << 20;
   private static final Logger LOG = LoggerFactory.getLogger(MemoryBudget.class);
 
   /**

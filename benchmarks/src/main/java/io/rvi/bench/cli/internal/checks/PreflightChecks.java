@@ -1,5 +1,6 @@
 package io.rvi.bench.cli.internal.checks;
 
+import io.rvi.bench.result.internal.stored.Places;
 import com.sun.management.OperatingSystemMXBean;
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.rvi.bench.cli.internal.CliException;
@@ -62,6 +63,12 @@ public final class PreflightChecks {
 
   /** Runs the checks that apply to the configured topology. */
   public List<Result> results() {
+    try {
+      // Several checks write probes there.
+      Places.requireOutsideClosedBundles(config.work());
+    } catch (BundleException e) {
+      return List.of(new Result("work", Grade.UNFIT, String.valueOf(e.getMessage())));
+    }
     List<Result> results = new ArrayList<>();
     boolean isOnHosts = config.topology() == Topology.HOSTS;
     MemoryCheck memory = new MemoryCheck(PlanDraft.plan(config));

@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.engine.resume;
 
+import io.rvi.bench.lab.internal.secret.Secrets;
 import io.rvi.bench.config.Assignment;
 import io.rvi.bench.config.Origin;
 import io.rvi.bench.config.RunKeys;
@@ -111,12 +112,16 @@ public record RunIdentity(List<Part> parts, List<String> options) {
     return new RunIdentity(parts, options);
   }
 
-  /** The paths and hosts that a journal does not restore, as {@code key=value}. */
+  /** The paths, hosts and secrets that a journal does not restore, as {@code key=value}. The user has to fill in each secret. */
   public static List<String> hiddenOptions(PlannedRun run) {
     return assignments(run)
-        .filter(given -> isOption(given) && isHidden(given, run))
-        .map(given -> given.key() + "=" + given.text())
+        .filter(given -> isSecret(given) || (isOption(given) && isHidden(given, run)))
+        .map(given -> given.key() + "=" + (isSecret(given) ? Secrets.HIDDEN : given.text()))
         .toList();
+  }
+
+  private static boolean isSecret(Assignment given) {
+    return given.origin().isUsers() && Secrets.isKey(given.key());
   }
 
   /** The bundle's directory takes the place of the key {@code output}. */
@@ -126,7 +131,7 @@ public record RunIdentity(List<Part> parts, List<String> options) {
 
   private static boolean isHidden(Assignment given, PlannedRun run) {
     String json = Json.object().stringNode(given.text()).toString();
-    return RunKeys.isPath(given.key()) || !run.withoutDirectories(json).equals(json);
+    return RunKeys.isPath(given.key()) || Secrets.isKey(given.key()) || !run.withoutDirectories(json).equals(json);
   }
 
   /** The bundle keeps the configuration file, so only the other sources must be given again. */
