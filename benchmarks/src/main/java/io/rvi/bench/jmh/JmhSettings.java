@@ -166,7 +166,7 @@ final class JmhSettings {
     Map<String, String> files =
         Map.of(
             JmhPlan.FILE,
-            RunFiles.write(new JmhPlan(JmhPlan.VERSION, combinations)),
+            RunFiles.write(new JmhPlan(JmhPlan.VERSION, combinations, List.of(), List.of())),
             RunFiles.COMMAND,
             command() + "\n");
     return new PlannedRun(config, plan, List.of(), files, Set.of(), Set.of());

@@ -154,7 +154,7 @@ final class JmhResultsTest {
   private RunVerdict judge(Map<String, List<Double>> secondary) throws IOException {
     Files.writeString(
         Files.createDirectories(bundle.resolve("config")).resolve(JmhPlan.FILE),
-        RunFiles.write(new JmhPlan(JmhPlan.VERSION, List.of(FAILURES))));
+        RunFiles.write(new JmhPlan(JmhPlan.VERSION, List.of(FAILURES), List.of(), List.of())));
     Files.writeString(
         Files.createDirectories(bundle.resolve("raw")).resolve(JmhPlan.FILE),
         "[" + entry(FAILURES, secondary) + "]");

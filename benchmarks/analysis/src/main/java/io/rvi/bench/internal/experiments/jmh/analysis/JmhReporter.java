@@ -78,7 +78,7 @@ final class JmhReporter implements ExperimentReport {
     JmhResults results = JmhResults.of(run);
     return results.planned().isEmpty()
         ? Map.of()
-        : Map.of(ScoresFile.NAME, ScoresFile.json(results.scores()));
+        : Map.of(ScoresFile.NAME, ScoresFile.json(JmhResults.asPrinted(run).scores()));
   }
 
   @Override

@@ -45,16 +45,23 @@ public final class JmhResults {
     }
   }
 
-  /** Empty for a run that JMH did not drive. */
+  /** The results from which figures follow; empty for a run that JMH did not drive. */
   static JmhResults of(RunData run) {
+    JmhPlan asked = JmhPlan.of(run);
     return run.derived(
         JmhResults.class,
         (plan, findings) ->
             new JmhResults(
-                run.read("config/" + JmhPlan.FILE, JmhPlan.class)
-                    .map(JmhPlan::combinations)
-                    .orElse(List.of()),
-                run.read("raw/" + JmhPlan.FILE, JsonNode.class).orElseGet(Json::object)));
+                asked.combinations(), asked.fixesUnits() ? Units.fixed(json(run)) : json(run)));
+  }
+
+  /** The results in the units that JMH printed. */
+  static JmhResults asPrinted(RunData run) {
+    return new JmhResults(JmhPlan.of(run).combinations(), json(run));
+  }
+
+  private static JsonNode json(RunData run) {
+    return run.read("raw/" + JmhPlan.FILE, JsonNode.class).orElseGet(Json::object);
   }
 
   String variant(Combination combination) {
@@ -87,6 +94,11 @@ public final class JmhResults {
 
   List<JmhEntry> entries() {
     return entries;
+  }
+
+  /** One entry for each mode that gave a result. */
+  List<JmhEntry> entriesOf(Combination combination) {
+    return entries.stream().filter(entry -> entry.combination().equals(combination)).toList();
   }
 
   List<Score> scores() {
