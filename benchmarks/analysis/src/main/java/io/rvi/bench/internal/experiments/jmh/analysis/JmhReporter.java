@@ -23,7 +23,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The figures, tables and scores file of a JMH bundle. */
+/** The figures, tables and score files of a JMH bundle. */
 final class JmhReporter implements ExperimentReport {
 
   /** Parameters that a figure's cell, load or other conditions already state. */
@@ -40,10 +40,11 @@ final class JmhReporter implements ExperimentReport {
 
   @Override
   public List<DescribedFigure> headlineFigures(RunData run) {
-    return JmhResults.of(run).scores().stream().map(JmhReporter::describe).toList();
+    List<String> options = JmhPlan.of(run).conditions();
+    return JmhResults.of(run).scores().stream().map(score -> describe(score, options)).toList();
   }
 
-  private static DescribedFigure describe(Score score) {
+  private static DescribedFigure describe(Score score, List<String> options) {
     Combination combination = score.entry().combination();
     String rate = combination.params().get("ratePerSecond");
     Measurement how =
@@ -55,6 +56,8 @@ final class JmhReporter implements ExperimentReport {
             .load(run -> rate == null ? "closed loop" : rate + " operations/s")
             .under("JMH " + combination.name())
             .with(Basis.Trait.OWN_MARKS);
+    // These precede the parameters, because a citation that is too long drops its last conditions.
+    options.forEach(how::under);
     combination.params().entrySet().stream()
         .filter(
             one -> !JmhResults.OF_CELLS.contains(one.getKey()) && !STATED.contains(one.getKey()))
@@ -78,7 +81,11 @@ final class JmhReporter implements ExperimentReport {
     JmhResults results = JmhResults.of(run);
     return results.planned().isEmpty()
         ? Map.of()
-        : Map.of(ScoresFile.NAME, ScoresFile.json(JmhResults.asPrinted(run).scores()));
+        : Map.of(
+            ScoresFile.NAME,
+            ScoresFile.json(JmhResults.asPrinted(run).scores()),
+            VisualizerFile.NAME,
+            VisualizerFile.json(results, JmhPlan.of(run).changedParameters()));
   }
 
   @Override

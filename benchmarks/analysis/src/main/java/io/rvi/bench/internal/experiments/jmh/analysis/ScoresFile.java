@@ -18,6 +18,9 @@ final class ScoresFile {
 
   static final String NAME = "jmh-scores.json";
 
+  /** The parameter that tells apart two modes of one benchmark, which can give the same figure. */
+  static final String MODE = "jmhMode";
+
   /** What JMH writes where it has no interval. */
   private static final String NONE = "NaN";
 
@@ -34,18 +37,21 @@ final class ScoresFile {
     return Json.text(entries);
   }
 
-  private static ObjectNode entry(Score score) {
+  static ObjectNode entry(Score score) {
     ObjectNode entry = (ObjectNode) score.entry().json().deepCopy();
     entry.put("benchmark", name(score));
     // The JMH visualizer takes from the mode whether higher is better.
     entry.put("mode", score.main().kind().isBetterIfHigher() ? "thrpt" : "avgt");
     ObjectNode params = entry.putObject("params");
-    // It also splits its labels at spaces and equals signs.
-    params(score)
-        .forEach((name, value) -> params.put(name, value.replace('=', ':').replace(' ', '_')));
+    params(score).forEach((name, value) -> params.put(name, label(value)));
     metric(score, entry.putObject("primaryMetric"));
     entry.putObject("secondaryMetrics");
     return entry;
+  }
+
+  /** The visualizer splits its labels at spaces and equals signs. */
+  static String label(String value) {
+    return value.replace('=', ':').replace(' ', '_');
   }
 
   /**
@@ -67,8 +73,7 @@ final class ScoresFile {
     params.values().removeIf(String::isEmpty);
     params.put("backend", score.cell().backend());
     params.put("replicas", Integer.toString(score.cell().replicas()));
-    // Two modes of one benchmark can give the same figure.
-    params.put("jmhMode", score.entry().json().path("mode").asString(""));
+    params.put(MODE, score.entry().json().path("mode").asString(""));
     return params;
   }
 
