@@ -2,6 +2,7 @@ package io.rvi.bench.jmh;
 
 import io.rvi.bench.experiment.FloorTrial;
 import io.rvi.bench.internal.trial.BaselineTrials;
+import io.rvi.bench.internal.trial.LostRecordsException;
 import io.rvi.bench.lab.Lab;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -65,6 +66,9 @@ public class AgainstFloor {
       TrialFigures.report("p50.ratio", result.ratio(P50), "x");
       TrialFigures.report("p99.ratio", result.ratio(P99), "x");
       return result;
+    } catch (LostRecordsException e) {
+      ForkFiles.noteLoss(params.cell(false).name());
+      throw e;
     }
   }
 

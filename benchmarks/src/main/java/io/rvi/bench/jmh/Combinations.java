@@ -11,7 +11,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
 import org.openjdk.jmh.runner.Defaults;
@@ -20,6 +22,29 @@ import org.openjdk.jmh.runner.Defaults;
 final class Combinations {
 
   private Combinations() {}
+
+  static List<Combination> of(JmhOptions options, Selection selection) {
+    return selection.entries().stream().flatMap(entry -> of(options, entry).stream()).toList();
+  }
+
+  /** The parameters that have another value than their benchmark declares. */
+  static List<String> changedParameters(JmhOptions options, Selection selection) {
+    Set<String> changed = new TreeSet<>();
+    for (BenchmarkListEntry entry : selection.entries()) {
+      entry
+          .getParams()
+          .orElse(Map.of())
+          .forEach(
+              (name, defaults) -> {
+                Collection<String> values = options.getParameter(name).orElse(List.of(defaults));
+                if (!List.copyOf(values).equals(List.of(defaults))) {
+                  changed.add(name);
+                }
+              });
+    }
+    changed.removeAll(Combination.LOCATIONS);
+    return List.copyOf(changed);
+  }
 
   static List<Combination> of(JmhOptions options, BenchmarkListEntry entry) {
     List<Map<String, String>> all = List.of(Map.of());

@@ -2,12 +2,15 @@ package io.rvi.bench.jmh;
 
 import io.rvi.bench.analysis.internal.RunData;
 import io.rvi.bench.internal.experiments.jmh.analysis.Combination;
+import io.rvi.bench.internal.experiments.jmh.analysis.Losses;
+import io.rvi.bench.internal.trial.LostRecordsException;
 import io.rvi.bench.lab.Lab;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.io.Serializable;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -20,9 +23,9 @@ import org.openjdk.jmh.results.IterationResult;
 import org.openjdk.jmh.results.Result;
 
 /**
- * Tells a fork where the list of SSH hosts, the bundle and the class archive are. These paths
- * differ between equal commands, so they cannot be parameters, by which tools name a series. JMH
- * passes a profiler's options to forks and keeps them out of its results.
+ * Tells a fork where the list of SSH hosts, the bundle, the class archive and the list of losses
+ * are. These paths differ between equal commands, so they cannot be parameters, by which tools name
+ * a series. JMH passes a profiler's options to forks and keeps them out of its results.
  */
 public final class ForkFiles implements InternalProfiler {
   private static final String SEPARATOR = "\n";
@@ -30,38 +33,46 @@ public final class ForkFiles implements InternalProfiler {
   /** Those of the running iteration; static for the same reason as in {@link TrialFigures}. */
   private static volatile Places current = Places.NONE;
 
+  /** The {@link Combination#directory} of the running iteration. */
+  private static volatile String running = "";
+
   private final Places places;
 
   /**
    * Each path is empty if there is no such file. JMH serializes the options that hold this.
    *
    * @param raw the bundle's directory for raw files
+   * @param losses see {@link #noteLoss}
    */
-  record Places(String hosts, String raw, String classes) implements Serializable {
-    static final Places NONE = new Places("", "", "");
+  record Places(String hosts, String raw, String classes, String losses) implements Serializable {
+    static final Places NONE = new Places("", "", "", "");
 
     Places withHosts(String file) {
-      return new Places(file, raw, classes);
+      return new Places(file, raw, classes, losses);
     }
 
     Places withRaw(Path directory) {
-      return new Places(hosts, directory.toString(), classes);
+      return new Places(hosts, directory.toString(), classes, losses);
     }
 
     Places withClasses(Path archive) {
-      return new Places(hosts, raw, archive.toString());
+      return new Places(hosts, raw, archive.toString(), losses);
+    }
+
+    Places withLosses(Path file) {
+      return new Places(hosts, raw, classes, file.toString());
     }
 
     /** The profiler's options. */
     String text() {
-      return String.join(SEPARATOR, hosts, raw, classes);
+      return String.join(SEPARATOR, hosts, raw, classes, losses);
     }
   }
 
   /** Called reflectively by JMH, with {@link Places#text}. */
   public ForkFiles(String options) {
     String[] paths = options.split(SEPARATOR, -1);
-    places = new Places(paths[0], paths[1], paths[2]);
+    places = new Places(paths[0], paths[1], paths[2], paths[3]);
   }
 
   static String hostsFile() {
@@ -97,6 +108,29 @@ public final class ForkFiles implements InternalProfiler {
     }
   }
 
+  /**
+   * Tells the command that a cell lost acknowledged records. JMH drops the results of warm-ups, and
+   * with {@code -foe false} it drops a fork's exception too.
+   */
+  static void noteLoss(String cell) {
+    if (current.losses().isEmpty()) {
+      return;
+    }
+    try {
+      Files.writeString(
+          Path.of(current.losses()), Losses.name(running, cell) + "\n", StandardOpenOption.APPEND);
+    } catch (IOException e) {
+      LostRecordsException lost = new LostRecordsException(cell + " lost acknowledged records");
+      lost.addSuppressed(e);
+      throw lost;
+    }
+  }
+
+  /** The losses that forks have noted in a file. */
+  static Losses losses(Path file) throws IOException {
+    return new Losses(Losses.VERSION, Files.readAllLines(file).stream().distinct().toList());
+  }
+
   @Override
   public String getDescription() {
     return "Locations of the files that forks share";
@@ -109,18 +143,19 @@ public final class ForkFiles implements InternalProfiler {
         benchmark.getParamsKeys().stream()
             .collect(Collectors.toMap(key -> key, benchmark::getParam));
     String own = Combination.directory(benchmark.getBenchmark(), params);
-    publish(places.raw().isEmpty() ? places : places.withRaw(Path.of(places.raw(), own)));
+    publish(places.raw().isEmpty() ? places : places.withRaw(Path.of(places.raw(), own)), own);
   }
 
-  private static void publish(Places places) {
+  private static void publish(Places places, String combination) {
     current = places;
+    running = combination;
   }
 
   @Override
   public Collection<? extends Result<?>> afterIteration(
       BenchmarkParams benchmark, IterationParams iteration, IterationResult result) {
     // With -f 0, this JVM outlives the bundle.
-    publish(Places.NONE);
+    publish(Places.NONE, "");
     return List.of();
   }
 }

@@ -11,11 +11,14 @@ import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.internal.engine.RunInputs;
 import io.rvi.bench.internal.engine.survey.FleetRecord;
 import io.rvi.bench.internal.experiments.jmh.analysis.JmhPlan;
+import io.rvi.bench.internal.experiments.jmh.analysis.Losses;
 import io.rvi.bench.lab.internal.fleet.Fleet;
 import io.rvi.bench.lab.internal.fleet.RemoteHost;
 import io.rvi.bench.load.Calibration;
 import io.rvi.bench.load.Calibrator;
+import io.rvi.bench.report.Conditions;
 import io.rvi.bench.result.BundleWriter;
+import io.rvi.bench.result.Json;
 import io.rvi.bench.result.Section;
 import io.rvi.bench.result.internal.stored.RunFiles;
 import io.rvi.spi.StartException;
@@ -26,11 +29,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.openjdk.jmh.results.RunResult;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The result bundle of one JMH command. Forks add their raw files through {@link ForkFiles}. */
 final class JmhBundle {
@@ -78,15 +84,36 @@ final class JmhBundle {
     return directory().resolve("raw/jmh").toAbsolutePath();
   }
 
-  /** Stores JMH's results and closes the bundle. */
-  RunVerdict close(String json, Consumer<String> notes) throws IOException {
-    writer.add(Section.RAW, JmhPlan.FILE, json);
+  /** Names the forks' JVM in the environment, in place of this one, which measures nothing. */
+  void measureWith(ForkJvm jvm) throws IOException {
+    ObjectNode environment =
+        (ObjectNode) Json.parse(Files.readString(directory().resolve(Conditions.ENV_PATH)));
+    environment
+        .putObject("jvm")
+        .put("name", jvm.name())
+        .put("version", jvm.version())
+        .put("vendor", jvm.vendor());
+    writer.add(Section.ENV, "environment.json", Json.text(environment));
+  }
+
+  /** Stores JMH's results, and returns their file. */
+  Path store(Collection<RunResult> results, Losses losses) throws IOException {
+    if (!losses.cells().isEmpty()) {
+      writer.add(Section.RAW, Losses.FILE, RunFiles.write(losses));
+    }
+    writer.add(Section.RAW, JmhPlan.FILE, JmhSession.json(results));
+    return writer.raw(JmhPlan.FILE);
+  }
+
+  /** Judges the stored results and closes the bundle. */
+  RunVerdict close(Consumer<String> notes) throws IOException {
     RunData run =
         new RunData(
             planned.plan(), new Findings(List.of(), List.of(), List.of(), true), directory());
     String digest = BundleCloser.seal(writer, run);
     RunVerdict verdict = BundleCloser.judge(run, planned.config(), hosts);
     List<String> circumstances = new ArrayList<>(planned.deviations().labels(cell -> true));
+    circumstances.addAll(JmhPlan.of(run).conditions());
     circumstances.addAll(planned.plan().circumstances());
     BundleCloser.close(writer, digest, run, verdict, circumstances);
     BundleCloser.updateIndex(planned.config().output(), notes);
@@ -94,12 +121,12 @@ final class JmhBundle {
   }
 
   /**
-   * Keeps the bundle of a failed command, marked incomplete, if a fork left raw files in it, and
+   * Keeps the bundle of a command that did not end, marked incomplete, if it has raw files, and
    * otherwise removes it. Returns whether it was kept.
    */
   boolean abandon(String reason) throws IOException {
-    if (Files.exists(raw())) {
-      writer.abandon("it failed: " + reason);
+    if (Files.exists(directory().resolve(Section.RAW.directory()))) {
+      writer.abandon(reason);
       return true;
     }
     try (Stream<Path> files = Files.walk(directory())) {

@@ -1,9 +1,10 @@
 package io.rvi.bench.jmh;
 
+import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.ConfigFile;
+import io.rvi.bench.config.internal.UserPaths;
 import io.rvi.bench.internal.input.Problems;
-import io.rvi.bench.internal.trial.LostRecordsException;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -21,12 +22,32 @@ import org.openjdk.jmh.runner.options.CommandLineOptionException;
 
 /** JMH's command line, extended by configuration files and a summary of the results. */
 public final class JmhCommand {
-  /** JMH's exit code for a failed benchmark. */
-  private static final int FAILED = 1;
+  private static final String USAGE =
+      """
+      Usage: rvi jmh [BENCHMARK...] [OPTION...]
+      Run JMH benchmarks, and write a result bundle. "java -jar benchmarks.jar" takes
+      the same arguments and writes no bundle.
 
-  private static final int USAGE = 2;
-  private static final int SAFETY = 4;
-  private static final int MACHINE = 6;
+        BENCHMARK                   Part of a name, or a regular expression (default:
+                                    OpenLoopLatency).
+        -l, -lp                     List the benchmarks, or those and their parameters.
+        -p <name>=<a,b>             Set a parameter, such as backend or replicas.
+        -f <count>                  Measure on this many fresh clusters.
+        -h                          List all of JMH's own options.
+      """;
+
+  private static final String EXAMPLES =
+      """
+
+      Examples:
+        rvi jmh -lp
+        rvi jmh AppendLatency -p backend=isr,raft -p replicas=3 -f 1
+        rvi jmh LatencyByReplicas -p replicas=1,3,5
+        rvi jmh FailuresTolerated -p replicas=1,2,3,5 -f 1
+
+      Exit codes are those of "rvi run": 4 if acknowledged records were lost, 5 if the
+      failures tolerated contradict the protocol, and 7 if a fork failed.
+      """;
 
   private static final String HELP =
       """
@@ -79,11 +100,16 @@ public final class JmhCommand {
   private int dispatch(
       List<String> arguments, Map<String, String> environment, @Nullable String version)
       throws IOException {
+    if (arguments.contains("--help")) {
+      out.print(USAGE + HELP + EXAMPLES);
+      return ExitCode.FINE;
+    }
     if (arguments.stream().anyMatch(argument -> argument.startsWith("-P"))) {
-      return fail(USAGE, "-P: JMH sets parameters with -p, as in -p backend=raft; -lp lists them");
+      return fail(
+          ExitCode.USAGE, "-P: JMH sets parameters with -p, as in -p backend=raft; -lp lists them");
     }
     List<String> forJmh = new ArrayList<>(arguments);
-    Path file = JmhOptions.removeFile(forJmh);
+    Path file = expand(JmhOptions.removeFile(forJmh), environment);
     JmhOptions options;
     try {
       options = new JmhOptions(forJmh);
@@ -92,13 +118,23 @@ public final class JmhCommand {
           String.valueOf(e.getMessage())
               .replaceAll("\\s+", " ")
               .replaceFirst("No enum constant \\S*\\.", "unknown value ");
-      return fail(USAGE, message + "; -h lists the options");
+      return fail(ExitCode.USAGE, message + "; -h lists the options");
     }
     if (options.shouldHelp()) {
       options.showHelp();
       out.print(HELP);
-      return 0;
+      return ExitCode.FINE;
     }
+    return start(options, forJmh, file, environment, version);
+  }
+
+  private int start(
+      JmhOptions options,
+      List<String> forJmh,
+      @Nullable Path file,
+      Map<String, String> environment,
+      @Nullable String version)
+      throws IOException {
     boolean lists =
         options.shouldList() || options.shouldListProfilers() || options.shouldListResultFormats();
     try {
@@ -111,29 +147,35 @@ public final class JmhCommand {
         Selection selection = new Selection(options);
         if (lists) {
           Main.main(forJmh.toArray(String[]::new));
-        } else {
-          execute(options, selection, warnings, file, version);
+          return ExitCode.FINE;
         }
-        return 0;
+        return execute(options, selection, warnings, file, version);
       } catch (ConfigException e) {
         e.problems().forEach(problem -> err.println("error: " + problem));
-        return USAGE;
+        return ExitCode.USAGE;
       }
     } catch (StartException e) {
       return fail(
-          e.kind() == StartException.Kind.CONFIGURATION ? USAGE : MACHINE,
+          e.kind() == StartException.Kind.CONFIGURATION ? ExitCode.USAGE : ExitCode.MACHINE,
           String.valueOf(e.getMessage()));
     } catch (ProfilersFailedException e) {
-      return fail(USAGE, "-prof: " + cause(e) + "; -lprof lists the profilers");
+      return fail(ExitCode.USAGE, "-prof: " + cause(e) + "; -lprof lists the profilers");
     } catch (RunnerException e) {
-      return fail(LostRecordsException.isIn(e) ? SAFETY : FAILED, cause(e));
+      // No benchmark ran: JMH could not take its lock or create its result file.
+      return fail(ExitCode.MACHINE, cause(e));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return fail(FAILED, "interrupted");
+      return fail(ExitCode.INTERRUPTED, "interrupted");
     }
   }
 
-  private void execute(
+  private static @Nullable Path expand(@Nullable Path file, Map<String, String> environment) {
+    return file == null
+        ? null
+        : Path.of(UserPaths.expand(file.toString(), UserPaths.home(environment)));
+  }
+
+  private int execute(
       JmhOptions options,
       Selection selection,
       List<String> ofConfiguration,
@@ -145,16 +187,15 @@ public final class JmhCommand {
     warnings.forEach(warning -> err.println("warning: " + warning));
     if (options.shouldListWithParams()) {
       new Runner(options).listWithParams(options);
-      return;
+      return ExitCode.FINE;
     }
     JmhPaths.check(options, selection, version != null, Path.of(""));
+    ForkJvm jvm = options.getJvm().hasValue() ? ForkJvm.of(options.getJvm().get()) : null;
     Preflight.install(options);
     JmhSession session = new JmhSession(out, err, options, selection, warnings);
-    if (version == null) {
-      session.run();
-    } else {
-      session.runWithBundle(file == null ? null : ConfigFile.read(file), version);
-    }
+    return version == null
+        ? session.run()
+        : session.runWithBundle(file == null ? null : ConfigFile.read(file), jvm, version);
   }
 
   /**

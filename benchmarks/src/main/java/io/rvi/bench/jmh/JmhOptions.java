@@ -22,8 +22,6 @@ import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.openjdk.jmh.annotations.Mode;
-import org.openjdk.jmh.annotations.Threads;
 import org.openjdk.jmh.runner.options.CommandLineOptionException;
 import org.openjdk.jmh.runner.options.CommandLineOptions;
 import org.openjdk.jmh.runner.options.ProfilerConfig;
@@ -197,32 +195,32 @@ final class JmhOptions extends CommandLineOptions {
     places = places.withRaw(directory);
   }
 
-  /** The given options that change what is measured, by their names without the hyphen. */
-  Map<String, String> iterationOptions() {
-    Map<String, Optional<?>> all =
-        Map.of(
-            "f", getForkCount(),
-            "wf", getWarmupForkCount(),
-            "i", getMeasurementIterations(),
-            "wi", getWarmupIterations(),
-            "r", getMeasurementTime(),
-            "w", getWarmupTime(),
-            "bs", getMeasurementBatchSize(),
-            "opi", getOperationsPerInvocation(),
-            "t", getThreads());
-    Map<String, String> given = new TreeMap<>();
-    all.forEach(
-        (name, value) -> {
-          if (value.hasValue()) {
-            given.put(name, value.get().toString().replace(" ", ""));
-          }
-        });
-    given.replace("t", Integer.toString(Threads.MAX), "max");
-    getBenchModes().stream()
-        .map(Mode::shortLabel)
-        .sorted()
-        .forEach(mode -> given.merge("bm", mode, (a, b) -> a + "," + b));
-    return given;
+  /** Makes forks append to a file where they lost acknowledged records. */
+  void noteLossesIn(Path file) {
+    places = places.withLosses(file);
+  }
+
+  /** Whether the benchmarks run in JVMs of their own; with {@code -f 0} they run in this one. */
+  boolean forks() {
+    return getForkCount().orElse(1) > 0;
+  }
+
+  /** Whether options for the forks' JVM were given although there are no forks. */
+  boolean ignoresJvmOptions() {
+    return !forks()
+        && Stream.of(
+                super.getJvm(),
+                super.getJvmArgs(),
+                super.getJvmArgsPrepend(),
+                super.getJvmArgsAppend())
+            .anyMatch(Optional::hasValue);
+  }
+
+  /** The profilers named with {@code -prof}. */
+  List<ProfilerConfig> givenProfilers() {
+    return super.getProfilers().stream()
+        .filter(profiler -> !profiler.getKlass().equals(TrialFigures.class.getName()))
+        .toList();
   }
 
   /** The names given with {@code -p}. */
@@ -251,6 +249,41 @@ final class JmhOptions extends CommandLineOptions {
     }
     List<String> values = configured.get(name);
     return values == null ? super.getParameter(name) : Optional.of(values);
+  }
+
+  /** Without forks, JMH would name this JVM in its results although it never starts it. */
+  @Override
+  public Optional<String> getJvm() {
+    return forks() ? expand(super.getJvm()) : Optional.none();
+  }
+
+  @Override
+  public Optional<Collection<String>> getJvmArgs() {
+    return forks() ? super.getJvmArgs() : Optional.none();
+  }
+
+  @Override
+  public Optional<Collection<String>> getJvmArgsPrepend() {
+    return forks() ? super.getJvmArgsPrepend() : Optional.none();
+  }
+
+  @Override
+  public Optional<Collection<String>> getJvmArgsAppend() {
+    return forks() ? super.getJvmArgsAppend() : Optional.none();
+  }
+
+  @Override
+  public Optional<String> getOutput() {
+    return expand(super.getOutput());
+  }
+
+  @Override
+  public Optional<String> getResult() {
+    return expand(super.getResult());
+  }
+
+  private Optional<String> expand(Optional<String> path) {
+    return path.hasValue() ? Optional.of(UserPaths.expand(path.get(), home)) : path;
   }
 
   @Override

@@ -1,12 +1,19 @@
 package io.rvi.bench.jmh;
 
+import io.rvi.bench.analysis.internal.engine.RunVerdict;
+import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.config.ConfigFile;
 import io.rvi.bench.config.ParitySheet;
 import io.rvi.bench.internal.experiments.jmh.analysis.Combination;
+import io.rvi.bench.internal.experiments.jmh.analysis.JmhAnalysis;
 import io.rvi.bench.internal.experiments.jmh.analysis.JmhResults;
+import io.rvi.bench.internal.experiments.jmh.analysis.Losses;
 import io.rvi.bench.internal.input.Deviation;
+import io.rvi.bench.internal.input.Problems;
+import io.rvi.bench.internal.trial.LostRecordsException;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.internal.fleet.Fleet;
+import io.rvi.bench.report.internal.Figures;
 import io.rvi.bench.result.Json;
 import io.rvi.bench.stats.Mark;
 import io.rvi.spi.StartException;
@@ -19,16 +26,24 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.results.format.ResultFormatFactory;
 import org.openjdk.jmh.results.format.ResultFormatType;
+import org.openjdk.jmh.runner.BenchmarkException;
+import org.openjdk.jmh.runner.Defaults;
 import org.openjdk.jmh.runner.Runner;
 import org.openjdk.jmh.runner.RunnerException;
 import org.openjdk.jmh.runner.options.VerboseMode;
 
-/** Runs JMH with checked options, and prints what it found. */
+/** Runs JMH with checked options, prints what it found, and returns the exit code. */
 final class JmhSession {
+
+  /** How long an interrupted fork may take to stop its nodes. */
+  private static final int FORK_END_MAX_S = 20;
 
   private final PrintStream out;
   private final PrintStream err;
@@ -36,6 +51,9 @@ final class JmhSession {
   private final Selection selection;
   private final List<Combination> combinations;
   private final List<String> warnings;
+
+  /** Null if the command writes none. */
+  private @Nullable JmhBundle bundle;
 
   JmhSession(
       PrintStream out,
@@ -48,26 +66,25 @@ final class JmhSession {
     this.options = options;
     this.selection = selection;
     this.warnings = new ArrayList<>(warnings);
-    this.combinations =
-        selection.entries().stream()
-            .flatMap(entry -> Combinations.of(options, entry).stream())
-            .toList();
+    this.combinations = Combinations.of(options, selection);
   }
 
   /** Plain JMH and a summary. */
-  void run() throws IOException, RunnerException, StartException, InterruptedException {
+  int run() throws IOException, RunnerException, StartException, InterruptedException {
     Preflight.connect(options).close();
-    Collection<RunResult> results = measure();
-    summarize(results);
-    requireResultFile(results);
+    return execute();
   }
 
-  /** The same with a bundle, whose path is the last line printed. */
+  /**
+   * The same with a bundle, whose path is the last line printed.
+   *
+   * @param jvm null if the forks use this JVM
+   */
   @SuppressWarnings("try") // The bundle measures the hosts of the current fleet.
-  void runWithBundle(@Nullable ConfigFile file, String version)
+  int runWithBundle(@Nullable ConfigFile file, @Nullable ForkJvm jvm, String version)
       throws IOException, RunnerException, StartException, InterruptedException {
     JmhPaths.checkSpace(options.output());
-    JmhSettings settings = new JmhSettings(options, combinations);
+    JmhSettings settings = new JmhSettings(options, selection, jvm);
     Deviation.notes(settings.unhonoured()).forEach(this::warn);
     ParitySheet parity = settings.parity();
     if (!parity.differences().isEmpty()) {
@@ -77,28 +94,50 @@ final class JmhSession {
               + "; the results are marked "
               + Mark.DEGRADED_PAIR.label());
     }
-    JmhBundle bundle;
+    JmhBundle opened;
     try (Fleet unused = Preflight.connect(options)) {
-      bundle = new JmhBundle(settings.planned(parity.differences(), work()), parity, file, version);
+      opened = new JmhBundle(settings.planned(parity.differences(), work()), parity, file, version);
     }
-    options.keepRawFilesIn(bundle.raw());
-    Collection<RunResult> results;
-    try {
-      results = measure();
-    } catch (RunnerException | StartException | InterruptedException e) {
-      if (bundle.abandon(JmhCommand.cause(e))) {
-        err.println("The raw files are kept in an incomplete bundle: " + bundle.directory());
+    if (jvm != null) {
+      opened.measureWith(jvm);
+    }
+    options.keepRawFilesIn(opened.raw());
+    bundle = opened;
+    return execute();
+  }
+
+  private int execute() throws IOException, RunnerException, StartException, InterruptedException {
+    Path losses = Files.createTempFile("rvi-jmh-losses", ".txt");
+    // Unlike a finally block, this also runs after the shutdown hooks.
+    losses.toFile().deleteOnExit();
+    options.noteLossesIn(losses);
+    try (FinishedForks forks = new FinishedForks(options);
+        JmhInterruption interruption = new JmhInterruption(() -> interrupted(forks, losses))) {
+      Collection<RunResult> results;
+      try {
+        results = measure(forks);
+      } catch (RunnerException | StartException | InterruptedException | RuntimeException e) {
+        if (!interruption.claim()) {
+          return ExitCode.INTERRUPTED;
+        }
+        Losses lost = ForkFiles.losses(losses);
+        keep(forks.stop(), lost, "it failed: " + JmhCommand.cause(e));
+        if (!(e.getCause() instanceof BenchmarkException)) {
+          throw e;
+        }
+        err.println("error: " + Problems.oneLine(JmhCommand.cause(e)));
+        return LostRecordsException.isIn(e) || !lost.cells().isEmpty()
+            ? ExitCode.SAFETY
+            : ExitCode.RUN_INVALID;
       }
-      throw e;
+      return interruption.claim()
+          ? conclude(results, ForkFiles.losses(losses))
+          : ExitCode.INTERRUPTED;
     }
-    summarize(results);
-    bundle.close(json(results), err::println).lines().forEach(this::say);
-    out.println(bundle.directory());
-    requireResultFile(results);
   }
 
   @SuppressWarnings("try") // Progress is printed until it is closed.
-  private Collection<RunResult> measure()
+  private Collection<RunResult> measure(FinishedForks forks)
       throws RunnerException, StartException, InterruptedException {
     try (JmhProgress unused =
             new JmhProgress(this::say, ExpectedTime.of(options, selection), JmhProgress.PERIOD);
@@ -106,8 +145,104 @@ final class JmhSession {
       if (lab != null) {
         shareClasses(lab);
       }
-      return new Runner(options).run();
+      return new Runner(options, forks).run();
+    } catch (IndexOutOfBoundsException e) {
+      if (options.forks() || options.shouldFailOnError().get()) {
+        throw e;
+      }
+      // With -f 0 and -foe false, JMH 1.37 throws this if an iteration after the first fails.
+      throw new RunnerException(
+          "a benchmark failed",
+          new BenchmarkException(
+              new IllegalStateException("an iteration failed; see JMH's log", e)));
     }
+  }
+
+  private int conclude(Collection<RunResult> results, Losses losses)
+      throws IOException, StartException {
+    summarize(results);
+    RunVerdict verdict;
+    if (bundle == null) {
+      verdict = new RunVerdict();
+      JmhAnalysis.judge(parse(results), losses, verdict);
+    } else {
+      var unused = bundle.store(results, losses);
+      verdict = bundle.close(err::println);
+    }
+    if (verdict.failure().isPresent()) {
+      verdict.lines().forEach(err::println);
+    } else if (bundle != null) {
+      verdict.lines().forEach(this::say);
+    }
+    if (bundle != null) {
+      out.println(bundle.directory());
+    }
+    requireResultFile(results);
+    return ExitCode.of(verdict);
+  }
+
+  /** Runs in a shutdown hook. */
+  private void interrupted(FinishedForks forks, Path losses) {
+    List<RunResult> finished = forks.stop();
+    endFork();
+    err.println();
+    err.println("error: interrupted" + (finished.isEmpty() ? " before a fork had finished" : ""));
+    try {
+      keep(finished, ForkFiles.losses(losses), "it was interrupted");
+    } catch (IOException | RuntimeException e) {
+      err.println("error: could not keep the finished forks: " + e.getMessage());
+    }
+  }
+
+  /** A signal to this process alone would leave the fork running, and writing into the bundle. */
+  private void endFork() {
+    if (options.forks()) {
+      List<ProcessHandle> children = ProcessHandle.current().children().toList();
+      children.forEach(ProcessHandle::destroy);
+      children.forEach(
+          child ->
+              child.onExit().completeOnTimeout(child, FORK_END_MAX_S, TimeUnit.SECONDS).join());
+    }
+  }
+
+  /** Saves what a command measured before it failed or was interrupted, and says where it is. */
+  private void keep(List<RunResult> finished, Losses losses, String reason) throws IOException {
+    List<String> places = new ArrayList<>();
+    if (bundle != null && !(finished.isEmpty() && losses.cells().isEmpty())) {
+      places.add(bundle.store(finished, losses).toString());
+    }
+    boolean isKept = bundle != null && bundle.abandon(reason);
+    if (!finished.isEmpty()) {
+      writeResultFile(finished).ifPresent(places::add);
+      if (places.isEmpty() || !isSilent()) {
+        printSummary(finished);
+        places.add("the summary above");
+      }
+      int count = finished.stream().mapToInt(run -> run.getBenchmarkResults().size()).sum();
+      err.println(
+          "The results of "
+              + Figures.count(count, "finished fork", "finished forks")
+              + " are in "
+              + String.join(" and ", places));
+    }
+    if (bundle != null && isKept) {
+      err.println("The partial bundle is kept and marked incomplete: " + bundle.directory());
+    }
+    losses.cells().forEach(cell -> err.println("error: acknowledged records were lost in " + cell));
+  }
+
+  /** Writes what {@code -rf} or {@code -rff} asks for, as JMH does at the end of a command. */
+  private Optional<String> writeResultFile(List<RunResult> results) {
+    if (!options.getResult().hasValue() && !options.getResultFormat().hasValue()) {
+      return Optional.empty();
+    }
+    ResultFormatType format = options.getResultFormat().orElse(Defaults.RESULT_FORMAT);
+    String file =
+        options
+            .getResult()
+            .orElse(Defaults.RESULT_FILE_PREFIX + "." + format.name().toLowerCase(Locale.ROOT));
+    ResultFormatFactory.getInstance(format, file).writeOut(results);
+    return Optional.of(file);
   }
 
   /** One archive serves all forks, because making it takes as long as a small trial. */
@@ -140,17 +275,24 @@ final class JmhSession {
   }
 
   private void summarize(Collection<RunResult> results) {
-    if (isSilent()) {
-      return;
+    if (!isSilent()) {
+      printSummary(results);
     }
+  }
+
+  private void printSummary(Collection<RunResult> results) {
     SummaryTable.lines(
             results.stream()
                 .filter(run -> run.getParams().getParam(Combination.BACKENDS) == null)
                 .toList())
         .forEach(out::println);
-    new JmhResults(combinations, Json.parse(json(results))).byReplicas().forEach(out::println);
+    parse(results).byReplicas().forEach(out::println);
     // Repeat the warnings, because JMH's output has scrolled them off the screen.
     warnings.forEach(warning -> out.println("warning: " + warning));
+  }
+
+  private JmhResults parse(Collection<RunResult> results) {
+    return new JmhResults(combinations, Json.parse(json(results)));
   }
 
   /** What {@code -rf json} writes. */

@@ -37,20 +37,31 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The settings of a JMH command, in the forms in which a bundle stores those of a run. */
 final class JmhSettings {
 
   private final JmhOptions options;
+  private final GivenOptions given;
+  private final JmhPlan asked;
   private final List<Combination> combinations;
   private final Map<String, List<String>> values = new TreeMap<>();
 
   /** One for each value of the parameter {@code settings} that some cluster can start with. */
   private final List<RunConfig> configs = new ArrayList<>();
 
-  JmhSettings(JmhOptions options, List<Combination> combinations) {
+  /** {@code jvm} is null if the forks use this JVM. */
+  JmhSettings(JmhOptions options, Selection selection, @Nullable ForkJvm jvm) {
     this.options = options;
-    this.combinations = combinations;
+    given = new GivenOptions(options, jvm);
+    combinations = Combinations.of(options, selection);
+    asked =
+        new JmhPlan(
+            JmhPlan.VERSION,
+            combinations,
+            given.cited(),
+            Combinations.changedParameters(options, selection));
     for (Combination one : combinations) {
       one.params().forEach((name, value) -> values.merge(name, List.of(value), JmhSettings::union));
     }
@@ -164,11 +175,7 @@ final class JmhSettings {
             .withExtras(forks)
             .withDifferences(differences);
     Map<String, String> files =
-        Map.of(
-            JmhPlan.FILE,
-            RunFiles.write(new JmhPlan(JmhPlan.VERSION, combinations, List.of(), List.of())),
-            RunFiles.COMMAND,
-            command() + "\n");
+        Map.of(JmhPlan.FILE, RunFiles.write(asked), RunFiles.COMMAND, command() + "\n");
     return new PlannedRun(config, plan, List.of(), files, Set.of(), Set.of());
   }
 
@@ -184,9 +191,7 @@ final class JmhSettings {
         (name, texts) ->
             assignments.add(
                 assignment(name, String.join(", ", texts), options.getParameter(name).hasValue())));
-    options
-        .iterationOptions()
-        .forEach((option, text) -> assignments.add(assignment(option, text, true)));
+    given.compared().forEach((option, text) -> assignments.add(assignment(option, text, true)));
     first.assignments().stream()
         .filter(
             one ->
@@ -232,7 +237,7 @@ final class JmhSettings {
     return config.grid().backends().stream().anyMatch(backend -> key.startsWith(backend + "."));
   }
 
-  /** The command that repeats the run, without paths and hosts. */
+  /** The command that repeats the run, without its directories and hosts. */
   private String command() {
     List<String> words = new ArrayList<>(List.of("./rvi", "jmh"));
     options.getIncludes().forEach(pattern -> words.add(quote(pattern)));
@@ -241,15 +246,13 @@ final class JmhSettings {
     names.removeAll(Set.of(Combination.BACKENDS, Combination.REPLICA_COUNTS));
     names.addAll(Set.of("backend", "replicas"));
     for (String name : names) {
-      Collection<String> given = options.getParameter(name).orElse(List.of());
+      Collection<String> texts = options.getParameter(name).orElse(List.of());
       // JMH would split a value at its commas, so only the file can repeat it.
-      if (!given.isEmpty() && given.stream().noneMatch(text -> text.contains(","))) {
-        words.add("-p " + quote(name + "=" + String.join(",", given)));
+      if (!texts.isEmpty() && texts.stream().noneMatch(text -> text.contains(","))) {
+        words.add("-p " + quote(name + "=" + String.join(",", texts)));
       }
     }
-    options
-        .iterationOptions()
-        .forEach((option, text) -> words.add("-" + option + " " + quote(text)));
+    given.arguments().forEach(argument -> words.add(quote(argument)));
     return String.join(" ", words) + (options.hasFile() ? " -c input.yaml" : "");
   }
 

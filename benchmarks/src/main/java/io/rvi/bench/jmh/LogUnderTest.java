@@ -9,6 +9,7 @@ import io.rvi.bench.experiment.Workload.Layout;
 import io.rvi.bench.experiment.internal.cell.CellSettings;
 import io.rvi.bench.internal.trial.ClusterWarmUp;
 import io.rvi.bench.internal.trial.LoadAudit;
+import io.rvi.bench.internal.trial.LostRecordsException;
 import io.rvi.bench.internal.trial.StepWork;
 import io.rvi.bench.internal.trial.TopicClients;
 import io.rvi.bench.internal.trial.Topics;
@@ -174,6 +175,9 @@ public class LogUnderTest {
       if (audit != null) {
         audit.endTrial();
       }
+    } catch (LostRecordsException e) {
+      ForkFiles.noteLoss(cell().name());
+      throw e;
     } finally {
       if (clients != null) {
         clients.close();

@@ -64,11 +64,15 @@ final class Preflight {
     selection.check(options, preflight.problems);
     preflight.normalize();
     preflight.problems.throwIfAny();
+    OptionChecks.check(options, selection, preflight.problems);
     preflight.checkClusters();
     preflight.checkHostCount();
     preflight.checkOpenLoop();
     preflight.checkWorkload();
     preflight.problems.throwIfAny();
+    if (options.ignoresJvmOptions()) {
+      preflight.warnings.add("-jvm and -jvmArgs have no effect with -f 0, which runs in this JVM");
+    }
     if (options.getJvmArgs().hasValue()
         || options.getJvmArgsAppend().hasValue()
         || options.getJvmArgsPrepend().hasValue()) {
@@ -232,8 +236,7 @@ final class Preflight {
   }
 
   private void checkOpenLoop() {
-    if (selection.entries().stream()
-        .flatMap(entry -> Combinations.of(options, entry).stream())
+    if (Combinations.of(options, selection).stream()
         .anyMatch(one -> operations(one) > KeyChecks.APPENDS_MAX)) {
       impossible(
           "ratePerSecond and seconds exceed "

@@ -2,6 +2,7 @@ package io.rvi.bench.jmh;
 
 import io.rvi.bench.experiment.SaturationTrial;
 import io.rvi.bench.internal.trial.BaselineTrials;
+import io.rvi.bench.internal.trial.LostRecordsException;
 import io.rvi.bench.lab.Lab;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -67,6 +68,9 @@ public class SaturationAgainstFloor {
       TrialFigures.report("rate.ratio", result.ratio(), "x");
       TrialFigures.count("floor.batch", result.batchRecords(), "records");
       return result;
+    } catch (LostRecordsException e) {
+      ForkFiles.noteLoss(params.cell(false).name());
+      throw e;
     }
   }
 

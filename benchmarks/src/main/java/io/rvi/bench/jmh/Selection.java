@@ -7,7 +7,6 @@ import io.rvi.spi.Settings;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +15,6 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
-import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.runner.BenchmarkList;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
 
@@ -90,7 +88,7 @@ final class Selection {
         .toList();
   }
 
-  /** Reports options that the selected benchmarks cannot honour. */
+  /** Reports parameters that the selected benchmarks do not take. */
   void check(JmhOptions options, Problems problems) {
     Set<String> known = parameters(all).keySet();
     for (String name : options.explicitNames()) {
@@ -105,14 +103,6 @@ final class Selection {
         problems.add("-p " + name + ": no benchmark has it" + Settings.suggestion(name, known));
       } else if (!defaults().containsKey(name)) {
         problems.add("-p " + name + ": no selected benchmark has it; -lp lists their parameters");
-      }
-    }
-    int grouped = Arrays.stream(options.getThreadGroups().orElse(new int[0])).sum();
-    boolean threaded = options.getThreads().orElse(1) != 1 || grouped > 1;
-    for (BenchmarkListEntry entry : selected) {
-      if (threaded && entry.getMode() == Mode.SingleShotTime) {
-        problems.add(
-            name(entry) + " is a whole trial and needs exactly one thread; remove -t and -tg");
       }
     }
   }
@@ -147,7 +137,7 @@ final class Selection {
         (some, more) -> Stream.concat(some.stream(), more.stream()).distinct().toList());
   }
 
-  private static String name(BenchmarkListEntry entry) {
+  static String name(BenchmarkListEntry entry) {
     return entry.getUserClassQName().replaceAll(".*\\.", "");
   }
 }

@@ -2,16 +2,20 @@ package io.rvi.bench.jmh;
 
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellFinding;
+import io.rvi.bench.experiment.CrashFinding;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.experiment.LossFinding;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
+import io.rvi.bench.experiment.internal.marks.AuditMarks;
 import io.rvi.bench.internal.engine.Trial;
 import io.rvi.bench.internal.engine.TrialRunner;
 import io.rvi.bench.internal.trial.LoadAudit;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.result.internal.stored.RunFiles;
+import io.rvi.bench.stats.Mark;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -91,7 +95,26 @@ final class TrialRun {
     return Files.createTempDirectory(raw, name + "-");
   }
 
+  private static boolean losesRecords(CellFinding finding) {
+    LoadFinding load = finding.load();
+    LoadFinding.Audit audit = load == null ? null : load.audit();
+    CrashFinding crash = finding.crash();
+    LossFinding loss = finding.loss();
+    return (audit != null
+            && AuditMarks.warnings(audit, "the load").stream()
+                .anyMatch(warning -> warning.mark() == Mark.PROMISE_BROKEN))
+        || (crash != null
+            && crash.allTrials().stream()
+                .map(CrashFinding::audit)
+                .anyMatch(one -> one.lost() > 0 || !one.violations().isEmpty()))
+        || (loss != null && loss.promiseBroken());
+  }
+
   private static void requireSuccess(List<CellFinding> findings) {
+    findings.stream()
+        .filter(TrialRun::losesRecords)
+        .map(CellFinding::cell)
+        .forEach(ForkFiles::noteLoss);
     // A lost record is graver than a later failure of the trial.
     for (CellFinding finding : findings) {
       LoadFinding load = finding.load();

@@ -7,6 +7,7 @@ import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.Json;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -94,6 +95,62 @@ final class JmhBundleTest {
 
     assertThat(run.code()).as(run.err()).isEqualTo(ExitCode.USAGE);
     assertThat(Path.of(output())).isEmptyDirectory();
+  }
+
+  @Test
+  void shouldCompareFiguresInOneUnitWhateverJmhPrinted() throws IOException {
+    Bundle first = bundle(jmh(APPENDS + " -p backend=memory"));
+    Bundle second = bundle(jmh(APPENDS + " -p backend=memory -tu ms"));
+
+    JsonNode printed = Json.parse(second.read("raw/jmh.json")).at("/0/primaryMetric");
+    assertThat(printed.path("scoreUnit").asString()).isEqualTo("ms/op");
+    assertThat(Stream.concat(first.figures().stream(), second.figures().stream()))
+        .filteredOn(figure -> figure.id().experiment().equals("jmh"))
+        .hasSize(6)
+        .allMatch(figure -> figure.unit().equals("us"));
+    String id = BundleText.key(second) + "#jmh/memory-n1-none-1024/AppendLatency.p50";
+    assertThat(Typed.rvi("show", id, "--json", "-o", output()).json().path("value").asDouble())
+        .isCloseTo(printed.at("/scorePercentiles/50.0").asDouble() * 1000, withinPercentage(0.001));
+    assertThat(second.read("config/command.txt")).contains("-tu ms");
+    assertThat(second.has("derived/jmh-visualizer.json")).isTrue();
+    assertThat(succeed("verify")).contains(second.id());
+  }
+
+  @Test
+  void shouldNameTheJvmAndTheOptionsThatMeasured() throws IOException {
+    // A machine may have only one JDK, so this one runs under another vendor's name.
+    String java = ProcessHandle.current().info().command().orElseThrow();
+    Path other =
+        Files.writeString(
+            temp.resolve("java"),
+            """
+            #!/bin/sh
+            case $1 in
+              -XshowSettings*) JAVA "$@" 2>&1 | sed 's/java.vm.vendor = .*/java.vm.vendor = Other/' ;;
+              *) exec JAVA "$@" ;;
+            esac
+            """
+                .replace("JAVA", "'" + java + "'"));
+    assertThat(other.toFile().setExecutable(true)).isTrue();
+    Bundle plain = bundle(jmh(APPENDS + " -p backend=memory"));
+
+    Bundle bundle =
+        bundle(
+            jmh(
+                APPENDS.replace("-f 0", "-f 1")
+                    + " -p backend=memory -prof gc -jvmArgsAppend -Xss2m -jvm "
+                    + other));
+
+    assertThat(Json.parse(bundle.read("env/environment.json")).at("/jvm/vendor").asString())
+        .isEqualTo("Other");
+    assertThat(bundle.read("config/command.txt"))
+        .contains(other.toString(), "-prof gc", "-jvmArgsAppend -Xss2m");
+    String key = BundleText.key(bundle);
+    for (String id : List.of(key, key + "#jmh/memory-n1-none-1024/AppendLatency.p50")) {
+      assertThat(succeed("cite", id)).contains("by Other", "-prof gc", "-jvmArgsAppend -Xss2m");
+    }
+    assertThat(succeed("compare", plain.id(), bundle.id(), "--all"))
+        .contains("jmh.jvm: none against Java", "jmh.prof: none against gc", "against -Xss2m");
   }
 
   private static List<String> series(Bundle bundle) throws IOException {

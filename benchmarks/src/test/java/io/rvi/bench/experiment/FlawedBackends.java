@@ -184,6 +184,22 @@ public final class FlawedBackends {
     }
   }
 
+  /**
+   * Declares an in-sync set, and so tolerates fewer crashes than declared if it uses majorities.
+   */
+  public static final class ClaimsInSync extends Flawed {
+    public static final String NAME = "claims-in-sync";
+
+    public ClaimsInSync() {
+      super(NAME, Flaw.NONE);
+    }
+
+    @Override
+    public ReplicationProtocol protocol(Settings settings) {
+      return ReplicationProtocol.IN_SYNC_SET;
+    }
+  }
+
   private static final class EmptyLog implements OfflineLog {
     @Override
     public long highWatermark() {

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** How a file, variables and JMH's own options combine. */
 final class JmhOptionsTest {
@@ -172,6 +173,69 @@ final class JmhOptionsTest {
     options("", Map.of(), "AppendLatency -t 2 -jvmArgs -Xmx2g");
 
     assertThat(warnings).singleElement().asString().contains("-jvmArgs reaches only the client");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          AppendThroughput -bm sample                              | takes to queue
+          AppendThroughput -bm avgt                                | takes to queue
+          AppendThroughput -bm all -foe false                      | takes to queue
+          AppendThroughput -bm ss -p depth=1                       | takes to queue
+          AppendThroughput -bm sample -p depth=1,2                 | takes to queue
+          AppendThroughput -bm sample -p depth=1 -p partitions=2   | takes to queue
+          AppendThroughput -bm sample -p depth=1 -t 2              | takes to queue
+          AppendThroughput -opi 100                                | would count 100 for every 1
+          ReadLatency -bs 10                                       | would count 1 for every 10
+          AppendLatency -bs 10 -opi 10                             | percentiles of batches
+          FailuresTolerated -bm avgt                               | remove -bm
+          OpenLoopLatency -bs 2                                    | replace -bs
+          Failover -tg 2                                           | exactly one thread
+          FailuresTolerated -f 0 -foe false                        | wrong parameters
+          AppendLatency -wm BULK_INDI -foe false                   | wrong parameters
+          AppendLatency -prof gc -prof gc                          | given twice
+          """)
+  void shouldRefuseAnOptionThatFalsifiesAFigure(String line, String cause) {
+    assertThatThrownBy(() -> options("", Map.of(), line))
+        .isInstanceOf(ConfigException.class)
+        .hasMessageContaining(cause);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "AppendLatency Read -bm all -tu ms -t 2",
+        "AppendLatency -bm ss -bs 100 -opi 100",
+        "AppendThroughput -bm thrpt -bs 1 -opi 1 -wbs 5 -si false",
+        "AppendThroughput -bm sample,avgt -p depth=1",
+        "AppendLatency -p backend=isr -f 0 -foe false",
+        "FailuresTolerated -bm ss -opi 5 -wi 1 -wf 1 -wm BULK -gc true -f 0"
+      })
+  void shouldAcceptAnOptionThatKeepsFiguresTrue(String line) throws Exception {
+    options("", Map.of(), line);
+
+    assertThat(warnings).isEmpty();
+  }
+
+  @Test
+  void shouldNameNoOtherJvmIfNothingIsForked() throws Exception {
+    JmhOptions options = options("", Map.of(), "AppendLatency -f 0 -jvm other -jvmArgs -Xint");
+
+    assertThat(warnings).singleElement().asString().contains("no effect with -f 0");
+    assertThat(options.getJvm().hasValue()).isFalse();
+    assertThat(new GivenOptions(options, null).cited()).containsExactly("-f 0");
+  }
+
+  @Test
+  void shouldExpandTheHomeDirectoryInPaths() throws Exception {
+    JmhOptions options =
+        options("", Map.of("HOME", "/home/user"), "-jvm ~/jdk/bin/java -o ~/log -rff ~/out.json");
+
+    assertThat(options.getJvm().get()).isEqualTo("/home/user/jdk/bin/java");
+    assertThat(options.outputFiles())
+        .containsExactly(Path.of("/home/user/log"), Path.of("/home/user/out.json"));
   }
 
   @Test

@@ -162,7 +162,8 @@ final class JmhSetupTest {
     assertThat(options.configure(file, Map.of(), true)).hasSize(2);
     var unused = Preflight.prepare(options, new Selection(options));
 
-    PlannedRun run = new JmhSettings(options, combinations(options)).planned(List.of(), temp);
+    PlannedRun run =
+        new JmhSettings(options, new Selection(options), null).planned(List.of(), temp);
 
     assertThat(run.deviations().settings())
         .map(one -> one.key() + " " + one.kind())
@@ -176,12 +177,11 @@ final class JmhSetupTest {
 
   private static List<String> differences(String line) throws Exception {
     JmhOptions options = options("AppendLatency " + line);
-    return new JmhSettings(options, combinations(options)).parity().differences();
+    return new JmhSettings(options, new Selection(options), null).parity().differences();
   }
 
   private static List<Combination> combinations(JmhOptions options) throws IOException {
-    return new Selection(options)
-        .entries().stream().flatMap(entry -> Combinations.of(options, entry).stream()).toList();
+    return Combinations.of(options, new Selection(options));
   }
 
   private static JmhOptions options(String line) throws Exception {

@@ -1,6 +1,7 @@
 package io.rvi.bench.internal.experiments.jmh.analysis;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.within;
 
 import io.rvi.api.Flush;
@@ -45,6 +46,8 @@ final class JmhResultsTest {
           3);
   private static final Combination FAILURES =
       new Combination("io.rvi.FailuresTolerated.trial", Map.of("backend", "isr"), List.of(ISR), 2);
+  private static final Combination APPENDS =
+      new Combination("io.rvi.AppendLatency.append", Map.of("backend", "isr"), List.of(ISR), 1);
 
   @TempDir private Path bundle;
 
@@ -147,25 +150,128 @@ final class JmhResultsTest {
         .isEqualTo(Stream.ofNullable(severity).toList());
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "avgt, ms/op, 0.612, 612, us",
+    "avgt, ns/op, 612000, 612, us",
+    "ss, min/op, 0.001, 60000, us",
+    "thrpt, ops/ms, 24, 24000, ops/s",
+    "thrpt, ops/hr, 7200, 2, ops/s"
+  })
+  void shouldGiveFiguresFixedUnitsAndLeaveTheScoresFileAsPrinted(
+      String mode, String printed, double value, double fixed, String unit) throws IOException {
+    ObjectNode entry = timed(mode, printed, value);
+    RunData run = store(plan(APPENDS), entry);
+
+    assertThat(JmhResults.of(run).scores())
+        .map(score -> tuple(score.figure().value(), score.figure().unit()))
+        .containsExactly(tuple(fixed, unit));
+    assertThat(
+            Json.parse(new JmhReporter().files(run).getOrDefault(ScoresFile.NAME, ""))
+                .at("/0/primaryMetric/score")
+                .asDouble())
+        .isEqualTo(value);
+  }
+
+  @Test
+  void shouldConvertSamplesButNotTheirCounts() throws IOException {
+    ObjectNode entry = timed("sample", "ms/op", 2);
+    ObjectNode primary = (ObjectNode) entry.path("primaryMetric");
+    primary.remove("rawData");
+    primary.set("rawDataHistogram", Json.parse("[[[[1.0, 3], [5.0, 1]]]]"));
+    primary.putObject("scorePercentiles").put("50.0", 1.0).put("99.0", 5.0);
+
+    assertThat(JmhResults.of(store(plan(APPENDS), entry)).scores())
+        .map(score -> score.figure().value())
+        .containsExactly(1000.0, 5000.0, 2000.0);
+  }
+
+  @Test
+  void shouldKeepTheUnitsOfABundleWhosePlanHasVersionOne() throws IOException {
+    ObjectNode old = (ObjectNode) Json.parse(plan(APPENDS));
+    old.put("version", 1).remove(List.of("conditions", "changedParameters"));
+
+    RunData run = store(old.toString(), timed("avgt", "ms/op", 0.612));
+
+    assertThat(JmhResults.of(run).scores())
+        .map(score -> tuple(score.figure().value(), score.figure().unit()))
+        .containsExactly(tuple(0.612, "ms"));
+  }
+
+  @Test
+  void shouldGiveTheVisualizerLargeNumbersAndShortLabels() {
+    JmhResults results =
+        results(
+            PAIRED,
+            Map.of(
+                "raft.n3.p99", List.of(1.86, 1.86, 1.86), "raft.n3.p50.against-isr", List.of(1.4)));
+
+    JsonNode entries = Json.parse(VisualizerFile.json(results, List.of("settings", "backends")));
+
+    assertThat(entries.findValuesAsString("scoreUnit")).containsExactly("us", "%");
+    assertThat(entries.findValuesAsString("score")).containsExactly("1860.0", "140.0");
+    assertThat(entries.at("/0/primaryMetric/rawData").toString())
+        .isEqualTo("[[1860.0],[1860.0],[1860.0]]");
+    assertThat(entries.at("/0/params").toString())
+        .isEqualTo("{\"replicas\":\"3\",\"backend\":\"raft\",\"settings\":\"linger:1ms\"}");
+  }
+
+  @Test
+  void shouldCountAForkThatLacksAnIterationAsFailed() {
+    ObjectNode entry = timed("avgt", "us/op", 5).put("measurementIterations", 2);
+    RunVerdict verdict = new RunVerdict();
+
+    JmhAnalysis.judge(
+        new JmhResults(List.of(APPENDS), Json.object().arrayNode().add(entry)),
+        Losses.NONE,
+        verdict);
+
+    assertThat(verdict.failure()).contains(Severity.INVALID);
+  }
+
+  @Test
+  void shouldBlameANotedLossOnItsCellAlone() {
+    JmhResults results = results(PAIRED, Map.of("warmup", List.of(1.0, 1.0, 1.0)));
+    String directory = Combination.directory(PAIRED.benchmark(), PAIRED.params());
+    List<String> cells = List.of(Losses.name(directory, ISR.name()), Losses.name("Other-1", "any"));
+    RunVerdict verdict = new RunVerdict();
+
+    JmhAnalysis.judge(results, new Losses(Losses.VERSION, cells), verdict);
+
+    assertThat(verdict.problems())
+        .map(problem -> tuple(problem.severity(), problem.scope().cell()))
+        .containsExactly(tuple(Severity.UNSAFE, ISR.name()), tuple(Severity.UNSAFE, ""));
+  }
+
+  /** The result of one fork of {@link #APPENDS}, which JMH itself timed. */
+  private static ObjectNode timed(String mode, String unit, double value) {
+    ObjectNode entry = entry(APPENDS, Map.of("warmup", List.of(1.0))).put("mode", mode);
+    metric(entry.putObject("primaryMetric"), unit, List.of(value));
+    return entry;
+  }
+
   private RunVerdict judge(List<Double> lost) throws IOException {
     return judge(Map.of("lost", lost));
   }
 
   private RunVerdict judge(Map<String, List<Double>> secondary) throws IOException {
+    RunVerdict verdict = new RunVerdict();
+    new JmhAnalysis().judge(store(plan(FAILURES), entry(FAILURES, secondary)), verdict);
+    return verdict;
+  }
+
+  private static String plan(Combination combination) {
+    return RunFiles.write(new JmhPlan(JmhPlan.VERSION, List.of(combination), List.of(), List.of()));
+  }
+
+  private RunData store(String asked, ObjectNode entry) throws IOException {
     Files.writeString(
-        Files.createDirectories(bundle.resolve("config")).resolve(JmhPlan.FILE),
-        RunFiles.write(new JmhPlan(JmhPlan.VERSION, List.of(FAILURES), List.of(), List.of())));
+        Files.createDirectories(bundle.resolve("config")).resolve(JmhPlan.FILE), asked);
     Files.writeString(
-        Files.createDirectories(bundle.resolve("raw")).resolve(JmhPlan.FILE),
-        "[" + entry(FAILURES, secondary) + "]");
+        Files.createDirectories(bundle.resolve("raw")).resolve(JmhPlan.FILE), "[" + entry + "]");
     Shape shape = new Shape(1, Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ZERO, 0);
     Plan plan = Plan.of("jmh", 1, 1, shape, List.of(), null);
-    RunVerdict verdict = new RunVerdict();
-    new JmhAnalysis()
-        .judge(
-            new RunData(plan, new Findings(List.of(), List.of(), List.of(), true), bundle),
-            verdict);
-    return verdict;
+    return new RunData(plan, new Findings(List.of(), List.of(), List.of(), true), bundle);
   }
 
   private static List<String> table(Combination combination, Map<String, List<Double>> secondary) {

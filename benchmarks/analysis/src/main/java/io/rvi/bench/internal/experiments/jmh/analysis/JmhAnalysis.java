@@ -14,8 +14,10 @@ import io.rvi.bench.report.internal.Figures;
 import io.rvi.bench.result.internal.meaning.Problem;
 import io.rvi.bench.result.internal.meaning.Severity;
 import io.rvi.bench.stats.Mark;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Judges the scores of JMH benchmarks. */
 public final class JmhAnalysis implements ExperimentAnalysis {
@@ -29,20 +31,38 @@ public final class JmhAnalysis implements ExperimentAnalysis {
 
   @Override
   public void judge(RunData run, RunVerdict verdict) {
-    JmhResults results = JmhResults.of(run);
+    judge(
+        JmhResults.of(run),
+        run.read("raw/" + Losses.FILE, Losses.class).orElse(Losses.NONE),
+        verdict);
+  }
+
+  /** Adds the problems of a command's results to a verdict, whether or not it has a bundle. */
+  public static void judge(JmhResults results, Losses losses, RunVerdict verdict) {
+    Set<String> unplanned = new HashSet<>(losses.cells());
     for (Combination one : results.planned()) {
-      List<JmhEntry> entries =
-          results.entries().stream().filter(entry -> entry.combination().equals(one)).toList();
-      int failed = one.forks() - entries.stream().mapToInt(JmhEntry::forks).min().orElse(0);
+      List<JmhEntry> entries = results.entriesOf(one);
+      int failed = one.forks() - entries.stream().mapToInt(JmhEntry::completeForks).min().orElse(0);
       for (Cell cell : one.cells()) {
-        of(verdict, cell, one.name() + results.variant(one))
-            .addIf(
-                failed > 0,
-                Severity.INVALID,
-                new Warning(
-                    Mark.FAILED, failed + " of " + Figures.count(one.forks(), "fork", "forks")));
+        CellVerdict judged = of(verdict, cell, one.name() + results.variant(one));
+        judged.addIf(
+            failed > 0,
+            Severity.INVALID,
+            new Warning(
+                Mark.FAILED, failed + " of " + Figures.count(one.forks(), "fork", "forks")));
+        String name =
+            Losses.name(Combination.directory(one.benchmark(), one.params()), cell.name());
+        unplanned.remove(name);
+        // A loss that the disk-loss trial reported has its own, more exact mark.
+        judged.addIf(
+            losses.cells().contains(name)
+                && entries.stream().noneMatch(entry -> entry.isSet(Labels.UNEXPLAINED_LOSS)),
+            Severity.UNSAFE,
+            new Warning(Mark.PROMISE_BROKEN));
       }
     }
+    verdict.addIf(
+        !unplanned.isEmpty(), Severity.UNSAFE, "a warm-up benchmark lost acknowledged records");
     results.entries().forEach(entry -> judge(entry, verdict));
     results.scores().forEach(score -> judge(score, verdict));
   }

@@ -38,6 +38,18 @@ record JmhEntry(Combination combination, JsonNode json, String variant) {
     return Math.max(primary.path("rawData").size(), primary.path("rawDataHistogram").size());
   }
 
+  /** With {@code -foe false}, JMH keeps the earlier iterations of a fork that failed. */
+  int completeForks() {
+    JsonNode primary = json.path("primaryMetric");
+    int iterations = json.path("measurementIterations").asInt(0);
+    return (int)
+        Stream.concat(
+                primary.path("rawData").valueStream(),
+                primary.path("rawDataHistogram").valueStream())
+            .filter(fork -> fork.size() >= iterations)
+            .count();
+  }
+
   boolean isUndecided() {
     return isSet("undecided");
   }

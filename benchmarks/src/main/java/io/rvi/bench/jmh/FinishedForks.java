@@ -1,0 +1,152 @@
+package io.rvi.bench.jmh;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.Charset;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CancellationException;
+import org.openjdk.jmh.infra.BenchmarkParams;
+import org.openjdk.jmh.infra.IterationParams;
+import org.openjdk.jmh.results.BenchmarkResult;
+import org.openjdk.jmh.results.IterationResult;
+import org.openjdk.jmh.results.RunResult;
+import org.openjdk.jmh.runner.Defaults;
+import org.openjdk.jmh.runner.IterationType;
+import org.openjdk.jmh.runner.format.OutputFormat;
+import org.openjdk.jmh.runner.format.OutputFormatFactory;
+import org.openjdk.jmh.util.UnCloseablePrintStream;
+import org.openjdk.jmh.util.Utils;
+
+/**
+ * Passes on JMH's output, and collects from it the results of the forks that have finished. JMH
+ * itself returns results only if the whole command ends well.
+ */
+final class FinishedForks implements OutputFormat, AutoCloseable {
+  private final Thread runner = Thread.currentThread();
+  private final PrintStream stream;
+  private final OutputFormat format;
+  private final Map<BenchmarkParams, List<BenchmarkResult>> finished = new TreeMap<>();
+  private final List<IterationResult> iterations = new ArrayList<>();
+
+  /** The forks of the running benchmark that have begun, including warm-up forks. */
+  private int begun;
+
+  private volatile boolean isStopped;
+
+  /** Opens the log that JMH would open. Call it from the thread that will run JMH. */
+  FinishedForks(JmhOptions options) throws IOException {
+    stream =
+        options.getOutput().hasValue()
+            ? new PrintStream(options.getOutput().get(), Charset.defaultCharset())
+            : new UnCloseablePrintStream(System.out, Utils.guessConsoleEncoding());
+    format =
+        OutputFormatFactory.createFormatInstance(
+            stream, options.verbosity().orElse(Defaults.VERBOSITY));
+  }
+
+  /** Returns the results so far. From now on, JMH's results are ignored and it starts no fork. */
+  synchronized List<RunResult> stop() {
+    isStopped = true;
+    format.flush();
+    return finished.entrySet().stream()
+        .map(one -> new RunResult(one.getKey(), List.copyOf(one.getValue())))
+        .toList();
+  }
+
+  @Override
+  public synchronized void startBenchmark(BenchmarkParams benchmark) {
+    begun = 0;
+    format.startBenchmark(benchmark);
+  }
+
+  @Override
+  public synchronized void iteration(BenchmarkParams benchmark, IterationParams kind, int number) {
+    // A benchmark that only warms up the fork, as with -wmb, has no measurement iterations.
+    if (number == 1
+        && benchmark.getMeasurement().getCount() > 0
+        && (kind.getType() == IterationType.WARMUP || benchmark.getWarmup().getCount() == 0)) {
+      begun++;
+      iterations.clear();
+    }
+    format.iteration(benchmark, kind, number);
+  }
+
+  /** A fork's last iteration includes its teardown, and therefore the check of its records. */
+  @Override
+  public synchronized void iterationResult(
+      BenchmarkParams benchmark, IterationParams kind, int number, IterationResult result) {
+    if (isStopped) {
+      return;
+    }
+    boolean isWarmUpFork = benchmark.getForks() > 0 && begun <= benchmark.getWarmupForks();
+    if (kind.getType() == IterationType.MEASUREMENT && !isWarmUpFork) {
+      iterations.add(result);
+      if (number == kind.getCount()) {
+        finished
+            .computeIfAbsent(benchmark, key -> new ArrayList<>())
+            .add(new BenchmarkResult(benchmark, List.copyOf(iterations)));
+      }
+    }
+    format.iterationResult(benchmark, kind, number, result);
+  }
+
+  /** JMH prints a line before each fork, and offers no other way to keep it from starting one. */
+  @Override
+  public void println(String line) {
+    if (!isStopped) {
+      format.println(line);
+    } else if (Thread.currentThread().equals(runner)) {
+      throw new CancellationException("the command was interrupted");
+    }
+  }
+
+  @Override
+  public void endBenchmark(BenchmarkResult result) {
+    format.endBenchmark(result);
+  }
+
+  @Override
+  public void startRun() {
+    format.startRun();
+  }
+
+  @Override
+  public void endRun(Collection<RunResult> results) {
+    format.endRun(results);
+  }
+
+  @Override
+  public void print(String text) {
+    format.print(text);
+  }
+
+  @Override
+  public void verbosePrintln(String line) {
+    format.verbosePrintln(line);
+  }
+
+  @Override
+  public void write(int b) {
+    format.write(b);
+  }
+
+  @Override
+  public void write(byte[] bytes) throws IOException {
+    format.write(bytes);
+  }
+
+  @Override
+  public void flush() {
+    format.flush();
+  }
+
+  @Override
+  public void close() {
+    format.flush();
+    stream.close();
+  }
+}

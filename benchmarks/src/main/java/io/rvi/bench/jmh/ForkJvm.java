@@ -1,0 +1,82 @@
+package io.rvi.bench.jmh;
+
+import io.rvi.bench.config.ConfigException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** The JVM that {@code -jvm} names. It runs the forks, and the nodes that they start here. */
+record ForkJvm(String name, String version, String vendor) {
+  private static final int RELEASE_MIN = 17;
+  private static final int ANSWER_MAX_S = 60;
+
+  /** Asks the program what it is. Throws a {@link ConfigException} if it cannot run the forks. */
+  static ForkJvm of(String program) throws InterruptedException {
+    List<String> lines = ask(program);
+    String release = property(lines, "java.specification.version");
+    if (release.isEmpty()) {
+      throw refusal(
+          program,
+          "did not answer as Java does: " + lines.stream().findFirst().orElse("no output"));
+    }
+    if (!release.matches("\\d{1,9}") || Integer.parseInt(release) < RELEASE_MIN) {
+      throw refusal(program, "is Java " + release);
+    }
+    return new ForkJvm(
+        property(lines, "java.vm.name"),
+        property(lines, "java.vm.version"),
+        property(lines, "java.vm.vendor"));
+  }
+
+  /** For a citation, in which a path would say nothing. */
+  String inWords() {
+    return "Java " + version + " by " + vendor;
+  }
+
+  private static List<String> ask(String program) throws InterruptedException {
+    try {
+      Path answer = Files.createTempFile("rvi-jvm", ".txt");
+      try {
+        Process process =
+            new ProcessBuilder(program, "-XshowSettings:properties", "-version")
+                .redirectErrorStream(true)
+                .redirectOutput(answer.toFile())
+                .start();
+        process.getOutputStream().close();
+        if (!process.waitFor(ANSWER_MAX_S, TimeUnit.SECONDS)) {
+          process.destroyForcibly();
+          throw refusal(program, "did not answer within " + ANSWER_MAX_S + " s");
+        }
+        return new String(Files.readAllBytes(answer), StandardCharsets.UTF_8).lines().toList();
+      } finally {
+        Files.delete(answer);
+      }
+    } catch (IOException e) {
+      throw refusal(program, "cannot be started: " + e.getMessage());
+    }
+  }
+
+  private static String property(List<String> lines, String key) {
+    String start = key + " = ";
+    return lines.stream()
+        .map(String::strip)
+        .filter(line -> line.startsWith(start))
+        .map(line -> line.substring(start.length()))
+        .findFirst()
+        .orElse("");
+  }
+
+  private static ConfigException refusal(String program, String why) {
+    return new ConfigException(
+        "-jvm "
+            + program
+            + " "
+            + why
+            + "; name the bin/java of a JDK "
+            + RELEASE_MIN
+            + " or later");
+  }
+}

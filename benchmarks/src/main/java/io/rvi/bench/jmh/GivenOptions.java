@@ -1,0 +1,168 @@
+package io.rvi.bench.jmh;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.openjdk.jmh.annotations.Mode;
+import org.openjdk.jmh.annotations.Threads;
+import org.openjdk.jmh.runner.options.ProfilerConfig;
+import org.openjdk.jmh.runner.options.TimeValue;
+import org.openjdk.jmh.util.Optional;
+
+/**
+ * The JMH options that a bundle records. It leaves out only those that select benchmarks, set
+ * parameters or direct output; {@link JmhSettings} records the first two kinds.
+ */
+final class GivenOptions {
+
+  /** A system property whose value must not be published with a bundle's citations. */
+  private static final Pattern SECRET =
+      Pattern.compile("(?is)^(-D[^=]*(?:password|secret|token|credential|jaas)[^=]*=).*");
+
+  /** Where an option is named. Each level includes those before it. */
+  private enum Reach {
+    /** It changes no figure, but belongs in the command that repeats the run. */
+    REPEATED,
+    /** It sets the amount of measurement, so {@code compare} shows a difference. */
+    COMPARED,
+    /** It changes what is measured, so citations name it. */
+    CITED
+  }
+
+  /**
+   * An option, named without its hyphen.
+   *
+   * @param typed its value on the command line
+   * @param shown its value for a reader
+   */
+  private record Option(String name, String typed, String shown, Reach reach) {}
+
+  private final List<Option> given = new ArrayList<>();
+  private final String home;
+
+  /** {@code jvm} is null if the forks use this JVM. */
+  GivenOptions(JmhOptions options, @Nullable ForkJvm jvm) {
+    home = options.home();
+    if (jvm != null) {
+      given.add(new Option("jvm", withoutHome(options.getJvm().get()), jvm.inWords(), Reach.CITED));
+    }
+    addLoad(options);
+    addSurroundings(options);
+    int forks = options.getForkCount().orElse(1);
+    add("f", options.getForkCount(), forks == 0 ? Reach.CITED : Reach.COMPARED);
+    add("wf", options.getWarmupForkCount(), Reach.COMPARED);
+    add("i", options.getMeasurementIterations(), Reach.COMPARED);
+    add("wi", options.getWarmupIterations(), Reach.COMPARED);
+    add("r", options.getMeasurementTime(), GivenOptions::time, Reach.COMPARED);
+    add("w", options.getWarmupTime(), GivenOptions::time, Reach.COMPARED);
+    add("wbs", options.getWarmupBatchSize(), Reach.COMPARED);
+    add("to", options.getTimeout(), GivenOptions::time, Reach.REPEATED);
+    add("tu", options.getTimeUnit(), GivenOptions::unit, Reach.REPEATED);
+    if (!options.shouldFailOnError().get()) {
+      add("foe", "false", Reach.REPEATED);
+    }
+  }
+
+  private void addLoad(JmhOptions options) {
+    add("bm", commas(options.getBenchModes().stream().map(Mode::shortLabel).sorted()), Reach.CITED);
+    add("t", options.getThreads(), n -> n == Threads.MAX ? "max" : n.toString(), Reach.CITED);
+    add("tg", options.getThreadGroups(), all -> commas(Arrays.stream(all).boxed()), Reach.CITED);
+    add("si", options.shouldSyncIterations(), Reach.CITED);
+    add("bs", options.getMeasurementBatchSize(), Reach.CITED);
+    add("opi", options.getOperationsPerInvocation(), Reach.CITED);
+  }
+
+  private void addSurroundings(JmhOptions options) {
+    for (ProfilerConfig profiler : options.givenProfilers()) {
+      String settings = profiler.getOpts().isEmpty() ? "" : ":" + profiler.getOpts();
+      add("prof", profiler.getKlass() + settings, Reach.CITED);
+    }
+    add("jvmArgsPrepend", options.getJvmArgsPrepend(), GivenOptions::flags, Reach.CITED);
+    add("jvmArgs", options.getJvmArgs(), GivenOptions::flags, Reach.CITED);
+    add("jvmArgsAppend", options.getJvmArgsAppend(), GivenOptions::flags, Reach.CITED);
+    add("gc", options.shouldDoGC(), Reach.CITED);
+    add("wm", options.getWarmupMode(), Reach.CITED);
+    add("wmb", commas(options.getWarmupIncludes().stream()), Reach.CITED);
+  }
+
+  private void add(String name, Optional<?> value, Reach reach) {
+    add(name, value, String::valueOf, reach);
+  }
+
+  private <T> void add(String name, Optional<T> value, Function<T, String> text, Reach reach) {
+    if (value.hasValue()) {
+      String typed = text.apply(value.get());
+      // An empty -jvmArgs keeps the forks from inheriting this JVM's flags.
+      given.add(new Option(name, typed, typed.isEmpty() ? "''" : withoutHome(typed), reach));
+    }
+  }
+
+  private void add(String name, String typed, Reach reach) {
+    if (!typed.isEmpty()) {
+      given.add(new Option(name, typed, withoutHome(typed), reach));
+    }
+  }
+
+  /** Bundles are shared, and a home directory names a person. */
+  private String withoutHome(String text) {
+    return home.length() > 1
+        ? text.replaceAll("(?<![\\w./~-])" + Pattern.quote(home + "/"), "~/")
+        : text;
+  }
+
+  private static String commas(Stream<?> values) {
+    return values.map(String::valueOf).collect(Collectors.joining(","));
+  }
+
+  private static String time(TimeValue time) {
+    return time.toString().replace(" ", "");
+  }
+
+  /** JMH prints "min" and "hr", but {@code -tu} takes neither. */
+  private static String unit(TimeUnit unit) {
+    return switch (unit) {
+      case MINUTES -> "m";
+      case HOURS -> "h";
+      default -> TimeValue.tuToString(unit);
+    };
+  }
+
+  /** JMH splits the value at spaces outside double quotes. */
+  private static String flags(Collection<String> flags) {
+    return flags.stream()
+        .map(flag -> SECRET.matcher(flag).replaceFirst("$1HIDDEN"))
+        .map(flag -> flag.contains(" ") ? '"' + flag + '"' : flag)
+        .collect(Collectors.joining(" "));
+  }
+
+  /** Each option and its value, as arguments of a command. */
+  List<String> arguments() {
+    return given.stream().flatMap(one -> Stream.of("-" + one.name(), one.typed())).toList();
+  }
+
+  /** The values that {@code compare} checks, by the options' names. */
+  Map<String, String> compared() {
+    Map<String, String> values = new TreeMap<>();
+    given.stream()
+        .filter(one -> one.reach() != Reach.REPEATED)
+        .forEach(one -> values.merge(one.name(), one.shown(), (a, b) -> a + ", " + b));
+    return values;
+  }
+
+  /** The conditions that citations name, the most important first. */
+  List<String> cited() {
+    return given.stream()
+        .filter(one -> one.reach() == Reach.CITED)
+        .map(one -> "-" + one.name() + " " + one.shown())
+        .toList();
+  }
+}

@@ -1,0 +1,136 @@
+package io.rvi.bench.jmh;
+
+import io.rvi.bench.internal.experiments.jmh.analysis.Combination;
+import io.rvi.bench.internal.input.Problems;
+import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.openjdk.jmh.annotations.Mode;
+import org.openjdk.jmh.runner.BenchmarkListEntry;
+import org.openjdk.jmh.runner.Defaults;
+import org.openjdk.jmh.runner.options.ProfilerConfig;
+
+/** Refuses the JMH options with which a benchmark's figures would not be what they are called. */
+final class OptionChecks {
+  private final JmhOptions options;
+  private final Problems problems;
+  private final boolean isThreaded;
+  private final int batch;
+
+  private OptionChecks(JmhOptions options, Problems problems) {
+    this.options = options;
+    this.problems = problems;
+    int grouped = Arrays.stream(options.getThreadGroups().orElse(new int[0])).sum();
+    isThreaded = options.getThreads().orElse(1) != 1 || grouped > 1;
+    batch = options.getMeasurementBatchSize().orElse(1);
+  }
+
+  /** Call it once the parameters are normalized. */
+  static void check(JmhOptions options, Selection selection, Problems problems) {
+    OptionChecks checks = new OptionChecks(options, problems);
+    for (BenchmarkListEntry entry : selection.entries()) {
+      checks.checkSharedJvm(entry);
+      if (entry.getMode() == Mode.SingleShotTime) {
+        checks.checkTrial(entry);
+      } else {
+        checks.checkCounting(entry);
+        checks.checkPipeline(entry);
+      }
+    }
+    Set<String> profilers = new HashSet<>();
+    for (ProfilerConfig profiler : options.givenProfilers()) {
+      if (!profilers.add(profiler.getKlass())) {
+        problems.add("-prof " + profiler.getKlass() + " is given twice; remove one");
+      }
+    }
+  }
+
+  private Set<Mode> modes(BenchmarkListEntry entry) {
+    if (options.getBenchModes().contains(Mode.All)) {
+      return EnumSet.complementOf(EnumSet.of(Mode.All));
+    }
+    return options.getBenchModes().isEmpty()
+        ? EnumSet.of(entry.getMode())
+        : EnumSet.copyOf(options.getBenchModes());
+  }
+
+  /**
+   * JMH keeps the state of a failed benchmark in static fields. The next combination in that JVM
+   * would run with the failed one's parameters, and be reported under its own.
+   */
+  private void checkSharedJvm(BenchmarkListEntry entry) {
+    boolean isShared =
+        !options.forks() || options.getWarmupMode().orElse(Defaults.WARMUP_MODE).isBulk();
+    if (isShared
+        && !options.shouldFailOnError().get()
+        && Combinations.of(options, entry).size() > 1) {
+      problems.add(
+          "-foe false: after a failure, "
+              + Selection.name(entry)
+              + " would go on with the wrong parameters, because with "
+              + (options.forks() ? "-wm" : "-f 0")
+              + " its combinations share a JVM; remove either option");
+    }
+  }
+
+  /** JMH averages the trials of an iteration, so minimums, totals and counts need one in each. */
+  private void checkTrial(BenchmarkListEntry entry) {
+    String trial = Selection.name(entry) + " is a whole trial and ";
+    if (isThreaded) {
+      problems.add(trial + "needs exactly one thread; remove -t and -tg");
+    }
+    if (!modes(entry).equals(Set.of(Mode.SingleShotTime))) {
+      problems.add(trial + "must run once per iteration; remove -bm");
+    }
+    if (batch != 1) {
+      problems.add(trial + "must run once per iteration; replace -bs by -i or -f");
+    }
+  }
+
+  /** JMH counts {@code -bs} calls as {@code -opi} operations, and each call makes exactly one. */
+  private void checkCounting(BenchmarkListEntry entry) {
+    int operations = options.getOperationsPerInvocation().orElse(1);
+    String name = Selection.name(entry);
+    if (operations != batch) {
+      problems.add(
+          name
+              + " makes one operation per call, but JMH would count "
+              + operations
+              + " for every "
+              + batch
+              + "; remove -opi and -bs, or give both the same value");
+    } else if (batch != 1 && modes(entry).contains(Mode.SampleTime)) {
+      problems.add(
+          name + " would give the percentiles of batches, not of operations; remove -opi and -bs");
+    }
+  }
+
+  /**
+   * A call of {@link AppendThroughput} waits for room in the window and not for its own append.
+   * Only with one append in flight does a series of calls take as long as its appends.
+   */
+  private void checkPipeline(BenchmarkListEntry entry) {
+    if (!entry.getUserClassQName().equals(AppendThroughput.class.getName())) {
+      return;
+    }
+    boolean isSerial =
+        !isThreaded
+            && Combinations.of(options, entry).stream().allMatch(OptionChecks::hasOneInFlight);
+    Set<Mode> allowed =
+        isSerial
+            ? EnumSet.of(Mode.Throughput, Mode.AverageTime, Mode.SampleTime)
+            : EnumSet.of(Mode.Throughput);
+    if (!allowed.containsAll(modes(entry))) {
+      problems.add(
+          "-bm: AppendThroughput would time how long an append takes to queue, not its latency;"
+              + " use -bm thrpt, or AppendLatency or OpenLoopLatency for latency");
+    }
+  }
+
+  private static boolean hasOneInFlight(Combination one) {
+    return Stream.of("depth", "partitions", "producers")
+        .allMatch(name -> "1".equals(one.params().get(name)));
+  }
+}
