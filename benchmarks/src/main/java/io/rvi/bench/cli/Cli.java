@@ -56,9 +56,7 @@ final class Cli {
     // These have option syntaxes of their own, so what follows their names is not parsed here.
     try {
       if (first.equals(JMH)) {
-        // JMH knows only the short option.
-        List<String> options = asksForHelp(rest) ? List.of("-h") : rest;
-        return withExamples(JMH, rest, new JmhLauncher(context).run(options));
+        return withExamples(JMH, rest, new JmhLauncher(context).run(rest));
       }
       BackendCommand backendCommand = backendCommands.get(first);
       if (backendCommand != null) {

@@ -1,18 +1,18 @@
 package io.rvi.bench.cli;
 
-import java.io.StringWriter;
-import java.io.PrintWriter;
-import io.rvi.bench.lab.internal.secret.Secrets;
 import io.rvi.bench.cli.internal.CliException;
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.internal.input.Problems;
 import io.rvi.bench.lab.LabException;
+import io.rvi.bench.lab.internal.secret.Secrets;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.NoSuchBundleException;
 import io.rvi.spi.SettingException;
 import io.rvi.spi.StartException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Arrays;

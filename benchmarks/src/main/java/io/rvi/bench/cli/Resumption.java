@@ -49,7 +49,8 @@ final class Resumption {
 
   /** A line for a POSIX shell in this process's working directory. */
   static String command(PlannedRun run, Path bundle, boolean json) {
-    List<String> words = new ArrayList<>(List.of("run", "--resume", bundle.toAbsolutePath().toString()));
+    List<String> words =
+        new ArrayList<>(List.of("run", "--resume", bundle.toAbsolutePath().toString()));
     RunIdentity.hiddenOptions(run).forEach(option -> words.addAll(List.of("-P", option)));
     if (json) {
       words.add("--json");

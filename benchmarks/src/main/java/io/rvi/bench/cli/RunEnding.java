@@ -46,9 +46,11 @@ record RunEnding(Terminal terminal, RunConfig config) {
     return Optional.ofNullable(
         switch (config.preset()) {
           case SMOKE ->
-              "Next, for a first answer: " + ShellCommand.of(List.of("run", "--preset", Preset.BRIEF.label()));
+              "Next, for a first answer: "
+                  + ShellCommand.of(List.of("run", "--preset", Preset.BRIEF.label()));
           case BRIEF ->
-              "Next, for fsync, disk losses, p99 and throughput: " + ShellCommand.of(List.of("run"));
+              "Next, for fsync, disk losses, p99 and throughput: "
+                  + ShellCommand.of(List.of("run"));
           default -> null;
         });
   }

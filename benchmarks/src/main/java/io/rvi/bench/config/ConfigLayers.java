@@ -1,8 +1,5 @@
 package io.rvi.bench.config;
 
-import io.rvi.bench.internal.engine.Experiments;
-import io.rvi.bench.internal.trial.MemoryBudget;
-import io.rvi.bench.config.internal.OneJvm;
 import io.rvi.bench.config.Origin.Kind;
 import io.rvi.bench.config.internal.DriverFile;
 import io.rvi.bench.config.internal.GivenValues;
@@ -10,6 +7,7 @@ import io.rvi.bench.config.internal.GivenValues.Sourced;
 import io.rvi.bench.config.internal.HostKeys;
 import io.rvi.bench.config.internal.Input;
 import io.rvi.bench.config.internal.KeyNames;
+import io.rvi.bench.config.internal.OneJvm;
 import io.rvi.bench.config.internal.UserPaths;
 import io.rvi.bench.config.internal.Variables;
 import io.rvi.bench.config.internal.WorkloadKeys;
@@ -17,6 +15,7 @@ import io.rvi.bench.config.internal.YamlNode;
 import io.rvi.bench.experiment.internal.cell.BackendSupport;
 import io.rvi.bench.internal.input.Deviation;
 import io.rvi.bench.internal.input.Problems;
+import io.rvi.bench.internal.trial.MemoryBudget;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.lab.internal.backend.BackendPath;
 import io.rvi.bench.lab.internal.secret.Secrets;
@@ -103,7 +102,8 @@ final class ConfigLayers implements HostKeys.Values {
       }
     }
     Preset preset = value(RunKeys.PRESET);
-    Map<String, String> presets = presetTexts(preset, overridden.isEmpty(), BackendPath.addTo(builtIn));
+    Map<String, String> presets =
+        presetTexts(preset, overridden.isEmpty(), BackendPath.addTo(builtIn));
     Origin origin = new Origin(Kind.PRESET, preset.label());
     presets.forEach((key, text) -> given.putIfAbsent(key, new Sourced(text, origin)));
     loadWorkload(overridden, problems);

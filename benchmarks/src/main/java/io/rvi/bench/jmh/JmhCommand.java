@@ -36,14 +36,8 @@ public final class JmhCommand {
         -h                          List all of JMH's own options.
       """;
 
-  private static final String EXAMPLES =
+  private static final String EXIT_CODES =
       """
-
-      Examples:
-        rvi jmh -lp
-        rvi jmh AppendLatency -p backend=isr,raft -p replicas=3 -f 1
-        rvi jmh LatencyByReplicas -p replicas=1,3,5
-        rvi jmh FailuresTolerated -p replicas=1,2,3,5 -f 1
 
       Exit codes are those of "rvi run": 4 if acknowledged records were lost, 5 if the
       failures tolerated contradict the protocol, and 7 if a fork failed.
@@ -101,7 +95,7 @@ public final class JmhCommand {
       List<String> arguments, Map<String, String> environment, @Nullable String version)
       throws IOException {
     if (arguments.contains("--help")) {
-      out.print(USAGE + HELP + EXAMPLES);
+      out.print(USAGE + HELP + EXIT_CODES);
       return ExitCode.FINE;
     }
     if (arguments.stream().anyMatch(argument -> argument.startsWith("-P"))) {

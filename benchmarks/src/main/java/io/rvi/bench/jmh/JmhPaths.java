@@ -3,7 +3,9 @@ package io.rvi.bench.jmh;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.internal.input.Problems;
 import io.rvi.bench.lab.internal.host.TemporaryDirectory;
+import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.BundleWriter;
+import io.rvi.bench.result.internal.stored.Places;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,6 +34,7 @@ final class JmhPaths {
     Map<Path, Set<String>> unwritable = new LinkedHashMap<>();
     BiConsumer<String, Path> require =
         (name, directory) -> {
+          requireOpen(base.resolve(directory), problems);
           Path existing = BundleWriter.nearestExisting(base.resolve(directory));
           if (!isWritableDirectory(existing)) {
             unwritable.computeIfAbsent(existing, key -> new LinkedHashSet<>()).add("-p " + name);
@@ -52,6 +55,7 @@ final class JmhPaths {
                     + " is not a writable directory; name another"));
     for (Path named : options.outputFiles()) {
       Path file = base.resolve(named);
+      requireOpen(file, problems);
       boolean writable =
           Files.exists(file)
               ? Files.isWritable(file) && !Files.isDirectory(file)
@@ -64,6 +68,14 @@ final class JmhPaths {
     Path jvm = Path.of(options.getJvm().orElse("java"));
     if (jvm.getParent() != null && (Files.isDirectory(jvm) || !Files.isExecutable(jvm))) {
       throw new ConfigException("-jvm " + jvm + " is not executable; name a JDK's bin/java");
+    }
+  }
+
+  private static void requireOpen(Path output, Problems problems) {
+    try {
+      Places.requireOutsideClosedBundles(output);
+    } catch (BundleException e) {
+      problems.add(String.valueOf(e.getMessage()));
     }
   }
 

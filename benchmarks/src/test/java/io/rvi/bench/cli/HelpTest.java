@@ -42,10 +42,11 @@ final class HelpTest {
   }
 
   @Test
-  void shouldListTheOptionsOfJmhUnderBothSpellings() {
-    assertThat(Typed.rvi("jmh", "--help").out())
-        .contains("--config")
-        .isEqualTo(Typed.rvi("jmh", "-h").out());
+  void shouldExplainJmhBrieflyAndPointToItsOwnOptions() {
+    assertThat(Typed.rvi("jmh", "AppendLatency", "--help").out())
+        .startsWith("Usage: rvi jmh")
+        .contains("--config", "rvi jmh -lp")
+        .containsPattern("-h +List all of JMH's");
   }
 
   @Test

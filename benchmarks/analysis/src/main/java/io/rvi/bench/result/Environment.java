@@ -146,7 +146,8 @@ public final class Environment {
   /** What git prints about the checkout that this program lies in; empty where it cannot say. */
   private static String git(String... arguments) {
     try {
-      ProcessBuilder builder = new ProcessBuilder("git");
+      // A git that is killed below would otherwise leave the user's index locked.
+      ProcessBuilder builder = new ProcessBuilder("git", "--no-optional-locks");
       builder.command().addAll(List.of(arguments));
       builder.directory(ownDirectory().toFile());
       Process process = builder.redirectError(ProcessBuilder.Redirect.DISCARD).start();

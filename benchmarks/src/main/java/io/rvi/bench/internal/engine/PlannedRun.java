@@ -1,6 +1,5 @@
 package io.rvi.bench.internal.engine;
 
-import io.rvi.bench.lab.internal.secret.Secrets;
 import io.rvi.bench.analysis.internal.CellFilter;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.experiment.Cell;
@@ -10,6 +9,7 @@ import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.JvmSpec;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.ServiceSpec;
+import io.rvi.bench.lab.internal.secret.Secrets;
 import io.rvi.bench.result.Json;
 import io.rvi.bench.result.internal.stored.Deviations;
 import io.rvi.spi.CommonSettings;

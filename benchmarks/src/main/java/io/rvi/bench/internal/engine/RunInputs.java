@@ -49,7 +49,7 @@ public final class RunInputs {
       throws IOException, StartException {
     RunConfig config = run.config();
     if (file != null) {
-      writer.add(Section.CONFIG, "input.yaml", file.bytes());
+      writer.add(Section.CONFIG, "input.yaml", file.withoutSecrets().bytes());
     }
     writer.add(
         Section.CONFIG,

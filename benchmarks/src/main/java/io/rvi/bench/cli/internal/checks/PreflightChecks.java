@@ -1,6 +1,5 @@
 package io.rvi.bench.cli.internal.checks;
 
-import io.rvi.bench.result.internal.stored.Places;
 import com.sun.management.OperatingSystemMXBean;
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.rvi.bench.cli.internal.CliException;
@@ -20,6 +19,7 @@ import io.rvi.bench.lab.internal.host.CpuQuota;
 import io.rvi.bench.lab.internal.host.LocalHost;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.BundleWriter;
+import io.rvi.bench.result.internal.stored.Places;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.Service;
 import io.rvi.spi.SettingType;

@@ -1,6 +1,5 @@
 package io.rvi.bench.internal.engine.resume;
 
-import io.rvi.bench.lab.internal.secret.Secrets;
 import io.rvi.bench.config.Assignment;
 import io.rvi.bench.config.Origin;
 import io.rvi.bench.config.RunKeys;
@@ -13,6 +12,7 @@ import io.rvi.bench.lab.internal.backend.BackendPath;
 import io.rvi.bench.lab.internal.fleet.Fleet;
 import io.rvi.bench.lab.internal.fleet.RemoteHost;
 import io.rvi.bench.lab.internal.host.Linux;
+import io.rvi.bench.lab.internal.secret.Secrets;
 import io.rvi.bench.lab.internal.ssh.HostSpec;
 import io.rvi.bench.result.Environment;
 import io.rvi.bench.result.Json;
@@ -112,7 +112,10 @@ public record RunIdentity(List<Part> parts, List<String> options) {
     return new RunIdentity(parts, options);
   }
 
-  /** The paths, hosts and secrets that a journal does not restore, as {@code key=value}. The user has to fill in each secret. */
+  /**
+   * The paths, hosts and secrets that a journal does not restore, as {@code key=value}. The user
+   * has to fill in each secret.
+   */
   public static List<String> hiddenOptions(PlannedRun run) {
     return assignments(run)
         .filter(given -> isSecret(given) || (isOption(given) && isHidden(given, run)))
@@ -131,7 +134,9 @@ public record RunIdentity(List<Part> parts, List<String> options) {
 
   private static boolean isHidden(Assignment given, PlannedRun run) {
     String json = Json.object().stringNode(given.text()).toString();
-    return RunKeys.isPath(given.key()) || Secrets.isKey(given.key()) || !run.withoutDirectories(json).equals(json);
+    return RunKeys.isPath(given.key())
+        || Secrets.isKey(given.key())
+        || !run.withoutDirectories(json).equals(json);
   }
 
   /** The bundle keeps the configuration file, so only the other sources must be given again. */
