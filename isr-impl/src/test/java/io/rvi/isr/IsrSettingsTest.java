@@ -55,7 +55,7 @@ final class IsrSettingsTest {
 
     assertThat(settings.log().retention().ageMsMax()).isEqualTo(Long.MAX_VALUE);
     assertThat(settings.controller().recoveryWaitMs()).isEqualTo(Long.MAX_VALUE);
-    assertThat(settings.startTimeout().getSeconds()).isEqualTo(Long.MAX_VALUE);
+    assertThat(settings.startTimeout().toSeconds()).isEqualTo(Long.MAX_VALUE);
   }
 
   @Test

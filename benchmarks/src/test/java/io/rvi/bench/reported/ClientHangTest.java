@@ -3,6 +3,7 @@ package io.rvi.bench.reported;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rvi.bench.internal.trial.Topics;
 import io.rvi.api.Appended;
 import io.rvi.api.LogClient;
 import io.rvi.api.LogException;
@@ -117,7 +118,8 @@ class ClientHangTest {
   }
 
   private static ReplicatedLog openTopic(LogClient client, int replicas) throws Exception {
-    client.createTopic("t", 1, replicas).get(60, TimeUnit.SECONDS);
+    // Cold nodes on a busy machine can need more than one request's deadline to elect a leader.
+    Topics.create(client, "t", replicas);
     return client.open("t", 0);
   }
 
