@@ -1,9 +1,13 @@
 package io.rvi.bench.jmh;
 
+import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.OutageEvent;
 import io.rvi.bench.experiment.OutageFinding;
+import io.rvi.bench.experiment.TrialException;
 import io.rvi.bench.internal.experiments.outage.OutageCluster;
 import io.rvi.bench.lab.Lab;
+import io.rvi.spi.StartException;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -39,7 +43,8 @@ import org.openjdk.jmh.annotations.Warmup;
  * <p>Each iteration waits for the cluster to settle, sleeps for a random time, injects the event,
  * waits for writes to resume, undoes the event and waits for the replicas to catch up. If writes do
  * not resume, as when Raft loses one of two replicas, the fork fails. Network connections go
- * through proxies, because some events cut connections.
+ * through proxies, because some events cut connections. At the end, the log is read back, and the
+ * fork fails if an acknowledged record is missing.
  *
  * <p>The primary score is only the iteration's duration. The secondary results are:
  *
@@ -75,6 +80,17 @@ public class Failover {
    */
   @Benchmark
   public OutageFinding.Trial event(UnderLoad under) throws Exception {
+    try {
+      return measure(under);
+    } catch (TrialException | StartException | RuntimeException e) {
+      // JMH skips the teardown after a failure, and a lost record is graver than that failure.
+      under.stopAfter(e);
+      throw e;
+    }
+  }
+
+  private static OutageFinding.Trial measure(UnderLoad under)
+      throws TrialException, StartException, InterruptedException {
     OutageFinding.Trial trial = under.session().trial(under.event);
     OutageFinding.Gap gap = trial.gap();
     if (gap == null || !gap.ended()) {
@@ -120,6 +136,7 @@ public class Failover {
     @Param("15000")
     public int resumeMaxMs;
 
+    private String cellName = "";
     private @Nullable Lab lab;
     private @Nullable OutageCluster session;
     private @Nullable Path history;
@@ -127,6 +144,8 @@ public class Failover {
     /** Starts the cluster and its load. On failure, nothing is left running. */
     @Setup(Level.Trial)
     public void start(ClusterParams params) throws Exception {
+      Cell cell = params.cell(false);
+      cellName = cell.name();
       lab = Lab.open(params.base());
       try {
         // Do not create the file: the history writer rejects an existing one.
@@ -134,7 +153,7 @@ public class Failover {
         session =
             OutageCluster.start(
                 lab,
-                params.cell(false),
+                cell,
                 UnaryOperator.identity(),
                 ratePerSecond,
                 Duration.ofMillis(resumeMaxMs),
@@ -154,19 +173,42 @@ public class Failover {
       return session;
     }
 
-    /** Stops the load and the cluster, and deletes the history. Throws if the cleanup fails. */
+    /**
+     * Stops the load, checks its acknowledged records, stops the cluster and deletes the history.
+     * Throws if the check or the cleanup fails. A second call does nothing.
+     */
     @TearDown(Level.Trial)
     public void stop() throws Exception {
-      try {
-        if (session != null) {
-          session.close();
+      try (OutageCluster running = session) {
+        if (running != null) {
+          JmhAudit.requireRecords(cellName, running.end().audit());
         }
+      } finally {
+        session = null;
+        cleanUp();
+      }
+    }
+
+    private void stopAfter(Exception failure) throws InterruptedException {
+      try {
+        stop();
+      } catch (InterruptedException e) {
+        e.addSuppressed(failure);
+        throw e;
+      } catch (Exception e) {
+        failure.addSuppressed(e);
+      }
+    }
+
+    private void cleanUp() throws IOException {
+      try {
         if (history != null) {
           Files.deleteIfExists(history);
         }
       } finally {
         if (lab != null) {
           lab.close();
+          lab = null;
         }
       }
     }

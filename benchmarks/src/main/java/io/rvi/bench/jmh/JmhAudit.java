@@ -1,6 +1,8 @@
 package io.rvi.bench.jmh;
 
+import io.rvi.bench.experiment.AckAudit;
 import io.rvi.bench.internal.trial.LoadAudit;
+import io.rvi.bench.internal.trial.LostRecordsException;
 import io.rvi.bench.stats.Mark;
 import java.util.List;
 import java.util.Objects;
@@ -47,6 +49,24 @@ final class JmhAudit {
       LoadAudit.requireRecords(audit.readBack());
     } catch (InterruptedException e) {
       throw interrupted(e);
+    }
+  }
+
+  /** Whether a history shows lost records or another broken promise. */
+  static boolean isViolated(AckAudit found) {
+    return found.lost() > 0 || !found.violations().isEmpty();
+  }
+
+  /** Fails the fork if a history shows a broken promise, or records that could not be read back. */
+  static void requireRecords(String cell, AckAudit found) {
+    if (isViolated(found)) {
+      ForkFiles.noteLoss(cell);
+      throw new LostRecordsException(
+          cell + ": " + Mark.PROMISE_BROKEN.label() + ": " + String.join("; ", found.lines()));
+    }
+    if (found.unavailable() > 0) {
+      throw new IllegalStateException(
+          cell + ": " + found.unavailable() + " acknowledged records could not be read back");
     }
   }
 

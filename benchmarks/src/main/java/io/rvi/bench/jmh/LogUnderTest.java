@@ -23,10 +23,13 @@ import io.rvi.bench.load.warmup.WarmUpLimits;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.Param;
@@ -39,6 +42,9 @@ import org.openjdk.jmh.annotations.TearDown;
 @State(Scope.Benchmark)
 public class LogUnderTest {
   private static final String TOPIC = "jmh";
+
+  /** The maximum number of appends in flight while the log is filled. */
+  private static final int FILL_DEPTH = 128;
 
   /**
    * Time limit of the automatic warm-up that precedes JMH's warm-up iterations. 0 disables the
@@ -91,6 +97,36 @@ public class LogUnderTest {
           });
     }
     return Objects.requireNonNull(clients);
+  }
+
+  /** Appends records for a benchmark to read, and fails the fork if one of them is lost. */
+  synchronized void fill(int records) {
+    LoadAudit filling =
+        new LoadAudit(Objects.requireNonNull(cluster), clients(), cell(), LoadAudit.Extent.ALL, 1);
+    orStop(
+        () -> {
+          appendAll(filling, records);
+          try {
+            LoadAudit.requireRecords(filling.readBack());
+          } catch (LostRecordsException e) {
+            ForkFiles.noteLoss(cell().name());
+            throw e;
+          }
+        });
+  }
+
+  @SuppressWarnings("try") // Acknowledgements are tracked until the round is closed.
+  private void appendAll(LoadAudit filling, int records) {
+    try (LoadAudit.Round unused = filling.begin()) {
+      Deque<CompletableFuture<?>> inFlight = new ArrayDeque<>();
+      for (int i = 0; i < records; i++) {
+        if (inFlight.size() == FILL_DEPTH) {
+          inFlight.remove().join();
+        }
+        inFlight.add(clients().append(i));
+      }
+      inFlight.forEach(CompletableFuture::join);
+    }
   }
 
   private void orStop(StepWork work) {

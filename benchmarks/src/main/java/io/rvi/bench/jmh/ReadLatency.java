@@ -65,7 +65,7 @@ public class ReadLatency {
     /** Appends the record that the benchmark reads. */
     @Setup(Level.Trial)
     public void fill(LogUnderTest under) {
-      under.log().append(under.clients().stamped(0)).join();
+      under.fill(1);
     }
   }
 }

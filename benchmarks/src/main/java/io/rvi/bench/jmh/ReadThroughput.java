@@ -3,9 +3,6 @@ package io.rvi.bench.jmh;
 import io.rvi.api.Batch;
 import io.rvi.api.Consistency;
 import io.rvi.api.ReplicatedLog;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.AuxCounters;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -64,9 +61,6 @@ public class ReadThroughput {
   /** Fills the log, and tracks the reader's offset in it. */
   @State(Scope.Thread)
   public static class Position {
-    /** The maximum number of appends in flight while the log is filled. */
-    private static final int FILL_DEPTH = 128;
-
     /** The maximum payload bytes per read. */
     @Param("65536")
     public int readBytes;
@@ -80,15 +74,8 @@ public class ReadThroughput {
     /** Fills the log, then warms up the cluster with reads. */
     @Setup(Level.Trial)
     public void fill(LogUnderTest under) {
+      under.fill(filled);
       ReplicatedLog log = under.log();
-      Deque<CompletableFuture<?>> inFlight = new ArrayDeque<>();
-      for (int i = 0; i < filled; i++) {
-        if (inFlight.size() == FILL_DEPTH) {
-          inFlight.remove().join();
-        }
-        inFlight.add(log.append(under.clients().stamped(i)));
-      }
-      inFlight.forEach(CompletableFuture::join);
       under.warm(index -> log.read(index % filled, readBytes, Consistency.COMMITTED), 1);
     }
   }

@@ -104,9 +104,7 @@ final class TrialRun {
             && AuditMarks.warnings(audit, "the load").stream()
                 .anyMatch(warning -> warning.mark() == Mark.PROMISE_BROKEN))
         || (crash != null
-            && crash.allTrials().stream()
-                .map(CrashFinding::audit)
-                .anyMatch(one -> one.lost() > 0 || !one.violations().isEmpty()))
+            && crash.allTrials().stream().map(CrashFinding::audit).anyMatch(JmhAudit::isViolated))
         || (loss != null && loss.promiseBroken());
   }
 

@@ -39,6 +39,9 @@ final class JmhEndingTest {
   private static final String CRASHES =
       "FailuresTolerated -f 0 -p resumeMaxMs=500 -p lossRecords=0";
 
+  private static final String FAILOVER =
+      "Failover -p backend=loses-the-tail -f 1 -wi 0 -i 1 -p settings=failureDetection=100ms";
+
   private final ByteArrayOutputStream output = new ByteArrayOutputStream();
 
   @TempDir private Path temp;
@@ -48,6 +51,10 @@ final class JmhEndingTest {
     CRASHES + " -p backend=loses-the-tail, 4, PROMISE BROKEN",
     CRASHES
         + " -p backend=claims-in-sync -p replicas=2 -p settings=memory.replication=majority, 5, contradict",
+    FAILOVER + ", 4, records were lost in Failover",
+    // Writes do not resume here, so the iteration fails before the records are read back.
+    FAILOVER + ";memory.replication=majority -p replicas=2 -p resumeMaxMs=500, 4, were lost in",
+    "ReadThroughput -p backend=stores-nothing -p replicas=1 -p filled=30 -f 1, 4, were lost in",
     APPENDS + " -p backend=stores-nothing -f 1 -i 1, 4, lost",
     APPENDS + " -p backend=stores-nothing -f 1 -i 2 -foe false, 4, PROMISE BROKEN",
     APPENDS + " -p backend=memory -f 1 -jvmArgs -Xunknown, 7, exit code 1",
