@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.config.ConfigFile;
+import io.rvi.bench.lab.internal.secret.Secrets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,7 +84,8 @@ final class SecretsTest {
       strings = {
         "replicas: [1, 3] / kafka: /  ssl: /   key.password: > /    hunter2",
         "{replicas: [1, 3], \"kafka.ssl.key.password\": hunter2}",
-        "replicas: [1, 3] / # ssl.key.password=hunter2"
+        "replicas: [1, 3] / # ssl.key.password=hunter2",
+        "isr: /  storage: /   boot: /    token: boot-id # token=hunter2"
       })
   void shouldStoreAnEquivalentFileWithoutTheSecret(String yaml) throws IOException {
     Path file = write(yaml);
@@ -100,6 +103,38 @@ final class SecretsTest {
 
     assertThat(new String(ConfigFile.read(file).withoutSecrets().bytes(), UTF_8))
         .isEqualTo(Files.readString(file));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "# Mine. / isr.storage.boot.token: boot-id",
+        "# Mine. / isr: /  storage: /   boot: /    token: boot-id",
+        "{isr: {storage: {boot: {\"token\": boot-id}}}}"
+      })
+  void shouldNotTakeTheBootTokenOfAFileForASecret(String yaml) throws IOException {
+    Path file = write(yaml);
+
+    assertThat(shell.run(ExitCode.FINE, "config", "-c", file))
+        .contains("isr.storage.boot.token: boot-id");
+    assertThat(new String(ConfigFile.read(file).withoutSecrets().bytes(), UTF_8))
+        .isEqualTo(Files.readString(file));
+  }
+
+  @Test
+  void shouldNotTakeTheBootTokenOfAnOptionOrVariableForASecret() {
+    String option = "-Pisr.storage.boot.token=boot-id";
+    Shell withVariable = new Shell(Map.of("RVI_ISR_STORAGE_BOOT_TOKEN", "boot-id"));
+
+    assertThat(shell.run(ExitCode.FINE, "config", option))
+        .contains("isr.storage.boot.token: boot-id");
+    assertThat(withVariable.run(ExitCode.FINE, "config"))
+        .contains("isr.storage.boot.token: boot-id");
+    assertThat(shell.run(ExitCode.FINE, "plan", "--json", option))
+        .contains("boot-id")
+        .doesNotContain(Secrets.HIDDEN);
+    assertThat(Secrets.isKey("RVI_ISR_STORAGE_BOOT_TOKEN")).isFalse();
+    assertThat(Secrets.isKey("RVI_OWN_TOKEN")).isTrue();
   }
 
   private Path write(String yaml) throws IOException {

@@ -3,6 +3,9 @@ package io.rvi.bench.config.internal;
 import io.rvi.bench.config.ConfigFile;
 import io.rvi.bench.lab.internal.secret.Secrets;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
 
 /** The copy of a user's configuration file that a bundle holds. */
 public final class SharedFile {
@@ -13,11 +16,12 @@ public final class SharedFile {
 
   /** A valid file's own bytes or, if it may hold a secret, its keys with the secrets hidden. */
   public static byte[] of(ConfigFile file) {
-    String original = YamlReader.decode(file.bytes());
+    List<Input> inputs = Input.of(file);
+    String text = withoutHarmlessNames(YamlReader.decode(file.bytes()), inputs);
     // This also finds a secret that was commented out.
-    boolean hasSecret = !Secrets.inSource(original).equals(original);
+    boolean hasSecret = !Secrets.inSource(text).equals(text);
     StringBuilder copy = new StringBuilder(HEADER);
-    for (Input input : Input.of(file)) {
+    for (Input input : inputs) {
       boolean isSecret = Secrets.isKey(input.key());
       hasSecret |= isSecret;
       YamlNode value = isSecret ? new YamlNode.Scalar(Secrets.HIDDEN) : input.value();
@@ -25,5 +29,18 @@ public final class SharedFile {
       copy.append(value.toJson()).append('\n');
     }
     return hasSecret ? copy.toString().getBytes(StandardCharsets.UTF_8) : file.bytes();
+  }
+
+  /** In a nested block, a name such as {@code token} may end a key that holds no secret. */
+  private static String withoutHarmlessNames(String original, List<Input> inputs) {
+    List<String> lines = new ArrayList<>(original.lines().toList());
+    for (Input input : inputs) {
+      String name = input.key().substring(input.key().lastIndexOf('.') + 1);
+      int index = input.origin().line() - 1;
+      if (Secrets.isKey(name) && !Secrets.isKey(input.key()) && index < lines.size()) {
+        lines.set(index, lines.get(index).replaceFirst(Pattern.quote(name), "name"));
+      }
+    }
+    return String.join("\n", lines);
   }
 }

@@ -10,10 +10,15 @@ public final class Secrets {
   /** A JAAS entry has options of its own, and any of them may be secret. */
   private static final String JAAS = "jaas[._-]?config";
 
+  /** The value of {@code storage.boot.token} is only the path of a file. */
+  private static final String TOKEN = "(?<!storage[._-]boot[._-])token";
+
   /** How the name of a secret ends. */
   private static final String NAME =
-      "(?:passw(?:or)?d|passphrase|[._-]pass|secret|token|credentials?|user[._-]?info"
+      "(?:passw(?:or)?d|passphrase|[._-]pass|secret|credentials?|user[._-]?info"
           + "|(?:secret|private|api|access|keystore)[._-]?key|"
+          + TOKEN
+          + "|"
           + JAAS
           + ")";
 
