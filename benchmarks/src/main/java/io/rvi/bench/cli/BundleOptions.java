@@ -43,10 +43,8 @@ final class BundleOptions {
     return shelf().find(UserPaths.expand(name, home));
   }
 
-  /** Finds a bundle whose data is as it was written. */
+  /** Finds a bundle that gives only data which is as it was written. */
   Bundle findIntact(String name) throws BundleException, NoSuchBundleException {
-    Bundle bundle = find(name);
-    Integrity.checkData(bundle);
-    return bundle;
+    return Integrity.checked(find(name));
   }
 }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 record ResolvedId(Bundle bundle, @Nullable CitedFigure figure) {
   /**
-   * Resolves an id, and checks the hashes of its bundle's data.
+   * Resolves an id. Its bundle checks the hashes of the files that are read.
    *
    * @param options where to look
    * @param typed the name of a bundle, or a result id

@@ -161,6 +161,11 @@ final class ShowCommand implements Callable<Integer> {
       context.terminal().out().print(Json.text(node));
       return;
     }
+    // The tables read raw files, and a damaged one must end the command before it prints anything.
+    List<Block> tables =
+        bundle.isComplete() && bundle.has(RunJson.TABLE_PATH)
+            ? blocks(StoredReport.data(bundle))
+            : List.of();
     context.terminal().print(BundleText.summary(bundle));
     List<String> reasons = bundle.reasons();
     int shown = all ? reasons.size() : Math.min(REASONS_MAX, reasons.size());
@@ -171,9 +176,8 @@ final class ShowCommand implements Callable<Integer> {
     if (!bundle.conditions().isEmpty()) {
       context.terminal().print("  measured with " + String.join(", ", bundle.conditions()));
     }
-    if (bundle.isComplete() && bundle.has(RunJson.TABLE_PATH)) {
-      TextRenderer.render(blocks(StoredReport.data(bundle)), context.terminal().columns())
-          .forEach(context.terminal()::print);
+    if (!tables.isEmpty()) {
+      TextRenderer.render(tables, context.terminal().columns()).forEach(context.terminal()::print);
     }
   }
 

@@ -10,6 +10,7 @@ import io.rvi.bench.result.Validity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What commands do with an edited, unfinished or closed bundle. */
 final class BundleProtectionTest {
@@ -33,13 +35,18 @@ final class BundleProtectionTest {
   @BeforeEach
   void copy() throws IOException {
     shell = new Shell(Map.of("HOME", home.toString()));
-    Path source = Path.of("../results", ID);
-    bundle = Files.createDirectory(home.resolve("shelf")).resolve(ID);
+    bundle = shelve(ID);
+  }
+
+  private Path shelve(String id) throws IOException {
+    Path source = Path.of("../results", id);
+    Path target = Files.createDirectories(home.resolve("shelf")).resolve(id);
     try (Stream<Path> files = Files.walk(source)) {
       for (Path file : files.toList()) {
-        Files.copy(file, bundle.resolve(source.relativize(file)));
+        Files.copy(file, target.resolve(source.relativize(file)));
       }
     }
+    return target;
   }
 
   @ParameterizedTest
@@ -67,14 +74,70 @@ final class BundleProtectionTest {
   }
 
   @Test
-  void shouldRefuseAMissingFileAndAnAddedOne() throws IOException {
-    Files.delete(bundle.resolve("derived/curves.json"));
-    rvi(ExitCode.VERIFICATION, "show " + ID);
-    assertThat(shell.errors()).contains("derived/curves.json: missing");
-
+  void shouldRefuseAnAddedFileThatItWouldReadAndAMissingOne() throws IOException {
     Files.writeString(bundle.resolve("config/deviations.json"), "{}");
     rvi(ExitCode.VERIFICATION, "show " + ID);
     assertThat(shell.errors()).contains("config/deviations.json: not in the manifest");
+
+    Files.delete(bundle.resolve("derived/curves.json"));
+    rvi(ExitCode.VERIFICATION, "show " + ID);
+    assertThat(shell.errors()).contains("derived/curves.json: missing");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "raw/notes.txt",
+        "derived/plot.png",
+        "raw/isr-n3-none-1024/f00/latency.csv",
+        "raw/isr-n3-none-1024/f00/latency.hlog"
+      })
+  void shouldIgnoreAnAddedOrEditedFileThatItDoesNotRead(String path) throws IOException {
+    Files.writeString(bundle.resolve(path), "mine");
+
+    for (String command :
+        List.of(
+            "show --all " + ID,
+            "show " + FIGURE,
+            "report " + ID,
+            "export --format csv " + ID,
+            "export --format hgrm --to ~/out " + ID,
+            "compare ../results/" + ID + " " + ID)) {
+      assertThat(rvi(ExitCode.FINE, command)).as(command).isNotEmpty();
+    }
+    assertThat(rvi(ExitCode.VERIFICATION, "verify " + ID)).contains(path);
+    rvi(ExitCode.VERIFICATION, "cite " + FIGURE);
+    assertThat(shell.errors()).contains(path);
+  }
+
+  @Test
+  void shouldCheckRecordedOperationsOnlyWhereItReadsThem() throws IOException {
+    String path = "raw/isr-n3-none-1024/f00/latency.csv.gz";
+    Files.copy(
+        bundle.resolve("raw/isr-n3-none-1024/f01/latency.csv.gz"),
+        bundle.resolve(path),
+        StandardCopyOption.REPLACE_EXISTING);
+
+    rvi(ExitCode.FINE, "export --format csv " + ID);
+    rvi(ExitCode.FINE, "compare ../results/" + ID + " " + ID);
+    // This bundle stores no meanings, so showing a figure derives them from the operations.
+    for (String command : List.of("show " + FIGURE, "export --format hgrm --to ~/out " + ID)) {
+      assertThat(rvi(ExitCode.VERIFICATION, command)).as(command).isEmpty();
+      assertThat(shell.errors()).as(command).hasLineCount(1).contains(path);
+    }
+  }
+
+  @Test
+  void shouldRefuseTablesWhoseRawFileIsMissing() throws IOException {
+    String id = "20261228T180013Z-21d4c0a3";
+    String path = "raw/isr-n3-none-1024/f00/distance.json";
+    Files.delete(shelve(id).resolve(path));
+
+    rvi(ExitCode.FINE, "export --format csv " + id);
+    for (String command : List.of("show --all " + id, "report " + id)) {
+      assertThat(rvi(ExitCode.VERIFICATION, command)).as(command).isEmpty();
+      assertThat(shell.errors()).as(command).hasLineCount(1).contains(path + ": missing");
+    }
   }
 
   @Test

@@ -109,6 +109,11 @@ public final class Export {
               .findFirst()
               .orElse(ExportedLoad.WHOLE);
       String suffix = "-" + parts[2] + (load.isMain() ? "" : "-" + file);
+      String receipts = "raw/" + parts[1] + "/" + parts[2] + "/" + file + Layouts.END_TO_END_FILE;
+      bundle.checkBeforeReading(path);
+      if (format != Format.HGRM) {
+        bundle.checkBeforeReading(receipts);
+      }
       Path raw = bundle.directory().resolve(path);
       try {
         if (format == Format.HGRM) {
@@ -120,7 +125,7 @@ public final class Export {
               parts[1] + suffix + ".json",
               OmbExport.json(
                   raw,
-                  raw.resolveSibling(file + Layouts.END_TO_END_FILE),
+                  bundle.directory().resolve(receipts),
                   subject(cell(plan, parts[1]), suffix + "-" + label(bundle), load, raw),
                   format == Format.OMB_STRICT));
         }

@@ -1,5 +1,6 @@
 package io.rvi.bench.result;
 
+import io.rvi.bench.result.internal.stored.Integrity;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -9,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -23,9 +25,17 @@ public final class Bundle {
   /** What was read once; a bundle does not change while it is looked at. */
   private final Map<String, List<CitedFigure>> figuresByPath = new ConcurrentHashMap<>();
 
+  private final boolean checksReads;
+  private final Set<String> checked = ConcurrentHashMap.newKeySet();
+
   private Bundle(Path directory, @Nullable Manifest manifest) {
+    this(directory, manifest, false);
+  }
+
+  private Bundle(Path directory, @Nullable Manifest manifest, boolean checksReads) {
     this.directory = directory;
     this.manifest = manifest;
+    this.checksReads = checksReads;
   }
 
   /**
@@ -53,6 +63,35 @@ public final class Bundle {
       throw BundleException.damaged(
           "bundle " + directory + ": " + BundleLayout.MANIFEST + ": " + e.getMessage(), e);
     }
+  }
+
+  /** The same bundle, which refuses to read a file that differs from its manifest. */
+  public Bundle checkingReads() {
+    return new Bundle(directory, manifest, true);
+  }
+
+  /**
+   * Call this before reading a file other than through {@link #read}. It does nothing unless the
+   * bundle is complete and came from {@link #checkingReads}.
+   *
+   * @param path relative to the bundle, with slashes
+   * @throws BundleException when the file was changed, removed or added
+   */
+  public void checkBeforeReading(String path) throws BundleException {
+    if (!checksReads || manifest == null || checked.contains(path)) {
+      return;
+    }
+    Optional<String> actual;
+    try {
+      actual = has(path) ? Optional.of(Sha256.of(directory.resolve(path))) : Optional.empty();
+    } catch (IOException e) {
+      throw new BundleException("bundle " + directory + ": cannot read " + path, e);
+    }
+    // The full check lists the whole bundle, so it only serves to explain a difference.
+    if (!actual.equals(sha256(path))) {
+      Integrity.check(this, path::equals);
+    }
+    checked.add(path);
   }
 
   /** What it says of itself; absent in an incomplete bundle. */
@@ -154,6 +193,7 @@ public final class Bundle {
    * @throws BundleException when there is no such file, or it breaks the schema of its path
    */
   public String read(String path) throws BundleException {
+    checkBeforeReading(path);
     byte[] bytes;
     try {
       bytes = Files.readAllBytes(directory.resolve(path));

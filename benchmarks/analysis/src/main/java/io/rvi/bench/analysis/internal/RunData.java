@@ -3,8 +3,11 @@ package io.rvi.bench.analysis.internal;
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.result.Bundle;
+import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.internal.stored.RunFiles;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -20,13 +23,35 @@ import org.jspecify.annotations.Nullable;
  * What a run recorded.
  *
  * @param directory its bundle; null if only plan and findings are known
+ * @param checking checks each file before it is read; null if nothing does
  * @param cache the results of {@link #derived}
  */
 public record RunData(
-    Plan plan, Findings findings, @Nullable Path directory, Map<Class<?>, Object> cache) {
+    Plan plan,
+    Findings findings,
+    @Nullable Path directory,
+    @Nullable Bundle checking,
+    Map<Class<?>, Object> cache) {
   /** A run from which nothing was derived yet. Not thread-safe. */
   public RunData(Plan plan, Findings findings, @Nullable Path directory) {
-    this(plan, findings, directory, new HashMap<>());
+    this(plan, findings, directory, null, new HashMap<>());
+  }
+
+  /** The run of an existing bundle. See {@link #refusal} for the files that the bundle refuses. */
+  public static RunData of(Plan plan, Findings findings, Bundle bundle) {
+    return new RunData(plan, findings, bundle.directory(), bundle, new HashMap<>());
+  }
+
+  /** A part of this run, with the same files. */
+  public RunData part(Plan ownPlan, Findings ownFindings) {
+    return new RunData(ownPlan, ownFindings, directory, checking, new HashMap<>());
+  }
+
+  /** Unwraps the exception with which {@link #path} reports a file that its bundle refuses. */
+  public static BundleException refusal(UncheckedIOException e) {
+    return e.getCause() instanceof BundleException refused
+        ? refused
+        : new BundleException(String.valueOf(e.getMessage()), e);
   }
 
   /** A value that follows from plan and findings, computed once: bootstrap intervals are slow. */
@@ -44,8 +69,15 @@ public record RunData(
     return directory != null && Files.exists(path(file));
   }
 
-  /** The location of a file of the bundle. */
+  /** The location of a file of the bundle that is about to be read. */
   public Path path(String file) {
+    if (checking != null) {
+      try {
+        checking.checkBeforeReading(file);
+      } catch (BundleException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
     return Objects.requireNonNull(directory).resolve(file);
   }
 

@@ -17,6 +17,7 @@ import io.rvi.bench.result.FigureId;
 import io.rvi.bench.result.internal.meaning.Basis;
 import io.rvi.bench.result.internal.meaning.Meanings;
 import io.rvi.bench.result.internal.stored.MeaningFiles;
+import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
@@ -38,7 +39,9 @@ final class Side {
       Findings findings = RunReport.parse(bundle, RunJson.FINDINGS_PATH, RunJson::findings);
       try {
         repetitions.putAll(ForkLatencies.of(plan, findings));
-        repetitions.putAll(ForkTimes.of(new RunData(plan, findings, bundle.directory())));
+        repetitions.putAll(ForkTimes.of(RunData.of(plan, findings, bundle)));
+      } catch (UncheckedIOException e) {
+        throw RunData.refusal(e);
       } catch (IllegalArgumentException e) {
         throw BundleException.damaged("bundle " + bundle.directory() + ": " + e.getMessage(), e);
       }

@@ -58,7 +58,7 @@ public final class ClaimJudge {
 
   private static List<Claim> judge(RunData run, Map<Replication, String> backends) {
     Plan plan = CellFilter.plan(run.plan(), cell -> backends.containsValue(cell.backend()));
-    return pooled(new RunData(plan, CellFilter.findings(run.findings(), plan), run.directory()));
+    return pooled(run.part(plan, CellFilter.findings(run.findings(), plan)));
   }
 
   private static List<Claim> pooled(RunData run) {

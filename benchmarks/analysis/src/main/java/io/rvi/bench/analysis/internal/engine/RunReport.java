@@ -67,7 +67,7 @@ public final class RunReport {
   public static RunReport of(Bundle bundle) throws BundleException {
     Plan plan = RunFiles.plan(bundle.read(RunFiles.PLAN));
     Findings findings = RunFiles.read(bundle.read(RunFiles.FINDINGS), Findings.class);
-    return new RunReport(new RunData(plan, findings, bundle.directory()));
+    return new RunReport(RunData.of(plan, findings, bundle));
   }
 
   /** Parses a file of a bundle. Malformed content counts as damage. */

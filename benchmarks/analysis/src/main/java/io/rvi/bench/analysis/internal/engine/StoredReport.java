@@ -1,5 +1,6 @@
 package io.rvi.bench.analysis.internal.engine;
 
+import io.rvi.bench.analysis.internal.RunData;
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.report.Conditions;
 import io.rvi.bench.report.Derived;
@@ -17,6 +18,7 @@ import io.rvi.bench.result.internal.stored.Deviations;
 import io.rvi.bench.result.internal.stored.MeaningFiles;
 import io.rvi.bench.result.internal.stored.RunFiles;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -70,7 +72,11 @@ public final class StoredReport {
 
   /** The experiments' own sections. */
   public static List<Section> sections(Bundle bundle) throws BundleException {
-    return bundle.has(RunFiles.FINDINGS) ? RunReport.of(bundle).tables() : List.of();
+    try {
+      return bundle.has(RunFiles.FINDINGS) ? RunReport.of(bundle).tables() : List.of();
+    } catch (UncheckedIOException e) {
+      throw RunData.refusal(e);
+    }
   }
 
   /**
@@ -86,6 +92,8 @@ public final class StoredReport {
     try {
       Basis basis = RunReport.of(bundle).bases().get(figure.id());
       return basis == null ? "" : basis.meaning();
+    } catch (UncheckedIOException e) {
+      throw RunData.refusal(e);
     } catch (IOException e) {
       throw new BundleException("bundle " + bundle.id() + ": " + e.getMessage(), e);
     }

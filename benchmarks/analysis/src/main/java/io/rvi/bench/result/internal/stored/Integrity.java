@@ -19,16 +19,19 @@ public final class Integrity {
   private Integrity() {}
 
   /**
-   * Checks all that figures and reports are made of. An added file counts there, because readers
-   * find optional files by name. The stored report is never read, so it may have been edited.
+   * Checks the listed files that describe a run and its figures, because readers would take a
+   * missing one for an optional one. The returned bundle checks any other file when it is read.
    */
-  public static void checkData(Bundle bundle) throws BundleException {
-    check(
-        bundle,
-        path ->
-            path.equals(RunFiles.PLAN)
-                || Stream.of(Section.CONFIG, Section.ENV, Section.RAW, Section.DERIVED)
-                    .anyMatch(section -> path.startsWith(section.directory() + "/")));
+  public static Bundle checked(Bundle bundle) throws BundleException {
+    check(bundle, path -> describesRun(path) && bundle.sha256(path).isPresent());
+    return bundle.checkingReads();
+  }
+
+  private static boolean describesRun(String path) {
+    return path.equals(RunFiles.PLAN)
+        || path.equals(RunFiles.FINDINGS)
+        || Stream.of(Section.CONFIG, Section.ENV, Section.DERIVED)
+            .anyMatch(section -> path.startsWith(section.directory() + "/"));
   }
 
   /** Checks what a list or an index says of the bundle. */
@@ -36,7 +39,8 @@ public final class Integrity {
     check(bundle, SUMMARY::contains);
   }
 
-  private static void check(Bundle bundle, Predicate<String> paths) throws BundleException {
+  /** Checks the manifest and the accepted paths, including those that it does not list. */
+  public static void check(Bundle bundle, Predicate<String> paths) throws BundleException {
     List<String> findings = bundle.isComplete() ? bundle.verify(paths) : List.of();
     if (!findings.isEmpty()) {
       throw BundleException.damaged(
