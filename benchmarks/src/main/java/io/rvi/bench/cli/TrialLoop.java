@@ -53,7 +53,7 @@ final class TrialLoop {
       // A silent host looks like a crashed node, so nothing of this trial counts.
       if (Fleet.current().lost().isPresent()) {
         progress.say("a host was lost, so the whole step is discarded and the run ends");
-        write(journal::discardUnfinished);
+        write(() -> journal.discardUnfinished(note -> progress.say("note: " + note)));
         return before;
       }
       // The shutdown hooks kill the nodes, and that must not be kept as the trial's result.

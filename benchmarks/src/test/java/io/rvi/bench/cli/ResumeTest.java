@@ -152,7 +152,7 @@ final class ResumeTest {
     assertThat(temp.resolve("output.log"))
         .content(UTF_8)
         .containsPattern("removed .*raw/step/f01/a.csv")
-        .containsPattern("moved .*set-aside.*: raw/notes.txt, report/draft.md");
+        .containsPattern("moved .*set-aside.*raw/notes.txt, report/draft.md");
     try (Stream<Path> all = Files.list(results())) {
       Path aside = all.filter(one -> one.toString().contains("set-aside")).findAny().orElseThrow();
       assertThat(aside.resolve("report/draft.md")).hasContent("mine");

@@ -180,9 +180,14 @@ public final class Journal implements AutoCloseable {
     append(kept.keepNew(bundle), added, null);
   }
 
-  /** Removes the files of the trial that was running. Some findings are files, and would count. */
-  public void discardUnfinished() throws IOException {
-    kept.removeUnfinished(bundle);
+  /**
+   * Takes the files of the trial that was running out of the bundle. Some findings are files, and
+   * would count.
+   *
+   * @param notes told of the files that leave the bundle
+   */
+  public void discardUnfinished(Consumer<String> notes) throws IOException {
+    kept.clearOthers(bundle, notes);
   }
 
   /**
@@ -241,11 +246,7 @@ public final class Journal implements AutoCloseable {
       bundle = copy;
     }
     BundleWriter writer = BundleWriter.resume(bundle, Instant.parse(start.started()));
-    List<String> removed = kept.removeUnfinished(bundle);
-    if (!removed.isEmpty()) {
-      notes.accept("removed the files of the unfinished step: " + String.join(", ", removed));
-    }
-    kept.setAsideOthers(bundle, notes);
+    discardUnfinished(notes);
     writer.add(
         Section.ENV, Interruptions.NAME, RunFiles.write(new Interruptions(1, interruptions)));
     return writer;

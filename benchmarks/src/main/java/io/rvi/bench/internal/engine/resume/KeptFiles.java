@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -26,9 +27,11 @@ final class KeptFiles {
   /** Written anew by each process, so they belong to no trial. */
   private static final Set<String> REWRITTEN = Set.of(RunFiles.FINDINGS, Interruptions.PATH);
 
-  /** What a trial writes: the files of its repetition, and the configurations of its servers. */
-  private static final Pattern OF_A_TRIAL =
-      Pattern.compile("raw/[^/]+/f\\d+/.+|config/servers-\\d+\\.json(\\.part)?");
+  /** The directory of one repetition of a step, in which trials write their raw files. */
+  private static final Pattern REPETITION = Pattern.compile("raw/[^/]+/f\\d+/");
+
+  /** The configurations of a trial's servers. */
+  private static final Pattern SERVERS = Pattern.compile("config/servers-\\d+\\.json(\\.part)?");
 
   private final Map<String, String> hashes = new TreeMap<>();
 
@@ -68,21 +71,41 @@ final class KeptFiles {
     }
   }
 
-  /** Removes what an unfinished trial left behind, and returns the paths. */
-  List<String> removeUnfinished(Path bundle) throws IOException {
-    List<String> paths = others(bundle).filter(OF_A_TRIAL.asMatchPredicate()).toList();
+  /** Leaves only the files of finished work in the bundle, and names those that leave it. */
+  void clearOthers(Path bundle, Consumer<String> notes) throws IOException {
+    removeUnfinished(bundle, notes);
+    setAsideOthers(bundle, notes);
+  }
+
+  private void removeUnfinished(Path bundle, Consumer<String> notes) throws IOException {
+    List<String> paths = others(bundle).filter(this::isOfUnfinishedTrial).toList();
     for (String path : paths) {
       Files.delete(bundle.resolve(path));
     }
     Files.deleteIfExists(bundle.resolve(RunFiles.FINDINGS));
-    return paths;
+    if (!paths.isEmpty()) {
+      notes.accept("removed the files of the unfinished step: " + String.join(", ", paths));
+    }
+  }
+
+  /**
+   * A file beside those of a finished trial may be the user's. Trials share directories, so it may
+   * also be the unfinished trial's, but setting that aside loses nothing.
+   */
+  private boolean isOfUnfinishedTrial(String path) {
+    Matcher repetition = REPETITION.matcher(path);
+    if (!repetition.lookingAt()) {
+      return SERVERS.matcher(path).matches();
+    }
+    String directory = repetition.group();
+    return hashes.keySet().stream().noneMatch(kept -> kept.startsWith(directory));
   }
 
   /**
    * Moves all remaining files that are not kept into a new directory beside the bundle. They may be
    * the user's, or part of an unfinished report, and must not be sealed as results.
    */
-  void setAsideOthers(Path bundle, Consumer<String> notes) throws IOException {
+  private void setAsideOthers(Path bundle, Consumer<String> notes) throws IOException {
     List<String> paths = others(bundle).toList();
     if (paths.isEmpty()) {
       return;
