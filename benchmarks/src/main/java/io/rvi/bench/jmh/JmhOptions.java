@@ -56,6 +56,7 @@ final class JmhOptions extends CommandLineOptions {
   private String output = "";
   private ForkFiles.Places places = ForkFiles.Places.NONE;
   private boolean hasFile;
+  private boolean failsOnFirstError;
 
   /** Only the bundle needs them, and forks do not write it. */
   private transient List<Deviation> deviations = List.of();
@@ -198,6 +199,16 @@ final class JmhOptions extends CommandLineOptions {
   /** Makes forks append to a file where they lost acknowledged records. */
   void noteLossesIn(Path file) {
     places = places.withLosses(file);
+  }
+
+  /** Overrides {@code -foe false}. */
+  void failOnFirstError() {
+    failsOnFirstError = true;
+  }
+
+  @Override
+  public Optional<Boolean> shouldFailOnError() {
+    return failsOnFirstError ? Optional.of(true) : super.shouldFailOnError();
   }
 
   /** Whether the benchmarks run in JVMs of their own; with {@code -f 0} they run in this one. */

@@ -2,9 +2,11 @@ package io.rvi.bench.jmh;
 
 import io.rvi.bench.internal.experiments.jmh.analysis.Combination;
 import io.rvi.bench.internal.input.Problems;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.openjdk.jmh.annotations.Mode;
@@ -14,8 +16,16 @@ import org.openjdk.jmh.runner.options.ProfilerConfig;
 
 /** Refuses the JMH options with which a benchmark's figures would not be what they are called. */
 final class OptionChecks {
+  /** The trials that report only means, which a batch of trials in one iteration leaves true. */
+  private static final Set<String> AVERAGED =
+      Set.of(
+          LatencyByReplicas.class.getName(),
+          AgainstFloor.class.getName(),
+          SaturationAgainstFloor.class.getName());
+
   private final JmhOptions options;
   private final Problems problems;
+  private final List<String> warnings = new ArrayList<>();
   private final boolean isThreaded;
   private final int batch;
 
@@ -27,8 +37,8 @@ final class OptionChecks {
     batch = options.getMeasurementBatchSize().orElse(1);
   }
 
-  /** Call it once the parameters are normalized. */
-  static void check(JmhOptions options, Selection selection, Problems problems) {
+  /** Call it once the parameters are normalized. Returns warnings about overridden options. */
+  static List<String> check(JmhOptions options, Selection selection, Problems problems) {
     OptionChecks checks = new OptionChecks(options, problems);
     for (BenchmarkListEntry entry : selection.entries()) {
       checks.checkSharedJvm(entry);
@@ -45,6 +55,7 @@ final class OptionChecks {
         problems.add("-prof " + profiler.getKlass() + " is given twice; remove one");
       }
     }
+    return checks.warnings;
   }
 
   private Set<Mode> modes(BenchmarkListEntry entry) {
@@ -66,12 +77,13 @@ final class OptionChecks {
     if (isShared
         && !options.shouldFailOnError().get()
         && Combinations.of(options, entry).size() > 1) {
-      problems.add(
-          "-foe false: after a failure, "
+      options.failOnFirstError();
+      warnings.add(
+          "-foe false is ignored, so the first error ends the command: after a failure, "
               + Selection.name(entry)
               + " would go on with the wrong parameters, because with "
               + (options.forks() ? "-wm" : "-f 0")
-              + " its combinations share a JVM; remove either option");
+              + " its combinations share a JVM");
     }
   }
 
@@ -84,8 +96,9 @@ final class OptionChecks {
     if (!modes(entry).equals(Set.of(Mode.SingleShotTime))) {
       problems.add(trial + "must run once per iteration; remove -bm");
     }
-    if (batch != 1) {
-      problems.add(trial + "must run once per iteration; replace -bs by -i or -f");
+    if (batch != 1 && !AVERAGED.contains(entry.getUserClassQName())) {
+      problems.add(
+          trial + "a batch would falsify its counts of records or trials; replace -bs by -i or -f");
     }
   }
 

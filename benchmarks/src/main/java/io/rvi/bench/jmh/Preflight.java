@@ -64,7 +64,7 @@ final class Preflight {
     selection.check(options, preflight.problems);
     preflight.normalize();
     preflight.problems.throwIfAny();
-    OptionChecks.check(options, selection, preflight.problems);
+    preflight.warnings.addAll(OptionChecks.check(options, selection, preflight.problems));
     preflight.checkClusters();
     preflight.checkHostCount();
     preflight.checkOpenLoop();

@@ -193,8 +193,7 @@ final class JmhOptionsTest {
           FailuresTolerated -bm avgt                               | remove -bm
           OpenLoopLatency -bs 2                                    | replace -bs
           Failover -tg 2                                           | exactly one thread
-          FailuresTolerated -f 0 -foe false                        | wrong parameters
-          AppendLatency -wm BULK_INDI -foe false                   | wrong parameters
+          Failover -bs 2                                           | replace -bs
           AppendLatency -prof gc -prof gc                          | given twice
           """)
   void shouldRefuseAnOptionThatFalsifiesAFigure(String line, String cause) {
@@ -211,12 +210,23 @@ final class JmhOptionsTest {
         "AppendThroughput -bm thrpt -bs 1 -opi 1 -wbs 5 -si false",
         "AppendThroughput -bm sample,avgt -p depth=1",
         "AppendLatency -p backend=isr -f 0 -foe false",
+        "LatencyByReplicas AgainstFloor -bs 2",
         "FailuresTolerated -bm ss -opi 5 -wi 1 -wf 1 -wm BULK -gc true -f 0"
       })
   void shouldAcceptAnOptionThatKeepsFiguresTrue(String line) throws Exception {
     options("", Map.of(), line);
 
     assertThat(warnings).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"FailuresTolerated -f 0", "AppendLatency -wm BULK_INDI"})
+  void shouldFailOnTheFirstErrorIfCombinationsShareAJvm(String line) throws Exception {
+    JmhOptions options = options("", Map.of(), line + " -foe false");
+
+    assertThat(warnings).singleElement().asString().contains("-foe false is ignored");
+    assertThat(options.shouldFailOnError().get()).isTrue();
+    assertThat(new GivenOptions(options, null).arguments()).doesNotContain("-foe");
   }
 
   @Test
