@@ -81,7 +81,9 @@ final class ErrorReporter implements IExecutionExceptionHandler, IParameterExcep
     } else {
       terminal.complain(
           exitCode == ExitCode.INTERNAL
-              ? "internal error: " + e + (isVerbose ? "" : " (--verbose shows the stack trace)")
+              ? "internal error: "
+                  + Secrets.inMessage(e.toString())
+                  + (isVerbose ? "" : " (--verbose shows the stack trace)")
               : firstLine(e));
     }
     if (isVerbose) {

@@ -4,9 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.cli.internal.ExitCode;
+import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.config.ConfigFile;
 import io.rvi.bench.lab.internal.secret.Secrets;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -95,6 +98,20 @@ final class SecretsTest {
 
     assertThat(Files.readString(file)).doesNotContain(SECRET);
     assertThat(shell.run(ExitCode.FINE, "plan", "--json", "-c", file)).isEqualTo(plan);
+  }
+
+  @Test
+  void shouldNotQuoteASecretInAnInternalError() {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    PrintStream stream = new PrintStream(bytes, true, UTF_8);
+    ErrorReporter reporter = new ErrorReporter(new Terminal(stream, stream, false, false, 120));
+
+    int code = reporter.report(new IllegalStateException("ssl.key.password=" + SECRET), false);
+
+    assertThat(code).isEqualTo(ExitCode.INTERNAL);
+    assertThat(bytes.toString(UTF_8))
+        .contains("internal error", "ssl.key.password=<hidden>", "--verbose")
+        .doesNotContain(SECRET);
   }
 
   @Test
