@@ -87,9 +87,13 @@ final class ShowCommand implements Callable<Integer> {
         line = BundleText.summary(bundle);
         BundleText.describe(bundle, node);
       } catch (BundleException e) {
-        line = directory.getFileName() + "  damaged: " + e.getMessage();
+        String state = e.isDamaged() ? "damaged" : "unreadable";
+        line = directory.getFileName() + "  " + state + ": " + e.getMessage();
         node.put("damage", e.getMessage());
-        exitCode = ExitCode.VERIFICATION;
+        // Damage decides the code even if another bundle is only unreadable.
+        if (exitCode != ExitCode.VERIFICATION) {
+          exitCode = e.isDamaged() ? ExitCode.VERIFICATION : ExitCode.MACHINE;
+        }
       }
       if (!json) {
         context.terminal().print(line);

@@ -163,6 +163,17 @@ final class BundleProtectionTest {
     assertThat(home.resolve("shelf/index.json")).content(UTF_8).isEqualTo(index);
   }
 
+  @Test
+  void shouldTellAnUnreadableBundleFromADamagedOneInTheList() throws IOException {
+    Path other = home.resolve("shelf/20270101T000000Z-0123abcd");
+    Files.createDirectories(other.resolve("config/resolved.json"));
+
+    assertThat(rvi(ExitCode.MACHINE, "show")).contains(KEY, "unreadable").doesNotContain("damaged");
+
+    replace("config/resolved.json", "false", "true");
+    assertThat(rvi(ExitCode.VERIFICATION, "show")).contains("damaged", "unreadable");
+  }
+
   @ParameterizedTest
   @CsvSource({"INCOMPLETE, hgrm", "INCOMPLETE, omb-strict", "INVALID, hgrm", "INVALID, csv"})
   void shouldWarnOnTheTerminalAndInEachExportedFile(String standing, String format)
