@@ -35,7 +35,7 @@ final class BundleOptions {
 
   /** A shell leaves {@code ~} alone in quotes and in {@code --option=~/path}. */
   Path expand(Path typed) {
-    return Path.of(UserPaths.expand(typed.toString(), home));
+    return UserPaths.expand(typed, home);
   }
 
   /** Finds a bundle without checking its files. */

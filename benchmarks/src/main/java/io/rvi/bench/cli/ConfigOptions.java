@@ -115,9 +115,9 @@ final class ConfigOptions {
     }
   }
 
-  /** The file as the first {@link #read} found it, without secrets, for the bundle. */
+  /** The file as the first {@link #read} found it, for the bundle. */
   @Nullable ConfigFile file() {
-    return content == null ? null : content.withoutSecrets();
+    return content;
   }
 
   private static void addOption(String key, @Nullable String text, List<String> properties) {

@@ -1,5 +1,6 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.cli.internal.ShellWords;
 import io.rvi.bench.config.internal.UserPaths;
 import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.internal.engine.resume.Journal;
@@ -39,7 +40,7 @@ final class Resumption {
         new BundleShelf(Path.of(name))
             .directories().stream()
                 .filter(bundle -> Files.isRegularFile(Journal.path(bundle)))
-                .map(bundle -> "--resume " + ShellCommand.quoted(bundle.toString()))
+                .map(bundle -> "--resume " + ShellWords.quoted(bundle.toString()))
                 .collect(Collectors.joining(" or "));
     if (!interrupted.isEmpty()) {
       throw new NoSuchBundleException(name + " contains bundles; use " + interrupted);

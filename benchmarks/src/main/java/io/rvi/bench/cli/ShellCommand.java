@@ -1,5 +1,6 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.cli.internal.ShellWords;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -12,7 +13,7 @@ final class ShellCommand {
   /** The line that runs rvi with these arguments in this process's working directory. */
   static String of(List<String> arguments) {
     return Stream.concat(program().stream(), arguments.stream())
-        .map(ShellCommand::quoted)
+        .map(ShellWords::quoted)
         .collect(Collectors.joining(" "));
   }
 
@@ -27,9 +28,5 @@ final class ShellCommand {
         "-cp",
         System.getProperty("java.class.path"),
         Main.class.getName());
-  }
-
-  static String quoted(String word) {
-    return word.matches("[\\w/.-][\\w@%+=:,./-]*") ? word : "'" + word.replace("'", "'\\''") + "'";
   }
 }

@@ -1,5 +1,6 @@
 package io.rvi.bench.jmh;
 
+import io.rvi.bench.lab.internal.secret.Secrets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -23,10 +24,6 @@ import org.openjdk.jmh.util.Optional;
  * parameters or direct output; {@link JmhSettings} records the first two kinds.
  */
 final class GivenOptions {
-
-  /** A system property whose value must not be published with a bundle's citations. */
-  private static final Pattern SECRET =
-      Pattern.compile("(?is)^(-D[^=]*(?:password|secret|token|credential|jaas)[^=]*=).*");
 
   /** Where an option is named. Each level includes those before it. */
   private enum Reach {
@@ -139,9 +136,17 @@ final class GivenOptions {
   /** JMH splits the value at spaces outside double quotes. */
   private static String flags(Collection<String> flags) {
     return flags.stream()
-        .map(flag -> SECRET.matcher(flag).replaceFirst("$1HIDDEN"))
+        .map(GivenOptions::withoutSecret)
         .map(flag -> flag.contains(" ") ? '"' + flag + '"' : flag)
         .collect(Collectors.joining(" "));
+  }
+
+  /** The value of a secret system property must not be published with a bundle's citations. */
+  private static String withoutSecret(String flag) {
+    int equals = flag.indexOf('=');
+    return flag.startsWith("-D") && equals >= 0 && Secrets.isKey(flag.substring(2, equals))
+        ? flag.substring(0, equals + 1) + "HIDDEN"
+        : flag;
   }
 
   /** Each option and its value, as arguments of a command. */

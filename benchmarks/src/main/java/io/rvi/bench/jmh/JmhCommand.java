@@ -103,7 +103,8 @@ public final class JmhCommand {
           ExitCode.USAGE, "-P: JMH sets parameters with -p, as in -p backend=raft; -lp lists them");
     }
     List<String> forJmh = new ArrayList<>(arguments);
-    Path file = expand(JmhOptions.removeFile(forJmh), environment);
+    Path typed = JmhOptions.removeFile(forJmh);
+    Path file = typed == null ? null : UserPaths.expand(typed, UserPaths.home(environment));
     JmhOptions options;
     try {
       options = new JmhOptions(forJmh);
@@ -161,12 +162,6 @@ public final class JmhCommand {
       Thread.currentThread().interrupt();
       return fail(ExitCode.INTERRUPTED, "interrupted");
     }
-  }
-
-  private static @Nullable Path expand(@Nullable Path file, Map<String, String> environment) {
-    return file == null
-        ? null
-        : Path.of(UserPaths.expand(file.toString(), UserPaths.home(environment)));
   }
 
   private int execute(

@@ -1,6 +1,7 @@
 package io.rvi.bench.jmh;
 
 import io.rvi.bench.analysis.internal.engine.Planner;
+import io.rvi.bench.cli.internal.ShellWords;
 import io.rvi.bench.config.Assignment;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.ConfigSources;
@@ -240,8 +241,8 @@ final class JmhSettings {
   /** The command that repeats the run, without its directories and hosts. */
   private String command() {
     List<String> words = new ArrayList<>(List.of("./rvi", "jmh"));
-    options.getIncludes().forEach(pattern -> words.add(quote(pattern)));
-    options.getExcludes().forEach(pattern -> words.add("-e " + quote(pattern)));
+    options.getIncludes().forEach(pattern -> words.add(ShellWords.quoted(pattern)));
+    options.getExcludes().forEach(pattern -> words.add("-e " + ShellWords.quoted(pattern)));
     Set<String> names = new TreeSet<>(values.keySet());
     names.removeAll(Set.of(Combination.BACKENDS, Combination.REPLICA_COUNTS));
     names.addAll(Set.of("backend", "replicas"));
@@ -249,14 +250,10 @@ final class JmhSettings {
       Collection<String> texts = options.getParameter(name).orElse(List.of());
       // JMH would split a value at its commas, so only the file can repeat it.
       if (!texts.isEmpty() && texts.stream().noneMatch(text -> text.contains(","))) {
-        words.add("-p " + quote(name + "=" + String.join(",", texts)));
+        words.add("-p " + ShellWords.quoted(name + "=" + String.join(",", texts)));
       }
     }
-    given.arguments().forEach(argument -> words.add(quote(argument)));
+    given.arguments().forEach(argument -> words.add(ShellWords.quoted(argument)));
     return String.join(" ", words) + (options.hasFile() ? " -c input.yaml" : "");
-  }
-
-  private static String quote(String word) {
-    return word.matches("[\\w.,=:-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
   }
 }

@@ -78,6 +78,13 @@ final class GivenOptionsTest {
   }
 
   @Test
+  void shouldHideThePropertiesThatAreSecretAsKeys() throws Exception {
+    GivenOptions given = given(null, "-jvmArgs", "-Dapi.key=a=b -Dtoken.count=3 -Dsecret");
+
+    assertThat(given.cited()).containsExactly("-jvmArgs -Dapi.key=HIDDEN -Dtoken.count=3 -Dsecret");
+  }
+
+  @Test
   void shouldAskAJvmWhatItIs() throws Exception {
     var runtime = ManagementFactory.getRuntimeMXBean();
 
