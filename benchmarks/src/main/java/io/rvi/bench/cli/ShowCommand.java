@@ -87,9 +87,13 @@ final class ShowCommand implements Callable<Integer> {
         line = BundleText.summary(bundle);
         BundleText.describe(bundle, node);
       } catch (BundleException e) {
-        line = directory.getFileName() + "  damaged: " + e.getMessage();
+        String state = e.isDamaged() ? "damaged" : "unreadable";
+        line = directory.getFileName() + "  " + state + ": " + e.getMessage();
         node.put("damage", e.getMessage());
-        exitCode = ExitCode.VERIFICATION;
+        // Damage decides the code even if another bundle is only unreadable.
+        if (exitCode != ExitCode.VERIFICATION) {
+          exitCode = e.isDamaged() ? ExitCode.VERIFICATION : ExitCode.MACHINE;
+        }
       }
       if (!json) {
         context.terminal().print(line);
@@ -161,6 +165,11 @@ final class ShowCommand implements Callable<Integer> {
       context.terminal().out().print(Json.text(node));
       return;
     }
+    // The tables read raw files, and a damaged one must end the command before it prints anything.
+    List<Block> tables =
+        bundle.isComplete() && bundle.has(RunJson.TABLE_PATH)
+            ? blocks(StoredReport.data(bundle))
+            : List.of();
     context.terminal().print(BundleText.summary(bundle));
     List<String> reasons = bundle.reasons();
     int shown = all ? reasons.size() : Math.min(REASONS_MAX, reasons.size());
@@ -171,9 +180,8 @@ final class ShowCommand implements Callable<Integer> {
     if (!bundle.conditions().isEmpty()) {
       context.terminal().print("  measured with " + String.join(", ", bundle.conditions()));
     }
-    if (bundle.isComplete() && bundle.has(RunJson.TABLE_PATH)) {
-      TextRenderer.render(blocks(StoredReport.data(bundle)), context.terminal().columns())
-          .forEach(context.terminal()::print);
+    if (!tables.isEmpty()) {
+      TextRenderer.render(tables, context.terminal().columns()).forEach(context.terminal()::print);
     }
   }
 
