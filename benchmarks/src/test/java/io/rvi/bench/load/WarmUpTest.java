@@ -52,6 +52,19 @@ final class WarmUpTest {
   }
 
   @Test
+  void shouldEndByCountWhileAJvmStillCompiles() throws InterruptedException {
+    operationsPerWindow = 6_000;
+    WarmUp warmUp = warmUp(AUTOMATIC, i -> 400);
+    warmUp.endByCount();
+
+    assertThat(warmUp.apply(load(1, i -> 1)).windows()).hasSize(10);
+    WarmUpCurve curve = warmUp.apply(load(1, i -> 1));
+
+    assertThat(curve.windows()).hasSize(13);
+    assertThat(curve.steady()).isTrue();
+  }
+
+  @Test
   void shouldEndUnsteadyAtTheLimitAndLeaveNoTimeForAnotherLoad() throws InterruptedException {
     WarmUp warmUp = warmUp(AUTOMATIC, i -> i < 300 ? 400 : 0);
 

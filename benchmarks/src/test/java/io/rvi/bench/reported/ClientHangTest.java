@@ -3,11 +3,11 @@ package io.rvi.bench.reported;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.rvi.bench.internal.trial.Topics;
 import io.rvi.api.Appended;
 import io.rvi.api.LogClient;
 import io.rvi.api.LogException;
 import io.rvi.api.ReplicatedLog;
+import io.rvi.bench.internal.trial.Topics;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.Lab;

@@ -89,6 +89,11 @@ public final class ClusterWarmUp {
     warmUp.scaleThresholds(SHARED_JVM_SCALING);
   }
 
+  /** Ends sooner, for a preview that reports only medians. */
+  public void forMedians() {
+    warmUp.endByCount();
+  }
+
   /**
    * Prepares for an open loop: primes the JVMs unless that was done, and collects their heaps.
    * Delay any links afterwards, because priming is faster without.

@@ -8,8 +8,10 @@ import io.rvi.bench.lab.Cluster;
 import io.rvi.spi.Capability;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /**
@@ -73,13 +75,34 @@ public final class Topics {
   /** Creates a topic on these nodes, led by the first, if the backend has reassignment. */
   public static void createOn(Cluster cluster, LogClient client, String topic, List<NodeId> nodes)
       throws TrialException, InterruptedException {
-    create(client, topic, nodes.size());
+    createOn(cluster, client, Map.of(topic, nodes));
+  }
+
+  /** The same for several topics. Each step mostly waits, so all topics take it together. */
+  public static void createOn(Cluster cluster, LogClient client, Map<String, List<NodeId>> topics)
+      throws TrialException, InterruptedException {
+    together(topics, (topic, nodes) -> client.createTopic(topic, 1, nodes.size()), "creating");
     if (cluster.backend().capabilities().contains(Capability.REASSIGNMENT)) {
-      retry(() -> client.reassign(topic, 0, nodes), "placing topic " + topic);
-      retry(
-          () -> client.transferLeadership(topic, 0, nodes.get(0)),
-          "moving the leader of topic " + topic);
+      together(topics, (topic, nodes) -> client.reassign(topic, 0, nodes), "placing");
+      together(
+          topics,
+          (topic, nodes) -> client.transferLeadership(topic, 0, nodes.get(0)),
+          "moving the leader of");
     }
+  }
+
+  private static void together(
+      Map<String, List<NodeId>> topics,
+      BiFunction<String, List<NodeId>, CompletableFuture<Void>> request,
+      String what)
+      throws TrialException, InterruptedException {
+    retry(
+        () ->
+            CompletableFuture.allOf(
+                topics.entrySet().stream()
+                    .map(one -> request.apply(one.getKey(), one.getValue()))
+                    .toArray(CompletableFuture<?>[]::new)),
+        what + " topic " + String.join(", ", topics.keySet()));
   }
 
   /** The replicas of a topic's first partition, the preferred leader first. */

@@ -62,7 +62,11 @@ public final class LoadNotes {
       return notes;
     }
     Duration limit = shape.warmUpMax();
-    if (limit != null) {
+    if (limit != null && Pairing.hasOnlyMedians(plan)) {
+      notes.add(
+          "Clusters count as steady after a fixed number of operations, although JIT compilation"
+              + " may go on. That suffices for a preview of medians.");
+    } else if (limit != null) {
       notes.add(
           "Clusters warm up until JIT compilation has died down and latency has stopped falling,"
               + " up to a limit of "

@@ -4,7 +4,9 @@ import io.rvi.bench.analysis.internal.PairedRatio.Series;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Tables;
+import io.rvi.bench.stats.SampleSize;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -34,6 +36,15 @@ public final class Pairing {
   /** Whether the plan is a preview in one JVM that saves time wherever its figures allow. */
   public static boolean isShortened(Plan plan) {
     return Rules.of(plan).shortensPreviews() && isInOneJvm(plan);
+  }
+
+  /** Whether such a preview has neither bursts nor enough appends for a p99. */
+  public static boolean hasOnlyMedians(Plan plan) {
+    Shape shape = plan.shape();
+    double appends = shape.ratePerSecond() * shape.measured().toMillis() / 1e3;
+    return isShortened(plan)
+        && shape.saturation().isZero()
+        && appends * Repetitions.of(plan).underLoad() < SampleSize.carriedFrom(0.99);
   }
 
   /** Whether some repetition had a cell and another backend's counterpart in different sets. */

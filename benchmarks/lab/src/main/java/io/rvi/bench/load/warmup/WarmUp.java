@@ -25,6 +25,9 @@ public final class WarmUp {
   /** Code that only new settings reach must pass C2's largest threshold. */
   private static final long RENEWED_NODES_OPERATIONS = 15_000;
 
+  /** A new load shape deoptimizes some code, which takes this long to be compiled again. */
+  private static final int COUNTED_WINDOWS_MIN = 3;
+
   /** The share of a fixed warm-up that goes to priming. */
   private static final double PRIMING_SHARE = 0.75;
 
@@ -36,6 +39,7 @@ public final class WarmUp {
   private double thresholdScaling = 1;
   private long elapsedMs;
   private int emptyWindows;
+  private boolean countsOnly;
 
   // Set when priming ended unsteady. Later loads may then look steady on JVMs that are still cold.
   private boolean cold;
@@ -108,6 +112,14 @@ public final class WarmUp {
   }
 
   /**
+   * Ends once the JVMs have run enough operations, without waiting for the compilers to fall quiet.
+   * Their last bursts disturb a tail percentile, but hardly a median.
+   */
+  public void endByCount() {
+    countsOnly = true;
+  }
+
+  /**
    * Counts the operations of an earlier warm-up, which ran in the same JVMs and roles but on other
    * nodes. All stages and conditions still apply. Call it before any load.
    */
@@ -118,7 +130,13 @@ public final class WarmUp {
 
   private boolean run(WarmUpLoad load, long untilMs) throws InterruptedException {
     int first = windows.size();
-    return run(load, untilMs, () -> SteadyState.isReached(windows, first));
+    return run(
+        load,
+        untilMs,
+        () ->
+            countsOnly
+                ? windows.size() - first >= COUNTED_WINDOWS_MIN
+                : SteadyState.isReached(windows, first));
   }
 
   private boolean run(WarmUpLoad load, long untilMs, BooleanSupplier isReached)

@@ -163,6 +163,9 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
     if (Pairing.isInOneJvm(plan)) {
       warmUp.inOneJvm();
     }
+    if (Pairing.hasOnlyMedians(plan)) {
+      warmUp.forMedians();
+    }
     warmUp.prepare(
         shapes(primed), WarmUpLoad.inTurn(primed.stream().map(LoadTrial::closedLoop).toList()));
   }

@@ -201,7 +201,7 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
 
   private double warmUpSeconds(Cell cell) {
     return isEmbedded()
-        ? Estimates.warmUpInOneJvm(plan.shape(), cell)
+        ? Estimates.warmUpInOneJvm(plan.shape(), cell) / (Pairing.hasOnlyMedians(plan) ? 2 : 1)
         : Estimates.warmUp(plan.shape(), cell);
   }
 }

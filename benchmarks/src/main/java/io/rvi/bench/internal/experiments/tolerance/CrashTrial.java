@@ -168,10 +168,11 @@ public record CrashTrial(
       return cluster.nodes();
     }
     List<NodeId> nodes = Topics.placement(admin, TOPIC);
+    Map<String, List<NodeId>> narrower = new LinkedHashMap<>();
     for (Subject subject : subjects.subList(0, subjects.size() - 1)) {
-      Cell cell = subject.cell();
-      Topics.createOn(cluster, admin, topic(cell), nodes.subList(0, cell.replicas()));
+      narrower.put(topic(subject.cell()), nodes.subList(0, subject.cell().replicas()));
     }
+    Topics.createOn(cluster, admin, narrower);
     Topics.spreadLeaders(cluster, admin, TOPIC);
     return nodes;
   }
