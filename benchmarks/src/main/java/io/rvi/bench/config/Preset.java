@@ -42,9 +42,7 @@ public enum Preset {
   REFERENCE,
   /** Latency of the backends and both baseline rules at three round trips between nodes. */
   DISTANCE,
-  /**
-   * Crashes tolerated, stalls and median latency at 1, 2, 3 and 5 replicas, in under three minutes.
-   */
+  /** Crashes tolerated, stalls and median latency at 1, 2, 3 and 5 replicas, in a few minutes. */
   BRIEF;
 
   /** The texts that it sets, by key. */

@@ -90,6 +90,18 @@ final class StandardPlanTest {
   }
 
   @Test
+  void shouldLoadButNotCrashTheFsyncCellsOfThePlainRun() {
+    PlannedRun run = run();
+
+    assertThat(Objects.requireNonNull(run.plan().load()).cells()).contains("raft-n3-group-1024");
+    assertThat(run.trials())
+        .filteredOn(trial -> trial.step() instanceof Step.CellStep)
+        .map(Trial::name)
+        .containsExactlyInAnyOrder("isr-n5-none-1024", "raft-n5-none-1024");
+    assertThat(planned("flush=none,group", "latencyInOneJvm=true").cells()).allMatch(Cell::crashes);
+  }
+
+  @Test
   void shouldGiveEveryOutageClusterItsOwnNumber() {
     assertThat(planned("preset=standard").steps())
         .filteredOn(Step.OutageStep.class::isInstance)

@@ -54,7 +54,9 @@ record BriefSummary(Designs designs, Outline outline) {
     columns.put("Crashes survived", each(designs::crashCell));
     columns.put("Median latency, ms", each(cell -> bare(cell, Role.P50)));
     if (backends.size() > 1) {
-      columns.put("Paired ratio", cells -> each(this::ratio).apply(cells.subList(1, cells.size())));
+      columns.put(
+          "Paired ratio to " + backends.get(0),
+          cells -> each(this::ratio).apply(cells.subList(1, cells.size())));
     }
     columns.put("Follower crash stall, ms", each(cell -> stall(cell, Role.FOLLOWER_STALL)));
     columns.put("Leader crash stall, ms", each(cell -> stall(cell, Role.FAILOVER)));
@@ -66,10 +68,13 @@ record BriefSummary(Designs designs, Outline outline) {
     ReportData data = designs.data();
     Row first = data.table().rows().get(0);
     ConditionsText conditions = new ConditionsText(data);
+    String load = conditions.latencyLoad();
     return String.join(" / ", data.backends())
-        + ", with "
+        + "; "
         + ConditionsText.join(
-            ConditionsText.flush(first), conditions.latencyLoad(), conditions.detection())
+            ConditionsText.flush(first),
+            load.isEmpty() ? "" : "latency at " + load,
+            conditions.detection())
         + ":";
   }
 

@@ -24,6 +24,7 @@ import io.rvi.bench.internal.experiments.tolerance.analysis.Colocation;
 import io.rvi.bench.internal.experiments.tolerance.analysis.ToleranceAnalysis;
 import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.bench.report.internal.document.Sentence;
+import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Feature;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingType;
@@ -145,7 +146,9 @@ public final class ToleranceExperiment implements Experiment {
   public void plan(PlanDraft draft) {
     RunConfig config = draft.config();
     for (Grid.Point point : draft.points()) {
-      if (config.load().crashes()) {
+      if (config.load().crashes() && isLeftToTheory(config, point)) {
+        draft.grid(point, draft.variants(point));
+      } else if (config.load().crashes()) {
         List<Cell> cells =
             draft.variants(point).stream()
                 .map(cell -> Repetitions.withCrashes(cell, true))
@@ -166,6 +169,16 @@ public final class ToleranceExperiment implements Experiment {
         }
       }
     }
+  }
+
+  /**
+   * A crash leaves the page cache intact, so fsync changes no count. The default preview saves
+   * those trials, unless the user has asked for the flush class.
+   */
+  private static boolean isLeftToTheory(RunConfig config, Grid.Point point) {
+    return point.flush() != config.grid().mainFlush()
+        && config.value(OneJvm.KEY)
+        && !config.origin(CommonSettings.FLUSH).isUsers();
   }
 
   /** Its only trials without a step are the co-located ones. */
