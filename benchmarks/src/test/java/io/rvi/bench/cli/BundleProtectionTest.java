@@ -212,7 +212,7 @@ final class BundleProtectionTest {
       SmallRun.of("run", home, "backend=memory", "topology=embedded", key + bundle.resolve("new"))
           .expect(ExitCode.MACHINE, "would change the closed bundle");
     }
-    shell.run(ExitCode.CONFIGURATION, "jmh", "-pbackend=memory", "-rff", bundle.resolve("new"));
+    shell.run(ExitCode.USAGE, "jmh", "-pbackend=memory", "-rff", bundle.resolve("new"));
     assertThat(shell.errors()).contains("would change the closed bundle");
     assertThat(shell.run(ExitCode.MACHINE, "doctor", "-Pwork=" + bundle.resolve("new")))
         .contains("would change the closed bundle");

@@ -89,7 +89,7 @@ final class RunConfigReaderTest {
   void shouldGiveBriefProcessesWhereNodesCannotShareTheJvm() {
     assertThat(read("preset=brief", "recordBytes=100B").value(OneJvm.KEY)).isTrue();
 
-    RunConfig config = read("preset=brief", "backend=raft,kafka");
+    RunConfig config = read("preset=brief", "topology=hosts", "hosts=a,b,c,d,e");
 
     assertThat(config.value(OneJvm.KEY)).isFalse();
     assertThat(config.load().ratePerSecond()).isEqualTo(150);

@@ -3,7 +3,6 @@ package io.rvi.bench.lab;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.sun.jna.Platform;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,8 +23,7 @@ final class HostAgentTest {
     // A damaged library fails where one on a noexec mount does, and needs no privileges.
     Path jar = temp.resolve("damaged.jar");
     try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(jar))) {
-      zip.putNextEntry(
-          new ZipEntry("com/sun/jna/" + Platform.RESOURCE_PREFIX + "/libjnidispatch.so"));
+      zip.putNextEntry(new ZipEntry("com/sun/jna/damaged/libjnidispatch.so"));
       zip.write("not a library".getBytes(UTF_8));
     }
     Path work = Files.createDirectory(temp.resolve("work"));
@@ -34,6 +32,7 @@ final class HostAgentTest {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:-UsePerfData",
                 "-Djava.io.tmpdir=" + work,
+                "-Djna.prefix=damaged",
                 "-Djna.tmpdir=" + work,
                 "-cp",
                 jar + File.pathSeparator + System.getProperty("java.class.path"),

@@ -36,8 +36,8 @@ record ArchiveCache(Path jar, Path file) {
             jar.toString(),
             Long.toString(Files.size(jar)),
             Files.getLastModifiedTime(jar).toString(),
-            System.getProperty("java.home"),
-            System.getProperty("java.vm.version"));
+            ProcessHandle.current().info().command().orElse(""),
+            Runtime.version().toString());
     UUID key = UUID.nameUUIDFromBytes(identity.getBytes(StandardCharsets.UTF_8));
     Path file = jar.resolveSibling(jar.getFileName() + "." + key + SUFFIX);
     // -XX:SharedArchiveFile takes a list of paths, and has no quoting.
