@@ -61,7 +61,8 @@ final class PairedRunTest {
     assertThat(findings.floors())
         .hasSize(4)
         .extracting(FloorFinding::pacedOperations)
-        .containsOnly(200L);
+        .as("15 appends in each of ten slices")
+        .containsOnly(150L);
     assertThat(bundle.figures())
         .extracting(figure -> figure.id().toString())
         .contains(
