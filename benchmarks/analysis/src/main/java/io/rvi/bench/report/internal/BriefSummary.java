@@ -36,6 +36,10 @@ record BriefSummary(Designs designs, Outline outline) {
       return Optional.empty();
     }
     List<Block> blocks = new ArrayList<>(List.of(table(rows)));
+    if (data.lacksHigherMinIsr()) {
+      blocks.add(
+          new Paragraph("At min ISR 1, the last replica accepts writes that have no other copy."));
+    }
     String marks =
         designs.markLegend(data.table().rows(), Role.P50, Role.FOLLOWER_STALL, Role.FAILOVER);
     blocks.add(new Paragraph(marks.strip()));
