@@ -55,9 +55,10 @@ public record Plan(
    * loads in slices, on clusters that are alive together; version 8 runs the flush classes of a
    * load in the same JVMs, and crashes each of them; version 9 sweeps rates in those JVMs too, and
    * times high rates in groups; version 10 lets a preview in one JVM share its warm-ups and crash
-   * clusters. A bundle is always derived under the rules it was recorded with.
+   * clusters; version 11 claims less from small samples, and injects a deployment's failures into
+   * clusters of their own. A bundle is always derived under the rules it was recorded with.
    */
-  public static final int RULES = 10;
+  public static final int RULES = 11;
 
   /** One trial of an experiment that has no {@link Step} type of its own. */
   public record Extra(String experiment, Cell cell, int fork) {}

@@ -117,4 +117,22 @@ public record Rules(int version) {
   public boolean shortensPreviews() {
     return version >= 10;
   }
+
+  /**
+   * Whether means of few trials get Student's intervals, and short rate steps and stalls that equal
+   * the control are marked.
+   */
+  public boolean limitsClaimsToSamples() {
+    return version >= 11;
+  }
+
+  /** Whether a deployment's failures hit clusters of their own, which run without C2. */
+  public boolean separatesDeploymentFailures() {
+    return version >= 11;
+  }
+
+  /** Whether disk-loss and power-loss trials establish if and when the survivors serve again. */
+  public boolean observesRecovery() {
+    return version >= 11;
+  }
 }
