@@ -4,7 +4,7 @@ import java.util.Arrays;
 import org.apache.commons.math3.analysis.UnivariateFunction;
 import org.apache.commons.math3.analysis.interpolation.LinearInterpolator;
 import org.apache.commons.math3.distribution.ExponentialDistribution;
-import org.apache.commons.math3.distribution.LogNormalDistribution;
+import org.apache.commons.math3.distribution.NormalDistribution;
 import org.apache.commons.math3.distribution.RealDistribution;
 
 /** How long one node takes to answer, by quantile. Times have the unit of the inputs. */
@@ -51,7 +51,9 @@ public interface Delay {
    * @param sigma standard deviation of the logarithm, above 0
    */
   static Delay logNormal(double median, double sigma) {
-    return of(new LogNormalDistribution(null, Math.log(median), sigma));
+    // The library inverts a normal distribution directly, but a lognormal one by searching.
+    Delay logarithm = of(new NormalDistribution(null, Math.log(median), sigma));
+    return u -> Math.exp(logarithm.quantile(u));
   }
 
   private static Delay of(RealDistribution distribution) {

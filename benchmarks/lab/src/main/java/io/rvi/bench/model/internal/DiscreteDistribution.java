@@ -149,8 +149,23 @@ final class DiscreteDistribution {
     return sum;
   }
 
+  /** The inverse of {@link #cdf}. */
   double quantile(double p) {
-    return quantile(this, this, (own, same) -> own, p);
+    int low = 0;
+    int high = values.length - 1;
+    if (p <= middle(low) || p > middle(high)) {
+      return values[p <= middle(low) ? low : high];
+    }
+    while (high - low > 1) {
+      int between = (low + high) / 2;
+      if (middle(between) < p) {
+        low = between;
+      } else {
+        high = between;
+      }
+    }
+    double part = (p - middle(low)) / (middle(high) - middle(low));
+    return values[low] + part * (values[high] - values[low]);
   }
 
   /**
