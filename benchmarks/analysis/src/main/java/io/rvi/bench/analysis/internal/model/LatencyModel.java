@@ -1,0 +1,213 @@
+package io.rvi.bench.analysis.internal.model;
+
+import io.rvi.bench.experiment.DecisionTable;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.load.Calibration;
+import io.rvi.bench.model.Delay;
+import io.rvi.bench.model.Scenario.Delays;
+import io.rvi.bench.model.Scenario.Load;
+import io.rvi.bench.model.Scenario.Persistence;
+import io.rvi.bench.result.Bundle;
+import io.rvi.bench.result.BundleException;
+import io.rvi.bench.result.Json;
+import io.rvi.bench.result.internal.stored.RunFiles;
+import io.rvi.api.Flush;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Append latency on other networks and disks: what theory expects there, plus the {@link Overhead}
+ * that each implementation had in one bundle. No parameter comes from a run over delayed links, so
+ * such runs can {@linkplain #errors check} the model.
+ *
+ * <p>Estimates hold for the bundle's rate, record size and processors, with one partition, all
+ * replicas healthy and the client beside the leader. The model leaves out:
+ *
+ * <ul>
+ *   <li>waits for room in the client's window or in a replication window above 1, and Kafka's
+ *       serial handling of a connection's requests. Estimates for which these matter are marked
+ *       {@link Estimate#atLeast}; for another product, that is as soon as appends overlap.
+ *   <li>followers at different distances, a slow follower, packet loss and limited bandwidth;
+ *   <li>replica counts and flush classes that the bundle did not measure, which get no estimate.
+ * </ul>
+ *
+ * <p>No published run varies the disk, so the dependence on the fsync time is unchecked theory.
+ */
+public final class LatencyModel {
+  /**
+   * The jitter of a round trip, as the sigma of a lognormal. It results from two independent ways
+   * with a sigma of 0.3 each, which is how the harness delays links.
+   */
+  public static final double ROUND_TRIP_SIGMA = 0.21;
+
+  /** Closer together where a follower's fetch begins to be busy when an append arrives. */
+  private static final List<Double> ROUND_TRIPS_MS =
+      List.of(0.0, 0.5, 1.0, 2.0, 4.0, 7.0, 12.0, 20.0, 200.0);
+
+  private static final List<Double> FSYNCS_MS = List.of(0.0, 1.0, 3.0, 6.0, 10.0, 20.0);
+
+  /** Theory needs a service time above 0, and the overhead stands for the real one. */
+  private static final double NO_TIME_S = 1e-9;
+
+  private final Bundle bundle;
+  private final double ratePerSecond;
+  private final Calibration calibration;
+  private final List<Overhead> overheads;
+
+  private LatencyModel(
+      Bundle bundle, double ratePerSecond, Calibration calibration, List<Overhead> overheads) {
+    this.bundle = bundle;
+    this.ratePerSecond = ratePerSecond;
+    this.calibration = calibration;
+    this.overheads = overheads;
+  }
+
+  /**
+   * Fits the model to a bundle's stored figures. The caller judges the bundle's validity.
+   *
+   * @return empty unless the bundle has a median and a p99 of appends to one partition, from nodes
+   *     in processes of their own and over links without added delay
+   */
+  public static Optional<LatencyModel> fit(Bundle bundle) throws BundleException {
+    if (!bundle.isComplete() || !bundle.has(RunFiles.TABLE)) {
+      return Optional.empty();
+    }
+    try {
+      Plan plan = RunFiles.plan(bundle.read(RunFiles.PLAN));
+      List<Overhead> overheads =
+          new Overheads(plan, Json.parse(bundle.read("config/parity.json")))
+              .of(RunFiles.read(bundle.read(RunFiles.TABLE), DecisionTable.class));
+      if (overheads.isEmpty()) {
+        return Optional.empty();
+      }
+      String stored = Json.text(Json.parse(bundle.read("env/environment.json")).path("calibration"));
+      Calibration calibration = RunFiles.read(stored, Calibration.class);
+      return Optional.of(
+          new LatencyModel(bundle, plan.shape().ratePerSecond(), calibration, overheads));
+    } catch (IllegalArgumentException e) {
+      throw BundleException.damaged("bundle " + bundle.directory() + ": " + e.getMessage(), e);
+    }
+  }
+
+  /** The bundle that it was fitted to. */
+  public Bundle bundle() {
+    return bundle;
+  }
+
+  /** The rate at which the overheads were measured, and for which estimates hold. */
+  public double ratePerSecond() {
+    return ratePerSecond;
+  }
+
+  /** The median round trip between the bundle's nodes. Shorter ones count as this. */
+  public double measuredRoundTripMs() {
+    return calibration.loopback().quantileUs(0.5) / 1e3;
+  }
+
+  /** The median fsync time of the bundle's disk. */
+  public double measuredFsyncMs() {
+    return calibration.fsync().quantileUs(0.5) / 1e3;
+  }
+
+  /** One for each cell that the bundle measured. */
+  public List<Overhead> overheads() {
+    return overheads;
+  }
+
+  /**
+   * The overhead that applies to a design. Min ISR has no effect while all replicas are in sync, so
+   * a cell with another one serves if need be.
+   */
+  public Optional<Overhead> overhead(Design design) {
+    return overheads.stream()
+        .filter(one -> one.cell().backend().equals(design.backend()))
+        .filter(one -> one.cell().replicas() == design.replicas())
+        .filter(one -> one.cell().flush() == design.flush())
+        .min(Comparator.comparing(one -> one.cell().minInSync() != design.minInSync()))
+        .map(one -> one.withWindow(design.window()));
+  }
+
+  /**
+   * A design's latency; empty if it has no overhead, or if the disk cannot sustain the rate.
+   *
+   * @param roundTripMs the median between any two nodes, with {@link #ROUND_TRIP_SIGMA}
+   * @param fsyncMs the median, with the relative spread of the bundle's disk
+   */
+  public Optional<Estimate> latency(Design design, double roundTripMs, double fsyncMs) {
+    return overhead(design)
+        .flatMap(one -> one.addedTo(load(one, ratePerSecond), delays(one, roundTripMs, fsyncMs)));
+  }
+
+  /**
+   * {@link #latency} for round trips up to 200 ms and fsync times up to 20 ms; empty if the design
+   * has no overhead. With fsync, this takes about a second.
+   */
+  public Optional<LatencyGrid> grid(Design design) {
+    return overhead(design).flatMap(overhead -> grid(design, overhead));
+  }
+
+  private Optional<LatencyGrid> grid(Design design, Overhead overhead) {
+    boolean syncs = design.flush() != Flush.NONE;
+    List<List<Estimate>> rows = new ArrayList<>();
+    for (double fsyncMs : syncs ? FSYNCS_MS : FSYNCS_MS.subList(0, 1)) {
+      List<Estimate> row =
+          ROUND_TRIPS_MS.parallelStream()
+              .flatMap(roundTripMs -> latency(design, roundTripMs, fsyncMs).stream())
+              .toList();
+      if (row.size() < ROUND_TRIPS_MS.size()) {
+        break;
+      }
+      rows.add(row);
+    }
+    // A single row would claim that the fsync time has no effect.
+    if (rows.size() < (syncs ? 2 : 1)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new LatencyGrid(
+            ROUND_TRIPS_MS,
+            FSYNCS_MS.subList(0, rows.size()),
+            rows.stream().map(row -> row.stream().map(Estimate::p50Ms).toList()).toList(),
+            rows.stream().map(row -> row.stream().map(Estimate::p99Ms).toList()).toList(),
+            overhead.p50LimitMs(load(overhead, ratePerSecond), delays(overhead, 0, 0))));
+  }
+
+  /**
+   * The model beside each observation of a design that it covers, at the observation's rate and
+   * with the fsync time of this model's bundle.
+   */
+  public List<ModelError> errors(List<Observation> observations) {
+    List<ModelError> errors = new ArrayList<>();
+    for (Observation seen : observations) {
+      overhead(Design.of(seen.cell()))
+          .flatMap(
+              one ->
+                  one.addedTo(
+                      load(one, seen.ratePerSecond()),
+                      delays(one, seen.roundTripMs(), measuredFsyncMs())))
+          .ifPresent(estimate -> errors.add(new ModelError(seen, estimate)));
+    }
+    return List.copyOf(errors);
+  }
+
+  private static Load load(Overhead overhead, double ratePerSecond) {
+    return new Load(
+        ratePerSecond,
+        overhead.cell().recordBytes(),
+        Persistence.valueOf(overhead.cell().flush().name()));
+  }
+
+  private Delays delays(Overhead overhead, double roundTripMs, double fsyncMs) {
+    Delay measuredFsync = calibration.fsync().delay();
+    double scale = fsyncMs / measuredFsyncMs();
+    return new Delays(
+        measuredRoundTripMs() / 1e3,
+        NO_TIME_S,
+        Delay.logNormal(Math.max(roundTripMs, measuredRoundTripMs()) / 1e3, ROUND_TRIP_SIGMA),
+        Double.MAX_VALUE,
+        share -> scale * measuredFsync.quantile(share),
+        overhead.window() > 1);
+  }
+}
