@@ -91,6 +91,7 @@ final class Cli {
     CommandLine commandLine =
         new CommandLine(new RootCommand())
             .addSubcommand("run", new RunCommand(context))
+            .addSubcommand("review", new ReviewCommand(context))
             .addSubcommand("plan", new PlanCommand(context))
             .addSubcommand("sensitivity", new SensitivityCommand(context))
             .addSubcommand("predict", new PredictCommand(context))

@@ -10,13 +10,15 @@ import io.rvi.bench.result.NoSuchBundleException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Writes the index of a directory of bundles. */
+/** Writes the index of a directory of bundles, and the results page of a published one. */
 @Command(description = "Rebuild the index of a results directory, or mark bundles as superseded.")
 final class IndexCommand implements Callable<Integer> {
   @Mixin private final BundleOptions options;
@@ -72,6 +74,10 @@ final class IndexCommand implements Callable<Integer> {
       }
     } catch (IllegalArgumentException e) {
       throw new CliException(ExitCode.USAGE, String.valueOf(e.getMessage()));
+    }
+    Optional<String> page = ResultsPage.of(options.root());
+    if (page.isPresent()) {
+      OutputFiles.write(options.root(), Map.of(ResultsPage.NAME, page.get()));
     }
     bundles.forEach(bundle -> BundleText.warnIfUnusable(bundle, context.terminal()));
     context.terminal().say(bundles.stream().filter(Bundle::isComplete).count() + " bundles listed");

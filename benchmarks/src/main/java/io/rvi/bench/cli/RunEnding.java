@@ -8,7 +8,9 @@ import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.config.internal.OneJvm;
 import io.rvi.bench.report.Rederivation;
 import io.rvi.bench.report.internal.document.TextRenderer;
+import io.rvi.bench.result.Validity;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -37,8 +39,20 @@ record RunEnding(Terminal terminal, RunConfig config) {
       say(hasPassed ? "The installation works." : "The installation check failed.");
     }
     terminal.say("Report: " + bundle.resolve(Rederivation.HTML_PATH));
+    if (hasPassed && verdict.validity() == Validity.VALID) {
+      terminal.say("For a design review with these results: " + review());
+    }
     String show = ShellCommand.of(List.of("show", bundle.toString()));
     terminal.say(next().filter(unused -> hasPassed).orElse("Next, for all figures: " + show));
+  }
+
+  /** A review prefers the user's VALID bundles, and fills their gaps from the published ones. */
+  private String review() {
+    List<String> arguments = new ArrayList<>(List.of("review", "--to", "review"));
+    if (!config.output().toAbsolutePath().equals(Path.of("results").toAbsolutePath())) {
+      arguments.addAll(List.of("-o", config.output().toString()));
+    }
+    return ShellCommand.of(arguments);
   }
 
   /** The run that answers what a preview leaves open. */

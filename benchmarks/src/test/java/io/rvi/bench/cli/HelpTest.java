@@ -67,7 +67,7 @@ final class HelpTest {
 
   @Test
   void shouldListTheCommandsIfNoneIsClose() {
-    assertThat(Typed.rvi("frobnicate").err()).contains("; known: run, plan, ");
+    assertThat(Typed.rvi("frobnicate").err()).contains("; known: run, review, plan, ");
   }
 
   private static List<String> examples(Typed help) {

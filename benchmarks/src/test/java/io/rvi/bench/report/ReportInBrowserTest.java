@@ -35,7 +35,7 @@ final class ReportInBrowserTest {
   private static final int DRAWINGS = 8;
 
   /** Every text whose contrast with the nearest ground behind it is below WCAG AA. */
-  private static final String POOR_CONTRAST =
+  static final String POOR_CONTRAST =
       """
       function rgb(text) { return text.match(/[\\d.]+/g).map(Number); }
       function light(c) { return c.slice(0, 3).map(v => v / 255)

@@ -32,13 +32,13 @@ import org.openqa.selenium.print.PrintOptions;
 @Tag("slow")
 final class ReportLayoutTest {
   private static final int SCREEN_HEIGHT = 900;
-  private static final String CLIPPED_TABLES =
+  static final String CLIPPED_TABLES =
       """
       return [...document.querySelectorAll('.scroll')]
         .filter(e => e.checkVisibility() && e.scrollWidth > e.clientWidth)
         .map(e => e.textContent.slice(0, 80));
       """;
-  private static final String CLIPPED_OR_COVERED_LABELS =
+  static final String CLIPPED_OR_COVERED_LABELS =
       """
       return [...document.querySelectorAll('svg')].filter(s => s.checkVisibility()).flatMap(svg => {
         const texts = [...svg.querySelectorAll('text')], boxes = texts.map(t => t.getBBox());

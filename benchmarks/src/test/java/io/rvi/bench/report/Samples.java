@@ -82,6 +82,7 @@ final class Samples {
         List.of(),
         true,
         Map.of(),
+        List.of(),
         List.of());
   }
 
@@ -99,6 +100,7 @@ final class Samples {
         data.tables(),
         data.marksFigures(),
         declarations,
+        data.cells(),
         data.notes());
   }
 

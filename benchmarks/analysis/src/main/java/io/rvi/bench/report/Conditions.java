@@ -30,6 +30,15 @@ public record Conditions(Standing standing, List<Fact> facts, String command, in
   /** Where a bundle holds its parity sheet. */
   public static final String PARITY_PATH = "config/parity.json";
 
+  /** The name of the fact with the model of the harness's processors. */
+  public static final String PROCESSOR = "processor";
+
+  /** The name of the fact with the calibrated round trip between nodes, as a duration. */
+  public static final String ROUND_TRIP = "median round trip";
+
+  /** The name of the fact with the calibrated fsync time, as a duration. */
+  public static final String FSYNC = "median fsync";
+
   public Conditions {
     facts = List.copyOf(facts);
   }
@@ -103,6 +112,7 @@ public record Conditions(Standing standing, List<Fact> facts, String command, in
     JsonNode env = Json.parse(environment);
     List<Fact> facts = new ArrayList<>();
     facts.add(fact(env.has("hosts") ? "client machine" : "machine", machine(env)));
+    facts.add(fact(PROCESSOR, text(env, "machine", "processorModel")));
     facts.add(fact("load average at start", text(env, "machine", "loadAverageAtStart")));
     if (env.has("hosts")) {
       hosts(env.path("hosts"), facts);
@@ -166,9 +176,12 @@ public record Conditions(Standing standing, List<Fact> facts, String command, in
   }
 
   private static String median(JsonNode sample) {
+    return String.format(Locale.ROOT, "p50 %.1f us", medianUs(sample));
+  }
+
+  private static double medianUs(JsonNode sample) {
     int at = sample.path("shares").valueStream().map(JsonNode::asDouble).toList().indexOf(0.5);
-    return String.format(
-        Locale.ROOT, "p50 %.1f us", sample.path("quantilesUs").path(at).asDouble(0));
+    return sample.path("quantilesUs").path(at).asDouble(0);
   }
 
   /** What was measured of the machine; nothing for a bundle that is older than that. */
@@ -176,6 +189,8 @@ public record Conditions(Standing standing, List<Fact> facts, String command, in
     if (!found.isObject()) {
       return;
     }
+    facts.add(fact(ROUND_TRIP, Math.round(medianUs(found.path("loopback"))) + "us"));
+    facts.add(fact(FSYNC, Math.round(medianUs(found.path("fsync"))) + "us"));
     for (String part : List.of("fsync", "loopback", "hiccup")) {
       JsonNode sample = found.path(part);
       List<String> words = new ArrayList<>();

@@ -18,15 +18,22 @@ import tools.jackson.databind.JsonNode;
 public final class FigureBasis {
   private static final String PARITY = "config/parity.json";
 
+  private final Bundle bundle;
   private final Meanings meanings;
   private final JsonNode implementations;
 
   /** Reads what the bundle stores about its figures. */
   public FigureBasis(Bundle bundle) throws BundleException {
+    this.bundle = bundle;
     meanings = MeaningFiles.of(bundle);
     implementations =
         (bundle.has(PARITY) ? Json.parse(bundle.read(PARITY)) : Json.object())
             .path(ParityItem.IMPLEMENTATION.key());
+  }
+
+  /** Its citation as text. Unlike {@link Citation}, this does not read the bases again. */
+  public String citation(CitedFigure figure) throws BundleException {
+    return new Citation(bundle).of(Citation.Style.TEXT, figure, this);
   }
 
   /** What the figure is, in one sentence; empty in bundles that store none. */

@@ -56,7 +56,7 @@ public record ParityRow(
   }
 
   /** What each backend that states it says that it is; empty for any other row. */
-  SortedMap<String, String> implementations() {
+  public SortedMap<String, String> implementations() {
     SortedMap<String, String> stated = new TreeMap<>();
     if (key.equals(ParityItem.IMPLEMENTATION.key())) {
       stated.putAll(byBackend);

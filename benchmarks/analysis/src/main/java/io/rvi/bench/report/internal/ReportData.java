@@ -1,6 +1,8 @@
 package io.rvi.bench.report.internal;
 
+import io.rvi.bench.analysis.internal.CellFilter;
 import io.rvi.bench.analysis.internal.DecisionTables;
+import io.rvi.bench.analysis.internal.Groups;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Claims;
 import io.rvi.bench.experiment.DecisionTable;
@@ -37,6 +39,7 @@ import tools.jackson.databind.JsonNode;
  * @param tables the experiments' own sections
  * @param marksFigures whether figures have their own marks, as they do from rules version 2
  * @param declarations what each backend declared of itself
+ * @param cells those of all experiments, each name once
  * @param notes what the run did not honour or left out, and why
  */
 public record ReportData(
@@ -52,6 +55,7 @@ public record ReportData(
     List<Section> tables,
     boolean marksFigures,
     Map<String, Cell.Declaration> declarations,
+    List<Cell> cells,
     List<String> notes) {
   /** Where a bundle describes its backends. */
   public static final String BACKENDS_PATH = "config/backends.json";
@@ -89,6 +93,9 @@ public record ReportData(
         planned.marksFigures(),
         Stream.concat(planned.cells().stream(), DecisionTables.tabled(planned).stream())
             .collect(Collectors.toMap(Cell::backend, Cell::declaration, (first, other) -> first)),
+        Groups.by(CellFilter.cells(planned).toList(), Cell::name).stream()
+            .map(same -> same.get(0))
+            .toList(),
         List.of());
   }
 
@@ -117,6 +124,7 @@ public record ReportData(
         tables,
         marksFigures,
         declarations,
+        cells,
         root.path("notes").valueStream().map(JsonNode::asString).toList());
   }
 
@@ -137,6 +145,7 @@ public record ReportData(
         tables,
         marksFigures,
         declarations,
+        cells,
         lines);
   }
 

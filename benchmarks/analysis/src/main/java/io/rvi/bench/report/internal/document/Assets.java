@@ -8,10 +8,10 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.Objects;
 
-/** The style sheet and script that pages embed. */
+/** The style sheets and scripts that pages embed. */
 final class Assets {
-  static final String PAGE_STYLE = read("page.css");
-  static final String SCRIPT = read("page.js");
+  static final String PAGE_STYLE = read("page.css") + read("review.css");
+  static final String SCRIPT = read("page.js") + read("review.js");
 
   private Assets() {}
 

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 /** Groups of horizontal bars on one linear scale, each with its name and value. */
 public final class BarPlot extends Plot {
   private static final int GAP = 10;
+  private static final int TICK_WIDTH = 45;
 
   /** Up to this many bars get extra spacing. */
   private static final int FEW = 8;
@@ -96,11 +97,15 @@ public final class BarPlot extends Plot {
     new Layout(canvas).draw();
   }
 
-  /** Columns for the group, the name and the bar. On a narrow canvas the group is a heading. */
+  /**
+   * Columns for the group, the name, the value and the bar. A value at the end of a whisker would
+   * be read as that end. On a narrow canvas the group is a heading.
+   */
   private final class Layout {
     private final Canvas canvas;
     private final double groupWidth;
     private final double nameWidth;
+    private final double valueWidth;
     private final double left;
     private final double length;
     private final Scale scale;
@@ -112,15 +117,12 @@ public final class BarPlot extends Plot {
               ? 0
               : Math.min(canvas.width * 0.28, most(bar -> Font.STRONG.width(bar.group())));
       nameWidth = Math.min(canvas.width * 0.33, most(bar -> Font.PLAIN.width(bar.name())));
-      left = Canvas.MARGIN + groupWidth + nameWidth + 2 * GAP;
+      valueWidth = most(bar -> Font.SMALL.width(bar.text())) + GAP;
+      left = Canvas.MARGIN + groupWidth + nameWidth + valueWidth + 2 * GAP;
+      length = canvas.width - Canvas.MARGIN - GAP - left;
       boolean isCount = bars.stream().allMatch(bar -> bar.length() == Math.rint(bar.length()));
-      scale = Scale.linear(most(Bar::end), isCount, canvas.isNarrow() ? 3 : 5);
-      double room = canvas.width - Canvas.MARGIN - GAP - left;
-      length =
-          bars.stream()
-              .filter(bar -> bar.end() > 0)
-              .mapToDouble(bar -> (room - Font.SMALL.width(bar.text())) / scale.at(bar.end()))
-              .reduce(room, Math::min);
+      int steps = Math.max(2, Math.min(5, (int) (length / TICK_WIDTH)));
+      scale = Scale.linear(most(Bar::end), isCount, steps);
     }
 
     void draw() {
@@ -159,7 +161,7 @@ public final class BarPlot extends Plot {
       double y = canvas.grow(height) + height / 2.0;
       CitedFigure figure = bar.figures().get(0);
       Shapes mark = canvas.mark(bar.series(), figure, bar.group() + ", " + bar.name());
-      mark.lines(Font.PLAIN, left - 6, y - text / 2.0, "end", name);
+      mark.lines(Font.PLAIN, left - valueWidth - 6, y - text / 2.0, "end", name);
       mark.bar(left, y, x(bar.length()) - left, isQualified(figure));
       if (bar.part() > 0) {
         mark.bar(left, y, x(Math.min(bar.part(), bar.length())) - left, isQualified(figure));
@@ -167,7 +169,7 @@ public final class BarPlot extends Plot {
       if (figure.low() != null && figure.high() != null) {
         mark.whisker(x(figure.low()), y, x(figure.high()), y, false);
       }
-      mark.text(Font.SMALL, x(bar.end()) + 6, y, "start", bar.text());
+      mark.text(Font.SMALL, left - 6, y, "end", bar.text());
     }
 
     private double x(double value) {

@@ -13,9 +13,13 @@ public sealed interface Block
         Block.Group,
         Block.Answer,
         Block.Chooser,
-        Block.Details {
+        Block.Details,
+        Block.Matrix,
+        Block.Conclusion,
+        Form {
   /** The role of a paragraph. */
   enum Style {
+    HEADLINE,
     PLAIN,
     SOFT,
     MISSING,
@@ -56,6 +60,16 @@ public sealed interface Block
    * @param facts for each row, the data attributes that {@code page.js} reads
    */
   record Chooser(Table table, List<Map<String, String>> facts) implements Block {}
+
+  /** A table of sentences. The first cell of each row is its heading. */
+  record Matrix(String caption, List<Sentence> head, List<List<Sentence>> rows) implements Block {}
+
+  /**
+   * A chart under its finding, for a document that draws on several bundles.
+   *
+   * @param bundle the key of the bundle that all its figures come from, {@code rvi:<hex>}
+   */
+  record Conclusion(String bundle, Chart chart) implements Block {}
 
   /** A section that is collapsed to its heading where the format allows. */
   record Details(Section section) implements Block {}

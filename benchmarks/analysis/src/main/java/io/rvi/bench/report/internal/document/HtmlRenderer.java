@@ -2,14 +2,18 @@ package io.rvi.bench.report.internal.document;
 
 import io.rvi.bench.report.internal.document.Block.Answer;
 import io.rvi.bench.report.internal.document.Block.Chooser;
+import io.rvi.bench.report.internal.document.Block.Conclusion;
 import io.rvi.bench.report.internal.document.Block.Group;
+import io.rvi.bench.report.internal.document.Block.Matrix;
 import io.rvi.bench.report.internal.document.Block.Paragraph;
 import io.rvi.bench.result.FigureId;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.DataNode;
 import org.jsoup.nodes.Element;
@@ -50,6 +54,24 @@ public final class HtmlRenderer extends Renderer {
     line(page.body(), "script").appendChild(new DataNode(Assets.SCRIPT));
     new HtmlRenderer(document, page.expectFirst("main")).body();
     return page.outerHtml() + "\n";
+  }
+
+  /** A block as a page would have it, for a {@link Form}'s data. */
+  public static String fragment(Block block) {
+    Document empty = new Document("", List.of(), List.of(), List.of(), Set.of());
+    return fragment(to -> new HtmlRenderer(empty, to).add(List.of(block)));
+  }
+
+  /** The same for inline text. */
+  public static String fragment(Sentence sentence) {
+    return fragment(to -> inline(to, sentence));
+  }
+
+  private static String fragment(Consumer<Element> content) {
+    org.jsoup.nodes.Document page = org.jsoup.nodes.Document.createShell("");
+    page.outputSettings().prettyPrint(false);
+    content.accept(page.body());
+    return page.body().html();
   }
 
   private void body() {
@@ -99,7 +121,7 @@ public final class HtmlRenderer extends Renderer {
     addTo(container, group.blocks());
     // On a phone these tables become cards, where each cell repeats its heading.
     List<Element> headings = container.select("thead th");
-    for (Element cell : container.select("td")) {
+    for (Element cell : container.select(".options td")) {
       cell.attr("data-label", headings.get(cell.elementSiblingIndex()).text());
     }
   }
@@ -121,6 +143,62 @@ public final class HtmlRenderer extends Renderer {
       new TreeMap<>(chooser.facts().get(row.elementSiblingIndex()))
           .forEach((name, value) -> row.attr("data-" + name, printable(value)));
     }
+  }
+
+  @Override
+  void form(Form form) {
+    Element review = line(parent, "div").id("review");
+    Element controls = line(review, "form").attr("autocomplete", "off");
+    for (Form.Fieldset fieldset : form.fieldsets()) {
+      // Without the script, the controls still show what the blocks answer.
+      Element box = line(controls, "fieldset").attr("disabled", true);
+      element(box, "legend", fieldset.title());
+      fieldset.controls().forEach(control -> control(box, control));
+    }
+    // No text in the data can end the element or start a comment.
+    line(review, "script")
+        .attr("type", "application/json")
+        .appendChild(new DataNode(form.data().replace("<", "\\u003c")));
+    addTo(review, form.blocks());
+  }
+
+  private static void control(Element to, Form.Control control) {
+    Element label = line(to, "label").text(printable(control.label()));
+    if (control.options().isEmpty()) {
+      label
+          .append("<input type=number min=0.001 step=any placeholder=any>")
+          .expectFirst("input")
+          .attr("name", control.name())
+          .attr("value", control.value());
+      return;
+    }
+    Element select = label.appendElement("select").attr("name", control.name());
+    for (Form.Option option : control.options()) {
+      element(select, "option", option.label())
+          .attr("value", option.value())
+          .attr("selected", option.value().equals(control.value()));
+    }
+  }
+
+  @Override
+  void matrix(Matrix matrix) {
+    Element table = scrolling(parent, matrix.caption()).appendElement("table").addClass("matrix");
+    table.attr("style", "--columns: " + (matrix.head().size() - 1));
+    Element head = line(table, "thead").appendElement("tr");
+    matrix.head().forEach(one -> inline(head.appendElement("th").attr("scope", "col"), one));
+    Element body = line(table, "tbody");
+    for (List<Sentence> row : matrix.rows()) {
+      Element line = line(body, "tr");
+      inline(line.appendElement("th").attr("scope", "row"), row.get(0));
+      row.stream().skip(1).forEach(cell -> inline(line.appendElement("td"), cell));
+    }
+  }
+
+  @Override
+  void conclusion(Conclusion conclusion) {
+    Element section = line(parent, "section").attr("data-bundle", conclusion.bundle());
+    element(section, "h3", conclusion.chart().finding().text());
+    addTo(section, List.of(conclusion.chart()));
   }
 
   @Override
@@ -200,6 +278,15 @@ public final class HtmlRenderer extends Renderer {
       switch (piece.kind()) {
         case TEXT -> to.appendText(printable(piece.text()));
         case CODE -> element(to, "code", piece.text());
+        case COMMAND -> element(to.appendText(" "), "code", piece.text()).addClass("command");
+        case STRONG -> element(to, "strong", piece.text());
+        case TAG -> element(to, "span", piece.text()).addClass(piece.target());
+        case LABEL -> element(to.appendText(" "), "small", piece.text());
+        case FILE -> element(to, "a", piece.text()).attr("href", piece.target());
+        case CITED ->
+            element(to, "button", piece.text())
+                .attr("type", "button")
+                .attr("data-cite", piece.target());
         case LINK ->
             element(to.appendText(" "), "a", piece.text()).addClass("more").attr("href", href);
         case FIGURE ->

@@ -1,5 +1,7 @@
 package io.rvi.bench.report.internal.document;
 
+import io.rvi.bench.report.internal.document.Block.Conclusion;
+import io.rvi.bench.report.internal.document.Block.Matrix;
 import io.rvi.bench.report.internal.document.Block.Paragraph;
 import io.rvi.bench.report.internal.document.Block.Style;
 import io.rvi.bench.result.FigureId;
@@ -22,6 +24,8 @@ public final class MarkdownRenderer extends Renderer {
 
   /** A column with more forms of id than this gets an example instead of a list. */
   private static final int ID_FORMS_MAX = 2;
+
+  private static final Set<Style> STRONG = Set.of(Style.HEADLINE, Style.CAUTION, Style.WARNING);
 
   private final Document document;
   private final StringJoiner text = new StringJoiner("\n\n", "", "\n");
@@ -46,8 +50,7 @@ public final class MarkdownRenderer extends Renderer {
 
   @Override
   void paragraph(Paragraph paragraph) {
-    String strong =
-        paragraph.style() == Style.CAUTION || paragraph.style() == Style.WARNING ? "**" : "";
+    String strong = STRONG.contains(paragraph.style()) ? "**" : "";
     if (!paragraph.text().text().isBlank()) {
       text.add(strong + inline(paragraph.text()) + strong);
     }
@@ -70,6 +73,21 @@ public final class MarkdownRenderer extends Renderer {
   void chart(Chart chart) {
     text.add("![" + escape(chart.title()) + "](" + chart.path() + ".svg)");
     text.add("[Data and ids](" + chart.path() + ".csv)");
+  }
+
+  @Override
+  void conclusion(Conclusion conclusion) {
+    Chart chart = conclusion.chart();
+    text.add("![" + escape(chart.title()) + "](" + chart.path() + ".svg)");
+  }
+
+  @Override
+  void matrix(Matrix matrix) {
+    StringJoiner lines = new StringJoiner("\n");
+    lines.add(row(matrix.head(), MarkdownRenderer::inline));
+    lines.add(row(matrix.head(), one -> ":--"));
+    matrix.rows().forEach(cells -> lines.add(row(cells, MarkdownRenderer::inline)));
+    text.add(lines.toString());
   }
 
   @Override
@@ -145,14 +163,23 @@ public final class MarkdownRenderer extends Renderer {
       if (piece.kind() == Sentence.Kind.FIGURE) {
         ids.add(code(piece.target()));
       }
-      // A backtick would end a code span, and not every viewer keeps HTML inside one as text.
-      if (piece.kind() == Sentence.Kind.CODE && piece.text().matches("[^`<]*")) {
-        line.append(code(printable(piece.text())));
-      } else if (piece.kind() != Sentence.Kind.LINK) {
-        line.append(escape(piece.text()));
-      }
+      line.append(
+          switch (piece.kind()) {
+            case CODE -> literal(piece.text());
+            case COMMAND -> " " + literal(piece.text());
+            case STRONG -> "**" + escape(piece.text()) + "**";
+            // The id is the link's title, so it stays with a number that is pasted elsewhere.
+            case CITED -> "[" + escape(piece.text()) + "](#runs \"" + piece.target() + "\")";
+            case FILE -> "[" + escape(piece.text()) + "](" + piece.target() + ")";
+            default -> escape(piece.plain());
+          });
     }
     return line.toString().strip() + (ids.isEmpty() ? "" : " (" + String.join(", ", ids) + ")");
+  }
+
+  /** A backtick would end a code span, and not every viewer keeps HTML inside one as text. */
+  private static String literal(String text) {
+    return text.matches("[^`<]*") ? code(printable(text)) : escape(text);
   }
 
   private static String code(String text) {

@@ -2,9 +2,11 @@ package io.rvi.bench.report.internal.document;
 
 import io.rvi.bench.report.internal.document.Block.Answer;
 import io.rvi.bench.report.internal.document.Block.Chooser;
+import io.rvi.bench.report.internal.document.Block.Conclusion;
 import io.rvi.bench.report.internal.document.Block.Details;
 import io.rvi.bench.report.internal.document.Block.Group;
 import io.rvi.bench.report.internal.document.Block.Items;
+import io.rvi.bench.report.internal.document.Block.Matrix;
 import io.rvi.bench.report.internal.document.Block.Paragraph;
 import io.rvi.bench.report.internal.document.Block.Style;
 import java.util.List;
@@ -43,6 +45,12 @@ abstract class Renderer {
         answer(answer);
       } else if (block instanceof Chooser chooser) {
         chooser(chooser);
+      } else if (block instanceof Matrix matrix) {
+        matrix(matrix);
+      } else if (block instanceof Conclusion conclusion) {
+        conclusion(conclusion);
+      } else if (block instanceof Form form) {
+        form(form);
       } else {
         details(((Details) block).section());
       }
@@ -71,6 +79,25 @@ abstract class Renderer {
 
   void chooser(Chooser chooser) {
     table(chooser.table());
+  }
+
+  void matrix(Matrix matrix) {
+    table(
+        new Table(
+            matrix.caption(),
+            matrix.head().stream().map(one -> new Table.Heading(one.text(), false, 0)).toList(),
+            matrix.rows().stream()
+                .map(row -> row.stream().map(one -> Table.Cell.of(one.text())).toList())
+                .map(cells -> new Table.Row("", "", cells))
+                .toList()));
+  }
+
+  void conclusion(Conclusion conclusion) {
+    chart(conclusion.chart());
+  }
+
+  void form(Form form) {
+    add(form.blocks());
   }
 
   void details(Section section) {

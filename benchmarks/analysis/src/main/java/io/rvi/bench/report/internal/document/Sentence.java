@@ -1,6 +1,7 @@
 package io.rvi.bench.report.internal.document;
 
 import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.ResultId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -14,12 +15,27 @@ public final class Sentence {
   enum Kind {
     TEXT,
     CODE,
+    COMMAND,
+    STRONG,
+    TAG,
     FIGURE,
-    LINK
+    CITED,
+    LABEL,
+    LINK,
+    FILE
   }
 
-  /** A run of text; the target is the id of a figure or section, or empty. */
-  record Piece(Kind kind, String text, String target) {}
+  /** A run of text; the method that appends each kind says what its target is. */
+  record Piece(Kind kind, String text, String target) {
+    String plain() {
+      return switch (kind) {
+        case LINK -> "";
+        case LABEL -> target.isEmpty() ? "" : " (" + target + ")";
+        case COMMAND -> " " + text;
+        default -> text;
+      };
+    }
+  }
 
   /** A sentence that starts with plain text. */
   public static Sentence of(String text) {
@@ -60,6 +76,40 @@ public final class Sentence {
     return add(Kind.CODE, text, "");
   }
 
+  /** Appends a command that ends the sentence. It gets a line of its own, for copying. */
+  public Sentence command(String text) {
+    return add(Kind.COMMAND, text, "");
+  }
+
+  /** Appends emphasised text. */
+  public Sentence strong(String text) {
+    return add(Kind.STRONG, text, "");
+  }
+
+  /** Appends text that a page colours by a class of its style sheet. */
+  public Sentence tag(String text, String style) {
+    return add(Kind.TAG, text, style);
+  }
+
+  /** Appends a figure of any bundle. On a page, clicking it copies its citation. */
+  public Sentence cite(String text, ResultId id) {
+    return add(Kind.CITED, text, id.toString());
+  }
+
+  /**
+   * Appends a line of small print.
+   *
+   * @param brief what other formats than a page put in parentheses instead; may be empty
+   */
+  public Sentence label(String text, String brief) {
+    return add(Kind.LABEL, text, brief);
+  }
+
+  /** Appends a link to a file, by a relative and already encoded address. */
+  public Sentence file(String text, String address) {
+    return add(Kind.FILE, text, address);
+  }
+
   /** Appends a shortcut to a section or chart. Only pages show it. */
   public Sentence link(String text, String id) {
     return add(Kind.LINK, text, id);
@@ -97,10 +147,7 @@ public final class Sentence {
 
   /** The text without markup or shortcuts. */
   public String text() {
-    return pieces.stream()
-        .filter(piece -> piece.kind() != Kind.LINK)
-        .map(Piece::text)
-        .collect(Collectors.joining());
+    return pieces.stream().map(Piece::plain).collect(Collectors.joining());
   }
 
   List<Piece> pieces() {

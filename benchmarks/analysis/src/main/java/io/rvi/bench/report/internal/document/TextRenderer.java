@@ -20,7 +20,7 @@ public final class TextRenderer extends Renderer {
     this.width = width;
   }
 
-  /** The lines. Only a long word, or a table with no column left to drop, exceeds the width. */
+  /** The lines. Only a long word, a command or a table with no column to drop exceeds the width. */
   public static List<String> render(List<? extends Block> blocks, int width) {
     TextRenderer renderer = new TextRenderer(width);
     renderer.add(blocks);
@@ -40,7 +40,19 @@ public final class TextRenderer extends Renderer {
 
   @Override
   void items(List<Sentence> items) {
-    items.forEach(item -> print("- " + item.text()));
+    for (Sentence item : items) {
+      StringBuilder words = new StringBuilder("- ");
+      List<String> commands = new ArrayList<>();
+      for (Sentence.Piece piece : item.pieces()) {
+        if (piece.kind() == Sentence.Kind.COMMAND) {
+          commands.add("    " + printable(piece.text()));
+        } else {
+          words.append(piece.plain());
+        }
+      }
+      print(words.toString());
+      lines.addAll(commands);
+    }
   }
 
   @Override

@@ -10,46 +10,48 @@
     document.body.classList.toggle('off-' + button.dataset.series, shown);
   });
 
-  // Marks carry their words as titles, which browsers show late and only to the mouse.
   var tip = document.getElementById('tip');
-  var marks = document.querySelectorAll('.m');
-  marks.forEach(function (mark) {
-    var title = mark.querySelector('title');
-    mark.setAttribute('aria-label', title.textContent);
-    title.remove();
-  });
-  function show(mark) {
-    var box = mark.getBoundingClientRect();
-    tip.textContent = mark.getAttribute('aria-label') + ' \u2014 ' + mark.dataset.id;
+  function say(text, near) {
+    var box = near.getBoundingClientRect();
+    tip.textContent = text;
     tip.hidden = false;
     var left = Math.min(box.left, window.innerWidth - tip.offsetWidth - 8);
     var top = box.top - tip.offsetHeight - 8;
     tip.style.left = Math.max(8, left) + 'px';
     tip.style.top = (top < 8 ? box.bottom + 8 : top) + 'px';
   }
-  document.addEventListener('pointerover', function (event) {
+  function explain(event) {
     var mark = event.target.closest('.m');
-    if (mark) { show(mark); } else { tip.hidden = true; }
-  });
-  // One tab stop a drawing; arrows go from mark to mark.
-  document.querySelectorAll('svg.plot').forEach(function (svg) {
-    var own = Array.from(svg.querySelectorAll('.m'));
-    if (own.length === 0) { return; }
-    own.forEach(function (mark) { mark.setAttribute('tabindex', '-1'); });
-    own[0].setAttribute('tabindex', '0');
-    svg.addEventListener('keydown', function (event) {
-      var step = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 }[event.key];
-      var next = own[own.indexOf(document.activeElement) + step];
-      if (step && next) { event.preventDefault(); next.focus(); }
-    });
-  });
-  document.addEventListener('focusin', function (event) {
-    var mark = event.target.closest('.m');
-    if (mark) { show(mark); } else { tip.hidden = true; }
-  });
+    if (mark) { say(mark.getAttribute('aria-label') + ' \u2014 ' + mark.dataset.id, mark); } else { tip.hidden = true; }
+  }
+  document.addEventListener('pointerover', explain);
+  document.addEventListener('focusin', explain);
   document.addEventListener('keydown', function (event) {
     if (event.key === 'Escape') { tip.hidden = true; }
+    // A drawing has one tab stop, and the arrow keys go from mark to mark.
+    var step = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 }[event.key];
+    var svg = event.target.closest('svg.plot');
+    var marks = svg ? Array.from(svg.querySelectorAll('.m')) : [];
+    var next = marks[marks.indexOf(event.target) + step];
+    if (next) { event.preventDefault(); next.focus(); }
   });
+
+  function prepareCharts(root) {
+    root.querySelectorAll('svg.plot').forEach(function (svg) {
+      svg.querySelectorAll('.m').forEach(function (mark, index) {
+        // Browsers show a title late, and only to the mouse.
+        var title = mark.querySelector('title');
+        mark.setAttribute('aria-label', title.textContent);
+        mark.setAttribute('tabindex', index ? '-1' : '0');
+        title.remove();
+      });
+    });
+    root.querySelectorAll('figcaption button').forEach(function (button) {
+      button.hidden = false;
+      button.addEventListener('click', function () { downloadPng(button.previousElementSibling); });
+    });
+  }
+  prepareCharts(document);
 
   // Not every browser expands a collapsed section when a link points into it.
   function reveal(hash) {
@@ -64,24 +66,22 @@
   reveal(location.hash);
 
   // The PNG is the SVG file, at a size that fills a slide.
-  document.querySelectorAll('figcaption button').forEach(function (button) {
-    var svg = button.previousElementSibling;
-    button.hidden = false;
-    button.addEventListener('click', function () {
-      var image = new Image();
-      image.onload = function () {
-        var canvas = document.createElement('canvas');
-        canvas.width = 3 * image.width;
-        canvas.height = 3 * image.height;
-        canvas.getContext('2d').drawImage(image, 0, 0, canvas.width, canvas.height);
-        var link = document.createElement('a');
-        link.download = svg.download.replace(/svg$/, 'png');
-        link.href = canvas.toDataURL('image/png');
-        link.click();
-      };
-      image.src = svg.href;
-    });
-  });
+  function downloadPng(svg) {
+    var image = new Image();
+    image.onload = function () {
+      var canvas = document.createElement('canvas');
+      canvas.width = 3 * image.width;
+      canvas.height = 3 * image.height;
+      canvas.getContext('2d').drawImage(image, 0, 0, canvas.width, canvas.height);
+      var link = document.createElement('a');
+      link.download = svg.download.replace(/svg$/, 'png');
+      link.href = canvas.toDataURL('image/png');
+      link.click();
+    };
+    image.src = svg.href;
+  }
+
+  startReview(say, prepareCharts);
 
   var chooser = document.getElementById('chooser');
   if (!chooser) { return; }

@@ -1,0 +1,212 @@
+package io.rvi.bench.report.internal.review;
+
+import static io.rvi.bench.report.internal.review.Judgement.fails;
+import static io.rvi.bench.report.internal.review.Judgement.meets;
+import static io.rvi.bench.report.internal.review.Judgement.undecided;
+
+import io.rvi.bench.analysis.internal.Predictions;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.DurabilityEvent;
+import io.rvi.bench.experiment.DurabilityEvent.Promise;
+import io.rvi.bench.model.Tolerance;
+import io.rvi.bench.report.internal.document.Sentence;
+import io.rvi.bench.report.internal.review.Judgement.Change;
+import io.rvi.bench.report.internal.review.Judgement.Status;
+import io.rvi.bench.report.internal.review.Stalls.Lost;
+import io.rvi.bench.result.Validity;
+import java.util.Optional;
+import java.util.function.IntFunction;
+
+/**
+ * Judges which failures a design survives. These results hold on any hardware. Theory can reject a
+ * design, but only a measurement can admit one.
+ */
+record FailureRules(Evidence evidence, Candidate design) {
+  /** What no requirement can make up for. */
+  Judgement standing() {
+    for (Source source : evidence.library.sources) {
+      if (source.isUnsafe(design::failsLike)) {
+        String run = source.standing().citation();
+        return fails(Sentence.of("It violated a safety guarantee in " + run + "."));
+      }
+    }
+    return evidence.library.sources.stream()
+            .anyMatch(source -> source.standing().validity() == Validity.INVALID)
+        ? undecided(Sentence.of("The run is INVALID."))
+        : Judgement.SILENT;
+  }
+
+  Optional<Tolerance> theory() {
+    return Optional.of(design.cell()).filter(Cell::declaresProtocol).map(Predictions::tolerance);
+  }
+
+  Rule crashes() {
+    Rule rule =
+        counted(
+            Judgement.SILENT,
+            evidence.crashes.of(design),
+            theory().map(Tolerance::writesResume),
+            Words::crashes,
+            Optional.of(new Gaps(design).oneSite("tolerance")));
+    // Writes that resumed after every kill show one crash survived, although nothing counted them.
+    boolean resumed =
+        evidence.stalls(Lost.LEADER).of(design).isPresent()
+            && evidence.longestStall(design).filter(one -> !one.figure().atLeast()).isPresent();
+    return resumed && rule.at(1).status() == Status.UNDECIDED
+        ? rule.below(2, meets(Sentence.of("Its writes resumed after every crash of one node.")))
+        : rule;
+  }
+
+  Rule diskLosses() {
+    Optional<Integer> theory = theory().map(Tolerance::permanentLoss);
+    boolean isMeasurable = !design.cell().has(Cell.Trait.NO_OFFLINE_READING);
+    return counted(
+        theory.equals(Optional.of(0))
+            ? Judgement.SILENT.or(wouldRuleOut("a disk loss"))
+            : Judgement.SILENT,
+        evidence.diskLosses.of(design),
+        theory,
+        Words::diskLosses,
+        Optional.of(new Gaps(design).oneSite("tolerance")).filter(unused -> isMeasurable));
+  }
+
+  /** An empty gap means that no run can measure the count. */
+  private Rule counted(
+      Judgement unasked,
+      Optional<Reading> measured,
+      Optional<Integer> theory,
+      IntFunction<String> words,
+      Optional<Change> gap) {
+    Rule rule = new Rule(unasked);
+    if (measured.isPresent()) {
+      int count = measured.get().count();
+      Sentence figure = evidence.library.cite(measured.get(), words.apply(count));
+      return rule.from(1, meets(figure.between("It survived ", ".")))
+          .from(count + 1, fails(figure.between(count == 0 ? "It survived " : "It survived only ", ".")));
+    }
+    String lack = gap.isPresent() ? "was not measured." : "rvi cannot measure on it.";
+    Judgement open =
+        undecided(
+            Sentence.of(
+                theory
+                    .map(count -> "In theory it survives " + words.apply(count) + ", which " + lack)
+                    .orElse("Whether it survives " + words.apply(1) + " was not measured.")));
+    rule.from(1, gap.map(open::or).orElse(open));
+    theory.ifPresent(
+        count ->
+            rule.from(
+                count + 1,
+                fails(
+                    Sentence.of(
+                        "In theory it survives " + (count == 0 ? "" : "only ") + words.apply(count) + "."))));
+    return rule;
+  }
+
+  /** Whether theory expects writes to continue without the largest third of the replicas. */
+  Optional<Boolean> survivesZoneInTheory() {
+    return theory().map(one -> one.writesResume() >= (design.cell().replicas() + 2) / 3);
+  }
+
+  /** The acknowledged records that the zone trials lost; empty if they could not be read back. */
+  static Optional<Reading> lostRecords(Reading zoneLoss) {
+    return zoneLoss.sibling("records.lost");
+  }
+
+  Rule zone() {
+    return new Rule(Judgement.SILENT).from(1, zoneLoss());
+  }
+
+  private Judgement zoneLoss() {
+    Optional<Reading> worst = evidence.zoneLosses.of(design);
+    Optional<Reading> lost = worst.flatMap(FailureRules::lostRecords);
+    if (lost.isPresent() && lost.get().count() > 0) {
+      return fails(cite(lost.get(), Words.records(lost.get().count())).between("It lost ", " in the zone trials."));
+    }
+    if (lost.isPresent() && !worst.orElseThrow().figure().atLeast()) {
+      return meets(
+          Sentence.of("It survived a zone loss in " + Words.trials(worst.get().figure().forks()))
+              .append(cite(lost.get(), "no record").between(" and lost ", ".")));
+    }
+    if (survivesZoneInTheory().equals(Optional.of(false))) {
+      return fails(Sentence.of("In theory, losing a zone stops its writes."));
+    }
+    String reason =
+        worst.isEmpty()
+            ? "A zone loss was not measured."
+            : worst.get().figure().atLeast()
+                ? "In some zone loss, writes had not resumed when the trial ended."
+                : "Its records could not be read back after the zone trials.";
+    return undecided(Sentence.of(reason)).or(new Gaps(design).zones());
+  }
+
+  Rule power() {
+    Judgement one = powerLoss(DurabilityEvent.ACKER_WITH_LAGGARDS, "one node");
+    Judgement all = powerLoss(DurabilityEvent.ALL, "all nodes");
+    Judgement unasked = Judgement.SILENT;
+    if (one.status() == Status.FAILS) {
+      unasked = unasked.or(wouldRuleOut("a power loss on one node"));
+    }
+    if (all.status() == Status.FAILS) {
+      Change warning = wouldRuleOut("a power loss on all nodes");
+      unasked = unasked.or(warning);
+      one = one.status() == Status.FAILS ? one : one.or(warning);
+    }
+    return new Rule(unasked).from(Need.ONE_NODE, one).from(Need.ALL_NODES, all);
+  }
+
+  /** The event that tests a power loss. Below three replicas, none can lag. */
+  DurabilityEvent event(DurabilityEvent wanted) {
+    if (wanted.appliesTo(design.cell())) {
+      return wanted;
+    }
+    return design.cell().replicas() == 1 ? DurabilityEvent.ALL : DurabilityEvent.LEADER;
+  }
+
+  boolean mayLose(DurabilityEvent event) {
+    // With min ISR 1 the leader may acknowledge alone, so its own power loss is enough.
+    boolean mayBeAlone = design.usesInSyncSet() && design.cell().minInSync() == 1;
+    return event.promise(design.cell()) != Promise.KEPT || (mayBeAlone && !design.syncs());
+  }
+
+  /** Without fsync, one node's power loss depends on a product's recovery, not just its protocol. */
+  boolean hasTheory(DurabilityEvent event) {
+    return design.syncs() || mayLose(event) || !design.cell().has(Cell.Trait.EXTERNAL);
+  }
+
+  /** Whether writes stopped until the replica with the records returned, in some trial. */
+  static boolean waited(Reading lost, DurabilityEvent event) {
+    return lost.sibling(event.label() + ".resumed.with-intact").filter(one -> one.count() > 0).isPresent();
+  }
+
+  private Judgement powerLoss(DurabilityEvent wanted, String nodes) {
+    DurabilityEvent event = event(wanted);
+    Optional<Reading> lost = evidence.powerLosses(event).of(design);
+    String when = " when " + nodes + " lost power";
+    if (lost.isPresent() && lost.get().count() > 0) {
+      return fails(
+          cite(lost.get(), Words.records(lost.get().count())).between("It lost ", when + "."));
+    }
+    // Trials without a loss do not make a design safe that acknowledges before it syncs.
+    if (mayLose(event)) {
+      return fails(
+          Sentence.of("In theory, a power loss on " + nodes + " can lose acknowledged records."));
+    }
+    if (lost.isPresent()) {
+      String wait = waited(lost.get(), event) ? ", but stopped until the crashed leader returned." : ".";
+      return meets(cite(lost.get(), "no record").between("It lost ", when + wait));
+    }
+    String reason =
+        hasTheory(event)
+            ? "In theory it survives a power loss on " + nodes + ", which was not measured."
+            : "A power loss on " + nodes + " was not measured.";
+    return undecided(Sentence.of(reason)).or(new Gaps(design).powerLoss(event));
+  }
+
+  private static Change wouldRuleOut(String failure) {
+    return new Change("Having to survive " + failure + " would rule out ", ".", "");
+  }
+
+  private Sentence cite(Reading reading, String text) {
+    return evidence.library.cite(reading, text);
+  }
+}

@@ -1,0 +1,128 @@
+package io.rvi.bench.report.internal.review;
+
+import io.rvi.api.Flush;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.DurabilityEvent;
+import io.rvi.bench.report.internal.review.Judgement.Change;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** The runs that would measure what a review lacks about a design. */
+record Gaps(Candidate design) {
+  private static final int RECORD_BYTES = 1_024;
+
+  /** The round trips of the preset {@code designs-network}. */
+  private static final Set<Double> NETWORK_TRIPS_MS = Set.of(2.0, 20.0);
+
+  private static final Pattern PLAIN_WORD = Pattern.compile("[\\w.=,-]+");
+
+  /** The preset {@code designs} measures all of these, so they share one sentence. */
+  Change oneSite(String experiment) {
+    return isDeployed()
+        ? measure("To measure what is missing for ", "designs", "")
+        : measure("To measure what is missing for ", "designs", only(experiment));
+  }
+
+  Change powerLoss(DurabilityEvent event) {
+    if (event == DurabilityEvent.ACKER_WITH_LAGGARDS && isDeployed()) {
+      return oneSite("durability");
+    }
+    return measure(
+        "To cut the power of ",
+        "designs",
+        only("durability")
+            + option("durabilityEvents", event.label())
+            + (isDeployed() ? "" : option("durabilityFlush", flush())));
+  }
+
+  Change zones() {
+    return measure("To measure three zones for ", "three-zones", zoneOptions());
+  }
+
+  /** Latency at a round trip that the harness adds. */
+  Change distance(double roundTripMs) {
+    boolean isInPreset = isDeployed() && design.syncs() != design.usesInSyncSet();
+    String trips = option("roundTrips", Words.plain(roundTripMs) + "ms");
+    return measure(
+        "To measure this round trip for ",
+        isInPreset ? "designs-network" : "distance",
+        isInPreset ? (NETWORK_TRIPS_MS.contains(roundTripMs) ? "" : trips) : cell() + trips);
+  }
+
+  /** Each repetition is long enough for a p99 of its own, because a pooled one rejects nothing. */
+  Change ownLatency() {
+    return measure(
+        "To decide the p99 on your own machines for ",
+        "designs",
+        only("latency") + option("duration", "40s") + hosts());
+  }
+
+  Change ownStalls() {
+    return measure("To decide the stall on your own machines for ", "designs", only("outage") + hosts());
+  }
+
+  /** Most of a stall is the timer. */
+  Change shorterDetection(Scenario scenario) {
+    boolean isZoned = scenario == Scenario.THREE_ZONES;
+    return measure(
+        "To try faster failure detection for ",
+        isZoned ? "three-zones" : "designs",
+        (isZoned ? zoneOptions() : only("outage")) + option("failureDetection", "300ms"));
+  }
+
+  private static Change measure(String opening, String preset, String options) {
+    return new Change(opening, ", run:", "./rvi run --preset " + preset + options);
+  }
+
+  /** Whether it is one of the five designs of the preset {@code designs}. */
+  private boolean isDeployed() {
+    Cell cell = design.cell();
+    boolean isKafka = cell.backend().equals("kafka") && cell.flush() == Flush.NONE;
+    return (isKafka || List.of("isr", "raft").contains(cell.backend()))
+        && cell.replicas() == 3
+        && cell.flush() != Flush.EACH
+        && cell.recordBytes() == RECORD_BYTES
+        && (!design.usesInSyncSet() || cell.minInSync() == 2);
+  }
+
+  private String zoneOptions() {
+    String backend = design.cell().backend();
+    boolean isInPreset =
+        isDeployed() && (backend.equals("isr") || (backend.equals("raft") && design.syncs()));
+    return isInPreset ? "" : cell() + option("deployments", "every");
+  }
+
+  private String only(String experiment) {
+    return option("experiment", experiment) + (isDeployed() ? "" : cell());
+  }
+
+  private String hosts() {
+    String names = "a,b,c,d,e,f,g,h,i";
+    int count = Math.min(Math.max(3, design.cell().replicas()), 9);
+    return option("topology", "hosts") + option("hosts", names.substring(0, 2 * count - 1));
+  }
+
+  /** The options that select just this design. */
+  private String cell() {
+    Cell cell = design.cell();
+    return option("backend", cell.backend())
+        + (cell.replicas() == 3 ? "" : option("replicas", Integer.toString(cell.replicas())))
+        + option("flush", flush())
+        + (design.usesInSyncSet()
+            ? option(cell.backend() + "." + Cell.MIN_IN_SYNC, Integer.toString(cell.minInSync()))
+            : "")
+        + (cell.recordBytes() == RECORD_BYTES ? "" : option("recordBytes", cell.recordBytes() + "B"));
+  }
+
+  private String flush() {
+    return design.cell().flush().name().toLowerCase(Locale.ROOT);
+  }
+
+  /** A backend's name comes from a bundle, and the command will be pasted into a shell. */
+  private static String option(String key, String value) {
+    String word = key + "=" + value;
+    return " -P " + (PLAIN_WORD.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'");
+  }
+}

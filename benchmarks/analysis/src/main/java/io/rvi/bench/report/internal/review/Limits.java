@@ -1,0 +1,132 @@
+package io.rvi.bench.report.internal.review;
+
+import io.rvi.bench.analysis.internal.model.Downtime;
+import io.rvi.bench.report.internal.Deployments;
+import io.rvi.bench.report.internal.document.Sentence;
+import io.rvi.bench.report.internal.review.Stalls.Lost;
+import io.rvi.bench.result.internal.meaning.Implementations;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What a reader must know before relying on a view, as far as it concerns that view. */
+record Limits(Evidence evidence, Runs runs) {
+  /** Where the times come from, which belongs beside the verdict; empty without times. */
+  String hardware() {
+    List<Source> sources = evidence.times().map(Reading::source).distinct().toList();
+    String own = machines(sources.stream().filter(one -> !one.isPublished()));
+    String published = machines(sources.stream().filter(Source::isPublished));
+    if (published.isEmpty()) {
+      return own.isEmpty() ? "" : "Times were measured on " + own + ", and apply only there.";
+    }
+    return (own.isEmpty() ? "Times" : "Your times come from " + own + ". Published times")
+        + (" were measured on " + published + ", not on your machines, so they never reject a design.");
+  }
+
+  private static String machines(Stream<Source> sources) {
+    return Sentence.names(sources.map(Source::machines));
+  }
+
+  List<Sentence> lines() {
+    List<Sentence> lines = new ArrayList<>(List.of(Sentence.of(implementations())));
+    lines.add(Sentence.of(zones()));
+    if (evidence.times().anyMatch(Reading::isPooled)) {
+      lines.add(
+          Sentence.of(
+              "A pooled p99 combines all repetitions, because none had enough appends alone."));
+    }
+    lines.add(detection());
+    if (evidence.designs.stream().anyMatch(design -> evidence.modelled(design).isPresent())) {
+      lines.add(
+          Sentence.of(
+              "Modelled latency is theory plus the overhead measured on nearby nodes. Its error is"
+                  + " the largest against runs over delayed links; no run checks other fsync times."));
+    }
+    lines.add(Sentence.of(downtime()));
+    lines.removeIf(Sentence::isEmpty);
+    return lines;
+  }
+
+  private String implementations() {
+    Stream<String> statements =
+        evidence.designs.stream()
+            .map(design -> design.cell().backend())
+            .distinct()
+            .flatMap(backend -> implementation(backend).map(text -> Words.backend(backend) + " is " + text + ".").stream());
+    String services =
+        Sentence.names(
+            evidence.designs.stream()
+                .map(design -> Deployments.service(design.cell().declaration()))
+                .filter(service -> !service.isEmpty()));
+    return Stream.concat(
+            statements,
+            Stream.of("Crash counts assume that " + services + " stay available.")
+                .filter(unused -> !services.isEmpty()))
+        .collect(Collectors.joining(" "));
+  }
+
+  private Optional<String> implementation(String backend) {
+    return evidence.library.sources.stream()
+        .flatMap(source -> source.data().parity().stream())
+        .flatMap(row -> Stream.ofNullable(row.implementations().get(backend)))
+        .findFirst()
+        .map(statement -> Implementations.name(backend, statement));
+  }
+
+  private String zones() {
+    if (evidence.setup.scenario() != Scenario.THREE_ZONES || evidence.times().findAny().isEmpty()) {
+      return "";
+    }
+    return evidence.times().anyMatch(one -> one.source().isOnHosts())
+        ? "rvi cannot tell whether your hosts are in different zones, and measures crashes on them, not zone losses."
+        : "Zones were simulated on one host. Its nodes shared the CPUs, which probably lengthens stalls and tails.";
+  }
+
+  private Sentence detection() {
+    if (evidence.stalls(Lost.LEADER).source().isEmpty()) {
+      return new Sentence();
+    }
+    Sentence line = Sentence.of("A stall is mostly the failure detection time, which you choose.");
+    for (Candidate design : evidence.designs) {
+      evidence.stalls(Lost.LEADER).of(design).ifPresent(shown -> addLonger(line, design, shown));
+    }
+    boolean hasKafka = evidence.designs.stream().anyMatch(one -> one.cell().backend().equals("kafka"));
+    return line.say(hasKafka ? " Kafka's default session timeout is 9 s." : "");
+  }
+
+  /** Adds the stalls that the table would make a reader underestimate. */
+  private void addLonger(Sentence line, Candidate design, Reading shown) {
+    Optional<Reading> slower =
+        evidence.library.sources.stream()
+            .flatMap(source -> evidence.stalls.median(source, design, Lost.LEADER).stream())
+            .filter(other -> Stalls.isFarLonger(other, shown))
+            .findFirst();
+    Reading crash = slower.orElse(shown);
+    Optional<Reading> pause = Stalls.afterPause(crash).filter(one -> Stalls.isFarLonger(one, crash));
+    List<Sentence> stalls = new ArrayList<>();
+    slower.ifPresent(one -> stalls.add(cite(one).say(" after a leader crash")));
+    pause.ifPresent(one -> stalls.add(cite(one).say(" when the leader paused")));
+    if (!stalls.isEmpty()) {
+      String time = crash.source().detection(design.cell().backend()).orElse("another time");
+      line.say(" With " + time + ", " + design.name() + " stalled for ")
+          .append(Sentence.list(stalls))
+          .say(" (measured in " + runs.letter(crash.source()) + ").");
+    }
+  }
+
+  private Sentence cite(Reading reading) {
+    return evidence.library.cite(reading, reading.text());
+  }
+
+  private static String downtime() {
+    Downtime.Assumptions assumed = Downtime.Assumptions.DEFAULTS;
+    return ("Minutes a year assume that each machine fails for " + Words.plain(assumed.mttrHours()))
+        + (" h every " + Words.plain(assumed.mttfHours()) + " h and crashes every ")
+        + (Words.plain(assumed.crashIntervalHours()) + " h, that a failover takes ")
+        + (Words.ms(assumed.detectionMs() + assumed.electionMs()) + ", and that coordinators have ")
+        + (assumed.coordinators() + " machines of their own. They leave out zone losses, and failures")
+        + " of all machines at once, which stop every design alike.";
+  }
+}

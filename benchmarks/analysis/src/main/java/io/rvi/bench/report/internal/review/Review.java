@@ -1,0 +1,153 @@
+package io.rvi.bench.report.internal.review;
+
+import io.rvi.bench.report.internal.document.Block;
+import io.rvi.bench.report.internal.document.Block.Group;
+import io.rvi.bench.report.internal.document.Block.Items;
+import io.rvi.bench.report.internal.document.Block.Paragraph;
+import io.rvi.bench.report.internal.document.Block.Style;
+import io.rvi.bench.report.internal.document.Document;
+import io.rvi.bench.report.internal.document.Form;
+import io.rvi.bench.report.internal.document.HtmlRenderer;
+import io.rvi.bench.report.internal.document.MarkdownRenderer;
+import io.rvi.bench.report.internal.document.Section;
+import io.rvi.bench.report.internal.document.Sentence;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Answers requirements from some bundles: as a page, as Markdown or for a terminal. */
+public final class Review {
+  public static final String HTML = "review.html";
+  public static final String MARKDOWN = "review.md";
+
+  private static final String TITLE = "Design review: log replication";
+  private static final String CHANGES = "What would change the answer";
+
+  private static final String INTRODUCTION =
+      "Should your log wait for a majority (Raft) or for every in-sync replica (ISR, as in Kafka)?"
+          + " Set your requirements, and see which designs meet them in rvi's published runs.";
+
+  private final Library library;
+  private final Charts charts;
+  private final Map<Setup, View> views = new HashMap<>();
+
+  /** A review of these sources. Among equally good ones, it prefers the earlier. */
+  public Review(List<Source> sources) {
+    library = new Library(sources);
+    charts = new Charts(library);
+  }
+
+  /** Whether the sources ran no design at all. */
+  public boolean isEmpty() {
+    return library.sources.stream().allMatch(source -> source.cells().isEmpty());
+  }
+
+  /** The usual requirements of the first scenario for which the sources have a latency. */
+  public Requirements usual() {
+    return Stream.concat(
+            Stream.of(Scenario.values()).map(scenario -> Requirements.usual(scenario, 0)),
+            library.networks.stream().map(one -> Requirements.usual(Scenario.ONE_SITE, one.nominalMs())))
+        .filter(
+            one -> new Evidence(library, one.setup()).latencies(Percentile.P50).source().isPresent())
+        .findFirst()
+        .orElse(Requirements.usual(Scenario.ONE_SITE, 0));
+  }
+
+  /** The page, the Markdown and its charts, by their paths. */
+  public Map<String, String> files(Requirements wanted) {
+    Map<String, String> files = new LinkedHashMap<>();
+    files.put(HTML, HtmlRenderer.render(document(TITLE, List.of(form(wanted)))));
+    List<Block> blocks = new ArrayList<>(List.of(new Paragraph(wanted.words())));
+    blocks.addAll(blocks(wanted));
+    files.put(MARKDOWN, MarkdownRenderer.render(document(TITLE, blocks)));
+    view(wanted.setup()).charts().forEach(one -> files.put(one.chart().path() + ".svg", one.chart().svg()));
+    return files;
+  }
+
+  /** The page of a directory of published bundles, which links to their reports. */
+  public String index() {
+    List<Sentence> reports = new ArrayList<>();
+    for (Source source : library.sources) {
+      String directory = URLEncoder.encode(source.standing().id(), StandardCharsets.UTF_8);
+      reports.add(
+          new Sentence()
+              .file(source.name(), directory + "/report/report.html")
+              .say(", ")
+              .code(source.standing().citation())
+              .say(": " + source.data().conditions().value("experiment").orElse("")));
+    }
+    return HtmlRenderer.render(
+        document(
+            "Raft versus ISR: results",
+            List.of(
+                new Paragraph(INTRODUCTION),
+                form(usual()),
+                new Section("reports", "Reports with all figures", new Items(reports)))));
+  }
+
+  /** The verdict alone, for a terminal. */
+  public List<Block> verdict(Requirements wanted) {
+    View view = view(wanted.setup());
+    Verdict verdict = new Verdict(view.designs(), wanted);
+    Block gap = new Paragraph("");
+    return List.of(
+        new Paragraph(wanted.words()),
+        gap,
+        verdict.headline(),
+        view.summary(),
+        gap,
+        verdict.designs(),
+        Section.of(CHANGES + ":", verdict.changes()));
+  }
+
+  private Form form(Requirements wanted) {
+    Controls controls = new Controls(library, wanted);
+    PageData data = new PageData();
+    controls.setups().forEach(setup -> data.add(setup, view(setup)));
+    return new Form(
+        controls.fieldsets(),
+        data.text(library.citations()),
+        blocks(wanted));
+  }
+
+  private View view(Setup setup) {
+    return views.computeIfAbsent(setup, absent -> View.of(new Evidence(library, setup), charts));
+  }
+
+  /** {@code review.js} finds the parts by the classes of their groups. */
+  private List<Block> blocks(Requirements wanted) {
+    View view = view(wanted.setup());
+    Verdict verdict = new Verdict(view.designs(), wanted);
+    Block changes =
+        group("next", new Section("review-changes", CHANGES, group("changes", verdict.changes())));
+    Block legend = new Paragraph(Style.SOFT, Sentence.of("A letter names the run that measured a figure. Compare times only within one run.").label("Click a measured figure to copy its citation.", ""));
+    return List.of(
+        group(
+            "answer-box",
+            group("verdict", verdict.headline()),
+            group("summary", view.summary()),
+            group("two", group("designs", verdict.designs()), changes)),
+        new Section(
+            "review-figures",
+            "Figures",
+            legend,
+            group("table", view.table()),
+            new Group("charts", List.copyOf(view.charts()))),
+        new Section("review-limits", "Limits", group("limits", view.limits())),
+        new Section("runs", "Runs", group("runs", view.runs())));
+  }
+
+  private static Block group(String layout, Block... blocks) {
+    return new Group(layout, List.of(blocks));
+  }
+
+  private static Document document(String title, List<Block> blocks) {
+    return new Document(title, List.of(), blocks, List.of(), Set.of());
+  }
+}

@@ -1,0 +1,109 @@
+package io.rvi.bench.report.internal.review;
+
+import io.rvi.bench.experiment.OutageEvent;
+import io.rvi.bench.report.internal.ConditionsText;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds the write stalls that a bundle measured for a scenario. */
+record Stalls(Scenario scenario) {
+  static final String DEPLOYMENT = Network.Kind.ZONES.experiment;
+  static final String ZONE_WORST = "zone-loss.worst";
+  private static final String KILL_WORST = "node-kill.worst";
+  private static final String OUTAGE = "outage";
+
+  /** The replica that a partition lost. */
+  enum Lost {
+    FOLLOWER("follower", OutageEvent.FOLLOWER_KILL, "followed"),
+    LEADER("leader", OutageEvent.LEADER_KILL, "led");
+
+    final String role;
+    private final OutageEvent event;
+    private final String partitions;
+
+    Lost(String role, OutageEvent event, String partitions) {
+      this.role = role;
+      this.event = event;
+      this.partitions = partitions;
+    }
+  }
+
+  /** The median stall. Real hosts cannot lose a zone, so between zones their crashes count too. */
+  Optional<Reading> median(Source source, Candidate design, Lost lost) {
+    if (scenario == Scenario.THREE_ZONES && !source.isOnHosts()) {
+      return read(source, design, "a zone is lost", DEPLOYMENT, "zone-loss." + lost.partitions);
+    }
+    // Without outage trials, the first kill of a crash trial takes their place.
+    String kill = lost.event.label();
+    return read(source, design, "a node crashes", OUTAGE, kill + ".p50", kill);
+  }
+
+  /** The median stall after a node's crash, where {@link #median} is that of a lost zone. */
+  static Optional<Reading> afterKill(Reading zoneLoss, Lost lost) {
+    return zoneLoss.sibling("node-kill." + lost.partitions);
+  }
+
+  /** The median stall when the leader pauses instead of crashing. */
+  static Optional<Reading> afterPause(Reading crash) {
+    return crash.sibling(OutageEvent.LEADER_PAUSED.label() + ".p50");
+  }
+
+  /** Whether one stall is more than twice another, and not just by one trial's chance. */
+  static boolean isFarLonger(Reading one, Reading other) {
+    return !one.isThin() && one.value() > 2 * other.value();
+  }
+
+  /**
+   * The longest stall of any trial in the bundles of some medians. It is a median itself if that
+   * is all there is.
+   */
+  static Optional<Reading> longest(List<Reading> medians) {
+    return medians.stream()
+        .flatMap(
+            median ->
+                Stream.concat(
+                    Stream.of(
+                            ZONE_WORST,
+                            KILL_WORST,
+                            Lost.FOLLOWER.event.label() + ".max",
+                            Lost.LEADER.event.label() + ".max")
+                        .flatMap(metric -> median.sibling(metric).stream()),
+                    Stream.of(median)))
+        .reduce((most, one) -> outlasts(one, most) ? one : most);
+  }
+
+  private static boolean outlasts(Reading one, Reading other) {
+    return one.figure().atLeast() == other.figure().atLeast()
+        ? one.value() > other.value()
+        : one.figure().atLeast();
+  }
+
+  /** Whether a stall was measured over links like the scenario's. */
+  boolean applies(Reading stall) {
+    return scenario != Scenario.DISTANT_SITES || isDistant(stall.source());
+  }
+
+  private static boolean isDistant(Source source) {
+    return source.roundTripMs() >= Scenario.DISTANT_MS;
+  }
+
+  private Optional<Reading> read(
+      Source source, Candidate design, String fault, String experiment, String... metrics) {
+    if (isDistant(source) && scenario != Scenario.DISTANT_SITES) {
+      return Optional.empty();
+    }
+    return source
+        .read(design::failsLike, experiment, metrics)
+        .map(
+            one ->
+                one.under(
+                    ConditionsText.join(
+                        fault + (applies(one) ? "" : " within one site"),
+                        one.load(),
+                        source
+                            .detection(design.cell().backend())
+                            .map(time -> "failure detection " + time)
+                            .orElse(""))));
+  }
+}

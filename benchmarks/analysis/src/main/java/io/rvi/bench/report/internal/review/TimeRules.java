@@ -1,0 +1,199 @@
+package io.rvi.bench.report.internal.review;
+
+import static io.rvi.bench.report.internal.review.Judgement.fails;
+import static io.rvi.bench.report.internal.review.Judgement.meets;
+import static io.rvi.bench.report.internal.review.Judgement.undecided;
+
+import io.rvi.bench.report.internal.Figures;
+import io.rvi.bench.report.internal.document.Sentence;
+import io.rvi.bench.report.internal.review.Estimates.Modelled;
+import io.rvi.bench.report.internal.review.Judgement.Change;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Judges a design's times against limits. A time admits a design if it is reliable and its whole
+ * interval is within the limit. It rejects one only if it is also unpooled and comes from the
+ * reader's own run of that very design. The model decides nothing.
+ */
+record TimeRules(Evidence evidence, Candidate design) {
+  Rule p99() {
+    Optional<Reading> measured = evidence.latencies(Percentile.P99).of(design);
+    Rule rule =
+        measured
+            .map(this::measuredP99)
+            .or(() -> evidence.modelled(design).map(this::modelledP99))
+            .orElseGet(() -> missing("Its p99 was not measured.", latencyGap()));
+    double tripMs = design.cell().replicas() > 1 ? evidence.roundTripMs : 0;
+    double fsyncMs = design.syncs() ? evidence.setup.fsyncMs() : 0;
+    // Where a measurement is lower, its hardware was a little faster than the reader's.
+    return tripMs + fsyncMs > 0 ? rule.below(tripMs + fsyncMs, tooFar(tripMs, fsyncMs)) : rule;
+  }
+
+  private static Judgement tooFar(double tripMs, double fsyncMs) {
+    List<String> parts = new ArrayList<>();
+    if (tripMs > 0) {
+      parts.add("a round trip of " + Words.ms(tripMs));
+    }
+    if (fsyncMs > 0) {
+      parts.add("an fsync of " + Words.ms(fsyncMs));
+    }
+    return fails(
+            Sentence.of(
+                "In theory, every write waits for " + Sentence.names(parts.stream()) + ", which exceeds the p99 limit."))
+        .or(
+            new Change(
+                "Only faster hardware or a p99 limit above " + Words.ms(Words.rough(tripMs + fsyncMs)) + " could admit ",
+                ".",
+                ""));
+  }
+
+  private Change latencyGap() {
+    Gaps gaps = new Gaps(design);
+    if (evidence.setup.fsyncMs() > 0 && design.syncs()) {
+      return gaps.ownLatency();
+    }
+    if (evidence.setup.scenario() == Scenario.THREE_ZONES) {
+      return evidence.roundTripMs > 0 ? gaps.ownLatency() : gaps.zones();
+    }
+    return evidence.roundTripMs > 0 ? gaps.distance(evidence.roundTripMs) : gaps.oneSite("latency");
+  }
+
+  private Rule measuredP99(Reading p99) {
+    Change own = new Gaps(design).ownLatency();
+    if (!p99.hasValue()) {
+      return missing("It missed the offered rate, so it has no p99.", own);
+    }
+    boolean isBorrowed = !design.is(p99.cell());
+    List<String> doubts = p99.doubts();
+    if (!Figures.hasInterval(p99.figure())) {
+      doubts.add("no interval");
+    }
+    List<String> weaknesses = new ArrayList<>();
+    if (p99.isPooled()) {
+      weaknesses.add("is pooled");
+    }
+    if (isBorrowed) {
+      weaknesses.add("is that of another min ISR");
+    }
+    Sentence statement =
+        evidence
+            .library
+            .cite(p99, p99.text())
+            .between(
+                "Its measured p99 of ",
+                (Figures.hasInterval(p99.figure()) ? " (" + p99.figure().shortInterval() + ")" : "")
+                    + (p99.load().isEmpty() ? "" : " at " + p99.load()));
+    return limit(new Time(p99, "p99", statement, doubts, weaknesses), List.of(own), matched(p99));
+  }
+
+  /** Says if wider windows changed a p99, because they are a setting that the reader can choose. */
+  private Sentence matched(Reading p99) {
+    return evidence
+        .secondLatencies(Network.Kind.DISTANCE, Percentile.P99)
+        .of(design)
+        .filter(one -> one.source().equals(p99.source()) && one.hasValue())
+        .filter(one -> Figures.high(one.figure()) < Figures.low(p99.figure()))
+        .map(one -> evidence.library.cite(one, one.text()).between(" With matched windows it was ", "."))
+        .orElseGet(Sentence::new);
+  }
+
+  private Rule modelledP99(Modelled model) {
+    String statement =
+        "Its modelled p99 of " + model.text(Percentile.P99) + " (" + model.error(Percentile.P99) + ")";
+    Rule rule = missing(statement + " is over the limit.", latencyGap());
+    String end = model.estimate().atLeast() ? " is only a lower bound." : " is within the limit.";
+    return rule.from(
+        Words.rough(model.ms(Percentile.P99)), undecided(Sentence.of(statement + end)).or(latencyGap()));
+  }
+
+  Rule stall() {
+    Gaps gaps = new Gaps(design);
+    Scenario scenario = evidence.setup.scenario();
+    if (new FailureRules(evidence, design).crashes().at(1).status() == Judgement.Status.FAILS) {
+      return new Rule(Judgement.SILENT)
+          .from(Rule.ANY_LIMIT, fails(Sentence.of("One crash stops its writes.")));
+    }
+    Change gap =
+        switch (scenario) {
+          case ONE_SITE -> gaps.oneSite("outage");
+          case THREE_ZONES -> gaps.zones();
+          case DISTANT_SITES -> gaps.ownStalls();
+        };
+    Optional<Reading> found = evidence.longestStall(design);
+    if (found.isEmpty()) {
+      return missing("Its stalls were not measured.", gap);
+    }
+    Reading longest = found.get();
+    List<String> doubts = longest.doubts();
+    if (longest.isThin()) {
+      doubts.add("only " + Words.trials(longest.figure().forks()));
+    }
+    if (!evidence.stalls.applies(longest)) {
+      doubts.add("measured within one site");
+    }
+    Sentence statement =
+        evidence.library.cite(longest, longest.text()).between("Its longest measured stall of ", "");
+    return limit(
+        new Time(longest, "stall", statement, doubts, List.of()),
+        List.of(doubts.isEmpty() ? gaps.shorterDetection(scenario) : gap),
+        new Sentence());
+  }
+
+  /**
+   * A measured time.
+   *
+   * @param statement the subject of a sentence
+   * @param doubts why it can decide nothing
+   * @param weaknesses why it cannot reject a design, each as a predicate
+   */
+  private record Time(
+      Reading reading,
+      String name,
+      Sentence statement,
+      List<String> doubts,
+      List<String> weaknesses) {}
+
+  /** The remedies and the remark accompany every answer but a pass. */
+  private static Rule limit(Time time, List<Change> remedies, Sentence remark) {
+    Reading reading = time.reading();
+    double low = Figures.low(reading.figure());
+    double high = Figures.high(reading.figure());
+    boolean isBounded = !reading.figure().atLeast();
+    List<Change> changes = new ArrayList<>(remedies);
+    if (time.doubts().isEmpty() && isBounded) {
+      String limit = " would meet a " + time.name() + " limit of " + Words.ms(Words.roundUp(high));
+      changes.add(0, new Change("", limit + ".", ""));
+    }
+    String doubts = time.doubts().isEmpty() ? "" : ", but is unreliable (" + String.join(", ", time.doubts()) + ")";
+    List<String> weaknesses = new ArrayList<>(time.weaknesses());
+    if (reading.source().isPublished()) {
+      weaknesses.add("comes from other hardware");
+    }
+    String excuse =
+        doubts.isEmpty() && !weaknesses.isEmpty() ? ", but it " + Sentence.names(weaknesses.stream()) : doubts;
+    Judgement over =
+        new Judgement(
+            excuse.isEmpty() ? Judgement.Status.FAILS : Judgement.Status.UNDECIDED,
+            time.statement().between("", " is over the limit" + excuse + ".").append(remark),
+            changes);
+    String unclear = isBounded ? " may be on either side of the limit." : " is only a lower bound.";
+    Rule rule =
+        new Rule(Judgement.SILENT)
+            .from(Rule.ANY_LIMIT, over)
+            .from(
+                low,
+                new Judgement(
+                    Judgement.Status.UNDECIDED, time.statement().between("", unclear).append(remark), changes));
+    Sentence within = time.statement().between("", " is within the limit" + doubts + ".");
+    return isBounded
+        ? rule.from(
+            high, doubts.isEmpty() ? meets(within) : new Judgement(Judgement.Status.UNDECIDED, within, remedies))
+        : rule;
+  }
+
+  private static Rule missing(String reason, Change gap) {
+    return new Rule(Judgement.SILENT).from(Rule.ANY_LIMIT, undecided(Sentence.of(reason)).or(gap));
+  }
+}

@@ -1,0 +1,56 @@
+package io.rvi.bench.report.internal.review;
+
+import io.rvi.bench.report.internal.document.Block;
+import io.rvi.bench.report.internal.document.Block.Conclusion;
+import io.rvi.bench.report.internal.document.Block.Items;
+import io.rvi.bench.report.internal.document.Block.Matrix;
+import io.rvi.bench.report.internal.document.Block.Paragraph;
+import io.rvi.bench.report.internal.document.Block.Style;
+import io.rvi.bench.report.internal.document.Sentence;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** All that a review shows for one setup, apart from the verdict on particular requirements. */
+record View(
+    List<DesignRules> designs,
+    Block summary,
+    Matrix table,
+    List<Conclusion> charts,
+    Block limits,
+    Block runs) {
+
+  static View of(Evidence evidence, Charts charts) {
+    Runs runs = new Runs();
+    Matrix table = FigureTable.of(evidence, runs);
+    List<Conclusion> drawn = charts.of(evidence);
+    Limits limits = new Limits(evidence, runs);
+    Block lines = new Items(limits.lines());
+    String summary =
+        Stream.concat(
+                drawn.stream().map(one -> one.chart().finding().text() + "."),
+                Stream.of(limits.hardware()))
+            .collect(Collectors.joining(" "))
+            .strip();
+    return new View(
+        evidence.designs.stream().map(design -> DesignRules.of(evidence, design)).toList(),
+        new Paragraph(Style.PLAIN, Sentence.of(summary)),
+        table,
+        drawn,
+        lines,
+        new Items(runs.lines()));
+  }
+
+  /** The blocks that a page replaces, by the class of their container. */
+  Map<String, List<? extends Block>> parts() {
+    Map<String, List<? extends Block>> parts = new LinkedHashMap<>();
+    parts.put("summary", List.of(summary));
+    parts.put("table", List.of(table));
+    parts.put("charts", charts);
+    parts.put("limits", List.of(limits));
+    parts.put("runs", List.of(runs));
+    return parts;
+  }
+}

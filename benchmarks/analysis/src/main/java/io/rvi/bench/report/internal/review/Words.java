@@ -1,0 +1,59 @@
+package io.rvi.bench.report.internal.review;
+
+import io.rvi.bench.report.internal.Figures;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
+import java.util.Map;
+
+/** Phrases that several parts of a review share. */
+final class Words {
+  private static final Map<String, String> BACKENDS =
+      Map.of(
+          "isr", "ISR",
+          "raft", "Raft",
+          "kafka", "Kafka",
+          "ratis", "Ratis",
+          "zookeeper", "ZooKeeper",
+          "mysql", "MySQL");
+
+  private Words() {}
+
+  static String backend(String name) {
+    return BACKENDS.getOrDefault(name, name);
+  }
+
+  static String plain(double value) {
+    return Figures.plain(value);
+  }
+
+  static String ms(double value) {
+    return plain(value) + " ms";
+  }
+
+  /** Two digits, which is all that a model or a calibration supports. */
+  static double rough(double value) {
+    return BigDecimal.valueOf(value).round(new MathContext(2)).doubleValue();
+  }
+
+  /** The least number of two digits that is not below a value. */
+  static double roundUp(double value) {
+    return BigDecimal.valueOf(value).round(new MathContext(2, RoundingMode.CEILING)).doubleValue();
+  }
+
+  static String crashes(int count) {
+    return Figures.count(count, "crash", "crashes");
+  }
+
+  static String diskLosses(int count) {
+    return Figures.count(count, "disk loss", "disk losses");
+  }
+
+  static String records(int count) {
+    return Figures.count(count, "acknowledged record", "acknowledged records");
+  }
+
+  static String trials(int count) {
+    return Figures.count(count, "trial", "trials");
+  }
+}

@@ -1,0 +1,106 @@
+package io.rvi.bench.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rvi.bench.cli.internal.ExitCode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The command, on released bundles, which never change. */
+final class ReviewCommandTest {
+  private static final Path ZONES = Path.of("../results/20261229T040646Z-398d9547");
+  private static final Path KAFKA = Path.of("../results/20261229T095548Z-5abcfcdc");
+
+  private final Shell rvi = new Shell();
+
+  @TempDir Path temp;
+
+  @Test
+  void shouldAnswerTheQuestionOfThreeZonesWithTheirOwnP99() {
+    Path out = temp.resolve("review");
+
+    String verdict = rvi.run(0, "review", ZONES, KAFKA, "--survive", "zone", "--p99", "10ms", "--to", out);
+
+    assertThat(verdict.replaceAll("\\s+", " "))
+        .contains("ISR with fsync and ISR without fsync qualify. 2 designs are not decided.")
+        .contains("p99 of 8.48 ms (7.20 to 8.79) at 100 appends/s is within the limit")
+        .contains("11.7 ms", "but it is pooled and comes from other hardware")
+        .contains("on one host with 2 CPUs, not on your machines")
+        .contains("./rvi run --preset three-zones -P backend=kafka");
+    assertThat(out.resolve("review.md"))
+        .content()
+        .contains("\"rvi:79a82609004f#deployment/raft-n3-group-1024/append.p99\"");
+    assertThat(out.resolve("review.html")).content().contains("8.48 ms").doesNotContain("src=\"");
+    assertThat(out.resolve("figures/latency.svg")).content().contains("rvi:79a82609004f");
+  }
+
+  @Test
+  void shouldLeaveOutAnIncompleteBundleUnlessItIsNamed() throws IOException {
+    copy(KAFKA);
+    Path incomplete = Files.createDirectory(temp.resolve("20270101T000000Z-00000000"));
+
+    assertThat(rvi.run(0, "review", "-o", temp)).contains("Kafka without fsync qualifies.");
+    assertThat(rvi.errors()).contains("left out " + incomplete.getFileName());
+    rvi.run(ExitCode.RUN_INVALID, "review", incomplete);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"derived/figures.json", "raw/findings.json", "report/report.md", "manifest.json"})
+  void shouldRefuseADamagedBundle(String file) throws IOException {
+    Files.writeString(copy(KAFKA).resolve(file), "x", StandardOpenOption.APPEND);
+
+    assertThat(rvi.run(ExitCode.VERIFICATION, "review", "-o", temp, "--to", temp.resolve("out"))).isEmpty();
+
+    assertThat(rvi.errors()).contains(file);
+    assertThat(temp.resolve("out")).doesNotExist();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "--survive fire | --survive takes zone, crashes=N",
+        "--survive crashes=-1 | not \"crashes=-1\"",
+        "--p99 10 | --p99 must be a time",
+        "--stall 0ms | --stall must be a time",
+        "--scenario moon | --scenario must be one-site",
+        "--scenario one-site --survive zone | use --scenario three-zones",
+        "--fsync 1ms | no bundle has a design to review"
+      })
+  void shouldExplainBadInput(String options, String message) {
+    rvi.run(
+        ExitCode.USAGE,
+        Stream.concat(Stream.of("review", "-o", temp), Stream.of(options.split(" ", -1))).toArray());
+
+    assertThat(rvi.errors()).contains(message);
+  }
+
+  @Test
+  void shouldWriteTheResultsPageOnlyForPublishedBundles() throws IOException {
+    copy(KAFKA);
+    rvi.run(0, "index", "-o", temp);
+    assertThat(temp.resolve(ResultsPage.NAME)).doesNotExist();
+
+    Files.copy(Path.of("../results/PUBLISHED"), temp.resolve("PUBLISHED"));
+    rvi.run(0, "index", "-o", temp);
+
+    assertThat(temp.resolve(ResultsPage.NAME)).content().contains(KAFKA.getFileName() + "/report/report.html");
+  }
+
+  private Path copy(Path bundle) throws IOException {
+    Path target = temp.resolve(bundle.getFileName());
+    try (Stream<Path> files = Files.walk(bundle)) {
+      for (Path file : files.toList()) {
+        Files.copy(file, target.resolve(bundle.relativize(file)));
+      }
+    }
+    return target;
+  }
+}

@@ -1,0 +1,27 @@
+package io.rvi.bench.report;
+
+import io.rvi.bench.analysis.internal.engine.StoredReview;
+import io.rvi.bench.report.internal.review.Review;
+import io.rvi.bench.result.BundleException;
+import io.rvi.bench.result.internal.stored.Catalog;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/** The review of the current published bundles, read once per JVM. */
+public final class PublishedReview {
+  static final Path RESULTS = Path.of("../results");
+  static final Path PAGE = RESULTS.resolve("index.html");
+
+  private static @Nullable Review review;
+
+  private PublishedReview() {}
+
+  /** A developer's own runs in the same directory stay out of it. */
+  public static synchronized Review get() throws BundleException {
+    if (review == null) {
+      Catalog catalog = new Catalog(RESULTS, null, note -> {});
+      review = StoredReview.of(catalog.current().stream().filter(Catalog.Entry::isPublished).toList());
+    }
+    return review;
+  }
+}

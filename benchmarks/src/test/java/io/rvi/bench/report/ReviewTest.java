@@ -1,0 +1,223 @@
+package io.rvi.bench.report;
+
+import static io.rvi.bench.report.MadeUpRun.ISR;
+import static io.rvi.bench.report.MadeUpRun.RAFT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rvi.api.Flush;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.lab.Topology;
+import io.rvi.bench.report.internal.document.TextRenderer;
+import io.rvi.bench.report.internal.review.Need;
+import io.rvi.bench.report.internal.review.Requirements;
+import io.rvi.bench.report.internal.review.Review;
+import io.rvi.bench.report.internal.review.Scenario;
+import io.rvi.bench.report.internal.review.Source;
+import io.rvi.bench.result.internal.meaning.Severity;
+import io.rvi.bench.stats.Mark;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Element;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What may admit a design, what may reject one, and what decides nothing. */
+final class ReviewTest {
+  private static final Requirements P99_10 = oneSite(Need.P99, 10);
+
+  @Test
+  void shouldSwapTheVerdictAndTheChartWithTheData() {
+    assertThat(verdict(P99_10, run().latency(ISR, 4).latency(RAFT, 20).own()))
+        .contains("ISR without fsync qualifies.", "Raft with fsync does not qualify.")
+        .contains("ISR without fsync has the lowest median latency.");
+    assertThat(verdict(P99_10, run().latency(ISR, 20).latency(RAFT, 4).own()))
+        .contains("Raft with fsync qualifies.", "ISR without fsync does not qualify.")
+        .contains("Raft with fsync has the lowest median latency.");
+    assertThat(verdict(P99_10, run().latency(ISR, 4).latency(RAFT, 4.2).own()))
+        .contains("All 2 designs qualify.", "No design has a clearly lower median latency.");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"17.9, does not qualify", "18, is not decided", "21.9, is not decided", "22, qualifies"})
+  void shouldDecideOnlyOutsideTheInterval(double limit, String outcome) {
+    assertThat(verdict(oneSite(Need.P99, limit), run().latency(RAFT, 20).own()))
+        .contains("- Raft with fsync " + outcome + ".");
+  }
+
+  @Test
+  void shouldNeverRejectOnAPooledMarkedBorrowedOrForeignTime() {
+    Cell otherMinIsr = MadeUpRun.cell("isr", 1, Flush.NONE, Topology.PROCESSES);
+    Map<String, Source> doubtful =
+        Map.of(
+            "but it is pooled", run().latency(ISR, 20).pooled().own(),
+            "but is unreliable (JVM PAUSES)", run().latency(ISR, 20, Mark.JVM_PAUSES).own(),
+            "but it is that of another min ISR", run().planning(ISR).latency(otherMinIsr, 20).own(),
+            "but it comes from other hardware", run().latency(ISR, 20).published());
+
+    doubtful.forEach(
+        (why, source) ->
+            assertThat(verdict(P99_10, source))
+                .contains("ISR without fsync is not decided.", "is over the limit, " + why)
+                .contains("./rvi run --preset designs -P experiment=latency"));
+  }
+
+  @Test
+  void shouldAdmitOnAPooledTimeButNotOnAMarkedOne() {
+    assertThat(verdict(P99_10, run().latency(ISR, 4).pooled().latency(RAFT, 4, Mark.JVM_PAUSES).own()))
+        .contains("ISR without fsync qualifies. One design is not decided.");
+  }
+
+  @Test
+  void shouldPreferOwnRunsOnlyIfTheyAreValid() {
+    Source published = new MadeUpRun('b').latency(RAFT, 4).published();
+
+    assertThat(verdict(P99_10, published, run().latency(RAFT, 20).own()))
+        .contains("Raft with fsync does not qualify.");
+    assertThat(verdict(P99_10, run().latency(RAFT, 20).problem(Severity.DEGRADED, RAFT).own(), published))
+        .contains("Raft with fsync qualifies.");
+  }
+
+  @Test
+  void shouldChartAndRankOneBundleOnly() {
+    Source[] sources = {run().latency(ISR, 4).own(), new MadeUpRun('b').latency(RAFT, 40).own()};
+
+    Element page = page(P99_10, sources);
+
+    assertThat(page.select(".charts h3").text()).isEqualTo("This run cannot rank the designs by latency");
+    assertThat(page.select(".charts .m").eachAttr("data-id")).isNotEmpty().allMatch(id -> id.contains("/isr-"));
+    assertThat(row(page, "p99 latency")).contains("measured in A", "measured in B");
+  }
+
+  @Test
+  void shouldLetTheoryRejectButNotAdmit() {
+    Source planned = run().planning(ISR).planning(RAFT).own();
+
+    assertThat(verdict(oneSite(Need.CRASHES, 1), planned))
+        .contains("No design is confirmed yet.", "In theory it survives 1 crash, which was not measured.")
+        .contains("for ISR without fsync and Raft with fsync, run: ./rvi run --preset designs");
+    assertThat(verdict(oneSite(Need.CRASHES, 2), planned)).contains("No design qualifies.");
+    assertThat(verdict(oneSite(Need.POWER, Need.ALL_NODES), planned))
+        .contains("ISR without fsync does not qualify.", "Raft with fsync is not decided.");
+  }
+
+  @Test
+  void shouldRejectAViolationWhateverIsRequired() {
+    Source unsafe = new MadeUpRun('b').planning(RAFT).problem(Severity.UNSAFE, RAFT).own();
+
+    assertThat(verdict(P99_10, run().latency(RAFT, 4).published(), unsafe))
+        .contains("No design qualifies.", "violated a safety guarantee in rvi:bbbbbbbbbbbb");
+  }
+
+  @Test
+  void shouldJudgeTheLongestStallAndNotTheMedian() {
+    Source source = run().stalls(ISR, 700, 600).stalls(RAFT, 20, 600).own();
+
+    assertThat(verdict(oneSite(Need.STALL, 1_000), source))
+        .contains("Raft with fsync qualifies.", "stall of 1050 ms is over the limit.")
+        .contains("Losing a follower stalls ISR longer than Raft.");
+    assertThat(verdict(new Requirements(Scenario.DISTANT_SITES, 0, 0, Map.of(Need.STALL, 1_000.0)), source))
+        .contains("No design is confirmed yet.", "measured within one site");
+  }
+
+  @Test
+  void shouldNotTakeLoopbackLatencyForThatOfZonesOrOfOtherHardware() {
+    Source loopback = run().setting(Conditions.FSYNC, "140us").latency(RAFT, 4).own();
+    Map<Need, Double> needs = Map.of(Need.P99, 10.0);
+
+    for (Requirements wanted :
+        List.of(
+            new Requirements(Scenario.THREE_ZONES, 0, 0, needs),
+            new Requirements(Scenario.ONE_SITE, 2, 0, needs),
+            new Requirements(Scenario.ONE_SITE, 0, 2, needs))) {
+      assertThat(verdict(wanted, loopback)).contains("is not decided. Its p99 was not measured.");
+    }
+    assertThat(verdict(new Requirements(Scenario.DISTANT_SITES, 9, 2, needs), loopback))
+        .contains("does not qualify.", "a round trip of 9 ms and an fsync of 2 ms");
+  }
+
+  @Test
+  void shouldTakeLatencyOnRealHostsForThatOfZones() {
+    Cell onHosts = MadeUpRun.cell("raft", 0, Flush.GROUP, Topology.HOSTS);
+    Source own = run().setting(Conditions.ROUND_TRIP, "1200us").latency(onHosts, 6).own();
+    Source published =
+        new MadeUpRun('b')
+            .time(RAFT, "deployment", "append.p50", 6)
+            .time(RAFT, "deployment", "append.p99", 12)
+            .total(RAFT, "deployment", "zone-loss.worst", 2_000, "ms")
+            .total(RAFT, "deployment", "records.lost", 0, "records")
+            .published();
+    Requirements wanted = new Requirements(Scenario.THREE_ZONES, 0, 0, Map.of(Need.ZONE, 1.0, Need.P99, 10.0));
+
+    assertThat(verdict(wanted, published)).contains("Raft with fsync is not decided.");
+    assertThat(verdict(wanted, published, own)).contains("Raft with fsync qualifies.");
+  }
+
+  @Test
+  void shouldRejectADesignThatLostRecordsWithAZone() {
+    Source source =
+        run()
+            .total(RAFT, "deployment", "zone-loss.worst", 2_000, "ms")
+            .total(RAFT, "deployment", "records.lost", 3, "records")
+            .published();
+
+    assertThat(verdict(Requirements.usual(Scenario.THREE_ZONES, 0), source))
+        .contains("does not qualify. It lost 3 acknowledged records in the zone trials.");
+  }
+
+  @Test
+  void shouldSayWhatOnePowerLossTookAndWhoWaited() {
+    Cell unsynced = MadeUpRun.cell("raft", 0, Flush.NONE, Topology.PROCESSES);
+    Source source =
+        run()
+            .total(unsynced, "durability", "acker-with-laggards.lost", 473, "records")
+            .total(ISR, "durability", "acker-with-laggards.lost", 0, "records")
+            .total(ISR, "durability", "acker-with-laggards.resumed.with-intact", 5, "trials")
+            .published();
+
+    assertThat(verdict(oneSite(Need.POWER, Need.ONE_NODE), source))
+        .contains("Raft without fsync does not qualify. It lost 473 acknowledged records")
+        .contains("ISR without fsync qualifies.", "but stopped until the crashed leader returned.");
+  }
+
+  @Test
+  void shouldShowTheHigherRateAndMatchedWindows() {
+    Source source =
+        run()
+            .setting("roundTrips", "20ms")
+            .latency(ISR, 4)
+            .time(ISR, "latency", "high-rate.append.response.p99", 7)
+            .time(ISR, "distance", "20ms.p50", 39)
+            .time(ISR, "distance", "20ms.p99", 60)
+            .time(ISR, "distance", "20ms-matched.p99", 35)
+            .own();
+    Requirements distant = new Requirements(Scenario.DISTANT_SITES, 0, 0, Map.of(Need.P99, 40.0));
+
+    assertThat(row(page(P99_10, source), "p99 at the higher rate")).contains("7 ms");
+    assertThat(row(page(distant, source), "p99 with matched windows")).contains("35 ms");
+    assertThat(verdict(distant, source)).contains("With matched windows it was 35 ms.");
+  }
+
+  private static MadeUpRun run() {
+    return new MadeUpRun('a');
+  }
+
+  private static Requirements oneSite(Need need, double value) {
+    return new Requirements(Scenario.ONE_SITE, 0, 0, Map.of(need, value));
+  }
+
+  private static String verdict(Requirements wanted, Source... sources) {
+    List<String> lines = TextRenderer.render(new Review(List.of(sources)).verdict(wanted), 1_000);
+    return String.join(" ", lines).replaceAll(" +", " ");
+  }
+
+  private static Element page(Requirements wanted, Source... sources) {
+    return Jsoup.parse(Objects.requireNonNull(new Review(List.of(sources)).files(wanted).get(Review.HTML)));
+  }
+
+  private static String row(Element page, String title) {
+    return page.expectFirst(".matrix tr:has(th:containsOwn(" + title + "))").text();
+  }
+}
