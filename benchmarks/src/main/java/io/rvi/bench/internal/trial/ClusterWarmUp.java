@@ -119,6 +119,13 @@ public final class ClusterWarmUp {
     return next.apply(load);
   }
 
+  /** Applies a load that priming has included for a few seconds, which is enough for a preview. */
+  public WarmUpCurve applyBriefly(WarmUpLoad load) throws InterruptedException {
+    WarmUp further = warmUp.forFurtherShape();
+    further.endByCount();
+    return further.apply(load);
+  }
+
   /** Applies another rate of the latest load, which is steady, until the compilers are quiet. */
   public WarmUpCurve applyAnotherRate(WarmUpLoad load) throws InterruptedException {
     return warmUp.forFurtherShape().applyWhileCompiling(load);

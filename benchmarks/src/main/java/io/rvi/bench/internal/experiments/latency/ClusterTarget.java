@@ -275,13 +275,12 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
       }
       clusters.forEach(cluster -> delayed.add(Harm.delayLinks(cluster, delay().get())));
     }
-    latencyCurve = warm(onAllTopics(LoadTrial::openLoop), "warm-up.json");
+    WarmUpLoad paced = onAllTopics(LoadTrial::openLoop);
+    latencyCurve = store(Objects.requireNonNull(warmUp).apply(paced), "warm-up.json");
   }
 
   /** A curve that several cells share is stored once, with the widest; findings get its stages. */
-  private WarmUpCurve warm(WarmUpLoad load, String file)
-      throws TrialException, IOException, InterruptedException {
-    WarmUpCurve curve = Objects.requireNonNull(warmUp).apply(load);
+  private WarmUpCurve store(WarmUpCurve curve, String file) throws IOException {
     if (topics.size() == 1) {
       return curve;
     }
@@ -328,8 +327,10 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
     }
     if (!shape.saturation().isZero()) {
       level();
-      throughputCurve =
-          warm(writtenBack(onAllTopics(LoadTrial::saturation)), "throughput-warm-up.json");
+      WarmUpLoad bursts = writtenBack(onAllTopics(LoadTrial::saturation));
+      ClusterWarmUp own = Objects.requireNonNull(warmUp);
+      WarmUpCurve curve = Pairing.isShortened(plan) ? own.applyBriefly(bursts) : own.apply(bursts);
+      throughputCurve = store(curve, "throughput-warm-up.json");
     }
   }
 
