@@ -103,7 +103,7 @@ final class FailureRunsTest {
             ExitCode.FINE,
             "survives 2 crashes on 3 replicas",
             "co-located, crashes tolerated: 1",
-            "isr survives 1.");
+            "isr survives 1 (1 trial).");
 
     Bundle bundle = verified();
     assertThat(value(bundle, "tolerance" + ISR + "writes-resume.measured")).isEqualTo(2);
