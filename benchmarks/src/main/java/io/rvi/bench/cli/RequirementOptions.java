@@ -61,7 +61,8 @@ final class RequirementOptions {
 
   /** Whether the user has said nothing, so that the bundles decide the scenario. */
   boolean isEmpty() {
-    return failures.isEmpty() && Stream.of(p99, stall, scenario, roundTrip, fsync).allMatch(one -> one == null);
+    return failures.isEmpty()
+        && Stream.of(p99, stall, scenario, roundTrip, fsync).allMatch(one -> one == null);
   }
 
   Requirements read() {
@@ -90,7 +91,8 @@ final class RequirementOptions {
       case "power=all" -> needs.put(Need.POWER, Need.ALL_NODES);
       default ->
           throw usage(
-              "--survive takes zone, crashes=N, disks=N (N from 0 to 9), power=one or power=all", failure);
+              "--survive takes zone, crashes=N, disks=N (N from 0 to 9), power=one or power=all",
+              failure);
     }
   }
 
@@ -106,10 +108,12 @@ final class RequirementOptions {
         Stream.of(Scenario.values())
             .filter(one -> one.label().equals(name))
             .findFirst()
-            .orElseThrow(() -> usage("--scenario must be one-site, three-zones or distant-sites", name));
+            .orElseThrow(
+                () -> usage("--scenario must be one-site, three-zones or distant-sites", name));
     if (losesZone && named == Scenario.ONE_SITE) {
       throw new CliException(
-          ExitCode.USAGE, "one site has no zone to lose; use --scenario three-zones with --survive zone");
+          ExitCode.USAGE,
+          "one site has no zone to lose; use --scenario three-zones with --survive zone");
     }
     return named;
   }

@@ -64,7 +64,8 @@ final class ReviewCommand implements Callable<Integer> {
           "no bundle has a design to review; create one with \"rvi run\" or choose a directory with -o DIR");
     }
     Requirements wanted = requirements.isEmpty() ? review.usual() : given;
-    TextRenderer.render(review.verdict(wanted), RunProgress.width(terminal)).forEach(terminal::print);
+    TextRenderer.render(review.verdict(wanted), RunProgress.width(terminal))
+        .forEach(terminal::print);
     terminal.say("");
     if (to == null) {
       terminal.say("For the figures, their limits and citations, add --to DIR.");
@@ -80,7 +81,10 @@ final class ReviewCommand implements Callable<Integer> {
     return ExitCode.FINE;
   }
 
-  /** A bundle that cannot be opened ends the command, because leaving it out could change the answer. */
+  /**
+   * A bundle that cannot be opened ends the command, because leaving it out could change the
+   * answer.
+   */
   private List<Catalog.Entry> current() throws BundleException {
     List<Catalog.Entry> entries = new ArrayList<>();
     for (Path directory : options.catalog().directories()) {
@@ -102,7 +106,10 @@ final class ReviewCommand implements Callable<Integer> {
       if (bundle.validity() == Validity.INVALID) {
         throw new CliException(
             ExitCode.RUN_INVALID,
-            "bundle " + bundle.id() + " must not be used in a review: " + String.join("; ", bundle.reasons()));
+            "bundle "
+                + bundle.id()
+                + " must not be used in a review: "
+                + String.join("; ", bundle.reasons()));
       }
       bundle
           .supersededBy()

@@ -26,10 +26,11 @@ final class ReviewCommandTest {
   void shouldAnswerTheQuestionOfThreeZonesWithTheirOwnP99() {
     Path out = temp.resolve("review");
 
-    String verdict = rvi.run(0, "review", ZONES, KAFKA, "--survive", "zone", "--p99", "10ms", "--to", out);
+    String verdict =
+        rvi.run(0, "review", ZONES, KAFKA, "--survive", "zone", "--p99", "10ms", "--to", out);
 
     assertThat(verdict.replaceAll("\\s+", " "))
-        .contains("ISR with fsync and ISR without fsync qualify. 2 designs are not decided.")
+        .contains("ISR with fsync and ISR without fsync qualify. Two designs are not decided.")
         .contains("p99 of 8.48 ms (7.20 to 8.79) at 100 appends/s is within the limit")
         .contains("11.7 ms", "but it is pooled and comes from other hardware")
         .contains("on one host with 2 CPUs, not on your machines")
@@ -56,7 +57,8 @@ final class ReviewCommandTest {
   void shouldRefuseADamagedBundle(String file) throws IOException {
     Files.writeString(copy(KAFKA).resolve(file), "x", StandardOpenOption.APPEND);
 
-    assertThat(rvi.run(ExitCode.VERIFICATION, "review", "-o", temp, "--to", temp.resolve("out"))).isEmpty();
+    assertThat(rvi.run(ExitCode.VERIFICATION, "review", "-o", temp, "--to", temp.resolve("out")))
+        .isEmpty();
 
     assertThat(rvi.errors()).contains(file);
     assertThat(temp.resolve("out")).doesNotExist();
@@ -77,7 +79,8 @@ final class ReviewCommandTest {
   void shouldExplainBadInput(String options, String message) {
     rvi.run(
         ExitCode.USAGE,
-        Stream.concat(Stream.of("review", "-o", temp), Stream.of(options.split(" ", -1))).toArray());
+        Stream.concat(Stream.of("review", "-o", temp), Stream.of(options.split(" ", -1)))
+            .toArray());
 
     assertThat(rvi.errors()).contains(message);
   }
@@ -91,7 +94,9 @@ final class ReviewCommandTest {
     Files.copy(Path.of("../results/PUBLISHED"), temp.resolve("PUBLISHED"));
     rvi.run(0, "index", "-o", temp);
 
-    assertThat(temp.resolve(ResultsPage.NAME)).content().contains(KAFKA.getFileName() + "/report/report.html");
+    assertThat(temp.resolve(ResultsPage.NAME))
+        .content()
+        .contains(KAFKA.getFileName() + "/report/report.html");
   }
 
   private Path copy(Path bundle) throws IOException {

@@ -135,7 +135,8 @@ final class MadeUpRun {
             List.copyOf(cells),
             List.of());
     String name = data.conditions().value("preset").orElse("made-up");
-    return new Source(name, data, isPublished, Optional.empty(), figure -> name + " " + figure.id());
+    return new Source(
+        name, data, isPublished, Optional.empty(), figure -> name + " " + figure.id());
   }
 
   private static DecisionTable.Row row(Cell cell) {

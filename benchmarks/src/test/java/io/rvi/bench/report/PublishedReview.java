@@ -20,7 +20,8 @@ public final class PublishedReview {
   public static synchronized Review get() throws BundleException {
     if (review == null) {
       Catalog catalog = new Catalog(RESULTS, null, note -> {});
-      review = StoredReview.of(catalog.current().stream().filter(Catalog.Entry::isPublished).toList());
+      review =
+          StoredReview.of(catalog.current().stream().filter(Catalog.Entry::isPublished).toList());
     }
     return review;
   }

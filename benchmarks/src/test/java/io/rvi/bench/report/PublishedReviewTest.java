@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** The review of the published bundles, whichever they are. */
 final class PublishedReviewTest {
-  private static final int WORDS_MAX = 900;
+  private static final int WORDS_MAX = 650;
 
   @Test
   void shouldKeepTheResultsPageCurrent() throws IOException {
@@ -52,20 +52,25 @@ final class PublishedReviewTest {
   @ParameterizedTest
   @EnumSource
   void shouldLabelEveryNumberAndStayShort(Scenario scenario) throws IOException {
-    Requirements wanted = new Requirements(scenario, 0, 0, Map.of(Need.CRASHES, 1.0, Need.P99, 40.0));
+    Requirements wanted =
+        new Requirements(scenario, 0, 0, Map.of(Need.CRASHES, 1.0, Need.P99, 40.0));
 
     Map<String, String> files = PublishedReview.get().files(wanted);
 
     Element page = Jsoup.parse(Objects.requireNonNull(files.get(Review.HTML)));
-    assertThat(page.select(".matrix thead th").eachText()).anyMatch(name -> name.startsWith("Kafka"));
+    assertThat(page.select(".matrix thead th").eachText())
+        .anyMatch(name -> name.startsWith("Kafka"));
     assertThat(page.select(".matrix td").eachText())
         .isNotEmpty()
         .allMatch(text -> text.matches("not measured|.* (measured in [A-Z]|modelled|theory).*"));
     assertThat(page.select(".matrix td:contains(modelled from)").eachText())
         .allMatch(text -> text.contains("error"));
-    assertThat(page.select(".charts h3").eachText()).hasSize(2).allMatch(title -> title.length() < 80);
+    assertThat(page.select(".charts h3").eachText())
+        .hasSize(2)
+        .allMatch(title -> title.length() < 80);
     String markdown = Objects.requireNonNull(files.get(Review.MARKDOWN));
-    assertThat(markdown.split("[\\s|]+", -1)).hasSizeLessThan(WORDS_MAX);
+    String prose = markdown.replaceAll("(?m)^\\|.*|\\(#runs [^)]*\\)|`[^`]*`|^[-#]+ ", "");
+    assertThat(prose.split("\\s+", -1).length).as("words beside the table").isLessThan(WORDS_MAX);
     assertThat(markdown).contains("(figures/latency.svg)", "(figures/stalls.svg)");
     assertThat(files).containsKeys("figures/latency.svg", "figures/stalls.svg");
   }

@@ -95,7 +95,9 @@ final class ReviewInBrowserTest {
     List<?> answers = (List<?>) script(ANSWERS, controls);
 
     for (int i = 0; i < CASES; i++) {
-      assertThat(letters(String.valueOf(answers.get(i)))).as("%s", controls.get(i)).isEqualTo(expected.get(i));
+      assertThat(letters(String.valueOf(answers.get(i))))
+          .as("%s", controls.get(i))
+          .isEqualTo(expected.get(i));
     }
     assertThat(expected.stream().distinct().count()).isGreaterThan(CASES / 2);
   }
@@ -126,7 +128,8 @@ final class ReviewInBrowserTest {
         .forEach(
             (need, value) -> {
               boolean isLimit = need == Need.P99 || need == Need.STALL;
-              String text = isLimit ? (value == 0 ? "" : value.toString()) : Long.toString(Math.round(value));
+              String text =
+                  isLimit ? (value == 0 ? "" : value.toString()) : Long.toString(Math.round(value));
               values.put(need.name().toLowerCase(Locale.ROOT), text);
             });
     return values;
@@ -134,7 +137,7 @@ final class ReviewInBrowserTest {
 
   /** Without what only a terminal adds: bullets, indentation and the heading's colon. */
   private static String letters(String text) {
-    return text.replaceAll("(?m)^- |(?<=answer):|\\s", "");
+    return text.replaceAll("(?m)^- |(?<=answer|next):|\\s", "");
   }
 
   @Test
@@ -165,7 +168,8 @@ final class ReviewInBrowserTest {
 
     find("[name=stall]").sendKeys("-1");
 
-    assertThat(find(".answer-box").getText()).isEqualTo("Enter a limit above zero, or leave it empty.");
+    assertThat(find(".answer-box").getText())
+        .isEqualTo("Enter a limit above zero, or leave it empty.");
   }
 
   @Test
@@ -179,8 +183,7 @@ final class ReviewInBrowserTest {
     WebElement number = find(".matrix [data-cite]");
     ResultId id = ResultId.parse(Objects.requireNonNull(number.getDomAttribute("data-cite")));
     Bundle bundle = new BundleShelf(PublishedReview.RESULTS).find("rvi:" + id.bundle());
-    CitedFigure figure =
-        StoredReport.data(bundle).book().find(id.figure()).orElseThrow();
+    CitedFigure figure = StoredReport.data(bundle).book().find(id.figure()).orElseThrow();
 
     number.click();
 
@@ -204,16 +207,21 @@ final class ReviewInBrowserTest {
             .setting("placement", text)
             .latency(MadeUpRun.RAFT, 4)
             .planning(MadeUpRun.cell(text, 0, Flush.NONE, Topology.PROCESSES));
-    Map<String, String> files = new Review(List.of(run.own())).files(Requirements.usual(Scenario.ONE_SITE, 0));
-    browser.open(Files.writeString(temp.resolve(Review.HTML), files.get(Review.HTML)), 1_280, "screen", "light");
+    Map<String, String> files =
+        new Review(List.of(run.own())).files(Requirements.usual(Scenario.ONE_SITE, 0));
+    browser.open(
+        Files.writeString(temp.resolve(Review.HTML), files.get(Review.HTML)),
+        1_280,
+        "screen",
+        "light");
 
     find("[name=p99]").sendKeys("5");
 
     assertThat(browser.driver().findElements(By.cssSelector("img, b"))).isEmpty();
-    for (String part : List.of(".summary", ".designs", ".changes", ".table", ".runs")) {
+    for (String part : List.of(".summary", ".designs", ".gaps", ".table", ".runs")) {
       assertThat(find(part).getText()).as(part).contains(text);
     }
-    assertThat(find(".changes").getText()).contains("-P 'backend=" + text + "'");
+    assertThat(find(".gaps").getText()).contains("-P 'backend=" + text + "'");
     assertThat(files.get(Review.MARKDOWN)).doesNotContain("<img", "<b>");
   }
 
@@ -225,7 +233,8 @@ final class ReviewInBrowserTest {
     assertThat((List<?>) script(ReportInBrowserTest.POOR_CONTRAST)).isEmpty();
     assertThat((List<?>) script(ReportLayoutTest.CLIPPED_TABLES)).isEmpty();
     assertThat((List<?>) script(ReportLayoutTest.CLIPPED_OR_COVERED_LABELS)).isEmpty();
-    assertThat((Long) script("return document.documentElement.scrollWidth")).isLessThanOrEqualTo(width);
+    assertThat((Long) script("return document.documentElement.scrollWidth"))
+        .isLessThanOrEqualTo(width);
     assertThat(find(".headline").getRect().getY()).isLessThan(600);
   }
 

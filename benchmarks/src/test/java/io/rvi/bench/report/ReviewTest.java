@@ -37,11 +37,16 @@ final class ReviewTest {
         .contains("Raft with fsync qualifies.", "ISR without fsync does not qualify.")
         .contains("Raft with fsync has the lowest median latency.");
     assertThat(verdict(P99_10, run().latency(ISR, 4).latency(RAFT, 4.2).own()))
-        .contains("All 2 designs qualify.", "No design has a clearly lower median latency.");
+        .contains("Both designs qualify.", "No design has a clearly lower median latency.");
   }
 
   @ParameterizedTest
-  @CsvSource({"17.9, does not qualify", "18, is not decided", "21.9, is not decided", "22, qualifies"})
+  @CsvSource({
+    "17.9, does not qualify",
+    "18, is not decided",
+    "21.9, is not decided",
+    "22, qualifies"
+  })
   void shouldDecideOnlyOutsideTheInterval(double limit, String outcome) {
     assertThat(verdict(oneSite(Need.P99, limit), run().latency(RAFT, 20).own()))
         .contains("- Raft with fsync " + outcome + ".");
@@ -54,7 +59,7 @@ final class ReviewTest {
         Map.of(
             "but it is pooled", run().latency(ISR, 20).pooled().own(),
             "but is unreliable (JVM PAUSES)", run().latency(ISR, 20, Mark.JVM_PAUSES).own(),
-            "but it is that of another min ISR", run().planning(ISR).latency(otherMinIsr, 20).own(),
+            "but it was measured at min ISR 1", run().planning(ISR).latency(otherMinIsr, 20).own(),
             "but it comes from other hardware", run().latency(ISR, 20).published());
 
     doubtful.forEach(
@@ -66,7 +71,8 @@ final class ReviewTest {
 
   @Test
   void shouldAdmitOnAPooledTimeButNotOnAMarkedOne() {
-    assertThat(verdict(P99_10, run().latency(ISR, 4).pooled().latency(RAFT, 4, Mark.JVM_PAUSES).own()))
+    assertThat(
+            verdict(P99_10, run().latency(ISR, 4).pooled().latency(RAFT, 4, Mark.JVM_PAUSES).own()))
         .contains("ISR without fsync qualifies. One design is not decided.");
   }
 
@@ -76,7 +82,9 @@ final class ReviewTest {
 
     assertThat(verdict(P99_10, published, run().latency(RAFT, 20).own()))
         .contains("Raft with fsync does not qualify.");
-    assertThat(verdict(P99_10, run().latency(RAFT, 20).problem(Severity.DEGRADED, RAFT).own(), published))
+    assertThat(
+            verdict(
+                P99_10, run().latency(RAFT, 20).problem(Severity.DEGRADED, RAFT).own(), published))
         .contains("Raft with fsync qualifies.");
   }
 
@@ -86,8 +94,11 @@ final class ReviewTest {
 
     Element page = page(P99_10, sources);
 
-    assertThat(page.select(".charts h3").text()).isEqualTo("This run cannot rank the designs by latency");
-    assertThat(page.select(".charts .m").eachAttr("data-id")).isNotEmpty().allMatch(id -> id.contains("/isr-"));
+    assertThat(page.select(".charts h3").text())
+        .isEqualTo("This run cannot rank the designs by latency");
+    assertThat(page.select(".charts .m").eachAttr("data-id"))
+        .isNotEmpty()
+        .allMatch(id -> id.contains("/isr-"));
     assertThat(row(page, "p99 latency")).contains("measured in A", "measured in B");
   }
 
@@ -96,10 +107,14 @@ final class ReviewTest {
     Source planned = run().planning(ISR).planning(RAFT).own();
 
     assertThat(verdict(oneSite(Need.CRASHES, 1), planned))
-        .contains("No design is confirmed yet.", "In theory it survives 1 crash, which was not measured.")
+        .contains(
+            "No design is confirmed or ruled out yet.",
+            "In theory it survives 1 crash, which was not measured.")
         .contains("for ISR without fsync and Raft with fsync, run: ./rvi run --preset designs");
     assertThat(verdict(oneSite(Need.CRASHES, 2), planned)).contains("No design qualifies.");
     assertThat(verdict(oneSite(Need.POWER, Need.ALL_NODES), planned))
+        .contains(
+            "No design is confirmed yet. One design does not qualify, and one is not decided.")
         .contains("ISR without fsync does not qualify.", "Raft with fsync is not decided.");
   }
 
@@ -118,8 +133,11 @@ final class ReviewTest {
     assertThat(verdict(oneSite(Need.STALL, 1_000), source))
         .contains("Raft with fsync qualifies.", "stall of 1050 ms is over the limit.")
         .contains("Losing a follower stalls ISR longer than Raft.");
-    assertThat(verdict(new Requirements(Scenario.DISTANT_SITES, 0, 0, Map.of(Need.STALL, 1_000.0)), source))
-        .contains("No design is confirmed yet.", "measured within one site");
+    assertThat(
+            verdict(
+                new Requirements(Scenario.DISTANT_SITES, 0, 0, Map.of(Need.STALL, 1_000.0)),
+                source))
+        .contains("No design is confirmed or ruled out yet.", "measured within one site");
   }
 
   @Test
@@ -149,7 +167,8 @@ final class ReviewTest {
             .total(RAFT, "deployment", "zone-loss.worst", 2_000, "ms")
             .total(RAFT, "deployment", "records.lost", 0, "records")
             .published();
-    Requirements wanted = new Requirements(Scenario.THREE_ZONES, 0, 0, Map.of(Need.ZONE, 1.0, Need.P99, 10.0));
+    Requirements wanted =
+        new Requirements(Scenario.THREE_ZONES, 0, 0, Map.of(Need.ZONE, 1.0, Need.P99, 10.0));
 
     assertThat(verdict(wanted, published)).contains("Raft with fsync is not decided.");
     assertThat(verdict(wanted, published, own)).contains("Raft with fsync qualifies.");
@@ -180,6 +199,29 @@ final class ReviewTest {
     assertThat(verdict(oneSite(Need.POWER, Need.ONE_NODE), source))
         .contains("Raft without fsync does not qualify. It lost 473 acknowledged records")
         .contains("ISR without fsync qualifies.", "but stopped until the crashed leader returned.");
+  }
+
+  @Test
+  void shouldNotAdmitOnAPowerLossThatErasedNothingOrThatAnotherRunContradicts() {
+    Requirements wanted = oneSite(Need.POWER, Need.ONE_NODE);
+    String lost = "acker-with-laggards.lost";
+    MadeUpRun kept = run().total(ISR, "durability", lost, 0, "records");
+    Source losing = new MadeUpRun('b').total(ISR, "durability", lost, 7, "records").published();
+
+    assertThat(verdict(wanted, kept.own())).contains("ISR without fsync qualifies.");
+    assertThat(verdict(wanted, kept.own(), losing)).contains("It lost 7 acknowledged records");
+    assertThat(
+            verdict(
+                wanted,
+                kept.total(ISR, "durability", "acker-with-laggards.erasing", 0, "trials").own()))
+        .contains("is not decided. Its power losses came after write-back");
+  }
+
+  @Test
+  void shouldSuggestCheckingAPassOnlyIfItComesFromOtherHardware() {
+    assertThat(verdict(P99_10, run().latency(RAFT, 4).published()))
+        .contains("Raft with fsync qualifies.", "To measure the p99 on your own machines");
+    assertThat(verdict(P99_10, run().latency(RAFT, 4).own())).contains("need no further run.");
   }
 
   @Test
@@ -214,7 +256,8 @@ final class ReviewTest {
   }
 
   private static Element page(Requirements wanted, Source... sources) {
-    return Jsoup.parse(Objects.requireNonNull(new Review(List.of(sources)).files(wanted).get(Review.HTML)));
+    return Jsoup.parse(
+        Objects.requireNonNull(new Review(List.of(sources)).files(wanted).get(Review.HTML)));
   }
 
   private static String row(Element page, String title) {

@@ -1,5 +1,6 @@
 package io.rvi.bench.analysis.internal.model;
 
+import io.rvi.api.Flush;
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.load.Calibration;
@@ -11,7 +12,6 @@ import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.Json;
 import io.rvi.bench.result.internal.stored.RunFiles;
-import io.rvi.api.Flush;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -82,7 +82,8 @@ public final class LatencyModel {
       if (overheads.isEmpty()) {
         return Optional.empty();
       }
-      String stored = Json.text(Json.parse(bundle.read("env/environment.json")).path("calibration"));
+      String stored =
+          Json.text(Json.parse(bundle.read("env/environment.json")).path("calibration"));
       Calibration calibration = RunFiles.read(stored, Calibration.class);
       return Optional.of(
           new LatencyModel(bundle, plan.shape().ratePerSecond(), calibration, overheads));

@@ -283,9 +283,11 @@ public final class HtmlRenderer extends Renderer {
         case TAG -> element(to, "span", piece.text()).addClass(piece.target());
         case LABEL -> element(to.appendText(" "), "small", piece.text());
         case FILE -> element(to, "a", piece.text()).attr("href", piece.target());
+        // A real button would let a line break before the punctuation that follows it.
         case CITED ->
-            element(to, "button", piece.text())
-                .attr("type", "button")
+            element(to, "span", piece.text())
+                .attr("role", "button")
+                .attr("tabindex", "0")
                 .attr("data-cite", piece.target());
         case LINK ->
             element(to.appendText(" "), "a", piece.text()).addClass("more").attr("href", href);

@@ -27,7 +27,9 @@ record Candidate(Cell cell, String name) {
     return isTwin(other) && other.minInSync() == cell.minInSync();
   }
 
-  /** Whether a cell differs at most in min ISR, which has no effect while all replicas are in sync. */
+  /**
+   * Whether a cell differs at most in min ISR, which has no effect while all replicas are in sync.
+   */
   boolean writesLike(Cell other) {
     return isTwin(other) && Design.of(other).window() == design().window();
   }

@@ -26,6 +26,13 @@ final class Charts {
   /** Many setups share a chart, and drawing one is slow. */
   private final Map<List<Object>, Conclusion> drawn = new HashMap<>();
 
+  /**
+   * A chart.
+   *
+   * @param statement its conclusion for a reader who does not see it; empty if it has none
+   */
+  record Drawn(Conclusion conclusion, String statement) {}
+
   private record Bar(Candidate design, Reading reading) {
     double low() {
       return Figures.low(reading.figure());
@@ -49,9 +56,13 @@ final class Charts {
   }
 
   /** Up to two, for those measures that some bundle has. */
-  List<Conclusion> of(Evidence evidence) {
+  List<Drawn> of(Evidence evidence) {
     return Stream.concat(
-            evidence.latencies(Percentile.P50).source().flatMap(one -> latency(evidence, one)).stream(),
+            evidence
+                .latencies(Percentile.P50)
+                .source()
+                .flatMap(one -> latency(evidence, one))
+                .stream(),
             evidence.stalls(Lost.LEADER).source().flatMap(one -> stalls(evidence, one)).stream())
         .toList();
   }
@@ -63,54 +74,74 @@ final class Charts {
         .toList();
   }
 
-  private Optional<Conclusion> latency(Evidence evidence, Source source) {
+  private Optional<Drawn> latency(Evidence evidence, Source source) {
     Map<String, List<Bar>> groups = new LinkedHashMap<>();
     for (Percentile percentile : Percentile.values()) {
       groups.put(percentile.title(), bars(evidence.latencies(percentile), source));
     }
     for (Network.Kind kind : Network.Kind.values()) {
-      groups.put("p99 " + kind.second, bars(evidence.secondLatencies(kind, Percentile.P99), source));
+      groups.put(
+          "p99 " + kind.second, bars(evidence.secondLatencies(kind, Percentile.P99), source));
     }
     List<Bar> medians = bars(evidence.latencies(Percentile.P50), source);
-    return chart("latency", lowest(medians), "Append latency", "cluster", groups);
+    Optional<String> finding = lowest(medians);
+    String scope =
+        medians.size() < evidence.designs.size()
+            ? " among the " + Words.number(medians.size()) + " that were measured together"
+            : "";
+    String title = finding.orElse("This run cannot rank the designs by latency");
+    return chart("latency", title, "Append latency", "cluster", groups, Reading::setting)
+        .map(chart -> new Drawn(chart, finding.map(text -> text + scope + ".").orElse("")));
   }
 
   /** Medians are compared, because a pooled p99 supports no verdict. */
-  private static String lowest(List<Bar> medians) {
+  private static Optional<String> lowest(List<Bar> medians) {
     if (medians.size() < 2 || !medians.stream().allMatch(Bar::isReliable)) {
-      return "This run cannot rank the designs by latency";
+      return Optional.empty();
     }
     Bar best = medians.stream().min(Comparator.comparingDouble(Bar::high)).orElseThrow();
     List<Bar> close = medians.stream().filter(one -> one.low() <= best.high()).toList();
     if (close.size() == medians.size()) {
-      return "No design has a clearly lower median latency";
+      return Optional.of("No design has a clearly lower median latency");
     }
     String names = Sentence.names(close.stream().map(one -> one.design().name()));
-    return names + (close.size() == 1 ? " has" : " have") + " the lowest median latency";
+    return Optional.of(
+        names + (close.size() == 1 ? " has" : " have") + " the lowest median latency");
   }
 
-  private Optional<Conclusion> stalls(Evidence evidence, Source source) {
+  private Optional<Drawn> stalls(Evidence evidence, Source source) {
     Map<String, List<Bar>> groups = new LinkedHashMap<>();
     Map<String, List<Bar>> kills = new LinkedHashMap<>();
     for (Lost lost : Lost.values()) {
       List<Bar> own = solid(evidence, lost, source);
       List<Bar> killed = new ArrayList<>();
       for (Bar bar : own) {
-        Stalls.afterKill(bar.reading(), lost).ifPresent(one -> killed.add(new Bar(bar.design(), one)));
+        Stalls.afterKill(bar.reading(), lost)
+            .ifPresent(one -> killed.add(new Bar(bar.design(), one)));
       }
-      groups.put((killed.isEmpty() ? "Crash of the " : "Zone of the ") + lost.role, own);
-      kills.put("Crash of the " + lost.role, killed);
+      groups.put(killed.isEmpty() ? lost.title + " crashes" : lost.title + "'s zone lost", own);
+      kills.put(lost.title + " crashes", killed);
     }
     kills.forEach(groups::putIfAbsent);
-    String finding =
-        longer(solid(evidence, Lost.FOLLOWER, source), "a follower")
-            .or(() -> longer(solid(evidence, Lost.LEADER, source), "the leader"))
-            .orElse("This run cannot rank the designs by their stalls");
-    return chart("stalls", finding, "Write stall after a failure", "trial", groups);
+    Optional<String> finding =
+        Stream.of(Lost.values())
+            .flatMap(lost -> longer(solid(evidence, lost, source), lost.role).stream())
+            .findFirst();
+    String title = finding.orElse("This run cannot rank the designs by their stalls");
+    return chart(
+            "stalls",
+            title,
+            "Write stall after a failure",
+            "trial",
+            groups,
+            evidence.stalls::conditions)
+        .map(chart -> new Drawn(chart, finding.map(text -> text + ".").orElse("")));
   }
 
   private static List<Bar> solid(Evidence evidence, Lost lost, Source source) {
-    return bars(evidence.stalls(lost), source).stream().filter(one -> !one.reading().isThin()).toList();
+    return bars(evidence.stalls(lost), source).stream()
+        .filter(one -> !one.reading().isThin())
+        .toList();
   }
 
   /** Names the two sides of the first clear gap between the stalls. */
@@ -123,9 +154,13 @@ final class Charts {
       List<Bar> rest = stalls.stream().filter(one -> !brief.contains(one)).toList();
       if (!rest.isEmpty()
           && rest.stream()
-              .allMatch(one -> one.low() > bar.high() && Stalls.isFarLonger(one.reading(), bar.reading()))) {
+              .allMatch(
+                  one ->
+                      one.low() > bar.high() && Stalls.isFarLonger(one.reading(), bar.reading()))) {
         boolean splitsBackend =
-            rest.stream().map(Bar::backend).anyMatch(brief.stream().map(Bar::backend).toList()::contains);
+            rest.stream()
+                .map(Bar::backend)
+                .anyMatch(brief.stream().map(Bar::backend).toList()::contains);
         Function<Bar, String> name = splitsBackend ? one -> one.design().name() : Bar::backend;
         return Optional.of(
             ("Losing " + lost + " stalls " + Sentence.names(rest.stream().map(name)))
@@ -137,7 +172,12 @@ final class Charts {
 
   /** Empty if no group has a bar. */
   private Optional<Conclusion> chart(
-      String id, String finding, String title, String sample, Map<String, List<Bar>> groups) {
+      String id,
+      String finding,
+      String title,
+      String sample,
+      Map<String, List<Bar>> groups,
+      Function<Reading, String> setting) {
     List<Bar> all = groups.values().stream().flatMap(List::stream).toList();
     if (all.isEmpty()) {
       return Optional.empty();
@@ -149,11 +189,17 @@ final class Charts {
             absent -> {
               BarPlot plot = new BarPlot(source.data().backends(), "ms");
               groups.forEach((group, bars) -> bars.forEach(bar -> add(plot, group, bar)));
-              String conditions = all.get(0).reading().setting();
+              String conditions = setting.apply(all.get(0).reading());
               return new Conclusion(
                   source.standing().citation(),
                   new ConditionsText(source.data())
-                      .chart(id, Sentence.of(finding), title + ", measured", plot, sample, conditions));
+                      .chart(
+                          id,
+                          Sentence.of(finding),
+                          title + ", measured",
+                          plot,
+                          sample,
+                          conditions));
             }));
   }
 

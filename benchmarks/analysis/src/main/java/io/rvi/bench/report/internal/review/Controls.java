@@ -34,7 +34,9 @@ record Controls(Library library, Requirements wanted) {
     List<Option> scenarios =
         Stream.of(Scenario.values()).map(one -> new Option(one.label(), one.title())).toList();
     List<Option> counts =
-        counts().stream().map(one -> new Option(one.toString(), one.toString())).toList();
+        counts().stream()
+            .map(one -> new Option(one.toString(), one == 0 ? "No" : one.toString()))
+            .toList();
     return List.of(
         new Fieldset(
             "Deployment",
@@ -51,7 +53,8 @@ record Controls(Library library, Requirements wanted) {
                 need(Need.POWER, "Power loss", numbered("No", "One node", "All nodes")))),
         new Fieldset(
             "At most",
-            List.of(need(Need.P99, "p99 (ms)", List.of()), need(Need.STALL, "Stall (ms)", List.of()))));
+            List.of(
+                need(Need.P99, "p99 (ms)", List.of()), need(Need.STALL, "Stall (ms)", List.of()))));
   }
 
   private Control need(Need need, String label, List<Option> options) {

@@ -29,8 +29,7 @@ final class Estimates {
    * @param source the bundle that the model was fitted to
    * @param errors of the same model and backend, wherever latency was measured over delayed links
    */
-  record Modelled(
-      Source source, Estimate estimate, String setting, List<ModelError> errors) {
+  record Modelled(Source source, Estimate estimate, String setting, List<ModelError> errors) {
     double ms(Percentile percentile) {
       return percentile == Percentile.P50 ? estimate.p50Ms() : estimate.p99Ms();
     }
@@ -56,10 +55,7 @@ final class Estimates {
 
   /** The sources are in the order of preference. */
   Estimates(List<Source> sources, List<Network> networks) {
-    this.fitted =
-        sources.stream()
-            .filter(source -> source.model().isPresent())
-            .toList();
+    this.fitted = sources.stream().filter(source -> source.model().isPresent()).toList();
     this.networks = networks;
   }
 
@@ -123,7 +119,10 @@ final class Estimates {
     Optional<Reading> p50 = network.read(design, Percentile.P50);
     Optional<Reading> p99 = network.read(design, Percentile.P99);
     Optional<String> rate = network.source().data().conditions().value("ratePerSecond");
-    if (p50.isEmpty() || p99.filter(Reading::hasValue).isEmpty() || rate.isEmpty() || !p50.get().doubts().isEmpty()) {
+    if (p50.isEmpty()
+        || p99.filter(Reading::hasValue).isEmpty()
+        || rate.isEmpty()
+        || !p50.get().doubts().isEmpty()) {
       return Optional.empty();
     }
     return Optional.of(

@@ -4,6 +4,7 @@ import io.rvi.bench.experiment.DurabilityEvent;
 import io.rvi.bench.report.internal.review.Estimates.Modelled;
 import io.rvi.bench.report.internal.review.Stalls.Lost;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,7 +44,8 @@ final class Evidence {
     designs =
         library.shortlist.of(
             setup.failures(),
-            design -> networks.stream().anyMatch(one -> one.read(design, Percentile.P50).isPresent()));
+            design ->
+                networks.stream().anyMatch(one -> one.read(design, Percentile.P50).isPresent()));
     crashes = failures("tolerance", "writes-resume.measured");
     diskLosses = failures("tolerance", "permanent-loss.measured");
     zoneLosses = failures(Stalls.DEPLOYMENT, Stalls.ZONE_WORST);
@@ -60,7 +62,17 @@ final class Evidence {
   /** The records that the trials of an event lost. */
   Readings powerLosses(DurabilityEvent event) {
     return powerLosses.computeIfAbsent(
-        event, absent -> failures("durability", event.label() + ".lost"));
+        event, absent -> losses("durability", event.label() + ".lost"));
+  }
+
+  /** A run that lost nothing does not cancel one that lost records, whichever is preferred. */
+  private Readings losses(String experiment, String metric) {
+    Map<Candidate, Reading> worst = new LinkedHashMap<>(failures(experiment, metric).byDesign());
+    worst.putAll(
+        best((source, design) ->
+                source.read(design::failsLike, experiment, metric).filter(one -> one.count() > 0))
+            .byDesign());
+    return new Readings(worst);
   }
 
   Readings stalls(Lost lost) {
@@ -99,7 +111,9 @@ final class Evidence {
   /** A source's measurements that stand for the reader's network and disks. */
   private Stream<Network> networks(Source source, Candidate design) {
     boolean hasDisks =
-        setup.fsyncMs() == 0 || !design.syncs() || Network.isNear(source.fsyncMs(), setup.fsyncMs());
+        setup.fsyncMs() == 0
+            || !design.syncs()
+            || Network.isNear(source.fsyncMs(), setup.fsyncMs());
     return networks.stream().filter(one -> hasDisks && one.source().equals(source));
   }
 

@@ -82,7 +82,9 @@ record FailureRules(Evidence evidence, Candidate design) {
       int count = measured.get().count();
       Sentence figure = evidence.library.cite(measured.get(), words.apply(count));
       return rule.from(1, meets(figure.between("It survived ", ".")))
-          .from(count + 1, fails(figure.between(count == 0 ? "It survived " : "It survived only ", ".")));
+          .from(
+              count + 1,
+              fails(figure.between(count == 0 ? "It survived " : "It survived only ", ".")));
     }
     String lack = gap.isPresent() ? "was not measured." : "rvi cannot measure on it.";
     Judgement open =
@@ -98,7 +100,10 @@ record FailureRules(Evidence evidence, Candidate design) {
                 count + 1,
                 fails(
                     Sentence.of(
-                        "In theory it survives " + (count == 0 ? "" : "only ") + words.apply(count) + "."))));
+                        "In theory it survives "
+                            + (count == 0 ? "" : "only ")
+                            + words.apply(count)
+                            + "."))));
     return rule;
   }
 
@@ -120,7 +125,9 @@ record FailureRules(Evidence evidence, Candidate design) {
     Optional<Reading> worst = evidence.zoneLosses.of(design);
     Optional<Reading> lost = worst.flatMap(FailureRules::lostRecords);
     if (lost.isPresent() && lost.get().count() > 0) {
-      return fails(cite(lost.get(), Words.records(lost.get().count())).between("It lost ", " in the zone trials."));
+      return fails(
+          cite(lost.get(), Words.records(lost.get().count()))
+              .between("It lost ", " in the zone trials."));
     }
     if (lost.isPresent() && !worst.orElseThrow().figure().atLeast()) {
       return meets(
@@ -168,14 +175,24 @@ record FailureRules(Evidence evidence, Candidate design) {
     return event.promise(design.cell()) != Promise.KEPT || (mayBeAlone && !design.syncs());
   }
 
-  /** Without fsync, one node's power loss depends on a product's recovery, not just its protocol. */
+  /**
+   * Without fsync, one node's power loss depends on a product's recovery, not just its protocol.
+   */
   boolean hasTheory(DurabilityEvent event) {
     return design.syncs() || mayLose(event) || !design.cell().has(Cell.Trait.EXTERNAL);
   }
 
   /** Whether writes stopped until the replica with the records returned, in some trial. */
   static boolean waited(Reading lost, DurabilityEvent event) {
-    return lost.sibling(event.label() + ".resumed.with-intact").filter(one -> one.count() > 0).isPresent();
+    return lost.sibling(event.label() + ".resumed.with-intact")
+        .filter(one -> one.count() > 0)
+        .isPresent();
+  }
+
+  /** Whether a design without fsync had nothing left to lose in any trial. */
+  boolean erasedNothing(Reading lost, DurabilityEvent event) {
+    return !design.syncs()
+        && lost.sibling(event.label() + ".erasing").filter(one -> one.count() == 0).isPresent();
   }
 
   private Judgement powerLoss(DurabilityEvent wanted, String nodes) {
@@ -191,8 +208,14 @@ record FailureRules(Evidence evidence, Candidate design) {
       return fails(
           Sentence.of("In theory, a power loss on " + nodes + " can lose acknowledged records."));
     }
+    if (lost.isPresent() && erasedNothing(lost.get(), event)) {
+      return undecided(
+              Sentence.of("Its power losses came after write-back, so they tested nothing."))
+          .or(new Gaps(design).powerLoss(event));
+    }
     if (lost.isPresent()) {
-      String wait = waited(lost.get(), event) ? ", but stopped until the crashed leader returned." : ".";
+      String wait =
+          waited(lost.get(), event) ? ", but stopped until the crashed leader returned." : ".";
       return meets(cite(lost.get(), "no record").between("It lost ", when + wait));
     }
     String reason =
@@ -203,7 +226,8 @@ record FailureRules(Evidence evidence, Candidate design) {
   }
 
   private static Change wouldRuleOut(String failure) {
-    return new Change("Having to survive " + failure + " would rule out ", ".", "");
+    return new Change(
+        Change.Kind.HARDER_FAILURE, "Having to survive " + failure + " would rule out ", ".", "");
   }
 
   private Sentence cite(Reading reading, String text) {

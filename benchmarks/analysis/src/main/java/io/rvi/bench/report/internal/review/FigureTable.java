@@ -31,6 +31,9 @@ final class FigureTable {
   /** The letters of the runs in the row that is being built, by their load. */
   private final Map<String, Set<String>> settings = new LinkedHashMap<>();
 
+  /** The conditions of the row above, which Markdown does not repeat. */
+  private String previous = "";
+
   private FigureTable(Evidence evidence, Runs runs) {
     this.evidence = evidence;
     this.runs = runs;
@@ -69,7 +72,7 @@ final class FigureTable {
     }
     for (Lost lost : Lost.values()) {
       row(
-          "Stall after losing " + (lost == Lost.LEADER ? "the " : "a ") + lost.role,
+          "Stall after losing " + lost.role,
           design -> evidence.stalls(lost).of(design).map(this::stall));
     }
   }
@@ -93,7 +96,9 @@ final class FigureTable {
                 .library
                 .estimates
                 .downtime(design)
-                .map(one -> Sentence.of(Words.plain(Words.rough(one))).label("modelled", "modelled")));
+                .map(
+                    one ->
+                        Sentence.of(Words.plain(Words.rough(one))).label("modelled", "modelled")));
   }
 
   private void row(String title, Function<Candidate, Optional<Sentence>> cell) {
@@ -108,9 +113,15 @@ final class FigureTable {
     }
     String loads =
         settings.entrySet().stream()
-            .map(one -> (settings.size() > 1 ? String.join(", ", one.getValue()) + ": " : "") + one.getKey())
+            .map(
+                one ->
+                    (settings.size() > 1 ? String.join(", ", one.getValue()) + ": " : "")
+                        + one.getKey())
             .collect(Collectors.joining("; "));
-    cells.add(0, Sentence.of(title).label(note + loads, note + loads));
+    String conditions = note + loads;
+    boolean isRepeated = !conditions.isEmpty() && conditions.equals(previous);
+    previous = conditions;
+    cells.add(0, Sentence.of(title).label(conditions, isRepeated ? "likewise" : conditions));
     rows.add(cells);
   }
 
@@ -131,7 +142,9 @@ final class FigureTable {
         .library
         .cite(reading, text)
         .label(detail, "")
-        .label(ConditionsText.join("measured in " + letter, notes), ConditionsText.join(letter, notes));
+        .label(
+            ConditionsText.join("measured in " + letter, notes),
+            ConditionsText.join(letter, notes));
   }
 
   private Sentence latency(Reading reading, Candidate design) {
@@ -163,7 +176,8 @@ final class FigureTable {
   }
 
   private Optional<Sentence> crashes(Candidate design) {
-    return evidence.crashes
+    return evidence
+        .crashes
         .of(design)
         .map(one -> measured(one, Integer.toString(one.count()), ""))
         .or(
@@ -183,12 +197,19 @@ final class FigureTable {
   private Optional<Sentence> diskLosses(Candidate design) {
     Optional<Reading> measured = evidence.diskLosses.of(design);
     if (measured.isEmpty()) {
-      return new FailureRules(evidence, design).theory().map(one -> theory(Integer.toString(one.permanentLoss())));
+      return new FailureRules(evidence, design)
+          .theory()
+          .map(one -> theory(Integer.toString(one.permanentLoss())));
     }
     Reading count = measured.get();
-    boolean staysOffline = count.sibling("permanent-loss.served").filter(one -> one.count() == 0).isPresent();
+    boolean staysOffline =
+        count.sibling("permanent-loss.served").filter(one -> one.count() == 0).isPresent();
     return Optional.of(
-        measured(count, Integer.toString(count.count()), "", staysOffline ? "service did not return" : ""));
+        measured(
+            count,
+            Integer.toString(count.count()),
+            "",
+            staysOffline ? "service did not return" : ""));
   }
 
   private Optional<Sentence> zone(Candidate design) {
@@ -230,6 +251,7 @@ final class FigureTable {
             "lost nothing",
             trials,
             FailureRules.waited(lost, event) ? "waited for the leader" : "",
+            rules.erasedNothing(lost, event) ? "nothing was erased" : "",
             rules.mayLose(event) ? "can lose in theory" : ""));
   }
 

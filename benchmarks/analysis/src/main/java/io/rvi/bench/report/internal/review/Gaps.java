@@ -54,13 +54,14 @@ record Gaps(Candidate design) {
   /** Each repetition is long enough for a p99 of its own, because a pooled one rejects nothing. */
   Change ownLatency() {
     return measure(
-        "To decide the p99 on your own machines for ",
+        "To measure the p99 on your own machines for ",
         "designs",
         only("latency") + option("duration", "40s") + hosts());
   }
 
   Change ownStalls() {
-    return measure("To decide the stall on your own machines for ", "designs", only("outage") + hosts());
+    return measure(
+        "To measure stalls on your own machines for ", "designs", only("outage") + hosts());
   }
 
   /** Most of a stall is the timer. */
@@ -73,7 +74,7 @@ record Gaps(Candidate design) {
   }
 
   private static Change measure(String opening, String preset, String options) {
-    return new Change(opening, ", run:", "./rvi run --preset " + preset + options);
+    return new Change(Change.Kind.RUN, opening, ", run:", "./rvi run --preset " + preset + options);
   }
 
   /** Whether it is one of the five designs of the preset {@code designs}. */
@@ -113,7 +114,9 @@ record Gaps(Candidate design) {
         + (design.usesInSyncSet()
             ? option(cell.backend() + "." + Cell.MIN_IN_SYNC, Integer.toString(cell.minInSync()))
             : "")
-        + (cell.recordBytes() == RECORD_BYTES ? "" : option("recordBytes", cell.recordBytes() + "B"));
+        + (cell.recordBytes() == RECORD_BYTES
+            ? ""
+            : option("recordBytes", cell.recordBytes() + "B"));
   }
 
   private String flush() {
@@ -123,6 +126,7 @@ record Gaps(Candidate design) {
   /** A backend's name comes from a bundle, and the command will be pasted into a shell. */
   private static String option(String key, String value) {
     String word = key + "=" + value;
-    return " -P " + (PLAIN_WORD.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'");
+    return " -P "
+        + (PLAIN_WORD.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'");
   }
 }

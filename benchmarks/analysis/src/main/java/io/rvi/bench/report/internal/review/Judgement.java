@@ -37,9 +37,20 @@ record Judgement(Status status, Sentence reason, List<Change> changes) {
    * Something that would change an answer, as the words around the names of the designs that it
    * concerns. Designs with equal changes share one sentence.
    *
-   * @param command ends the sentence; may be empty
+   * @param command ends the sentence of a run, and is otherwise empty
    */
-  record Change(String before, String after, String command) {
+  record Change(Kind kind, String before, String after, String command) {
+    /** In the order in which a verdict lists them. */
+    enum Kind {
+      LOOSER_LIMIT,
+      HARDER_FAILURE,
+      RUN
+    }
+
+    static Change looserLimit(String before, String after) {
+      return new Change(Kind.LOOSER_LIMIT, before, after, "");
+    }
+
     Sentence head() {
       return Sentence.of(before);
     }

@@ -1,7 +1,7 @@
 package io.rvi.bench.report.internal.review;
 
-import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.report.internal.document.Sentence;
+import io.rvi.bench.result.CitedFigure;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;

@@ -1,20 +1,58 @@
 package io.rvi.bench.report.internal.review;
 
 import io.rvi.bench.analysis.internal.model.Downtime;
+import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.report.internal.Deployments;
+import io.rvi.bench.report.internal.Figures;
 import io.rvi.bench.report.internal.document.Sentence;
 import io.rvi.bench.report.internal.review.Stalls.Lost;
 import io.rvi.bench.result.internal.meaning.Implementations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What a reader must know before relying on a view, as far as it concerns that view. */
 record Limits(Evidence evidence, Runs runs) {
-  /** Where the times come from, which belongs beside the verdict; empty without times. */
-  String hardware() {
+  /** What belongs beside the verdict. */
+  String foremost() {
+    return Words.sentences(Stream.of(size(), hardware(), window()));
+  }
+
+  /** Empty if the sizes differ, because the designs' names then have them. */
+  private String size() {
+    List<Candidate> designs = evidence.designs;
+    if (designs.stream().map(one -> one.cell().replicas()).distinct().count() != 1) {
+      return "";
+    }
+    List<Candidate> inSync = designs.stream().filter(Candidate::usesInSyncSet).toList();
+    boolean sharesMinimum =
+        inSync.stream().map(one -> one.cell().minInSync()).distinct().count() == 1;
+    return ("Each design has "
+            + Figures.count(designs.get(0).cell().replicas(), "replica", "replicas"))
+        + (sharesMinimum
+            ? ", with min ISR " + inSync.get(0).cell().minInSync() + " for " + backends(inSync)
+            : "")
+        + ".";
+  }
+
+  private static String backends(List<Candidate> designs) {
+    return Sentence.names(designs.stream().map(one -> Words.backend(one.cell().backend())));
+  }
+
+  /** Over long links, a reader would otherwise take a default setting for the protocol. */
+  private String window() {
+    List<Candidate> fetching =
+        evidence.designs.stream()
+            .filter(one -> one.usesInSyncSet() && one.design().window() == 0)
+            .toList();
+    return evidence.roundTripMs < Scenario.DISTANT_MS || fetching.isEmpty()
+        ? ""
+        : ("By default, a follower of " + backends(fetching) + " has one fetch in flight,")
+            + " which on long links can cost more than the protocol does.";
+  }
+
+  private String hardware() {
     List<Source> sources = evidence.times().map(Reading::source).distinct().toList();
     String own = machines(sources.stream().filter(one -> !one.isPublished()));
     String published = machines(sources.stream().filter(Source::isPublished));
@@ -22,7 +60,9 @@ record Limits(Evidence evidence, Runs runs) {
       return own.isEmpty() ? "" : "Times were measured on " + own + ", and apply only there.";
     }
     return (own.isEmpty() ? "Times" : "Your times come from " + own + ". Published times")
-        + (" were measured on " + published + ", not on your machines, so they never reject a design.");
+        + (" were measured on "
+            + published
+            + ", not on your machines, so they rule out no design.");
   }
 
   private static String machines(Stream<Source> sources) {
@@ -54,17 +94,22 @@ record Limits(Evidence evidence, Runs runs) {
         evidence.designs.stream()
             .map(design -> design.cell().backend())
             .distinct()
-            .flatMap(backend -> implementation(backend).map(text -> Words.backend(backend) + " is " + text + ".").stream());
+            .flatMap(
+                backend ->
+                    implementation(backend)
+                        .map(text -> Words.backend(backend) + " is " + text + ".")
+                        .stream());
     String services =
         Sentence.names(
             evidence.designs.stream()
                 .map(design -> Deployments.service(design.cell().declaration()))
                 .filter(service -> !service.isEmpty()));
-    return Stream.concat(
+    return Words.sentences(
+        Stream.concat(
             statements,
-            Stream.of("Crash counts assume that " + services + " stay available.")
-                .filter(unused -> !services.isEmpty()))
-        .collect(Collectors.joining(" "));
+            Stream.of(
+                "Times depend on these implementations, not only on the protocols.",
+                services.isEmpty() ? "" : "Crash counts leave out failures of " + services + ".")));
   }
 
   private Optional<String> implementation(String backend) {
@@ -79,9 +124,13 @@ record Limits(Evidence evidence, Runs runs) {
     if (evidence.setup.scenario() != Scenario.THREE_ZONES || evidence.times().findAny().isEmpty()) {
       return "";
     }
+    boolean hasControllers =
+        evidence.zoneLosses.byDesign().keySet().stream()
+            .anyMatch(one -> one.cell().has(Cell.Trait.CONTROLLERS));
     return evidence.times().anyMatch(one -> one.source().isOnHosts())
         ? "rvi cannot tell whether your hosts are in different zones, and measures crashes on them, not zone losses."
-        : "Zones were simulated on one host. Its nodes shared the CPUs, which probably lengthens stalls and tails.";
+        : "Zones were simulated on one host. Its nodes shared the CPUs, which probably lengthens stalls and tails."
+            + (hasControllers ? " A lost zone had none of Kafka's controllers." : "");
   }
 
   private Sentence detection() {
@@ -92,7 +141,8 @@ record Limits(Evidence evidence, Runs runs) {
     for (Candidate design : evidence.designs) {
       evidence.stalls(Lost.LEADER).of(design).ifPresent(shown -> addLonger(line, design, shown));
     }
-    boolean hasKafka = evidence.designs.stream().anyMatch(one -> one.cell().backend().equals("kafka"));
+    boolean hasKafka =
+        evidence.designs.stream().anyMatch(one -> one.cell().backend().equals("kafka"));
     return line.say(hasKafka ? " Kafka's default session timeout is 9 s." : "");
   }
 
@@ -104,13 +154,14 @@ record Limits(Evidence evidence, Runs runs) {
             .filter(other -> Stalls.isFarLonger(other, shown))
             .findFirst();
     Reading crash = slower.orElse(shown);
-    Optional<Reading> pause = Stalls.afterPause(crash).filter(one -> Stalls.isFarLonger(one, crash));
+    Optional<Reading> pause =
+        Stalls.afterPause(crash).filter(one -> Stalls.isFarLonger(one, crash));
     List<Sentence> stalls = new ArrayList<>();
     slower.ifPresent(one -> stalls.add(cite(one).say(" after a leader crash")));
     pause.ifPresent(one -> stalls.add(cite(one).say(" when the leader paused")));
     if (!stalls.isEmpty()) {
       String time = crash.source().detection(design.cell().backend()).orElse("another time");
-      line.say(" With " + time + ", " + design.name() + " stalled for ")
+      line.say(" With detection after " + time + ", " + design.name() + " stalled for ")
           .append(Sentence.list(stalls))
           .say(" (measured in " + runs.letter(crash.source()) + ").");
     }
@@ -126,7 +177,8 @@ record Limits(Evidence evidence, Runs runs) {
         + (" h every " + Words.plain(assumed.mttfHours()) + " h and crashes every ")
         + (Words.plain(assumed.crashIntervalHours()) + " h, that a failover takes ")
         + (Words.ms(assumed.detectionMs() + assumed.electionMs()) + ", and that coordinators have ")
-        + (assumed.coordinators() + " machines of their own. They leave out zone losses, and failures")
+        + (assumed.coordinators()
+            + " machines of their own. They leave out zone losses, and failures")
         + " of all machines at once, which stop every design alike.";
   }
 }

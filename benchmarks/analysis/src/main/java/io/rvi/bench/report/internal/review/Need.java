@@ -2,7 +2,9 @@ package io.rvi.bench.report.internal.review;
 
 import java.util.Locale;
 
-/** Something that a reader can require. Its value is a number, and 0 means that it is not required. */
+/**
+ * Something that a reader can require. Its value is a number, and 0 means that it is not required.
+ */
 public enum Need {
   /** 1 to survive the loss of one of three zones. */
   ZONE,

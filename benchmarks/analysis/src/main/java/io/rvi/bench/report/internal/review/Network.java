@@ -51,7 +51,8 @@ record Network(Source source, Kind kind, String prefix, double addedMs) {
         .map(Source::parseMs)
         .forEach(ms -> all.add(new Network(source, Kind.DISTANCE, Words.plain(ms) + "ms.", ms)));
     return all.stream()
-        .filter(one -> source.read(cell -> true, one.kind.experiment, one.prefix + "p50").isPresent())
+        .filter(
+            one -> source.read(cell -> true, one.kind.experiment, one.prefix + "p50").isPresent())
         .toList();
   }
 
@@ -59,7 +60,13 @@ record Network(Source source, Kind kind, String prefix, double addedMs) {
   private static Optional<Double> delayMs(Source source) {
     try {
       return Optional.of(
-          source.data().conditions().value("linkDelay").map(Delay::parse).orElse(Delay.NONE).meanNs()
+          source
+                  .data()
+                  .conditions()
+                  .value("linkDelay")
+                  .map(Delay::parse)
+                  .orElse(Delay.NONE)
+                  .meanNs()
               * 2e-6);
     } catch (IllegalArgumentException unreadable) {
       return Optional.empty();

@@ -17,8 +17,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The JSON that {@code review.js} reads. Views have most of their content in common, so each
- * distinct value is stored once in {@code pool}, and the others refer to it by its index. All markup
- * comes from the renderer, which has escaped its text.
+ * distinct value is stored once in {@code pool}, and the others refer to it by its index. All
+ * markup comes from the renderer, which has escaped its text.
  */
 final class PageData {
   /** Tables differ in few rows. */
@@ -74,14 +74,16 @@ final class PageData {
       return known;
     }
     ArrayNode pieces = NODES.arrayNode();
-    ROW.splitAsStream(HtmlRenderer.fragment(block)).forEach(one -> pieces.add(share(NODES.stringNode(one))));
+    ROW.splitAsStream(HtmlRenderer.fragment(block))
+        .forEach(one -> pieces.add(share(NODES.stringNode(one))));
     int index = share(pieces);
     rendered.put(block, index);
     return index;
   }
 
   private int design(DesignRules design) {
-    ArrayNode node = NODES.arrayNode().add(HtmlRenderer.fragment(Sentence.of(design.design().name())));
+    ArrayNode node =
+        NODES.arrayNode().add(HtmlRenderer.fragment(Sentence.of(design.design().name())));
     ObjectNode rules = node.add(judgement(design.standing())).addObject();
     design
         .rules()
@@ -94,15 +96,18 @@ final class PageData {
     return share(node);
   }
 
-  /** {@code [status, reason, [[head, tail, hasCommand]]]}. */
+  /** {@code [status, reason, [[head, tail, kind]]]}. */
   private int judgement(Judgement judgement) {
     ArrayNode node =
-        NODES.arrayNode().add(judgement.status().ordinal()).add(HtmlRenderer.fragment(judgement.reason()));
+        NODES
+            .arrayNode()
+            .add(judgement.status().ordinal())
+            .add(HtmlRenderer.fragment(judgement.reason()));
     ArrayNode changes = node.addArray();
     for (Judgement.Change change : judgement.changes()) {
       ArrayNode words = NODES.arrayNode();
       List.of(change.head(), change.tail()).forEach(one -> words.add(HtmlRenderer.fragment(one)));
-      changes.add(share(words.add(!change.command().isEmpty())));
+      changes.add(share(words.add(change.kind().ordinal())));
     }
     return share(node);
   }

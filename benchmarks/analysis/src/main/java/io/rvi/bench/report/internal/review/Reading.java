@@ -36,7 +36,9 @@ record Reading(Source source, Cell cell, CitedFigure figure, String setting) {
 
   /** Another metric of the same cell and experiment. */
   Optional<Reading> sibling(String metric) {
-    return source.read(cell::equals, figure.id().experiment(), metric).map(one -> one.under(setting));
+    return source
+        .read(cell::equals, figure.id().experiment(), metric)
+        .map(one -> one.under(setting));
   }
 
   /** Such as {@code 100 appends/s}; empty if no load applies. */

@@ -15,7 +15,10 @@ import java.util.function.BiFunction;
 record Readings(Map<Candidate, Reading> byDesign) {
   private record Offer(Source source, Map<Candidate, Reading> found) {
     List<Candidate> solid() {
-      return found.entrySet().stream().filter(one -> !one.getValue().isThin()).map(Map.Entry::getKey).toList();
+      return found.entrySet().stream()
+          .filter(one -> !one.getValue().isThin())
+          .map(Map.Entry::getKey)
+          .toList();
     }
 
     long backends() {

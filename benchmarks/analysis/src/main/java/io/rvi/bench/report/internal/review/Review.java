@@ -28,6 +28,7 @@ public final class Review {
 
   private static final String TITLE = "Design review: log replication";
   private static final String CHANGES = "What would change the answer";
+  private static final String GAPS = "What to measure next";
 
   private static final String INTRODUCTION =
       "Should your log wait for a majority (Raft) or for every in-sync replica (ISR, as in Kafka)?"
@@ -52,9 +53,11 @@ public final class Review {
   public Requirements usual() {
     return Stream.concat(
             Stream.of(Scenario.values()).map(scenario -> Requirements.usual(scenario, 0)),
-            library.networks.stream().map(one -> Requirements.usual(Scenario.ONE_SITE, one.nominalMs())))
+            library.networks.stream()
+                .map(one -> Requirements.usual(Scenario.ONE_SITE, one.nominalMs())))
         .filter(
-            one -> new Evidence(library, one.setup()).latencies(Percentile.P50).source().isPresent())
+            one ->
+                new Evidence(library, one.setup()).latencies(Percentile.P50).source().isPresent())
         .findFirst()
         .orElse(Requirements.usual(Scenario.ONE_SITE, 0));
   }
@@ -66,7 +69,9 @@ public final class Review {
     List<Block> blocks = new ArrayList<>(List.of(new Paragraph(wanted.words())));
     blocks.addAll(blocks(wanted));
     files.put(MARKDOWN, MarkdownRenderer.render(document(TITLE, blocks)));
-    view(wanted.setup()).charts().forEach(one -> files.put(one.chart().path() + ".svg", one.chart().svg()));
+    view(wanted.setup())
+        .charts()
+        .forEach(one -> files.put(one.chart().path() + ".svg", one.chart().svg()));
     return files;
   }
 
@@ -95,25 +100,23 @@ public final class Review {
   public List<Block> verdict(Requirements wanted) {
     View view = view(wanted.setup());
     Verdict verdict = new Verdict(view.designs(), wanted);
-    Block gap = new Paragraph("");
+    Block blank = new Paragraph("");
     return List.of(
         new Paragraph(wanted.words()),
-        gap,
+        blank,
         verdict.headline(),
         view.summary(),
-        gap,
+        blank,
         verdict.designs(),
-        Section.of(CHANGES + ":", verdict.changes()));
+        Section.of(CHANGES + ":", verdict.changes()),
+        Section.of(GAPS + ":", verdict.gaps()));
   }
 
   private Form form(Requirements wanted) {
     Controls controls = new Controls(library, wanted);
     PageData data = new PageData();
     controls.setups().forEach(setup -> data.add(setup, view(setup)));
-    return new Form(
-        controls.fieldsets(),
-        data.text(library.citations()),
-        blocks(wanted));
+    return new Form(controls.fieldsets(), data.text(library.citations()), blocks(wanted));
   }
 
   private View view(Setup setup) {
@@ -126,13 +129,19 @@ public final class Review {
     Verdict verdict = new Verdict(view.designs(), wanted);
     Block changes =
         group("next", new Section("review-changes", CHANGES, group("changes", verdict.changes())));
-    Block legend = new Paragraph(Style.SOFT, Sentence.of("A letter names the run that measured a figure. Compare times only within one run.").label("Click a measured figure to copy its citation.", ""));
+    Block legend =
+        new Paragraph(
+            Style.SOFT,
+            Sentence.of(
+                    "A letter names the run that measured a figure. Compare times only within one run.")
+                .label("Click a measured figure to copy its citation.", ""));
     return List.of(
         group(
             "answer-box",
-            group("verdict", verdict.headline()),
+            group("outcome", verdict.headline()),
             group("summary", view.summary()),
-            group("two", group("designs", verdict.designs()), changes)),
+            group("two", group("designs", verdict.designs()), changes),
+            group("next", new Section("review-gaps", GAPS, group("gaps", verdict.gaps())))),
         new Section(
             "review-figures",
             "Figures",

@@ -18,7 +18,8 @@ final class Runs {
       named.add(source);
     }
     int index = named.indexOf(source);
-    return (char) ('A' + index % LETTERS) + (index < LETTERS ? "" : Integer.toString(index / LETTERS));
+    return (char) ('A' + index % LETTERS)
+        + (index < LETTERS ? "" : Integer.toString(index / LETTERS));
   }
 
   /** One line for each source that has a letter. */
@@ -38,7 +39,11 @@ final class Runs {
         .say(standing.validity() == Validity.VALID ? ", " : ", " + standing.validity() + ", ")
         .say(
             ConditionsText.join(
-                "on " + source.machines() + (source.isOnHosts() || processor.equals("unknown") ? "" : " (" + processor + ")"),
+                "on "
+                    + source.machines()
+                    + (source.isOnHosts() || processor.equals("unknown")
+                        ? ""
+                        : " (" + processor + ")"),
                 source.fsyncMs() == 0 ? "" : "fsync " + Words.ms(Words.rough(source.fsyncMs()))))
         .say(".");
   }

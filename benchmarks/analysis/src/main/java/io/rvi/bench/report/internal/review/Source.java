@@ -109,7 +109,10 @@ public final class Source {
         .filter(problem -> problem.severity() == Severity.UNSAFE)
         .anyMatch(
             problem ->
-                cells().stream().filter(wanted).map(Cell::name).anyMatch(problem.scope().cell()::equals));
+                cells().stream()
+                    .filter(wanted)
+                    .map(Cell::name)
+                    .anyMatch(problem.scope().cell()::equals));
   }
 
   boolean isOnHosts() {

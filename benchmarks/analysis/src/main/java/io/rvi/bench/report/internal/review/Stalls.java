@@ -15,14 +15,16 @@ record Stalls(Scenario scenario) {
 
   /** The replica that a partition lost. */
   enum Lost {
-    FOLLOWER("follower", OutageEvent.FOLLOWER_KILL, "followed"),
-    LEADER("leader", OutageEvent.LEADER_KILL, "led");
+    FOLLOWER("Follower", "a follower", OutageEvent.FOLLOWER_KILL, "followed"),
+    LEADER("Leader", "the leader", OutageEvent.LEADER_KILL, "led");
 
+    final String title;
     final String role;
     private final OutageEvent event;
     private final String partitions;
 
-    Lost(String role, OutageEvent event, String partitions) {
+    Lost(String title, String role, OutageEvent event, String partitions) {
+      this.title = title;
       this.role = role;
       this.event = event;
       this.partitions = partitions;
@@ -55,8 +57,8 @@ record Stalls(Scenario scenario) {
   }
 
   /**
-   * The longest stall of any trial in the bundles of some medians. It is a median itself if that
-   * is all there is.
+   * The longest stall of any trial in the bundles of some medians. It is a median itself if that is
+   * all there is.
    */
   static Optional<Reading> longest(List<Reading> medians) {
     return medians.stream()
@@ -95,15 +97,18 @@ record Stalls(Scenario scenario) {
     }
     return source
         .read(design::failsLike, experiment, metrics)
-        .map(
-            one ->
-                one.under(
-                    ConditionsText.join(
-                        fault + (applies(one) ? "" : " within one site"),
-                        one.load(),
-                        source
-                            .detection(design.cell().backend())
-                            .map(time -> "failure detection " + time)
-                            .orElse(""))));
+        .map(one -> one.under(ConditionsText.join(fault, conditions(one))));
+  }
+
+  /** All but the fault. */
+  String conditions(Reading stall) {
+    return ConditionsText.join(
+        applies(stall) ? "" : "within one site",
+        stall.load(),
+        stall
+            .source()
+            .detection(stall.cell().backend())
+            .map(time -> "failure detection " + time)
+            .orElse(""));
   }
 }

@@ -41,12 +41,15 @@ record TimeRules(Evidence evidence, Candidate design) {
     }
     return fails(
             Sentence.of(
-                "In theory, every write waits for " + Sentence.names(parts.stream()) + ", which exceeds the p99 limit."))
+                "In theory, every write waits for "
+                    + Sentence.names(parts.stream())
+                    + ", which exceeds the p99 limit."))
         .or(
-            new Change(
-                "Only faster hardware or a p99 limit above " + Words.ms(Words.rough(tripMs + fsyncMs)) + " could admit ",
-                ".",
-                ""));
+            Change.looserLimit(
+                "Only faster hardware or a p99 limit above "
+                    + Words.ms(Words.rough(tripMs + fsyncMs))
+                    + " could admit ",
+                "."));
   }
 
   private Change latencyGap() {
@@ -75,7 +78,7 @@ record TimeRules(Evidence evidence, Candidate design) {
       weaknesses.add("is pooled");
     }
     if (isBorrowed) {
-      weaknesses.add("is that of another min ISR");
+      weaknesses.add("was measured at min ISR " + p99.cell().minInSync());
     }
     Sentence statement =
         evidence
@@ -85,7 +88,7 @@ record TimeRules(Evidence evidence, Candidate design) {
                 "Its measured p99 of ",
                 (Figures.hasInterval(p99.figure()) ? " (" + p99.figure().shortInterval() + ")" : "")
                     + (p99.load().isEmpty() ? "" : " at " + p99.load()));
-    return limit(new Time(p99, "p99", statement, doubts, weaknesses), List.of(own), matched(p99));
+    return limit(new Time(p99, "p99", statement, doubts, weaknesses), own, own, matched(p99));
   }
 
   /** Says if wider windows changed a p99, because they are a setting that the reader can choose. */
@@ -95,17 +98,28 @@ record TimeRules(Evidence evidence, Candidate design) {
         .of(design)
         .filter(one -> one.source().equals(p99.source()) && one.hasValue())
         .filter(one -> Figures.high(one.figure()) < Figures.low(p99.figure()))
-        .map(one -> evidence.library.cite(one, one.text()).between(" With matched windows it was ", "."))
+        .map(
+            one ->
+                evidence
+                    .library
+                    .cite(one, one.text())
+                    .between(" With matched windows it was ", "."))
         .orElseGet(Sentence::new);
   }
 
   private Rule modelledP99(Modelled model) {
     String statement =
-        "Its modelled p99 of " + model.text(Percentile.P99) + " (" + model.error(Percentile.P99) + ")";
-    Rule rule = missing(statement + " is over the limit.", latencyGap());
-    String end = model.estimate().atLeast() ? " is only a lower bound." : " is within the limit.";
+        "Its modelled p99 of "
+            + model.text(Percentile.P99)
+            + " ("
+            + model.error(Percentile.P99)
+            + ")";
+    String estimate = " the limit, but is only an estimate.";
+    Rule rule = missing(statement + " is over" + estimate, latencyGap());
+    String end = model.estimate().atLeast() ? " is only a lower bound." : " is within" + estimate;
     return rule.from(
-        Words.rough(model.ms(Percentile.P99)), undecided(Sentence.of(statement + end)).or(latencyGap()));
+        Words.rough(model.ms(Percentile.P99)),
+        undecided(Sentence.of(statement + end)).or(latencyGap()));
   }
 
   Rule stall() {
@@ -134,10 +148,14 @@ record TimeRules(Evidence evidence, Candidate design) {
       doubts.add("measured within one site");
     }
     Sentence statement =
-        evidence.library.cite(longest, longest.text()).between("Its longest measured stall of ", "");
+        evidence
+            .library
+            .cite(longest, longest.text())
+            .between("Its longest measured stall of ", "");
     return limit(
         new Time(longest, "stall", statement, doubts, List.of()),
-        List.of(doubts.isEmpty() ? gaps.shorterDetection(scenario) : gap),
+        doubts.isEmpty() ? gaps.shorterDetection(scenario) : gap,
+        gaps.ownStalls(),
         new Sentence());
   }
 
@@ -155,24 +173,33 @@ record TimeRules(Evidence evidence, Candidate design) {
       List<String> doubts,
       List<String> weaknesses) {}
 
-  /** The remedies and the remark accompany every answer but a pass. */
-  private static Rule limit(Time time, List<Change> remedies, Sentence remark) {
+  /**
+   * The remedy and the remark accompany every answer but a pass.
+   *
+   * @param check accompanies a pass on other hardware
+   */
+  private static Rule limit(Time time, Change remedy, Change check, Sentence remark) {
     Reading reading = time.reading();
     double low = Figures.low(reading.figure());
     double high = Figures.high(reading.figure());
     boolean isBounded = !reading.figure().atLeast();
-    List<Change> changes = new ArrayList<>(remedies);
+    List<Change> changes = new ArrayList<>(List.of(remedy));
     if (time.doubts().isEmpty() && isBounded) {
       String limit = " would meet a " + time.name() + " limit of " + Words.ms(Words.roundUp(high));
-      changes.add(0, new Change("", limit + ".", ""));
+      changes.add(0, Change.looserLimit("", limit + "."));
     }
-    String doubts = time.doubts().isEmpty() ? "" : ", but is unreliable (" + String.join(", ", time.doubts()) + ")";
+    String doubts =
+        time.doubts().isEmpty()
+            ? ""
+            : ", but is unreliable (" + String.join(", ", time.doubts()) + ")";
     List<String> weaknesses = new ArrayList<>(time.weaknesses());
     if (reading.source().isPublished()) {
       weaknesses.add("comes from other hardware");
     }
     String excuse =
-        doubts.isEmpty() && !weaknesses.isEmpty() ? ", but it " + Sentence.names(weaknesses.stream()) : doubts;
+        doubts.isEmpty() && !weaknesses.isEmpty()
+            ? ", but it " + Sentence.names(weaknesses.stream())
+            : doubts;
     Judgement over =
         new Judgement(
             excuse.isEmpty() ? Judgement.Status.FAILS : Judgement.Status.UNDECIDED,
@@ -185,11 +212,13 @@ record TimeRules(Evidence evidence, Candidate design) {
             .from(
                 low,
                 new Judgement(
-                    Judgement.Status.UNDECIDED, time.statement().between("", unclear).append(remark), changes));
+                    Judgement.Status.UNDECIDED,
+                    time.statement().between("", unclear).append(remark),
+                    changes));
     Sentence within = time.statement().between("", " is within the limit" + doubts + ".");
+    Judgement pass = reading.source().isPublished() ? meets(within).or(check) : meets(within);
     return isBounded
-        ? rule.from(
-            high, doubts.isEmpty() ? meets(within) : new Judgement(Judgement.Status.UNDECIDED, within, remedies))
+        ? rule.from(high, doubts.isEmpty() ? pass : undecided(within).or(remedy))
         : rule;
   }
 

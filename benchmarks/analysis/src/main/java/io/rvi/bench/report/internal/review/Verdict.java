@@ -45,19 +45,47 @@ final class Verdict {
 
   Block headline() {
     List<String> passed = names(Status.MEETS);
+    int failed = names(Status.FAILS).size();
     int open = names(Status.UNDECIDED).size();
     String text;
-    if (passed.isEmpty()) {
-      text = open > 0 ? "No design is confirmed yet." : "No design qualifies.";
+    if (failed == outcomes.size()) {
+      text = "No design qualifies.";
+    } else if (open == outcomes.size()) {
+      text = "No design is confirmed or ruled out yet.";
     } else if (passed.size() == outcomes.size() && passed.size() > 1) {
-      text = "All " + passed.size() + " designs qualify.";
-    } else if (passed.size() > NAMES_MAX) {
-      text = passed.size() + " of " + outcomes.size() + " designs qualify.";
+      text =
+          (passed.size() == 2 ? "Both" : "All " + Words.number(passed.size()))
+              + " designs qualify.";
     } else {
-      text = Sentence.names(passed.stream()) + (passed.size() == 1 ? " qualifies." : " qualify.");
+      text = qualifying(passed) + others(failed, open);
     }
-    String rest = open == 1 ? " One design is not decided." : " " + open + " designs are not decided.";
-    return new Paragraph(Style.HEADLINE, open == 0 ? text : text + rest);
+    return new Paragraph(Style.HEADLINE, text);
+  }
+
+  private static String qualifying(List<String> passed) {
+    if (passed.isEmpty()) {
+      return "No design is confirmed yet.";
+    }
+    String subject =
+        passed.size() > NAMES_MAX ? counted(passed.size()) : Sentence.names(passed.stream());
+    return subject + (passed.size() == 1 ? " qualifies." : " qualify.");
+  }
+
+  private static String others(int failed, int open) {
+    String undecided = (open == 1 ? " is" : " are") + " not decided.";
+    if (failed == 0) {
+      return open == 0 ? "" : " " + counted(open) + undecided;
+    }
+    return (" " + counted(failed) + (failed == 1 ? " does" : " do") + " not qualify")
+        + (open == 0 ? "." : ", and " + Words.number(open) + undecided);
+  }
+
+  /** Such as {@code Two designs}. */
+  private static String counted(int count) {
+    String number = Words.number(count);
+    return Character.toUpperCase(number.charAt(0))
+        + number.substring(1)
+        + (count == 1 ? " design" : " designs");
   }
 
   private List<String> names(Status status) {
@@ -74,22 +102,38 @@ final class Verdict {
     return new Items(lines);
   }
 
-  /** Those without a command come first. */
+  /** The other requirements that would give another answer. */
   Block changes() {
+    return lines(false, "Only other requirements or measurements would change it.");
+  }
+
+  /** The runs that would measure what is missing. */
+  Block gaps() {
+    return lines(true, "These requirements need no further run.");
+  }
+
+  private Block lines(boolean areRuns, String none) {
     Map<Change, List<String>> concerned = new LinkedHashMap<>();
     for (Outcome outcome : outcomes) {
       outcome.judgements().stream()
           .flatMap(one -> one.changes().stream())
+          .filter(change -> areRuns == (change.kind() == Change.Kind.RUN))
           .forEach(
-              change -> concerned.computeIfAbsent(change, absent -> new ArrayList<>()).add(outcome.name()));
+              change ->
+                  concerned
+                      .computeIfAbsent(change, absent -> new ArrayList<>())
+                      .add(outcome.name()));
     }
     List<Sentence> lines =
         concerned.entrySet().stream()
-            .sorted(Comparator.comparing(one -> !one.getKey().command().isEmpty()))
+            .sorted(Comparator.comparing(one -> one.getKey().kind()))
             .map(
                 one ->
-                    one.getKey().head().say(Sentence.names(one.getValue().stream())).append(one.getKey().tail()))
+                    one.getKey()
+                        .head()
+                        .say(Sentence.names(one.getValue().stream()))
+                        .append(one.getKey().tail()))
             .toList();
-    return new Items(lines.isEmpty() ? List.of(Sentence.of("Only other requirements would.")) : lines);
+    return new Items(lines.isEmpty() ? List.of(Sentence.of(none)) : lines);
   }
 }

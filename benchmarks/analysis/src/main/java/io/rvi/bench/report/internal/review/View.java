@@ -2,16 +2,15 @@ package io.rvi.bench.report.internal.review;
 
 import io.rvi.bench.report.internal.document.Block;
 import io.rvi.bench.report.internal.document.Block.Conclusion;
+import io.rvi.bench.report.internal.document.Block.Group;
 import io.rvi.bench.report.internal.document.Block.Items;
 import io.rvi.bench.report.internal.document.Block.Matrix;
 import io.rvi.bench.report.internal.document.Block.Paragraph;
 import io.rvi.bench.report.internal.document.Block.Style;
-import io.rvi.bench.report.internal.document.Sentence;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** All that a review shows for one setup, apart from the verdict on particular requirements. */
 record View(
@@ -25,20 +24,20 @@ record View(
   static View of(Evidence evidence, Charts charts) {
     Runs runs = new Runs();
     Matrix table = FigureTable.of(evidence, runs);
-    List<Conclusion> drawn = charts.of(evidence);
+    List<Charts.Drawn> drawn = charts.of(evidence);
     Limits limits = new Limits(evidence, runs);
     Block lines = new Items(limits.lines());
-    String summary =
-        Stream.concat(
-                drawn.stream().map(one -> one.chart().finding().text() + "."),
-                Stream.of(limits.hardware()))
-            .collect(Collectors.joining(" "))
-            .strip();
+    String findings = Words.sentences(drawn.stream().map(Charts.Drawn::statement));
+    List<Block> summary = new ArrayList<>();
+    if (!findings.isEmpty()) {
+      summary.add(new Paragraph(findings));
+    }
+    summary.add(new Paragraph(Style.SOFT, limits.foremost()));
     return new View(
         evidence.designs.stream().map(design -> DesignRules.of(evidence, design)).toList(),
-        new Paragraph(Style.PLAIN, Sentence.of(summary)),
+        new Group("gist", summary),
         table,
-        drawn,
+        drawn.stream().map(Charts.Drawn::conclusion).toList(),
         lines,
         new Items(runs.lines()));
   }

@@ -4,7 +4,10 @@ import io.rvi.bench.report.internal.Figures;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Phrases that several parts of a review share. */
 final class Words {
@@ -17,7 +20,19 @@ final class Words {
           "zookeeper", "ZooKeeper",
           "mysql", "MySQL");
 
+  private static final List<String> NUMBERS =
+      List.of("no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine");
+
   private Words() {}
+
+  static String number(int count) {
+    return count < NUMBERS.size() ? NUMBERS.get(count) : Integer.toString(count);
+  }
+
+  /** Joins those that are not empty. */
+  static String sentences(Stream<String> sentences) {
+    return sentences.filter(one -> !one.isEmpty()).collect(Collectors.joining(" "));
+  }
 
   static String backend(String name) {
     return BACKENDS.getOrDefault(name, name);

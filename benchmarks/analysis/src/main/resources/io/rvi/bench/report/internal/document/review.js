@@ -8,7 +8,7 @@ function startReview(say, prepareCharts) {
   var form = root.querySelector('form');
   var data = JSON.parse(root.querySelector('script').textContent);
   var controls = Array.from(form.querySelectorAll('[name]'));
-  var MEETS = 0, UNDECIDED = 1, FAILS = 2, NAMES_MAX = 3;
+  var MEETS = 0, UNDECIDED = 1, FAILS = 2, RUN = 2, NAMES_MAX = 3;
 
   function shared(index) { return data.pool[index]; }
   function value(name) { return form.elements[name].value; }
@@ -33,39 +33,49 @@ function startReview(say, prepareCharts) {
     return { name: name, status: status, judgements: all.filter(one => status !== FAILS || one[0] === FAILS) };
   }
 
+  function number(count) { return 'no one two three four five six seven eight nine'.split(' ')[count] || String(count); }
+  function counted(count) {
+    return number(count).replace(/^./, first => first.toUpperCase()) + (count === 1 ? ' design' : ' designs');
+  }
+  function qualifying(passed) {
+    if (passed.length === 0) { return 'No design is confirmed yet.'; }
+    return (passed.length > NAMES_MAX ? counted(passed.length) : join(passed))
+      + (passed.length === 1 ? ' qualifies.' : ' qualify.');
+  }
+  function others(failed, open) {
+    var undecided = (open === 1 ? ' is' : ' are') + ' not decided.';
+    if (failed === 0) { return open === 0 ? '' : ' ' + counted(open) + undecided; }
+    return ' ' + counted(failed) + (failed === 1 ? ' does' : ' do') + ' not qualify'
+      + (open === 0 ? '.' : ', and ' + number(open) + undecided);
+  }
   function headline(outcomes) {
-    var passed = outcomes.filter(one => one.status === MEETS).map(one => one.name);
-    var open = outcomes.filter(one => one.status === UNDECIDED).length;
-    var text;
-    if (passed.length === 0) {
-      text = open > 0 ? 'No design is confirmed yet.' : 'No design qualifies.';
-    } else if (passed.length === outcomes.length && passed.length > 1) {
-      text = 'All ' + passed.length + ' designs qualify.';
-    } else if (passed.length > NAMES_MAX) {
-      text = passed.length + ' of ' + outcomes.length + ' designs qualify.';
-    } else {
-      text = join(passed) + (passed.length === 1 ? ' qualifies.' : ' qualify.');
+    var names = status => outcomes.filter(one => one.status === status).map(one => one.name);
+    var passed = names(MEETS), failed = names(FAILS).length, open = names(UNDECIDED).length;
+    if (failed === outcomes.length) { return 'No design qualifies.'; }
+    if (open === outcomes.length) { return 'No design is confirmed or ruled out yet.'; }
+    if (passed.length === outcomes.length && passed.length > 1) {
+      return (passed.length === 2 ? 'Both' : 'All ' + number(passed.length)) + ' designs qualify.';
     }
-    var rest = open === 1 ? ' One design is not decided.' : ' ' + open + ' designs are not decided.';
-    return open === 0 ? text : text + rest;
+    return qualifying(passed) + others(failed, open);
   }
 
-  function changes(outcomes) {
+  function changes(outcomes, areRuns, none) {
     var concerned = new Map();
     outcomes.forEach(one => one.judgements.flatMap(judgement => judgement[2]).forEach(function (change) {
       concerned.set(change, (concerned.get(change) || new Set()).add(one.name));
     }));
     var lines = Array.from(concerned, ([change, names]) => [shared(change), Array.from(names)])
+      .filter(([change]) => areRuns === (change[2] === RUN))
       .sort((a, b) => a[0][2] - b[0][2])
       .map(([change, names]) => change[0] + join(names) + change[1]);
-    return lines.length ? lines : ['Only other requirements would.'];
+    return list(lines.length ? lines : [none]);
   }
 
   function answer() {
     var invalid = form.querySelector('input:invalid');
     root.classList.toggle('invalid', Boolean(invalid));
     if (invalid) {
-      show('verdict', '<p class=headline>Enter a limit above zero, or leave it empty.</p>');
+      show('outcome', '<p class=headline>Enter a limit above zero, or leave it empty.</p>');
       return;
     }
     var failures = Math.max(1, value('crashes'), value('disks'));
@@ -74,10 +84,11 @@ function startReview(say, prepareCharts) {
       show(part, view.parts[part].flatMap(shared).map(shared).join(''));
     });
     var outcomes = view.designs.map(shared).map(outcome).sort((a, b) => a.status - b.status);
-    show('verdict', '<p class=headline>' + headline(outcomes) + '</p>');
+    show('outcome', '<p class=headline>' + headline(outcomes) + '</p>');
     show('designs', list(outcomes.map(one => '<strong>' + one.name + '</strong>' + data.predicates[one.status]
       + one.judgements.map(judgement => judgement[1] && ' ' + judgement[1]).join(''))));
-    show('changes', list(changes(outcomes)));
+    show('changes', changes(outcomes, false, 'Only other requirements or measurements would change it.'));
+    show('gaps', changes(outcomes, true, 'These requirements need no further run.'));
   }
 
   // One site has no zones to lose, and surviving a zone is what three zones are for.
@@ -134,7 +145,10 @@ function startReview(say, prepareCharts) {
   }
   root.addEventListener('click', event => cite(event.target));
   root.addEventListener('keydown', function (event) {
-    if (event.key === 'Enter' && event.target.matches('.m')) { cite(event.target); }
+    if ((event.key === 'Enter' || event.key === ' ') && event.target.matches('[data-cite], .m')) {
+      event.preventDefault();
+      cite(event.target);
+    }
   });
 
   form.querySelectorAll('fieldset').forEach(function (fieldset) { fieldset.disabled = false; });
@@ -145,7 +159,7 @@ function startReview(say, prepareCharts) {
     answer();
     remember();
   });
-  root.querySelector('.verdict').setAttribute('role', 'status');
+  root.querySelector('.outcome').setAttribute('role', 'status');
   restore();
   answer();
 }
