@@ -81,6 +81,13 @@ final class MadeUpRun {
     return planning(cell);
   }
 
+  /** A lower bound. */
+  MadeUpRun atLeast(Cell cell, String experiment, String metric, double value, String unit) {
+    FigureId id = new FigureId(experiment, cell.name(), metric);
+    figures.add(new CitedFigure(id, value, null, null, true, 5, unit, ""));
+    return planning(cell);
+  }
+
   /** With a median of half the p99. */
   MadeUpRun latency(Cell cell, double p99Ms, Mark... marks) {
     return time(cell, "latency", "append.response.p50", p99Ms / 2)

@@ -32,12 +32,13 @@ final class ReviewTest {
   void shouldSwapTheVerdictAndTheChartWithTheData() {
     assertThat(verdict(P99_10, run().latency(ISR, 4).latency(RAFT, 20).own()))
         .contains("ISR without fsync qualifies.", "Raft with fsync does not qualify.")
-        .contains("ISR without fsync has the lowest median latency.");
+        .contains("ISR without fsync has a lower median latency than Raft with fsync.");
     assertThat(verdict(P99_10, run().latency(ISR, 20).latency(RAFT, 4).own()))
         .contains("Raft with fsync qualifies.", "ISR without fsync does not qualify.")
-        .contains("Raft with fsync has the lowest median latency.");
+        .contains("Raft with fsync has a lower median latency than ISR without fsync.");
     assertThat(verdict(P99_10, run().latency(ISR, 4).latency(RAFT, 4.2).own()))
-        .contains("Both designs qualify.", "No design has a clearly lower median latency.");
+        .contains(
+            "Both designs qualify.", "No design in this run has a clearly lower median latency.");
   }
 
   @ParameterizedTest
@@ -116,6 +117,28 @@ final class ReviewTest {
         .contains(
             "No design is confirmed yet. One design does not qualify, and one is not decided.")
         .contains("ISR without fsync does not qualify.", "Raft with fsync is not decided.");
+  }
+
+  @Test
+  void shouldNotRejectOnACountThatIsOnlyALowerBound() {
+    Cell spare = MadeUpRun.cell("isr", 1, Flush.NONE, Topology.PROCESSES);
+    String metric = "writes-resume.measured";
+    Source stopped = run().total(spare, "tolerance", metric, 1, "crashes").own();
+    Source cutShort = run().atLeast(spare, "tolerance", metric, 1, "crashes").own();
+
+    assertThat(verdict(oneSite(Need.CRASHES, 2), stopped)).contains("It survived only 1 crash.");
+    assertThat(verdict(oneSite(Need.CRASHES, 2), cutShort)).contains("is not decided.");
+    assertThat(verdict(oneSite(Need.CRASHES, 1), cutShort)).contains("qualifies.");
+  }
+
+  @Test
+  void shouldOfferALooserLimitOnlyIfThatIsAllThatFails() {
+    Source source = run().latency(ISR, 20).own();
+    Map<Need, Double> both = Map.of(Need.P99, 10.0, Need.POWER, Need.ALL_NODES);
+
+    assertThat(verdict(P99_10, source)).contains("would meet a p99 limit of 22 ms.");
+    assertThat(verdict(new Requirements(Scenario.ONE_SITE, 0, 0, both), source))
+        .doesNotContain("would meet");
   }
 
   @Test

@@ -10,9 +10,23 @@ import io.rvi.bench.report.internal.Figures;
  * A design that a review judges.
  *
  * @param cell one of those that ran it
- * @param name tells it from the other designs of the review
+ * @param distinction tells it from other designs of the review with the same title; may be empty
  */
-record Candidate(Cell cell, String name) {
+record Candidate(Cell cell, String distinction) {
+  /** The backend and the flush class. */
+  String title() {
+    return Words.backend(cell.backend())
+        + switch (cell.flush()) {
+          case NONE -> " without fsync";
+          case GROUP -> " with fsync";
+          case EACH -> " with an fsync per request";
+        };
+  }
+
+  String name() {
+    return title() + (distinction.isEmpty() ? "" : " (" + distinction + ")");
+  }
+
   Design design() {
     return Design.of(cell);
   }

@@ -86,7 +86,7 @@ final class Charts {
     List<Bar> medians = bars(evidence.latencies(Percentile.P50), source);
     Optional<String> finding = lowest(medians);
     String scope =
-        medians.size() < evidence.designs.size()
+        medians.size() > 2 && medians.size() < evidence.designs.size()
             ? " among the " + Words.number(medians.size()) + " that were measured together"
             : "";
     String title = finding.orElse("This run cannot rank the designs by latency");
@@ -102,7 +102,12 @@ final class Charts {
     Bar best = medians.stream().min(Comparator.comparingDouble(Bar::high)).orElseThrow();
     List<Bar> close = medians.stream().filter(one -> one.low() <= best.high()).toList();
     if (close.size() == medians.size()) {
-      return Optional.of("No design has a clearly lower median latency");
+      return Optional.of("No design in this run has a clearly lower median latency");
+    }
+    if (medians.size() == 2) {
+      Bar other = medians.get(1 - medians.indexOf(best));
+      return Optional.of(
+          best.design().name() + " has a lower median latency than " + other.design().name());
     }
     String names = Sentence.names(close.stream().map(one -> one.design().name()));
     return Optional.of(
@@ -128,6 +133,10 @@ final class Charts {
             .flatMap(lost -> longer(solid(evidence, lost, source), lost.role).stream())
             .findFirst();
     String title = finding.orElse("This run cannot rank the designs by their stalls");
+    boolean isLocal =
+        solid(evidence, Lost.LEADER, source).stream()
+            .anyMatch(one -> !evidence.stalls.applies(one.reading()));
+    String end = isLocal ? ", as measured within one site." : ".";
     return chart(
             "stalls",
             title,
@@ -135,7 +144,7 @@ final class Charts {
             "trial",
             groups,
             evidence.stalls::conditions)
-        .map(chart -> new Drawn(chart, finding.map(text -> text + ".").orElse("")));
+        .map(chart -> new Drawn(chart, finding.map(text -> text + end).orElse("")));
   }
 
   private static List<Bar> solid(Evidence evidence, Lost lost, Source source) {

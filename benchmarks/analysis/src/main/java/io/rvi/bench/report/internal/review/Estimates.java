@@ -28,8 +28,14 @@ final class Estimates {
    *
    * @param source the bundle that the model was fitted to
    * @param errors of the same model and backend, wherever latency was measured over delayed links
+   * @param hasOtherDisk whether it is for another fsync time than the errors are
    */
-  record Modelled(Source source, Estimate estimate, String setting, List<ModelError> errors) {
+  record Modelled(
+      Source source,
+      Estimate estimate,
+      String setting,
+      List<ModelError> errors,
+      boolean hasOtherDisk) {
     double ms(Percentile percentile) {
       return percentile == Percentile.P50 ? estimate.p50Ms() : estimate.p99Ms();
     }
@@ -49,7 +55,10 @@ final class Estimates {
               .map(Math::abs)
               .max()
               .orElseThrow();
-      return "error up to " + (int) Math.ceil(100 * most) + "%";
+      return "error up to "
+          + (int) Math.ceil(100 * most)
+          + "%"
+          + (hasOtherDisk ? " on the measured disk" : "");
     }
   }
 
@@ -81,12 +90,17 @@ final class Estimates {
         double fsync = fsyncMs > 0 && design.syncs() ? fsyncMs : model.measuredFsyncMs();
         String setting =
             (Words.plain(model.ratePerSecond()) + " appends/s, one partition, round trip ")
-                + Words.ms(Words.rough(trip));
+                + Words.ms(Words.rough(trip))
+                + (fsyncMs > 0 ? ", fsync " + Words.ms(fsyncMs) : "");
+        boolean hasOtherDisk = !Network.isNear(model.measuredFsyncMs(), fsync);
         return latencies
             .computeIfAbsent(
                 List.of(source, overhead.get(), trip, fsync),
                 absent -> model.latency(design.design(), trip, fsync))
-            .map(one -> new Modelled(source, one, setting, errors(source, design, scenario)));
+            .map(
+                one ->
+                    new Modelled(
+                        source, one, setting, errors(source, design, scenario), hasOtherDisk));
       }
     }
     return Optional.empty();

@@ -123,13 +123,37 @@ final class Evidence {
    */
   Optional<Modelled> modelled(Candidate design) {
     boolean differs = roundTripMs > 0 || (setup.fsyncMs() > 0 && design.syncs());
-    double trip =
-        roundTripMs > 0
-            ? roundTripMs
-            : networks.stream().map(Network::nominalMs).findFirst().orElse(0.0);
     return differs && latencies(Percentile.P50).of(design).isEmpty()
-        ? library.estimates.latency(design, setup.scenario(), trip, setup.fsyncMs())
+        ? library.estimates.latency(design, setup.scenario(), shownTripMs(), setup.fsyncMs())
         : Optional.empty();
+  }
+
+  /** Whether all designs have the same number of replicas, so that their names leave it out. */
+  boolean hasOneSize() {
+    return designs.stream().map(one -> one.cell().replicas()).distinct().count() == 1;
+  }
+
+  /** The round trip that latencies stand for; 0 if there is none. */
+  double shownTripMs() {
+    return roundTripMs > 0
+        ? roundTripMs
+        : latencies(Percentile.P50).source().stream()
+            .flatMap(source -> networks.stream().filter(one -> one.source().equals(source)))
+            .findFirst()
+            .or(() -> networks.stream().findFirst())
+            .map(Network::nominalMs)
+            .orElse(0.0);
+  }
+
+  /** Whether nothing was measured that a requirement could concern. */
+  boolean isEmpty() {
+    return times().findAny().isEmpty()
+        && Stream.of(
+                crashes,
+                zoneLosses,
+                powerLosses(DurabilityEvent.ACKER_WITH_LAGGARDS),
+                powerLosses(DurabilityEvent.ALL))
+            .allMatch(one -> one.byDesign().isEmpty());
   }
 
   /** The readings of times that the table shows. */

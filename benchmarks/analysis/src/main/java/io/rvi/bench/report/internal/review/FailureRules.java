@@ -78,14 +78,6 @@ record FailureRules(Evidence evidence, Candidate design) {
       IntFunction<String> words,
       Optional<Change> gap) {
     Rule rule = new Rule(unasked);
-    if (measured.isPresent()) {
-      int count = measured.get().count();
-      Sentence figure = evidence.library.cite(measured.get(), words.apply(count));
-      return rule.from(1, meets(figure.between("It survived ", ".")))
-          .from(
-              count + 1,
-              fails(figure.between(count == 0 ? "It survived " : "It survived only ", ".")));
-    }
     String lack = gap.isPresent() ? "was not measured." : "rvi cannot measure on it.";
     Judgement open =
         undecided(
@@ -104,7 +96,19 @@ record FailureRules(Evidence evidence, Candidate design) {
                             + (count == 0 ? "" : "only ")
                             + words.apply(count)
                             + "."))));
-    return rule;
+    if (measured.isEmpty()) {
+      return rule;
+    }
+    int count = measured.get().count();
+    Sentence figure = cite(measured.get(), words.apply(count));
+    Judgement survived = meets(figure.between("It survived ", "."));
+    // A trial that ended before the cluster failed says nothing about higher counts.
+    return measured.get().figure().atLeast()
+        ? rule.below(count + 1, survived)
+        : rule.from(1, survived)
+            .from(
+                count + 1,
+                fails(figure.between(count == 0 ? "It survived " : "It survived only ", ".")));
   }
 
   /** Whether theory expects writes to continue without the largest third of the replicas. */

@@ -45,10 +45,12 @@ final class FigureTable {
     table.addFailures();
     List<Sentence> head = new ArrayList<>(List.of(new Sentence()));
     for (Candidate design : evidence.designs) {
+      String size = evidence.hasOneSize() ? design.size() : "";
       String service = Deployments.service(design.cell().declaration());
-      head.add(
-          Sentence.of(design.name())
-              .label(design.size() + (service.isEmpty() ? "" : ", plus " + service), ""));
+      String details =
+          ConditionsText.join(
+              size, design.distinction(), service.isEmpty() ? "" : "plus " + service);
+      head.add(Sentence.of(design.title()).label(details, design.distinction()));
     }
     return new Matrix("Figures by design", head, table.rows);
   }

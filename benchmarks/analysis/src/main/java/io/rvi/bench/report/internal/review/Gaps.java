@@ -22,7 +22,7 @@ record Gaps(Candidate design) {
   Change oneSite(String experiment) {
     return isDeployed()
         ? measure("To measure what is missing for ", "designs", "")
-        : measure("To measure what is missing for ", "designs", only(experiment));
+        : measure("To measure " + experiment + " for ", "designs", only(experiment));
   }
 
   Change powerLoss(DurabilityEvent event) {

@@ -16,13 +16,13 @@ import java.util.stream.Stream;
 record Limits(Evidence evidence, Runs runs) {
   /** What belongs beside the verdict. */
   String foremost() {
-    return Words.sentences(Stream.of(size(), hardware(), window()));
+    return Words.sentences(Stream.of(size(), links(), hardware(), window()));
   }
 
   /** Empty if the sizes differ, because the designs' names then have them. */
   private String size() {
     List<Candidate> designs = evidence.designs;
-    if (designs.stream().map(one -> one.cell().replicas()).distinct().count() != 1) {
+    if (!evidence.hasOneSize()) {
       return "";
     }
     List<Candidate> inSync = designs.stream().filter(Candidate::usesInSyncSet).toList();
@@ -34,6 +34,13 @@ record Limits(Evidence evidence, Runs runs) {
             ? ", with min ISR " + inSync.get(0).cell().minInSync() + " for " + backends(inSync)
             : "")
         + ".";
+  }
+
+  private String links() {
+    boolean isLocal = evidence.setup.scenario() == Scenario.ONE_SITE && evidence.roundTripMs == 0;
+    return isLocal || evidence.shownTripMs() == 0
+        ? ""
+        : "Latencies are for a round trip of " + Words.ms(evidence.shownTripMs()) + ".";
   }
 
   private static String backends(List<Candidate> designs) {
@@ -48,8 +55,9 @@ record Limits(Evidence evidence, Runs runs) {
             .toList();
     return evidence.roundTripMs < Scenario.DISTANT_MS || fetching.isEmpty()
         ? ""
-        : ("By default, a follower of " + backends(fetching) + " has one fetch in flight,")
-            + " which on long links can cost more than the protocol does.";
+        : "On long links, the default of one fetch in flight slows "
+            + backends(fetching)
+            + " beyond what the protocol needs.";
   }
 
   private String hardware() {
@@ -137,7 +145,7 @@ record Limits(Evidence evidence, Runs runs) {
     if (evidence.stalls(Lost.LEADER).source().isEmpty()) {
       return new Sentence();
     }
-    Sentence line = Sentence.of("A stall is mostly the failure detection time, which you choose.");
+    Sentence line = Sentence.of("Most stalls follow the failure detection time, which you choose.");
     for (Candidate design : evidence.designs) {
       evidence.stalls(Lost.LEADER).of(design).ifPresent(shown -> addLonger(line, design, shown));
     }

@@ -97,6 +97,7 @@ final class PageData {
   }
 
   /** {@code [status, reason, [[head, tail, kind]]]}. */
+  @SuppressWarnings("EnumOrdinal") // The script sorts by the order of both enums.
   private int judgement(Judgement judgement) {
     ArrayNode node =
         NODES

@@ -1,6 +1,7 @@
 package io.rvi.bench.report.internal.review;
 
 import io.rvi.bench.report.internal.document.Block;
+import io.rvi.bench.report.internal.document.Block.Details;
 import io.rvi.bench.report.internal.document.Block.Group;
 import io.rvi.bench.report.internal.document.Block.Items;
 import io.rvi.bench.report.internal.document.Block.Paragraph;
@@ -18,7 +19,9 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Answers requirements from some bundles: as a page, as Markdown or for a terminal. */
@@ -32,7 +35,7 @@ public final class Review {
 
   private static final String INTRODUCTION =
       "Should your log wait for a majority (Raft) or for every in-sync replica (ISR, as in Kafka)?"
-          + " Set your requirements, and see which designs meet them in rvi's published runs.";
+          + " Set your requirements to see which designs fit.";
 
   private final Library library;
   private final Charts charts;
@@ -65,7 +68,7 @@ public final class Review {
   /** The page, the Markdown and its charts, by their paths. */
   public Map<String, String> files(Requirements wanted) {
     Map<String, String> files = new LinkedHashMap<>();
-    files.put(HTML, HtmlRenderer.render(document(TITLE, List.of(form(wanted)))));
+    files.put(HTML, HtmlRenderer.render(document(TITLE, List.of(page(wanted)))));
     List<Block> blocks = new ArrayList<>(List.of(new Paragraph(wanted.words())));
     blocks.addAll(blocks(wanted));
     files.put(MARKDOWN, MarkdownRenderer.render(document(TITLE, blocks)));
@@ -92,8 +95,20 @@ public final class Review {
             "Raft versus ISR: results",
             List.of(
                 new Paragraph(INTRODUCTION),
-                form(usual()),
+                page(usual()),
                 new Section("reports", "Reports with all figures", new Items(reports)))));
+  }
+
+  /** The review as a part of a bundle's report, which has its own charts; empty without figures. */
+  public Optional<Form> inReport() {
+    Requirements wanted = usual();
+    if (new Evidence(library, wanted.setup()).isEmpty()) {
+      return Optional.empty();
+    }
+    List<Block> evidence = evidence(view(wanted.setup()).withoutCharts());
+    Block folded =
+        new Details(new Section("review-evidence", "The evidence for this answer", evidence));
+    return Optional.of(form(wanted, View::withoutCharts, List.of(answer(wanted), folded)));
   }
 
   /** The verdict alone, for a terminal. */
@@ -112,40 +127,50 @@ public final class Review {
         Section.of(GAPS + ":", verdict.gaps()));
   }
 
-  private Form form(Requirements wanted) {
+  private Form form(Requirements wanted, UnaryOperator<View> shown, List<Block> blocks) {
     Controls controls = new Controls(library, wanted);
     PageData data = new PageData();
-    controls.setups().forEach(setup -> data.add(setup, view(setup)));
-    return new Form(controls.fieldsets(), data.text(library.citations()), blocks(wanted));
+    controls.setups().forEach(setup -> data.add(setup, shown.apply(view(setup))));
+    return new Form(controls.fieldsets(), data.text(library.citations()), blocks);
+  }
+
+  private Form page(Requirements wanted) {
+    return form(wanted, UnaryOperator.identity(), blocks(wanted));
   }
 
   private View view(Setup setup) {
     return views.computeIfAbsent(setup, absent -> View.of(new Evidence(library, setup), charts));
   }
 
-  /** {@code review.js} finds the parts by the classes of their groups. */
   private List<Block> blocks(Requirements wanted) {
+    return Stream.concat(Stream.of(answer(wanted)), evidence(view(wanted.setup())).stream())
+        .toList();
+  }
+
+  /** Here and in the evidence, {@code review.js} finds the parts by the classes of their groups. */
+  private Block answer(Requirements wanted) {
     View view = view(wanted.setup());
     Verdict verdict = new Verdict(view.designs(), wanted);
     Block changes =
         group("next", new Section("review-changes", CHANGES, group("changes", verdict.changes())));
-    Block legend =
-        new Paragraph(
-            Style.SOFT,
-            Sentence.of(
-                    "A letter names the run that measured a figure. Compare times only within one run.")
-                .label("Click a measured figure to copy its citation.", ""));
+    return group(
+        "answer-box",
+        group("outcome", verdict.headline()),
+        group("summary", view.summary()),
+        group("two", group("designs", verdict.designs()), changes),
+        group("next", new Section("review-gaps", GAPS, group("gaps", verdict.gaps()))));
+  }
+
+  private static List<Block> evidence(View view) {
+    Sentence legend =
+        Sentence.of(
+                "A letter names the run that measured a figure. Compare times only within one run.")
+            .label("Click a measured figure to copy its citation.", "");
     return List.of(
-        group(
-            "answer-box",
-            group("outcome", verdict.headline()),
-            group("summary", view.summary()),
-            group("two", group("designs", verdict.designs()), changes),
-            group("next", new Section("review-gaps", GAPS, group("gaps", verdict.gaps())))),
         new Section(
             "review-figures",
             "Figures",
-            legend,
+            new Paragraph(Style.SOFT, legend),
             group("table", view.table()),
             new Group("charts", List.copyOf(view.charts()))),
         new Section("review-limits", "Limits", group("limits", view.limits())),

@@ -71,7 +71,7 @@ final class Shortlist {
             .filter(cell -> !hasPlainTwin(cell, chosen) || isMeasured.test(new Candidate(cell, "")))
             .sorted(ORDER)
             .toList();
-    return shown.stream().map(cell -> new Candidate(cell, name(cell, shown))).toList();
+    return shown.stream().map(cell -> new Candidate(cell, distinction(cell, shown))).toList();
   }
 
   private static List<Object> family(Cell cell) {
@@ -98,21 +98,13 @@ final class Shortlist {
             .anyMatch(new Candidate(cell, "")::failsLike);
   }
 
-  /** The backend and the flush class, and whatever else differs among the designs. */
-  private static String name(Cell cell, List<Cell> all) {
-    String flush =
-        switch (cell.flush()) {
-          case NONE -> " without fsync";
-          case GROUP -> " with fsync";
-          case EACH -> " with an fsync per request";
-        };
+  /** What differs among the designs, apart from the backend and the flush class. */
+  private static String distinction(Cell cell, List<Cell> all) {
     int window = Design.of(cell).window();
-    String rest =
-        ConditionsText.join(
-            varies(all, Cell::replicas) ? new Candidate(cell, "").size() : "",
-            varies(all, Cell::recordBytes) ? cell.recordBytes() + " B" : "",
-            window > 0 && varies(all, one -> Design.of(one).window()) ? "window " + window : "");
-    return Words.backend(cell.backend()) + flush + (rest.isEmpty() ? "" : " (" + rest + ")");
+    return ConditionsText.join(
+        varies(all, Cell::replicas) ? new Candidate(cell, "").size() : "",
+        varies(all, Cell::recordBytes) ? cell.recordBytes() + " B" : "",
+        window > 0 && varies(all, one -> Design.of(one).window()) ? "window " + window : "");
   }
 
   private static boolean varies(List<Cell> cells, Function<Cell, Object> setting) {

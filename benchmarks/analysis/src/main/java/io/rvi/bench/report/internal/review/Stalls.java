@@ -103,12 +103,13 @@ record Stalls(Scenario scenario) {
   /** All but the fault. */
   String conditions(Reading stall) {
     return ConditionsText.join(
-        applies(stall) ? "" : "within one site",
-        stall.load(),
-        stall
-            .source()
-            .detection(stall.cell().backend())
-            .map(time -> "failure detection " + time)
-            .orElse(""));
+        applies(stall) ? "" : "within one site", stall.load(), detection(stall).orElse(""));
+  }
+
+  static Optional<String> detection(Reading stall) {
+    return stall
+        .source()
+        .detection(stall.cell().backend())
+        .map(time -> "failure detection " + time);
   }
 }

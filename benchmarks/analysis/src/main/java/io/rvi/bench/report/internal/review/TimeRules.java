@@ -151,7 +151,9 @@ record TimeRules(Evidence evidence, Candidate design) {
         evidence
             .library
             .cite(longest, longest.text())
-            .between("Its longest measured stall of ", "");
+            .between(
+                "Its longest measured stall of ",
+                Stalls.detection(longest).map(text -> " (" + text + ")").orElse(""));
     return limit(
         new Time(longest, "stall", statement, doubts, List.of()),
         doubts.isEmpty() ? gaps.shorterDetection(scenario) : gap,

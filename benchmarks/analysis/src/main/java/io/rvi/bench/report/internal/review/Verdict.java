@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Puts judgements together into an answer. {@code review.js} does the same with the same
@@ -32,6 +33,13 @@ final class Verdict {
           rules.design().name(),
           worst,
           all.stream().filter(one -> worst != Status.FAILS || one.status() == worst).toList());
+    }
+
+    /** No single change admits a design that fails in several ways. */
+    Stream<Change> changes() {
+      return status == Status.FAILS && judgements.size() > 1
+          ? Stream.empty()
+          : judgements.stream().flatMap(one -> one.changes().stream());
     }
   }
 
@@ -115,8 +123,8 @@ final class Verdict {
   private Block lines(boolean areRuns, String none) {
     Map<Change, List<String>> concerned = new LinkedHashMap<>();
     for (Outcome outcome : outcomes) {
-      outcome.judgements().stream()
-          .flatMap(one -> one.changes().stream())
+      outcome
+          .changes()
           .filter(change -> areRuns == (change.kind() == Change.Kind.RUN))
           .forEach(
               change ->

@@ -42,6 +42,10 @@ record View(
         new Items(runs.lines()));
   }
 
+  View withoutCharts() {
+    return new View(designs, summary, table, List.of(), limits, runs);
+  }
+
   /** The blocks that a page replaces, by the class of their container. */
   Map<String, List<? extends Block>> parts() {
     Map<String, List<? extends Block>> parts = new LinkedHashMap<>();

@@ -57,11 +57,11 @@ final class Words {
   }
 
   static String crashes(int count) {
-    return Figures.count(count, "crash", "crashes");
+    return count == 0 ? "no crash" : Figures.count(count, "crash", "crashes");
   }
 
   static String diskLosses(int count) {
-    return Figures.count(count, "disk loss", "disk losses");
+    return count == 0 ? "no disk loss" : Figures.count(count, "disk loss", "disk losses");
   }
 
   static String records(int count) {

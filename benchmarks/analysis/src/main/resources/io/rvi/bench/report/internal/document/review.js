@@ -61,7 +61,8 @@ function startReview(say, prepareCharts) {
 
   function changes(outcomes, areRuns, none) {
     var concerned = new Map();
-    outcomes.forEach(one => one.judgements.flatMap(judgement => judgement[2]).forEach(function (change) {
+    var curable = outcomes.filter(one => one.status !== FAILS || one.judgements.length === 1);
+    curable.forEach(one => one.judgements.flatMap(judgement => judgement[2]).forEach(function (change) {
       concerned.set(change, (concerned.get(change) || new Set()).add(one.name));
     }));
     var lines = Array.from(concerned, ([change, names]) => [shared(change), Array.from(names)])
