@@ -8,7 +8,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -19,6 +22,9 @@ import tools.jackson.databind.node.ObjectNode;
  * compared.
  *
  * <p>Bundles without a readable manifest are not in it: a run that was killed leaves it true.
+ *
+ * <p>In a directory with a file named {@code PUBLISHED}, the index lists the published bundles.
+ * Other bundles may lie beside them, and stay out of it until {@link #update} is called.
  */
 public final class BundleIndex {
   /** The list for programs. */
@@ -26,6 +32,8 @@ public final class BundleIndex {
 
   /** The list for people. */
   public static final String README_NAME = "README.md";
+
+  private static final String PUBLISHED_NAME = "PUBLISHED";
 
   private static final String BEGIN = "<!-- INDEX: begin. Written by rvi run; do not edit. -->";
   private static final String END = "<!-- INDEX: end -->";
@@ -55,7 +63,41 @@ public final class BundleIndex {
    *     from a file that has changed
    */
   public void update() throws BundleException {
-    write(Successors.read(root));
+    write(entries(Successors.read(root)));
+  }
+
+  /** Like {@link #update}, but it adds no bundle to an index of published ones. */
+  public void refresh() throws BundleException {
+    write(expected(Successors.read(root)));
+  }
+
+  /**
+   * The ids of the bundles that this directory publishes; empty if it is not marked as a directory
+   * of published bundles, or has no index yet.
+   *
+   * @throws BundleException when the index is damaged
+   */
+  public Optional<Set<String>> published() throws BundleException {
+    if (!Files.exists(root.resolve(PUBLISHED_NAME)) || !exists()) {
+      return Optional.empty();
+    }
+    Path file = root.resolve(JSON_NAME);
+    try {
+      JsonNode index = Json.parse(Files.readString(file).replaceFirst("^\uFEFF", ""));
+      return Optional.of(Set.copyOf(index.path("bundles").findValuesAsString("id")));
+    } catch (IOException e) {
+      throw new BundleException("cannot read " + file + ": " + e.getMessage(), e);
+    } catch (IllegalArgumentException e) {
+      throw BundleException.damaged(file + ": " + e.getMessage() + "; restore the original", e);
+    }
+  }
+
+  /** The entries that the index must have. */
+  private List<Entry> expected(Successors successors) throws BundleException {
+    Optional<Set<String>> published = published();
+    return entries(successors).stream()
+        .filter(entry -> published.map(ids -> ids.contains(entry.manifest().id())).orElse(true))
+        .toList();
   }
 
   /**
@@ -83,7 +125,7 @@ public final class BundleIndex {
                 + ("; first run rvi index with --reinstate " + successor.id()));
       }
     }
-    write(successors);
+    write(entries(successors));
   }
 
   /**
@@ -96,7 +138,7 @@ public final class BundleIndex {
     for (Bundle bundle : bundles) {
       successors.remove(key(bundle));
     }
-    write(successors);
+    write(entries(successors));
   }
 
   private String key(Bundle bundle) throws BundleException {
@@ -111,9 +153,8 @@ public final class BundleIndex {
                         + "; choose the directory with -o DIR"));
   }
 
-  private void write(Successors successors) throws BundleException {
+  private void write(List<Entry> entries) throws BundleException {
     Places.requireOutsideClosedBundles(root);
-    List<Entry> entries = entries(successors);
     for (Entry entry : entries) {
       // Otherwise the index would give an edited manifest a new seal.
       Integrity.checkSummary(entry.bundle());
@@ -138,8 +179,8 @@ public final class BundleIndex {
   /**
    * Compares the lists with the bundles.
    *
-   * @return what differs, each naming its file; empty when both are as {@link #update} writes them,
-   *     and where there is no index
+   * @return what differs, each naming its file; empty when both are as {@link #refresh} writes
+   *     them, and where there is no index
    * @throws BundleException when a file cannot be read
    */
   public List<String> verify() throws BundleException {
@@ -147,15 +188,16 @@ public final class BundleIndex {
       return List.of();
     }
     Successors successors;
+    List<Entry> entries;
     try {
       successors = Successors.read(root);
+      entries = expected(successors);
     } catch (BundleException e) {
       if (!e.isDamaged()) {
         throw e;
       }
       return List.of(String.valueOf(e.getMessage()));
     }
-    List<Entry> entries = entries(successors);
     List<String> findings = new ArrayList<>(successors.problems(keys(entries)));
     try {
       // No hash covers these two files, so their line endings do not matter.

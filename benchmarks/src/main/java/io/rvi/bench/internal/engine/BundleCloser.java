@@ -76,7 +76,7 @@ public final class BundleCloser {
   /** A damaged index must not hide the results of a finished run, so it only causes a note. */
   public static void updateIndex(Path output, Consumer<String> notes) throws BundleException {
     try {
-      new BundleIndex(output).update();
+      new BundleIndex(output).refresh();
     } catch (BundleException e) {
       if (!e.isDamaged()) {
         throw e;
