@@ -1,32 +1,60 @@
 package io.rvi.bench.cli;
 
 import io.rvi.bench.cli.internal.Context;
+import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.config.internal.UserPaths;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.BundleShelf;
 import io.rvi.bench.result.NoSuchBundleException;
+import io.rvi.bench.result.internal.stored.Catalog;
 import io.rvi.bench.result.internal.stored.Integrity;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** Where bundles are looked for. */
 final class BundleOptions {
+  /** The launcher sets this to the directory of the bundles that come with rvi. */
+  private static final String PUBLISHED_PROPERTY = "rvi.published";
+
   @Option(
       names = {"-o", "--output"},
       paramLabel = "DIR",
-      defaultValue = "results",
       description = "Directory containing the bundles (default: results).")
-  private Path root = Path.of("results");
+  private @Nullable Path root;
 
   private final String home;
+  private final Terminal terminal;
+
+  /** A command may name a bundle many times, and checks it once. */
+  private final Map<Path, Bundle> intact = new HashMap<>();
+
+  private @Nullable Catalog catalog;
 
   BundleOptions(Context context) {
     this.home = UserPaths.home(context.environment());
+    this.terminal = context.terminal();
   }
 
   Path root() {
-    return expand(root);
+    return root == null ? Path.of("results") : expand(root);
+  }
+
+  /** Whether the user named a directory. */
+  boolean isRootGiven() {
+    return root != null;
+  }
+
+  /** The bundles of {@link #root} and the published ones. */
+  Catalog catalog() {
+    if (catalog == null) {
+      String published = System.getProperty(PUBLISHED_PROPERTY, "");
+      catalog = new Catalog(root(), published.isEmpty() ? null : Path.of(published), terminal::say);
+    }
+    return catalog;
   }
 
   BundleShelf shelf() {
@@ -40,11 +68,21 @@ final class BundleOptions {
 
   /** Finds a bundle without checking its files. */
   Bundle find(String name) throws BundleException, NoSuchBundleException {
-    return shelf().find(UserPaths.expand(name, home));
+    return catalog().find(UserPaths.expand(name, home));
   }
 
   /** Finds a bundle that gives only data which is as it was written. */
   Bundle findIntact(String name) throws BundleException, NoSuchBundleException {
-    return Integrity.checked(find(name));
+    return intact(find(name));
+  }
+
+  /** The same for a bundle that is already open. */
+  Bundle intact(Bundle bundle) throws BundleException {
+    Bundle checked = intact.get(bundle.directory());
+    if (checked == null) {
+      checked = Integrity.checked(bundle);
+      intact.put(bundle.directory(), checked);
+    }
+    return checked;
   }
 }

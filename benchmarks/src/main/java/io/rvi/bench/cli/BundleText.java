@@ -6,6 +6,7 @@ import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.ResultId;
 import io.rvi.bench.result.Validity;
 import io.rvi.bench.result.internal.stored.MeaningFiles;
+import java.io.UncheckedIOException;
 import java.util.List;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -14,24 +15,37 @@ import tools.jackson.databind.node.ObjectNode;
 final class BundleText {
   private BundleText() {}
 
+  /** For a bundle whose files were checked, so that reading them again is not expected to fail. */
   static String line(Bundle bundle) {
-    String standing = bundle.isComplete() ? bundle.validity().toString() : "INCOMPLETE";
-    return bundle.id() + "  " + key(bundle) + "  " + standing;
+    try {
+      return bundle.id() + "  " + key(bundle) + "  " + validity(bundle);
+    } catch (BundleException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** The line with what applies to every figure: the bundle's successor, if it has one. */
   static String lineWithSuccessor(Bundle bundle) throws BundleException {
-    return bundle.id()
-        + "  "
-        + key(bundle)
-        + "  "
-        + (bundle.isComplete() ? MeaningFiles.standing(bundle) : "INCOMPLETE")
-        + bundle.supersededBy().map(key -> "; superseded by " + key).orElse("");
+    return bundle.id() + "  " + key(bundle) + "  " + validityAndSuccessor(bundle);
   }
 
   /** The line that stands for the whole bundle. */
   static String summary(Bundle bundle) throws BundleException {
-    return lineWithSuccessor(bundle) + (bundle.hasColdJvms() ? "; latencies from cold JVMs" : "");
+    return bundle.id() + "  " + key(bundle) + "  " + standing(bundle);
+  }
+
+  /** Its validity, with its successor and a warning of cold JVMs where they apply. */
+  static String standing(Bundle bundle) throws BundleException {
+    return validityAndSuccessor(bundle)
+        + (bundle.hasColdJvms() ? "; latencies from cold JVMs" : "");
+  }
+
+  private static String validityAndSuccessor(Bundle bundle) throws BundleException {
+    return validity(bundle) + bundle.supersededBy().map(key -> "; superseded by " + key).orElse("");
+  }
+
+  private static String validity(Bundle bundle) throws BundleException {
+    return bundle.isComplete() ? MeaningFiles.standing(bundle) : "INCOMPLETE";
   }
 
   /** {@code rvi:} and the digits that result ids hold; dots where the run did not end. */

@@ -4,29 +4,38 @@ import io.rvi.bench.analysis.internal.engine.StoredReport;
 import io.rvi.bench.cli.internal.CliException;
 import io.rvi.bench.cli.internal.Context;
 import io.rvi.bench.cli.internal.ExitCode;
+import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.Citation;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.Json;
 import io.rvi.bench.result.NoSuchBundleException;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Prints a citation. */
-@Command(description = "Print a citation for a bundle or figure.")
+/** Prints citations. */
+@Command(description = "Print citations for bundles or figures.")
 final class CiteCommand implements Callable<Integer> {
   @Mixin private final BundleOptions options;
 
   @Parameters(
+      arity = "1..*",
       paramLabel = "ID",
-      description = "A bundle's directory or id, or rvi:<hex>#experiment/cell/metric.")
-  private String name = "";
+      description =
+          "A bundle's name, directory or id, or rvi:<hex>#experiment/cell/metric. A name may replace"
+              + " the digest, which a figure of only one current bundle does not need.")
+  private List<String> names = List.of();
 
   @Option(
       names = "--style",
@@ -48,24 +57,64 @@ final class CiteCommand implements Callable<Integer> {
   @Override
   public Integer call() throws BundleException, NoSuchBundleException {
     Citation.Style chosen = style();
-    ResolvedId found = ResolvedId.of(options, name);
-    List<String> findings = BundleText.verify(found.bundle(), context.terminal());
-    if (!findings.isEmpty()) {
-      throw new CliException(
-          ExitCode.VERIFICATION, "bundle " + found.bundle().id() + ": " + findings.get(0));
+    // A wrong id must end the command before it prints anything.
+    List<Cited> all = new ArrayList<>();
+    Set<Path> verified = new HashSet<>();
+    for (String name : names) {
+      ResolvedId found = ResolvedId.of(options, name);
+      if (verified.add(found.bundle().directory())) {
+        verify(found.bundle());
+      }
+      all.add(new Cited(found, text(found, chosen)));
     }
-    BundleText.warnIfUnusable(found.bundle(), context.terminal());
-    Citation citation = new Citation(found.bundle());
-    CitedFigure figure = found.figure();
-    String text =
-        figure == null
-            ? citation.of(chosen)
-            : citation.of(chosen, figure, StoredReport.meaning(found.bundle(), figure));
-    context.terminal().out().print(json ? asJson(found, text) : text);
+    context.terminal().out().print(json ? asJson(all) : joined(all, chosen));
     return ExitCode.FINE;
   }
 
-  private String asJson(ResolvedId found, String text) throws BundleException {
+  private record Cited(ResolvedId found, String text) {}
+
+  private void verify(Bundle bundle) throws BundleException {
+    List<String> findings = BundleText.verify(bundle, context.terminal());
+    if (!findings.isEmpty()) {
+      throw new CliException(
+          ExitCode.VERIFICATION, "bundle " + bundle.id() + ": " + findings.get(0));
+    }
+    BundleText.warnIfUnusable(bundle, context.terminal());
+  }
+
+  private static String text(ResolvedId found, Citation.Style chosen) throws BundleException {
+    Citation citation = new Citation(found.bundle());
+    CitedFigure figure = found.figure();
+    return figure == null
+        ? citation.of(chosen)
+        : citation.of(chosen, figure, StoredReport.meaning(found.bundle(), figure));
+  }
+
+  /** The citations as one file of their format. */
+  private static String joined(List<Cited> all, Citation.Style chosen) {
+    List<String> texts = all.stream().map(Cited::text).toList();
+    return switch (chosen) {
+      case TEXT -> String.join("", texts);
+      case BIBTEX -> String.join("\n", texts);
+      case CFF -> String.join("---\n", texts);
+      case CSL -> {
+        ArrayNode items = Json.object().putArray("items");
+        texts.forEach(text -> Json.parse(text).forEach(items::add));
+        yield Json.text(items);
+      }
+    };
+  }
+
+  /** One id gives an object, and several give an array of them. */
+  private String asJson(List<Cited> all) throws BundleException {
+    ArrayNode nodes = Json.object().putArray("citations");
+    for (Cited one : all) {
+      nodes.add(asJson(one.found(), one.text()));
+    }
+    return Json.text(all.size() == 1 ? nodes.get(0) : nodes);
+  }
+
+  private ObjectNode asJson(ResolvedId found, String text) throws BundleException {
     ObjectNode node = Json.object();
     BundleText.describe(found.bundle(), node.putObject("bundle"));
     CitedFigure figure = found.figure();
@@ -74,7 +123,7 @@ final class CiteCommand implements Callable<Integer> {
     }
     node.put("style", style);
     node.put("citation", text);
-    return Json.text(node);
+    return node;
   }
 
   private Citation.Style style() {

@@ -4,11 +4,14 @@ import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.NoSuchBundleException;
-import io.rvi.bench.result.ResultId;
+import io.rvi.bench.result.internal.stored.Catalog;
 import io.rvi.spi.Settings;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,49 +20,91 @@ import org.jspecify.annotations.Nullable;
  * @param figure the figure of it, or null for the whole bundle
  */
 record ResolvedId(Bundle bundle, @Nullable CitedFigure figure) {
+  /** An error is one line, which has room for this many full ids. */
+  private static final int CHOICES_MAX = 4;
+
+  /** A current bundle that holds the figure of an id without a digest. */
+  private record Holder(Catalog.Entry entry, CitedFigure figure) {
+    String choice() {
+      return BundleText.key(entry.bundle())
+          + ("#" + figure.id() + " (" + entry.name() + ", " + figure.shortText() + ")");
+    }
+  }
+
   /**
    * Resolves an id. Its bundle checks the hashes of the files that are read.
    *
    * @param options where to look
-   * @param typed the name of a bundle, or a result id
+   * @param typed the name of a bundle, or a figure's id in any form that {@link PastedId} reads
    */
   static ResolvedId of(BundleOptions options, String typed)
       throws BundleException, NoSuchBundleException {
-    boolean isDirectory = Files.isDirectory(options.expand(Path.of(typed)));
-    String name = isDirectory ? typed : withoutBibtex(typed);
-    if (isDirectory || !name.contains("#")) {
-      return new ResolvedId(options.findIntact(name), null);
+    Path path = options.expand(Path.of(typed));
+    PastedId id = PastedId.parse(typed);
+    boolean isPath =
+        Files.isDirectory(path)
+            || Files.isDirectory(options.root().resolve(path))
+            || (id.bundle().isEmpty() && Files.exists(path));
+    if (isPath) {
+      return new ResolvedId(options.findIntact(typed), null);
     }
-    ResultId id;
-    try {
-      id = ResultId.parse(name);
-    } catch (IllegalArgumentException e) {
-      throw new NoSuchBundleException(String.valueOf(e.getMessage()));
+    if (id.figure().isEmpty()) {
+      return new ResolvedId(options.findIntact(id.bundle().isEmpty() ? typed : id.bundle()), null);
     }
-    Bundle bundle = options.findIntact("rvi:" + id.bundle());
-    List<CitedFigure> figures = bundle.figures();
-    for (CitedFigure figure : figures) {
-      if (figure.id().equals(id.figure())) {
-        return new ResolvedId(bundle, figure);
-      }
+    if (id.bundle().isEmpty()) {
+      return inAnyBundle(options, id.figure());
     }
-    String suggestion =
-        Settings.suggestion(
-            id.figure().toString(),
-            figures.stream().map(figure -> figure.id().toString()).toList());
-    throw new NoSuchBundleException(
-        "bundle "
-            + bundle.id()
-            + " has no figure "
-            + id.figure()
-            + (suggestion.startsWith("; did") ? suggestion : "; its report lists them"));
+    if (id.bundle().matches("rvi:(?![0-9a-f]+$).*")) {
+      throw new NoSuchBundleException(
+          "expected rvi:<hex digits>#experiment/cell/metric, not \"" + typed + "\"");
+    }
+    Bundle bundle = options.findIntact(id.bundle());
+    Optional<CitedFigure> figure = find(bundle, id.figure());
+    if (figure.isEmpty()) {
+      throw new NoSuchBundleException(
+          ("bundle " + bundle.id() + " has no figure " + id.figure())
+              + advice(id.figure(), bundle.figures()));
+    }
+    return new ResolvedId(bundle, figure.get());
   }
 
-  /** Undoes what a BibTeX citation does to an id, in its key and in its fields. */
-  private static String withoutBibtex(String name) {
-    if (name.matches("rvi-[0-9a-f]{" + ResultId.HEX_DIGITS + "}(:.+)?")) {
-      return name.replace(':', '#').replaceFirst("-", ":").replace('+', '=');
+  private static Optional<CitedFigure> find(Bundle bundle, String id) throws BundleException {
+    return bundle.figures().stream().filter(one -> one.id().toString().equals(id)).findFirst();
+  }
+
+  /** Bundles list figures that they did not measure, and those must not make an id ambiguous. */
+  private static ResolvedId inAnyBundle(BundleOptions options, String id)
+      throws BundleException, NoSuchBundleException {
+    List<Holder> holders = new ArrayList<>();
+    List<CitedFigure> all = new ArrayList<>();
+    for (Catalog.Entry entry : options.catalog().current()) {
+      Bundle bundle = entry.bundle().checkingReads();
+      all.addAll(bundle.figures());
+      find(bundle, id).ifPresent(figure -> holders.add(new Holder(entry, figure)));
     }
-    return name.matches("\\{?rvi:.*") ? name.replaceAll("[{}\\\\]", "") : name;
+    if (holders.stream().anyMatch(one -> one.figure().value() != null)) {
+      holders.removeIf(one -> one.figure().value() == null);
+    }
+    if (holders.isEmpty()) {
+      throw new NoSuchBundleException(
+          id + " is neither a bundle nor a figure of a current one" + advice(id, all));
+    }
+    if (holders.size() > 1) {
+      List<String> choices = holders.stream().limit(CHOICES_MAX).map(Holder::choice).toList();
+      throw new NoSuchBundleException(
+          (holders.size() + " current bundles have this figure; name one, such as ")
+              + String.join(" or ", choices));
+    }
+    Holder only = holders.get(0);
+    return new ResolvedId(options.intact(only.entry().bundle()), only.figure());
+  }
+
+  /** A figure without a value is suggested only if none with a value is close. */
+  private static String advice(String id, List<CitedFigure> figures) {
+    return Stream.of(figures.stream().filter(one -> one.value() != null).toList(), figures)
+        .map(some -> Settings.suggestion(id, some.stream().map(one -> "" + one.id()).toList()))
+        .filter(suggestion -> suggestion.startsWith("; did"))
+        .findFirst()
+        .orElse("; \"rvi show WORD...\" searches the figures");
   }
 }

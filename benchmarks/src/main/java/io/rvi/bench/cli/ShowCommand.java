@@ -15,17 +15,15 @@ import io.rvi.bench.report.internal.document.Block.Paragraph;
 import io.rvi.bench.report.internal.document.TextRenderer;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
-import io.rvi.bench.result.BundleShelf;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureBasis;
 import io.rvi.bench.result.Json;
 import io.rvi.bench.result.NoSuchBundleException;
-import io.rvi.bench.result.internal.stored.Integrity;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -33,23 +31,31 @@ import picocli.CommandLine.Parameters;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Shows bundles, or one, or one figure of one. */
-@Command(description = "List bundles, or show one bundle or figure.")
+/** Lists bundles, shows one or one of its figures, or searches the figures. */
+@Command(description = "List bundles, show one bundle or figure, or search the figures by words.")
 final class ShowCommand implements Callable<Integer> {
   private static final int REASONS_MAX = 2;
+  private static final int RAW_FILES_MAX = 3;
+
+  /** At two lines each, these fit on one screen. */
+  private static final int MATCHES_MAX = 10;
 
   @Mixin private final BundleOptions options;
 
   @Parameters(
-      arity = "0..1",
-      paramLabel = "ID",
-      description = "A bundle's directory or id, or rvi:<hex>#experiment/cell/metric.")
-  private @Nullable String name;
+      arity = "0..*",
+      paramLabel = "ID|WORD",
+      description =
+          "A bundle's name (such as three-zones or latest), directory or id; a figure's id, such as"
+              + " rvi:<hex>#experiment/cell/metric; or words to search for.")
+  private List<String> names = List.of();
 
   @Option(names = "--json", description = "Print JSON.")
   private boolean json;
 
-  @Option(names = "--all", description = "Print every table of the bundle, not only its decision.")
+  @Option(
+      names = "--all",
+      description = "Print every table of a bundle, raw file of a figure or match of a search.")
   private boolean all;
 
   private final Context context;
@@ -61,10 +67,22 @@ final class ShowCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws BundleException, NoSuchBundleException {
-    if (name == null) {
-      return list(options.shelf());
+    if (names.isEmpty()) {
+      return list();
     }
-    ResolvedId found = ResolvedId.of(options, name);
+    if (names.size() > 1) {
+      return search("no figure of a current bundle matches all of these words; try fewer");
+    }
+    ResolvedId found;
+    try {
+      found = ResolvedId.of(options, names.get(0));
+    } catch (NoSuchBundleException e) {
+      // Only a word, or a part of an id, is worth a search.
+      if (!names.get(0).matches("\\w[\\w ./=-]*") || Files.exists(Path.of(names.get(0)))) {
+        throw e;
+      }
+      return search(String.valueOf(e.getMessage()));
+    }
     BundleText.warnIfUnusable(found.bundle(), context.terminal());
     CitedFigure figure = found.figure();
     if (figure != null) {
@@ -75,36 +93,46 @@ final class ShowCommand implements Callable<Integer> {
     return ExitCode.FINE;
   }
 
-  private int list(BundleShelf shelf) throws BundleException {
-    int exitCode = ExitCode.FINE;
-    ArrayNode nodes = Json.object().putArray("bundles");
-    for (Path directory : shelf.directories()) {
-      ObjectNode node = nodes.addObject().put("directory", directory.toString());
-      String line;
-      try {
-        Bundle bundle = Bundle.open(directory);
-        Integrity.checkSummary(bundle);
-        line = BundleText.summary(bundle);
-        BundleText.describe(bundle, node);
-      } catch (BundleException e) {
-        String state = e.isDamaged() ? "damaged" : "unreadable";
-        line = directory.getFileName() + "  " + state + ": " + e.getMessage();
-        node.put("damage", e.getMessage());
-        // Damage decides the code even if another bundle is only unreadable.
-        if (exitCode != ExitCode.VERIFICATION) {
-          exitCode = e.isDamaged() ? ExitCode.VERIFICATION : ExitCode.MACHINE;
-        }
-      }
-      if (!json) {
-        context.terminal().print(line);
-      }
-    }
+  private int list() throws BundleException {
+    // Programs renew or delete what they list, so they must see no other directory's bundles.
+    boolean isOneDirectory = json || options.isRootGiven();
+    BundleList list =
+        new BundleList(
+            options.catalog(),
+            isOneDirectory ? options.shelf().directories() : options.catalog().directories());
     if (json) {
-      context.terminal().out().print(Json.text(nodes));
-    } else if (nodes.isEmpty()) {
-      context.terminal().say("No bundles yet; \"rvi run\" creates one.");
+      context.terminal().out().print(list.json());
+    } else {
+      list.print(context.terminal());
     }
-    return exitCode;
+    return list.exitCode();
+  }
+
+  private int search(String ifNone) throws BundleException, NoSuchBundleException {
+    List<FigureSearch.Match> matches = new FigureSearch(names).in(options);
+    if (matches.isEmpty()) {
+      throw new NoSuchBundleException(ifNone);
+    }
+    Terminal terminal = context.terminal();
+    if (json) {
+      ObjectNode root = Json.object();
+      ArrayNode nodes = root.putArray("matches");
+      for (FigureSearch.Match match : matches) {
+        ObjectNode node = match.figure().json().put("resultId", match.id());
+        nodes.add(node.put("name", match.name()).put("meaning", match.basis().meaning()));
+      }
+      terminal.out().print(Json.text(root));
+      return ExitCode.FINE;
+    }
+    int shown = all ? matches.size() : Math.min(MATCHES_MAX, matches.size());
+    for (FigureSearch.Match match : matches.subList(0, shown)) {
+      terminal.print(match.id() + "  " + match.text());
+      terminal.print(("  " + match.name() + ": " + match.basis().meaning()).stripTrailing());
+    }
+    if (shown < matches.size()) {
+      terminal.say("and " + (matches.size() - shown) + " more; add a word, or --all");
+    }
+    return ExitCode.FINE;
   }
 
   private void showFigure(Bundle bundle, CitedFigure figure) throws BundleException {
@@ -144,8 +172,17 @@ final class ShowCommand implements Callable<Integer> {
     }
     terminal.print("bundle: " + BundleText.lineWithSuccessor(bundle));
     terminal.print("value in: " + bundle.directory().resolve(provenance.derived()));
+    showRawFiles(bundle, provenance.raw());
+  }
+
+  private void showRawFiles(Bundle bundle, List<String> paths) {
+    Terminal terminal = context.terminal();
+    if (!all && paths.size() > RAW_FILES_MAX) {
+      terminal.print("follows from: " + paths.size() + " raw files; --all lists them with hashes");
+      return;
+    }
     terminal.print("follows from:");
-    for (String path : provenance.raw()) {
+    for (String path : paths) {
       terminal.print(
           "  "
               + bundle.directory().resolve(path)

@@ -78,7 +78,7 @@ final class CopiedBundleTest {
     assertThat(rvi.run(0, "cite", link)).isEqualTo(rvi.run(0, "cite", "rvi:338679", "-o", shelf));
     rvi.run(0, "report", "--renew", shelf.resolve("./latest"));
     rvi.run(0, "verify", link, "-o", shelf);
-    assertThat(rvi.run(0, "show", "-o", shelf)).hasLineCount(1).startsWith(ID);
+    assertThat(rvi.run(0, "show", "-o", shelf)).hasLineCount(1).contains(ID);
   }
 
   @Test

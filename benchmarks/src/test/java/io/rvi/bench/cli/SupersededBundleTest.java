@@ -77,9 +77,10 @@ final class SupersededBundleTest {
     write(shelf, 4, Validity.VALID, true);
     rvi(0, "index");
 
-    assertThat(rvi(0, "show").lines().map(line -> line.replaceFirst(".*  ", "")))
+    assertThat(rvi(0, "show").lines().filter(line -> line.contains(" rvi:")))
+        .map(line -> line.replaceFirst(".*  ", ""))
         .containsExactly(
-            "DEGRADED; " + note + "; latencies from cold JVMs", "VALID; " + note, "VALID", "VALID");
+            "VALID", "VALID", "VALID; " + note, "DEGRADED; " + note + "; latencies from cold JVMs");
     assertThat(shelf.resolve("README.md"))
         .content()
         .contains(

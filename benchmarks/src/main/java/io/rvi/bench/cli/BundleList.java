@@ -1,0 +1,110 @@
+package io.rvi.bench.cli;
+
+import io.rvi.bench.cli.internal.ExitCode;
+import io.rvi.bench.cli.internal.Terminal;
+import io.rvi.bench.report.TextTable;
+import io.rvi.bench.result.Bundle;
+import io.rvi.bench.result.BundleException;
+import io.rvi.bench.result.Json;
+import io.rvi.bench.result.internal.stored.Catalog;
+import io.rvi.bench.result.internal.stored.Integrity;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The list that {@code show} prints without an argument. */
+final class BundleList {
+  /** In the order of the list. */
+  private enum Group {
+    OWN("Your bundles:"),
+    PUBLISHED("Published:"),
+    OTHER("Superseded, INVALID or incomplete:");
+
+    private final String heading;
+
+    Group(String heading) {
+      this.heading = heading;
+    }
+
+    static Group of(Catalog.Entry entry) {
+      return !entry.isCurrent() ? OTHER : entry.isPublished() ? PUBLISHED : OWN;
+    }
+  }
+
+  private record Row(Catalog.Entry entry, String standing) {
+    /** The notes on bundles that are not current leave no room for their experiments. */
+    List<String> cells() {
+      Bundle bundle = entry.bundle();
+      String experiments = entry.isCurrent() ? entry.experiments() : "";
+      return List.of(
+          entry.name(),
+          BundleText.key(bundle),
+          bundle.id(),
+          standing + (experiments.isEmpty() ? "" : "  " + experiments));
+    }
+  }
+
+  private final ArrayNode nodes = Json.object().putArray("bundles");
+  private final Map<Group, List<Row>> groups = new EnumMap<>(Group.class);
+  private final List<String> unreadable = new ArrayList<>();
+  private int exitCode = ExitCode.FINE;
+
+  BundleList(Catalog catalog, List<Path> directories) {
+    for (Path directory : directories) {
+      ObjectNode node = nodes.addObject().put("directory", directory.toString());
+      try {
+        Catalog.Entry entry = catalog.describe(directory);
+        Integrity.checkSummary(entry.bundle());
+        Row row = new Row(entry, BundleText.standing(entry.bundle()));
+        BundleText.describe(entry.bundle(), node);
+        node.put("name", entry.name()).put("published", entry.isPublished());
+        groups.computeIfAbsent(Group.of(entry), absent -> new ArrayList<>()).add(row);
+      } catch (BundleException e) {
+        String state = e.isDamaged() ? "damaged" : "unreadable";
+        unreadable.add(directory.getFileName() + "  " + state + ": " + e.getMessage());
+        node.put("damage", e.getMessage());
+        // Damage decides the code even if another bundle is only unreadable.
+        if (exitCode != ExitCode.VERIFICATION) {
+          exitCode = e.isDamaged() ? ExitCode.VERIFICATION : ExitCode.MACHINE;
+        }
+      }
+    }
+  }
+
+  int exitCode() {
+    return exitCode;
+  }
+
+  /** In the order of the directories. */
+  String json() {
+    return Json.text(nodes);
+  }
+
+  /** Each group by name. Of the bundles with one name, the one that it stands for comes first. */
+  void print(Terminal terminal) {
+    groups.forEach(
+        (group, rows) -> {
+          TextTable table = new TextTable(Collections.nCopies(4, false));
+          rows.stream()
+              .sorted(
+                  Comparator.comparing((Row row) -> row.entry().name())
+                      .thenComparing(Row::entry, Catalog.PREFERRED_FIRST))
+              .forEach(row -> table.add(row.cells()));
+          if (groups.size() > 1) {
+            terminal.print(group.heading);
+          }
+          table.lines().forEach(line -> terminal.print(groups.size() > 1 ? "  " + line : line));
+        });
+    unreadable.forEach(terminal::print);
+    terminal.say(
+        nodes.isEmpty()
+            ? "No bundles yet; \"rvi run\" creates one."
+            : "\"rvi show NAME\" prints a bundle, and \"rvi show WORD...\" searches the figures.");
+  }
+}

@@ -1,0 +1,90 @@
+package io.rvi.bench.cli;
+
+import io.rvi.bench.result.Bundle;
+import io.rvi.bench.result.BundleException;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.FigureBasis;
+import io.rvi.bench.result.internal.meaning.Basis;
+import io.rvi.bench.result.internal.meaning.Meanings;
+import io.rvi.bench.result.internal.stored.Catalog;
+import io.rvi.bench.result.internal.stored.MeaningFiles;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Finds the figures whose id, meaning, cell or bundle contains all of some words. */
+final class FigureSearch {
+  /**
+   * Figures whose ids hold the words come first. Measurements come before theory, and results with
+   * an interval before counts of trials. A shorter metric is the more general one, and three
+   * replicas are the usual deployment.
+   */
+  private static final Comparator<Match> BEST_FIRST =
+      Comparator.comparingLong((Match match) -> -match.wordsInId())
+          .thenComparing(match -> !match.basis().has(Basis.Trait.MEASURED))
+          .thenComparing(match -> match.figure().low() == null)
+          .thenComparingInt(match -> match.figure().id().metric().length())
+          .thenComparing(match -> !match.figure().id().cell().contains("-n3-"));
+
+  /** A figure that has all the words; {@code text} is its value with the unit in words. */
+  record Match(
+      Bundle bundle, String name, CitedFigure figure, String text, Basis basis, long wordsInId) {
+    String id() {
+      return BundleText.key(bundle) + "#" + figure.id();
+    }
+  }
+
+  private final List<String> typed;
+  private final List<Pattern> words;
+
+  /** Each word matches the beginning of a word, in any case. */
+  FigureSearch(List<String> arguments) {
+    this.typed =
+        arguments.stream()
+            .flatMap(argument -> Stream.of(argument.split("\\s+", -1)))
+            .filter(word -> !word.isEmpty())
+            .toList();
+    this.words =
+        typed.stream()
+            .map(word -> Pattern.compile("(?i)(?<![a-z0-9])" + Pattern.quote(word)))
+            .toList();
+  }
+
+  /** Searches the bundle that each name stands for, and leaves out figures of single trials. */
+  List<Match> in(BundleOptions options) throws BundleException {
+    List<Match> matches = new ArrayList<>();
+    Set<String> names = new HashSet<>();
+    for (Catalog.Entry entry : options.catalog().current()) {
+      boolean isNamed =
+          typed.contains(entry.bundle().id()) || typed.contains(BundleText.key(entry.bundle()));
+      if (!words.isEmpty() && (names.add(entry.name()) || isNamed)) {
+        addMatches(options.intact(entry.bundle()), entry.name(), matches);
+      }
+    }
+    matches.sort(BEST_FIRST);
+    return matches;
+  }
+
+  private void addMatches(Bundle bundle, String name, List<Match> matches) throws BundleException {
+    Meanings meanings = MeaningFiles.of(bundle);
+    FigureBasis wording = new FigureBasis(bundle);
+    String names = String.join(" ", name, bundle.id(), BundleText.key(bundle));
+    for (CitedFigure figure : bundle.figures()) {
+      if (figure.value() != null && !figure.id().isSingleTrial()) {
+        Basis basis = meanings.basis(figure);
+        String id = names + " " + figure.id();
+        if (count(String.join(" ", id, basis.meaning(), basis.cell())) == words.size()) {
+          matches.add(new Match(bundle, name, figure, wording.text(figure), basis, count(id)));
+        }
+      }
+    }
+  }
+
+  private long count(String text) {
+    return words.stream().filter(word -> word.matcher(text).find()).count();
+  }
+}
