@@ -2,13 +2,18 @@ package io.rvi.bench.cli;
 
 import io.rvi.bench.config.internal.OpenEnds.Figure;
 import io.rvi.bench.config.internal.OpenEnds.Mark;
+import io.rvi.bench.config.internal.OpenEnds.Relation;
+import io.rvi.bench.model.Protocol;
 import io.rvi.bench.model.internal.Forecast;
 import io.rvi.bench.model.internal.Quorums;
 import io.rvi.bench.report.TextTable;
+import io.rvi.bench.report.internal.document.TextRenderer;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -24,12 +29,11 @@ final class ForecastText {
     }
 
     String text(Forecast row, List<Mark> marks) {
-      return marks.stream()
-              .filter(mark -> mark.design() == row.design() && mark.replicas() == row.replicas())
-              .filter(mark -> mark.figure() == figure)
-              .map(ForecastText::sign)
-              .collect(Collectors.joining())
-          + cell.apply(row);
+      return sign(relations(marks, row.design(), row.replicas(), figure)) + cell.apply(row);
+    }
+
+    boolean isLatency() {
+      return figure == Figure.P50 || figure == Figure.P99;
     }
   }
 
@@ -38,8 +42,8 @@ final class ForecastText {
           new Column("n", true, Forecast::replicas),
           new Column("design", false, ForecastText::design),
           new Column("hosts", true, Forecast::machines),
-          new Column("p50 ms", true, Figure.P50, row -> milliseconds(row.latency().p50Ms())),
-          new Column("p99 ms", true, Figure.P99, row -> milliseconds(row.latency().p99Ms())),
+          new Column("p50 wait", true, Figure.P50, row -> milliseconds(row.latency().p50Ms())),
+          new Column("p99 wait", true, Figure.P99, row -> milliseconds(row.latency().p99Ms())),
           new Column(
               "max/s", true, Figure.RATE_MAX, row -> format("%.0f", row.latency().rateMax())),
           new Column("by", false, row -> row.latency().tightest()),
@@ -56,8 +60,7 @@ final class ForecastText {
       List.of(
           "- dedicated, co-located: ZooKeeper has its own machines, or shares the replicas'."
               + " hosts: all machines.",
-          "- p50, p99: append latency at the given rate. max/s, by: the highest rate, and what"
-              + " limits it.",
+          "- max/s, by: the highest rate, and what limits it.",
           "- W: replica crashes tolerated. Wh: host failures tolerated, ZooKeeper's included."
               + " L: disk losses always tolerated.",
           "- min/yr: minutes a year without writes, failovers included. Its bound assumes that"
@@ -66,11 +69,22 @@ final class ForecastText {
               + " failures of all disks at once.",
           "  Its bound assumes that every record stays on the fewest replicas allowed.");
 
+  private static final List<String> THEORY_ONLY =
+      List.of(
+          "The waits, in ms, are for networks and disks. They omit each implementation's own cost,"
+              + " which decides within a data",
+          "centre, so they do not say which backend is faster. To compare latencies, add --from"
+              + " standard.");
+
   private static final List<String> MARKS =
       List.of(
           "- A marked figure depends on delays outside the given quantiles. The true one is at least"
               + " (>) or at most (<) this,",
           "  or may be on either side (~). Give p0 and p100 to remove" + " the marks.");
+
+  private static final String WITHOUT_FSYNC =
+      "- loss/yr omits power losses. Without fsync, one can lose records under Raft (two if n is"
+          + " even), and m under ISR.";
 
   private static final String MODEL_ONLY =
       "Model only, no backend implements these (w, e: write and election quorum; the witnesses"
@@ -78,15 +92,26 @@ final class ForecastText {
 
   private ForecastText() {}
 
-  /** The model-only forecasts must come last. */
+  /**
+   * The model-only forecasts must come last.
+   *
+   * @param fitted if not null, it replaces the waits of theory, so that there is one answer
+   */
   static List<String> lines(
-      List<Forecast> forecasts, List<Mark> marks, double lostInPowerLoss, List<String> assumed) {
-    TextTable table = new TextTable(COLUMNS.stream().map(Column::isNumber).toList());
-    table.add(COLUMNS.stream().map(Column::title).toList());
+      List<Forecast> forecasts,
+      @Nullable FittedLatency fitted,
+      List<Mark> marks,
+      double lostInPowerLoss,
+      List<String> assumed) {
+    List<Column> columns =
+        COLUMNS.stream().filter(column -> fitted == null || !column.isLatency()).toList();
+    TextTable table = new TextTable(columns.stream().map(Column::isNumber).toList());
+    table.add(columns.stream().map(Column::title).toList());
     for (Forecast row : forecasts) {
-      table.add(COLUMNS.stream().map(column -> column.text(row, marks)).toList());
+      table.add(columns.stream().map(column -> column.text(row, marks)).toList());
     }
-    List<String> lines = new ArrayList<>(table.lines());
+    List<String> lines = new ArrayList<>(fitted == null ? THEORY_ONLY : latencies(fitted, marks));
+    lines.addAll(table.lines());
     int modelOnly = (int) forecasts.stream().filter(Forecast::modelOnly).count();
     if (modelOnly > 0) {
       lines.add(lines.size() - modelOnly, MODEL_ONLY);
@@ -100,7 +125,50 @@ final class ForecastText {
             "- Every design sends n - 1 copies and stores n, less its witnesses."
                 + " A power loss of all hosts loses %.0f records.",
             lostInPowerLoss));
+    if (forecasts.stream().anyMatch(row -> row.powerLossesTolerated() < row.replicas())) {
+      lines.add(WITHOUT_FSYNC);
+    }
     addAssumed(assumed, lines);
+    return lines;
+  }
+
+  private static List<String> latencies(FittedLatency fitted, List<Mark> marks) {
+    TextTable table = new TextTable(List.of(true, false, true, true, true, true, false));
+    table.add(
+        List.of("n", "backend", "p50 ms", "p99 ms", "p50 overhead", "p99 overhead", "measured in"));
+    for (FittedLatency.Row row : fitted.latencies()) {
+      table.add(
+          List.of(
+              String.valueOf(row.replicas()),
+              row.backend(),
+              sign(row, marks, Figure.P50) + milliseconds(row.p50Ms()),
+              sign(row, marks, Figure.P99) + milliseconds(row.p99Ms()),
+              milliseconds(row.overheadP50Ms()),
+              milliseconds(row.overheadP99Ms()),
+              row.cell() + io.rvi.bench.stats.Mark.suffix(row.marks())));
+    }
+    List<String> notes = new ArrayList<>();
+    notes.add(
+        "- Modelled append latency, lowest median first. It includes the overhead that "
+            + (fitted.bundle() + " (" + fitted.standing() + ") measured on its machine at ")
+            + format("%.0f appends a second.", fitted.ratePerSecond())
+            + " On short links the p99 can be far too low; docs/predict.md gives the error.");
+    if (fitted.latencies().stream().anyMatch(FittedLatency.Row::atLeast)) {
+      notes.add(
+          "- > marks a lower bound. At this rate, appends may also wait for room in a window or on"
+              + " their connection, which the model leaves out.");
+    }
+    if (!fitted.unmeasuredReplicas().isEmpty()) {
+      notes.add(
+          fitted.unmeasuredReplicas().stream()
+              .map(String::valueOf)
+              .collect(
+                  Collectors.joining(
+                      ", ", "- The bundle has no latency in this flush class for n = ", ".")));
+    }
+    List<String> lines = new ArrayList<>(table.lines());
+    notes.forEach(note -> lines.addAll(TextRenderer.wrap(note, WIDTH)));
+    lines.add("");
     return lines;
   }
 
@@ -119,8 +187,30 @@ final class ForecastText {
     }
   }
 
-  private static String sign(Mark mark) {
-    return switch (mark.relation()) {
+  private static Set<Relation> relations(
+      List<Mark> marks, Forecast.Design design, int replicas, @Nullable Figure figure) {
+    return marks.stream()
+        .filter(mark -> mark.design() == design && mark.replicas() == replicas)
+        .filter(mark -> mark.figure() == figure)
+        .map(Mark::relation)
+        .collect(Collectors.toCollection(() -> EnumSet.noneOf(Relation.class)));
+  }
+
+  private static String sign(FittedLatency.Row row, List<Mark> marks, Figure figure) {
+    Forecast.Design design =
+        row.protocol() == Protocol.MAJORITY ? Forecast.Design.RAFT : Forecast.Design.ISR_DEDICATED;
+    Set<Relation> relations = relations(marks, design, row.replicas(), figure);
+    if (row.atLeast()) {
+      relations.add(Relation.AT_LEAST);
+    }
+    return sign(relations);
+  }
+
+  private static String sign(Set<Relation> relations) {
+    if (relations.isEmpty()) {
+      return "";
+    }
+    return switch (relations.size() > 1 ? Relation.EITHER_SIDE : relations.iterator().next()) {
       case AT_LEAST -> ">";
       case AT_MOST -> "<";
       case EITHER_SIDE -> "~";

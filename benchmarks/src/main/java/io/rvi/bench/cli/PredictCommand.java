@@ -1,5 +1,6 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.analysis.internal.model.LatencyModel;
 import io.rvi.bench.cli.internal.CliException;
 import io.rvi.bench.cli.internal.Context;
 import io.rvi.bench.cli.internal.ExitCode;
@@ -12,13 +13,21 @@ import io.rvi.bench.model.Protocol;
 import io.rvi.bench.model.internal.Forecast;
 import io.rvi.bench.model.internal.QuorumKeys;
 import io.rvi.bench.report.RunJson;
+import io.rvi.bench.result.Bundle;
+import io.rvi.bench.result.BundleException;
+import io.rvi.bench.result.NoSuchBundleException;
+import io.rvi.bench.result.Validity;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -27,7 +36,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Model both protocols for your network, disks and failure rates.",
       "Predicts latency, failures tolerated, availability, durability and cost"
-          + " without starting a cluster."
+          + " without starting a cluster. Add --from to compare the latencies of backends."
     })
 final class PredictCommand implements Callable<Integer> {
   private static final List<String> NOTES =
@@ -36,10 +45,21 @@ final class PredictCommand implements Callable<Integer> {
               + " check it.",
           "outlooks holds pessimistic bounds: ISR's availability assumes that writes always need"
               + " ZooKeeper, and yearlyLossAtAck that every record stays on the fewest replicas"
-              + " allowed.");
+              + " allowed.",
+          "The latencies in designs and outlooks omit the implementations' own cost, so they do not"
+              + " say which backend is faster. With --from, fitted holds latencies that include"
+              + " it.");
+
+  @Mixin private final BundleOptions options;
 
   @Parameters(paramLabel = "FILE", description = "YAML file describing the deployment.")
   private @Nullable Path file;
+
+  @Option(
+      names = "--from",
+      paramLabel = "BUNDLE",
+      description = "Add each backend's overhead as measured in this bundle, such as standard.")
+  private @Nullable String from;
 
   @Option(names = "--json", description = "Print JSON.")
   private boolean json;
@@ -48,6 +68,7 @@ final class PredictCommand implements Callable<Integer> {
 
   PredictCommand(Context context) {
     this.context = context;
+    this.options = new BundleOptions(context);
   }
 
   /**
@@ -58,6 +79,7 @@ final class PredictCommand implements Callable<Integer> {
    * @param outlooks one for each replica count and protocol; programs rely on their positions, so
    *     further designs do not go here
    * @param beyondQuantiles the figures that depend on delays outside the given quantiles
+   * @param fitted null without {@code --from}
    */
   private record Answer(
       Map<String, String> conditions,
@@ -65,10 +87,11 @@ final class PredictCommand implements Callable<Integer> {
       List<String> notes,
       List<Forecast> designs,
       List<Outlook> outlooks,
-      List<OpenEnds.Mark> beyondQuantiles) {}
+      List<OpenEnds.Mark> beyondQuantiles,
+      @Nullable FittedLatency fitted) {}
 
   @Override
-  public Integer call() {
+  public Integer call() throws BundleException, NoSuchBundleException {
     if (file == null) {
       throw new CliException(ExitCode.USAGE, "FILE is missing");
     }
@@ -77,6 +100,7 @@ final class PredictCommand implements Callable<Integer> {
         ScenarioFile.read(
             UserPaths.expand(file, UserPaths.home(context.environment())),
             note -> terminal.say("note: " + note));
+    FittedLatency fitted = from == null ? null : fit(from, given);
     List<Outlook> outlooks = new ArrayList<>();
     List<Forecast> designs = new ArrayList<>();
     for (int replicas : given.replicas()) {
@@ -93,12 +117,43 @@ final class PredictCommand implements Callable<Integer> {
     List<OpenEnds.Mark> marks = OpenEnds.of(designs, given.scenario(), given.effective());
     if (json) {
       Answer answer =
-          new Answer(given.effective(), given.assumed(), NOTES, designs, outlooks, marks);
+          new Answer(given.effective(), given.assumed(), NOTES, designs, outlooks, marks, fitted);
       terminal.out().print(RunJson.write(answer));
     } else {
       double lostInPowerLoss = outlooks.get(0).durability().lostInPowerLoss();
-      ForecastText.lines(designs, marks, lostInPowerLoss, given.assumed()).forEach(terminal::print);
+      ForecastText.lines(designs, fitted, marks, lostInPowerLoss, given.assumed())
+          .forEach(terminal::print);
     }
     return ExitCode.FINE;
+  }
+
+  private FittedLatency fit(String name, ScenarioFile given)
+      throws BundleException, NoSuchBundleException {
+    Bundle bundle = options.findIntact(name);
+    if (bundle.validity() == Validity.INVALID) {
+      throw new CliException(
+          ExitCode.RUN_INVALID,
+          "bundle " + bundle.id() + " must not be used: " + String.join("; ", bundle.reasons()));
+    }
+    Optional<LatencyModel> model = LatencyModel.fit(bundle);
+    if (model.isEmpty()) {
+      throw new CliException(
+          ExitCode.USAGE,
+          ("bundle " + bundle.id() + " has no median and p99 of appends to one partition,")
+              + " from separate processes and without added delay; use --from standard, or a run"
+              + " of --preset parity");
+    }
+    FittedLatency fitted = FittedLatency.of(model.get(), given);
+    if (fitted.latencies().isEmpty()) {
+      String flush = given.scenario().load().persistence().name().toLowerCase(Locale.ROOT);
+      String replicas =
+          given.replicas().stream().map(String::valueOf).collect(Collectors.joining(","));
+      throw new CliException(
+          ExitCode.USAGE,
+          ("bundle " + bundle.id() + " has no latency with flush " + flush)
+              + (" and replicas " + replicas + "; measure it with rvi run --preset parity")
+              + (" -P replicas=" + replicas + " -P flush=" + flush));
+    }
+    return fitted;
   }
 }

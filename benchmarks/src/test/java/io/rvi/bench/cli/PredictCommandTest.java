@@ -4,10 +4,18 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.within;
+import static org.assertj.core.api.InstanceOfAssertFactories.DOUBLE;
 
+import io.rvi.api.Flush;
+import io.rvi.bench.analysis.internal.model.Design;
+import io.rvi.bench.analysis.internal.model.Downtime;
+import io.rvi.bench.analysis.internal.model.Estimate;
+import io.rvi.bench.analysis.internal.model.LatencyModel;
 import io.rvi.bench.cli.internal.Context;
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.cli.internal.Terminal;
+import io.rvi.bench.model.Protocol;
+import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.Json;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -26,6 +34,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
 final class PredictCommandTest {
+  private static final String STANDARD = "../results/20261229T021101Z-02299a9a";
+
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
   private final ByteArrayOutputStream err = new ByteArrayOutputStream();
 
@@ -58,7 +68,8 @@ final class PredictCommandTest {
 
     assertThat(rvi("predict", file.toString())).isEqualTo(ExitCode.FINE);
 
-    List<String> lines = out.toString(UTF_8).lines().toList();
+    List<String> lines =
+        out.toString(UTF_8).lines().dropWhile(line -> !line.startsWith("n ")).toList();
     assertThat(lines.get(1)).matches("5  isr m=1 dedicated +8 +SATURATED .* leader +4 +2 +0 .*");
     assertThat(lines.get(2)).matches("5  isr m=1 co-located +5 +SATURATED .* leader +4 +1 +0 .*");
     assertThat(lines.get(4)).startsWith("Model only");
@@ -228,6 +239,96 @@ final class PredictCommandTest {
     assertThat(typed)
         .isEqualTo(predict(common + "diskMttf: 17532h, fsync: {p100: 20ms, p50: 1ms}", "--json"));
     assertThat(List.copyOf(Json.parse(typed).path("conditions").propertyNames())).isSorted();
+  }
+
+  @Test
+  void shouldSayThatTheoryAloneNamesNoWinner() throws Exception {
+    assertThat(predict("replicas: 3"))
+        .startsWith("The waits")
+        .contains("omit each implementation's own cost", "--from standard")
+        .contains("one can lose records under Raft")
+        .doesNotContain("p50 ms");
+  }
+
+  @Test
+  void shouldRankTheBackendsByTheirMeasuredOverheadWithinADataCentre() throws Exception {
+    String text =
+        predict(
+            "replicas: [3, 7], ratePerSecond: 100, linkRtt: {median: 500us, sigma: 0.21}",
+            "--from",
+            STANDARD);
+
+    assertThat(text.lines().limit(3).map(line -> line.split(" +", -1)[1]))
+        .containsExactly("backend", "isr", "raft");
+    assertThat(text).contains("rvi:25d3670868ee (VALID", "for n = 7.").doesNotContain("p50 wait");
+    assertThat(text.lines()).allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(120));
+  }
+
+  @Test
+  void shouldAgreeWithTheModelOfAReviewAndLeaveTheoryAsItIs() throws Exception {
+    String keys =
+        "replicas: 3, ratePerSecond: 100, clientRtt: 29us, linkRtt: {median: 20ms, sigma: 0.21}";
+    JsonNode theory = Json.parse(predict(keys, "--json"));
+    JsonNode answer = Json.parse(predict(keys, "--json", "--from", STANDARD));
+    LatencyModel model = LatencyModel.fit(Bundle.open(Path.of(STANDARD))).orElseThrow();
+
+    assertThat(answer.path("designs")).isEqualTo(theory.path("designs"));
+    assertThat(answer.at("/fitted/latencies").findValuesAsString("backend"))
+        .containsExactly("raft", "isr");
+    for (JsonNode row : answer.at("/fitted/latencies")) {
+      Design design = new Design(row.path("backend").asString(), 3, 1, Flush.NONE, 0);
+      Estimate estimate = model.latency(design, 20, 0).orElseThrow();
+      assertThat(row.path("p50Ms").asDouble()).isCloseTo(estimate.p50Ms(), within(0.001));
+      assertThat(row.path("p99Ms").asDouble()).isCloseTo(estimate.p99Ms(), within(0.001));
+    }
+  }
+
+  @Test
+  void shouldMarkALowerBoundAndRefuseABundleWithoutTheOverhead() throws Exception {
+    assertThat(predict("replicas: 3, linkRtt: 20ms", "--from", STANDARD))
+        .containsPattern("3  raft +>[\\d.]+ +>[\\d.]+ ")
+        .contains("> marks a lower bound");
+
+    String file = Files.writeString(temp.resolve("b.yaml"), "{replicas: 7}").toString();
+    assertThat(rvi("predict", file, "--from", STANDARD)).isEqualTo(ExitCode.USAGE);
+    assertThat(rvi("predict", file, "--from", "../results/20261228T180013Z-21d4c0a3"))
+        .isEqualTo(ExitCode.USAGE);
+    assertThat(err.toString(UTF_8)).contains("-P replicas=7 -P flush=none", "use --from standard");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'replicas: 3, minInSync: 2', 1, 0",
+    "'replicas: 3, minInSync: 1', 0, 0",
+    "'replicas: 4, minInSync: 3', 2, 1",
+    "'replicas: 5, minInSync: 3', 2, 0",
+    "'replicas: 3, minInSync: 1, flush: group', 3, 3"
+  })
+  void shouldCountThePowerLossesThatLoseNoRecord(String keys, int isr, int raft) throws Exception {
+    assertThat(Json.parse(predict(keys, "--json")).path("designs").values())
+        .extracting(design -> design.required("powerLossesTolerated").asInt())
+        .containsExactly(isr, isr, raft);
+  }
+
+  @Test
+  void shouldGiveAReviewItsDefaultDowntimeWithoutTheSharedPart() throws Exception {
+    JsonNode designs = Json.parse(predict("replicas: 3, minInSync: 2", "--json")).path("designs");
+    Downtime.Assumptions assumed = Downtime.Assumptions.DEFAULTS;
+    List<Downtime> downtimes =
+        List.of(
+            Downtime.of(Protocol.IN_SYNC_SET, 3, 2, false, assumed),
+            Downtime.of(Protocol.IN_SYNC_SET, 3, 2, true, assumed),
+            Downtime.of(Protocol.MAJORITY, 3, 1, false, assumed));
+
+    // One failure in a hundred hits all machines, for an hour in every 1,000.
+    double shared = 0.01 / 1_000 * 525_960;
+    for (int i = 0; i < downtimes.size(); i++) {
+      assertThat(downtimes.get(i).minutesPerYear() + shared)
+          .isCloseTo(designs.get(i).at("/availability/minutesPerYear").asDouble(), within(0.001));
+    }
+    assertThat(Downtime.of(Protocol.MAJORITY, 3, 1, false, assumed.withDetectionMs(9_000)))
+        .extracting(Downtime::failoverMinutes, DOUBLE)
+        .isCloseTo(365.25 * 24 / 720 * 9.1 / 60, within(0.001));
   }
 
   private String predict(String keys, String... options) throws Exception {

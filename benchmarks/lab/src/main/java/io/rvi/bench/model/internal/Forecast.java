@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param machines ZooKeeper's included
  * @param machineFailuresTolerated how many machines, whichever they are, may fail before writes
  *     stop
+ * @param powerLossesTolerated how many replicas may lose power, at the worst moment, without the
+ *     loss of an acknowledged record
  * @param bounds null for a model-only design
  */
 public record Forecast(
@@ -30,6 +32,7 @@ public record Forecast(
     @Nullable Quorums quorums,
     int machines,
     int machineFailuresTolerated,
+    int powerLossesTolerated,
     Tolerance tolerance,
     Outlook.Latency latency,
     Outlook.Writes availability,
@@ -66,16 +69,15 @@ public record Forecast(
 
   /** The deployments of an outlook's protocol: one for Raft and two for ISR. */
   public static List<Forecast> of(Scenario scenario, Outlook outlook) {
-    Failures failures = scenario.failures();
     if (outlook.protocol() == Protocol.IN_SYNC_SET) {
       return List.of(
-          isr(Design.ISR_DEDICATED, failures, outlook),
-          isr(Design.ISR_COLOCATED, failures, outlook));
+          isr(Design.ISR_DEDICATED, scenario, outlook),
+          isr(Design.ISR_COLOCATED, scenario, outlook));
     }
     return List.of(
         quorums(
             Design.RAFT,
-            failures,
+            scenario,
             Quorums.majority(outlook.replicas()),
             outlook.latency(),
             new Bounds(null, outlook.durability().yearlyLossAtAck())));
@@ -84,7 +86,7 @@ public record Forecast(
   /** A model-only design. Its leader pushes records, like Raft's, and to witnesses too. */
   public static Forecast of(Scenario scenario, Quorums quorums) {
     Outlook.Latency latency = pushed(scenario.load(), scenario.delays(), quorums);
-    return quorums(Design.CUSTOM_QUORUMS, scenario.failures(), quorums, latency, null);
+    return quorums(Design.CUSTOM_QUORUMS, scenario, quorums, latency, null);
   }
 
   /** The latency of this design under other conditions. */
@@ -102,10 +104,11 @@ public record Forecast(
 
   private static Forecast quorums(
       Design design,
-      Failures failures,
+      Scenario scenario,
       Quorums quorums,
       Outlook.Latency latency,
       @Nullable Bounds bounds) {
+    Failures failures = scenario.failures();
     FailureChain chain = FailureChain.of(quorums);
     Tolerance tolerance = quorums.tolerance();
     double failovers =
@@ -121,6 +124,7 @@ public record Forecast(
         quorums,
         quorums.replicas(),
         tolerance.writesResume(),
+        syncs(scenario) ? quorums.replicas() : quorums.unsyncedPowerLosses(),
         tolerance,
         latency,
         writes(failures, chain.unavailability(failures), failovers),
@@ -129,7 +133,8 @@ public record Forecast(
         bounds);
   }
 
-  private static Forecast isr(Design design, Failures failures, Outlook outlook) {
+  private static Forecast isr(Design design, Scenario scenario, Outlook outlook) {
+    Failures failures = scenario.failures();
     int replicas = outlook.replicas();
     int minInSync = outlook.durability().copiesAtAck();
     int servers = failures.zooKeeperServers();
@@ -156,6 +161,8 @@ public record Forecast(
         null,
         machines,
         tolerated,
+        // A replica that may have lost data is not elected, so one intact copy is enough.
+        syncs(scenario) ? replicas : minInSync - 1,
         outlook.tolerance(),
         outlook.latency(),
         writes(failures, exact.unavailability(failures), outlook.availability().failovers()),
@@ -163,6 +170,10 @@ public record Forecast(
         new Outlook.Bill(replicas, replicas - 1, machines - replicas),
         new Bounds(
             outlook.availability().minutesPerYear(), outlook.durability().yearlyLossAtAck()));
+  }
+
+  private static boolean syncs(Scenario scenario) {
+    return scenario.load().persistence() != Scenario.Persistence.NONE;
   }
 
   private static Outlook.Writes writes(Failures failures, double independent, double failovers) {

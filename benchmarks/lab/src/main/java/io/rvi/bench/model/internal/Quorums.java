@@ -20,6 +20,15 @@ public record Quorums(int replicas, int witnesses, int write, int election) {
     return replicas - witnesses;
   }
 
+  /**
+   * The power losses that cannot destroy an acknowledged record if replicas do not fsync. Unlike a
+   * replica that lost its disk, such a replica still votes, so every election must include a holder
+   * of the record that kept its power.
+   */
+  int unsyncedPowerLosses() {
+    return Math.min(write + election - replicas, fullReplicas()) - 1;
+  }
+
   /** The crashes may include the leader, and only full replicas hold old records. */
   Tolerance tolerance() {
     int spareCopies = fullReplicas() - 1;

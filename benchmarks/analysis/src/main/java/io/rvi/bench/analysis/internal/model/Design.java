@@ -1,8 +1,8 @@
 package io.rvi.bench.analysis.internal.model;
 
+import io.rvi.api.Flush;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.spi.CommonSettings;
-import io.rvi.api.Flush;
 
 /**
  * A backend with the settings that the latency model asks about.

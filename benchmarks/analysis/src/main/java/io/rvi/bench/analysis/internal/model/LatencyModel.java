@@ -11,7 +11,6 @@ import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.Json;
 import io.rvi.bench.result.internal.stored.RunFiles;
-import io.rvi.api.Flush;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -33,7 +32,8 @@ import java.util.Optional;
  *   <li>replica counts and flush classes that the bundle did not measure, which get no estimate.
  * </ul>
  *
- * <p>No published run varies the disk, so the dependence on the fsync time is unchecked theory.
+ * <p>On short links, the p99 can be far too low; {@code docs/predict.md} gives the errors. No
+ * published run varies the disk, so the dependence on the fsync time is unchecked theory.
  */
 public final class LatencyModel {
   /**
@@ -41,12 +41,6 @@ public final class LatencyModel {
    * with a sigma of 0.3 each, which is how the harness delays links.
    */
   public static final double ROUND_TRIP_SIGMA = 0.21;
-
-  /** Closer together where a follower's fetch begins to be busy when an append arrives. */
-  private static final List<Double> ROUND_TRIPS_MS =
-      List.of(0.0, 0.5, 1.0, 2.0, 4.0, 7.0, 12.0, 20.0, 200.0);
-
-  private static final List<Double> FSYNCS_MS = List.of(0.0, 1.0, 3.0, 6.0, 10.0, 20.0);
 
   /** Theory needs a service time above 0, and the overhead stands for the real one. */
   private static final double NO_TIME_S = 1e-9;
@@ -82,7 +76,8 @@ public final class LatencyModel {
       if (overheads.isEmpty()) {
         return Optional.empty();
       }
-      String stored = Json.text(Json.parse(bundle.read("env/environment.json")).path("calibration"));
+      String stored =
+          Json.text(Json.parse(bundle.read("env/environment.json")).path("calibration"));
       Calibration calibration = RunFiles.read(stored, Calibration.class);
       return Optional.of(
           new LatencyModel(bundle, plan.shape().ratePerSecond(), calibration, overheads));
@@ -138,40 +133,6 @@ public final class LatencyModel {
   public Optional<Estimate> latency(Design design, double roundTripMs, double fsyncMs) {
     return overhead(design)
         .flatMap(one -> one.addedTo(load(one, ratePerSecond), delays(one, roundTripMs, fsyncMs)));
-  }
-
-  /**
-   * {@link #latency} for round trips up to 200 ms and fsync times up to 20 ms; empty if the design
-   * has no overhead. With fsync, this takes about a second.
-   */
-  public Optional<LatencyGrid> grid(Design design) {
-    return overhead(design).flatMap(overhead -> grid(design, overhead));
-  }
-
-  private Optional<LatencyGrid> grid(Design design, Overhead overhead) {
-    boolean syncs = design.flush() != Flush.NONE;
-    List<List<Estimate>> rows = new ArrayList<>();
-    for (double fsyncMs : syncs ? FSYNCS_MS : FSYNCS_MS.subList(0, 1)) {
-      List<Estimate> row =
-          ROUND_TRIPS_MS.parallelStream()
-              .flatMap(roundTripMs -> latency(design, roundTripMs, fsyncMs).stream())
-              .toList();
-      if (row.size() < ROUND_TRIPS_MS.size()) {
-        break;
-      }
-      rows.add(row);
-    }
-    // A single row would claim that the fsync time has no effect.
-    if (rows.size() < (syncs ? 2 : 1)) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        new LatencyGrid(
-            ROUND_TRIPS_MS,
-            FSYNCS_MS.subList(0, rows.size()),
-            rows.stream().map(row -> row.stream().map(Estimate::p50Ms).toList()).toList(),
-            rows.stream().map(row -> row.stream().map(Estimate::p99Ms).toList()).toList(),
-            overhead.p50LimitMs(load(overhead, ratePerSecond), delays(overhead, 0, 0))));
   }
 
   /**

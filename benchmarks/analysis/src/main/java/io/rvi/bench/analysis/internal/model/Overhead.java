@@ -58,7 +58,7 @@ public record Overhead(
   }
 
   /** The median above which more appends are under way than the windows hold (Little's law). */
-  double p50LimitMs(Load load, Delays delays) {
+  private double p50LimitMs(Load load, Delays delays) {
     // Theory covers the wait for a single fetch, and for no other full window.
     boolean isWindowModelled =
         cell.replicas() == 1 || (protocol() == Protocol.IN_SYNC_SET && !delays.isFetchPipelined());

@@ -1,0 +1,106 @@
+package io.rvi.bench.cli;
+
+import io.rvi.api.Flush;
+import io.rvi.bench.analysis.internal.model.Design;
+import io.rvi.bench.analysis.internal.model.Estimate;
+import io.rvi.bench.analysis.internal.model.LatencyModel;
+import io.rvi.bench.analysis.internal.model.Overhead;
+import io.rvi.bench.config.ScenarioFile;
+import io.rvi.bench.model.Protocol;
+import io.rvi.bench.model.Scenario;
+import io.rvi.bench.result.BundleException;
+import io.rvi.bench.stats.Mark;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A scenario's latencies with the overheads that a bundle measured. {@code predict --json} prints
+ * it as it stands, so the names of its components are API.
+ *
+ * @param bundle {@code rvi:<hex>}
+ * @param standing the bundle's validity, with what limits all its latencies
+ * @param ratePerSecond at which the overheads were measured
+ * @param latencies by replica count, and then from the lowest median
+ * @param unmeasuredReplicas the scenario's replica counts that have no overhead in its flush class
+ */
+record FittedLatency(
+    String bundle,
+    String standing,
+    double ratePerSecond,
+    List<Row> latencies,
+    List<Integer> unmeasuredReplicas) {
+
+  /**
+   * One backend at one replica count.
+   *
+   * @param p50Ms null, like {@code p99Ms}, if the rate cannot be sustained
+   * @param atLeast see {@link Estimate#atLeast}
+   * @param cell where the overhead was measured
+   * @param marks those of the measured percentiles
+   */
+  record Row(
+      String backend,
+      Protocol protocol,
+      int replicas,
+      @Nullable Double p50Ms,
+      @Nullable Double p99Ms,
+      boolean atLeast,
+      double overheadP50Ms,
+      double overheadP99Ms,
+      String cell,
+      List<Mark> marks) {}
+
+  static FittedLatency of(LatencyModel model, ScenarioFile given) throws BundleException {
+    Scenario scenario = given.scenario();
+    Flush flush = Flush.valueOf(scenario.load().persistence().name());
+    List<String> backends =
+        model.overheads().stream().map(one -> one.cell().backend()).distinct().toList();
+    List<Row> rows = new ArrayList<>();
+    List<Integer> unmeasured = new ArrayList<>();
+    for (int replicas : given.replicas()) {
+      int minInSync = scenario.minInSync().orElse(replicas / 2 + 1);
+      List<Row> found =
+          backends.stream()
+              .map(backend -> new Design(backend, replicas, minInSync, flush, 0))
+              .flatMap(design -> model.overhead(design).stream())
+              .map(overhead -> row(overhead, scenario))
+              .sorted(
+                  Comparator.comparingDouble(
+                      row -> row.p50Ms() == null ? Double.POSITIVE_INFINITY : row.p50Ms()))
+              .toList();
+      rows.addAll(found);
+      if (found.isEmpty()) {
+        unmeasured.add(replicas);
+      }
+    }
+    return new FittedLatency(
+        BundleText.key(model.bundle()),
+        BundleText.standing(model.bundle()),
+        model.ratePerSecond(),
+        rows,
+        unmeasured);
+  }
+
+  private static Row row(Overhead overhead, Scenario scenario) {
+    // The scenario says whether fetches are pipelined, and knows no limit to their number.
+    boolean isPipelined =
+        overhead.protocol() == Protocol.IN_SYNC_SET && scenario.delays().isFetchPipelined();
+    Optional<Estimate> estimate =
+        (isPipelined ? overhead.withWindow(Integer.MAX_VALUE) : overhead)
+            .addedTo(scenario.load(), scenario.delays());
+    return new Row(
+        overhead.cell().backend(),
+        overhead.protocol(),
+        overhead.cell().replicas(),
+        estimate.map(Estimate::p50Ms).orElse(null),
+        estimate.map(Estimate::p99Ms).orElse(null),
+        estimate.filter(Estimate::atLeast).isPresent(),
+        overhead.p50Ms(),
+        overhead.p99Ms(),
+        overhead.cell().name(),
+        Mark.union(overhead.measuredP50().marks(), overhead.measuredP99().marks()));
+  }
+}
