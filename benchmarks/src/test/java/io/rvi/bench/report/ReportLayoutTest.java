@@ -230,7 +230,7 @@ final class ReportLayoutTest {
         .isEqualTo(SharedRuns.rendered(SharedRuns.DEFAULT, "figures/tolerance.svg"));
     BufferedImage image = ImageIO.read(png.toFile());
     assertThat(image.getWidth()).isEqualTo(2400);
-    int[] column = image.getRGB(600, 0, 1, image.getHeight(), null, 0, 1);
+    int[] column = image.getRGB(750, 0, 1, image.getHeight(), null, 0, 1);
     assertThat(column).as("paper and both backends").contains(0xffffffff, 0xff0b5cad, 0xffb34700);
   }
 
