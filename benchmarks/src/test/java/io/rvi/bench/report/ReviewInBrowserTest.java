@@ -2,9 +2,7 @@ package io.rvi.bench.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.api.Flush;
 import io.rvi.bench.analysis.internal.engine.StoredReport;
-import io.rvi.bench.lab.Topology;
 import io.rvi.bench.report.internal.document.TextRenderer;
 import io.rvi.bench.report.internal.review.Need;
 import io.rvi.bench.report.internal.review.Requirements;
@@ -205,8 +203,9 @@ final class ReviewInBrowserTest {
         new MadeUpRun('a')
             .setting("preset", text)
             .setting("placement", text)
+            .setting("failureDetection", text)
             .latency(MadeUpRun.RAFT, 4)
-            .planning(MadeUpRun.cell(text, 0, Flush.NONE, Topology.PROCESSES));
+            .stalls(MadeUpRun.RAFT, 20, 600);
     Map<String, String> files =
         new Review(List.of(run.own())).files(Requirements.usual(Scenario.ONE_SITE, 0));
     browser.open(
@@ -215,13 +214,12 @@ final class ReviewInBrowserTest {
         "screen",
         "light");
 
-    find("[name=p99]").sendKeys("5");
+    find("[name=stall]").sendKeys("5");
 
     assertThat(browser.driver().findElements(By.cssSelector("img, b"))).isEmpty();
-    for (String part : List.of(".summary", ".designs", ".gaps", ".table", ".runs")) {
+    for (String part : List.of(".summary", ".designs", ".table", ".runs")) {
       assertThat(find(part).getText()).as(part).contains(text);
     }
-    assertThat(find(".gaps").getText()).contains("-P 'backend=" + text + "'");
     assertThat(files.get(Review.MARKDOWN)).doesNotContain("<img", "<b>");
   }
 

@@ -1,6 +1,5 @@
 package io.rvi.bench.analysis.internal.model;
 
-import io.rvi.api.Flush;
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.load.Calibration;
