@@ -2,6 +2,8 @@ package io.rvi.bench.report;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.rvi.bench.analysis.internal.RunData;
+import io.rvi.bench.analysis.internal.engine.RunReport;
 import io.rvi.bench.analysis.internal.raw.OperationTimes;
 import io.rvi.bench.check.AppendOutcome;
 import io.rvi.bench.check.HistoryEvent;
@@ -146,7 +148,7 @@ public final class SampleRun {
             read(writer, Conditions.ENV_PATH));
     Map<String, String> report =
         ReportFiles.of(
-            derived,
+            new RunReport(new RunData(plan, findings, writer.directory())).shown(derived),
             conditions,
             read(writer, RunJson.PLAN_PATH),
             read(writer, Conditions.PARITY_PATH),

@@ -1,9 +1,12 @@
 package io.rvi.bench.experiment;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import io.rvi.bench.stats.IntervalKind;
 import io.rvi.bench.stats.Mark;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,14 +15,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param value the value, or null when there is none
  * @param unit such as {@code ms}, {@code records/s} or {@code x} for a ratio
- * @param low the lower end of its 95 % interval, or null when the run does not carry one
- * @param high the upper end of its 95 % interval, or null
+ * @param low the lower end of its interval, or null when the run does not carry one
+ * @param high the upper end of its interval, or null
  * @param atLeast the true value is this or more: a percentile among failed operations, an outage
  *     that outlasted its observation
  * @param forks the sample size, 0 or more: the fresh clusters that it was measured on, or, where
  *     several trials share one, the trials
  * @param remark why there is no value, or how to read it; may be empty
  * @param marks warnings that are printed with the value
+ * @param intervalKind what the interval's ends mean; bundles store it only with the cited figure
  */
 public record Figure(
     @Nullable Double value,
@@ -29,7 +33,8 @@ public record Figure(
     boolean atLeast,
     int forks,
     String remark,
-    List<Mark> marks) {
+    List<Mark> marks,
+    @JsonIgnore IntervalKind intervalKind) {
 
   /** Checks that every number is finite. */
   public Figure {
@@ -37,6 +42,20 @@ public record Figure(
     requireFinite(low);
     requireFinite(high);
     marks = marks == null ? List.of() : List.copyOf(marks); // Absent in bundle format 1.
+    intervalKind = Objects.requireNonNullElse(intervalKind, IntervalKind.CONFIDENCE);
+  }
+
+  /** A figure whose interval, if it has one, is a 95% confidence interval. */
+  public Figure(
+      @Nullable Double value,
+      String unit,
+      @Nullable Double low,
+      @Nullable Double high,
+      boolean atLeast,
+      int forks,
+      String remark,
+      List<Mark> marks) {
+    this(value, unit, low, high, atLeast, forks, remark, marks, IntervalKind.CONFIDENCE);
   }
 
   /** An unmarked figure. */
@@ -68,12 +87,18 @@ public record Figure(
 
   /** This figure with another remark. */
   public Figure withRemark(String words) {
-    return new Figure(value, unit, low, high, atLeast, forks, words, marks);
+    return new Figure(value, unit, low, high, atLeast, forks, words, marks, intervalKind);
+  }
+
+  /** This figure with another kind of interval. */
+  public Figure withIntervalKind(IntervalKind kind) {
+    return new Figure(value, unit, low, high, atLeast, forks, remark, marks, kind);
   }
 
   /** This figure with additional marks. */
   public Figure withMarks(Collection<Mark> more) {
-    return new Figure(value, unit, low, high, atLeast, forks, remark, Mark.union(marks, more));
+    return new Figure(
+        value, unit, low, high, atLeast, forks, remark, Mark.union(marks, more), intervalKind);
   }
 
   /** Such as {@code 1.23 ms}, {@code >= 10000 ms} or {@code n/a}; three significant digits. */

@@ -47,10 +47,16 @@ final class CitationText {
                 : oneLine(meaning).replaceFirst("\\.?$", ": "))
             + basis.text(shown);
     String sample = basis.sample(figure);
-    String interval = figure.low() == null ? "no interval" : "95% CI " + shown.shortInterval();
+
     boolean hasSample = figure.value() != null && !figure.note().contains(sample);
     List<String> details =
-        phrases(List.of(hasSample ? interval + ", " + sample : "", figure.note()));
+        phrases(
+            List.of(
+                figure.likeControl() ? "the same gap occurs without a fault" : "", figure.note()));
+    // The sample is never shortened, unlike a phrase.
+    if (hasSample) {
+      details.add(0, shown.labelledInterval() + ", " + sample);
+    }
     List<String> cell =
         Stream.of(oneLine(basis.cell(figure))).filter(text -> !text.isEmpty()).toList();
     List<String> conditions = phrases(basis.conditions(figure));

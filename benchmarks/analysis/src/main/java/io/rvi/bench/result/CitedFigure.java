@@ -1,11 +1,13 @@
 package io.rvi.bench.result;
 
+import io.rvi.bench.stats.IntervalKind;
 import io.rvi.bench.stats.Mark;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.DoubleFunction;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;
@@ -17,13 +19,15 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param id which figure
  * @param value the value, or null when there is none
- * @param low the lower end of its 95 % interval, or null when the run does not carry one
- * @param high the upper end of its 95 % interval, or null
+ * @param low the lower end of its interval, or null when the run does not carry one
+ * @param high the upper end of its interval, or null
  * @param atLeast the true value is this or more, as operations did not end before their deadline
  * @param forks the observations behind a median or extreme, 1 for a total; see {@link FigureBasis}
  * @param unit such as {@code ms}, {@code records/s}, {@code crashes}; empty for a bare number
  * @param note the reason where there is no value, else what a reader has to know; may be empty
  * @param marks warnings that are printed with the value
+ * @param intervalKind what the interval's ends mean
+ * @param likeControl whether it is a stall that equals the gap in writes without a fault
  */
 public record CitedFigure(
     FigureId id,
@@ -34,7 +38,10 @@ public record CitedFigure(
     int forks,
     String unit,
     String note,
-    List<Mark> marks) {
+    List<Mark> marks,
+    IntervalKind intervalKind,
+    boolean likeControl) {
+
   /** Whole numbers up to here are exact in a double and are written without a point. */
   private static final double EXACT_MAX = 1L << 53;
 
@@ -47,6 +54,20 @@ public record CitedFigure(
       throw new IllegalArgumentException(id + " is missing without a reason");
     }
     marks = List.copyOf(marks);
+  }
+
+  /** A figure whose interval, if it has one, is a 95% confidence interval. */
+  public CitedFigure(
+      FigureId id,
+      @Nullable Double value,
+      @Nullable Double low,
+      @Nullable Double high,
+      boolean atLeast,
+      int forks,
+      String unit,
+      String note,
+      List<Mark> marks) {
+    this(id, value, low, high, atLeast, forks, unit, note, marks, IntervalKind.CONFIDENCE, false);
   }
 
   /** An unmarked figure. */
@@ -91,13 +112,17 @@ public record CitedFigure(
     return format(CitedFigure::plain, unit);
   }
 
-  /** The value with three significant digits, such as {@code >= 10000 ms} or {@code 1.23 ms}. */
+  /**
+   * The value with three significant digits, such as {@code >= 10000 ms} or {@code 1.23 ms}. A
+   * stall that equals its control reads {@code none (16.9 ms)}.
+   */
   public String shortText() {
     return shortText(unit);
   }
 
   String shortText(String shownUnit) {
-    return format(CitedFigure::threeDigits, shownUnit);
+    String text = format(CitedFigure::threeDigits, shownUnit);
+    return likeControl ? "none (" + text + ")" : text;
   }
 
   /** The value with three significant digits and no unit. */
@@ -114,12 +139,39 @@ public record CitedFigure(
   /** This figure with additional marks. */
   public CitedFigure withMarks(Collection<Mark> more) {
     return new CitedFigure(
-        id, value, low, high, atLeast, forks, unit, note, Mark.union(marks, more));
+        id,
+        value,
+        low,
+        high,
+        atLeast,
+        forks,
+        unit,
+        note,
+        Mark.union(marks, more),
+        intervalKind,
+        likeControl);
   }
 
-  /** Its interval with three significant digits, or {@code none}. */
+  /** This figure with another answer to whether it is a stall that equals its control. */
+  public CitedFigure withLikeControl(boolean isLike) {
+    return new CitedFigure(
+        id, value, low, high, atLeast, forks, unit, note, marks, intervalKind, isLike);
+  }
+
+  /** Its interval with three significant digits, such as {@code range 1 to 2}, or {@code none}. */
   public String shortInterval() {
-    return low == null || high == null ? "none" : threeDigits(low) + " to " + threeDigits(high);
+    return ends(CitedFigure::threeDigits).map(intervalKind::brief).orElse("none");
+  }
+
+  /** Its interval for quoting, such as {@code 95% CI 1.2 to 1.4}, or {@code no interval}. */
+  public String labelledInterval() {
+    return ends(CitedFigure::threeDigits).map(intervalKind::full).orElse("no interval");
+  }
+
+  private Optional<String> ends(DoubleFunction<String> digits) {
+    return low == null || high == null
+        ? Optional.empty()
+        : Optional.of(digits.apply(low) + " to " + digits.apply(high));
   }
 
   /** For quoting: large times and rates keep three digits too. Counts stay exact. */
@@ -134,7 +186,9 @@ public record CitedFigure(
         forks,
         unit,
         note,
-        marks);
+        marks,
+        intervalKind,
+        likeControl);
   }
 
   private @Nullable Double round(@Nullable Double number, RoundingMode mode) {
@@ -161,7 +215,7 @@ public record CitedFigure(
 
   /** Its interval such as {@code 1.2 to 1.4}, or {@code none}. */
   public String intervalText() {
-    return low == null || high == null ? "none" : plain(low) + " to " + plain(high);
+    return ends(CitedFigure::plain).map(intervalKind::brief).orElse("none");
   }
 
   /** A number with a decimal point, never an exponent, in every locale. */
@@ -183,6 +237,12 @@ public record CitedFigure(
     if (!marks.isEmpty()) {
       ArrayNode names = node.putArray("marks");
       marks.forEach(mark -> names.add(mark.name()));
+    }
+    if (intervalKind != IntervalKind.CONFIDENCE) {
+      node.put("intervalKind", intervalKind.name());
+    }
+    if (likeControl) {
+      node.put("likeControl", true);
     }
     return node;
   }

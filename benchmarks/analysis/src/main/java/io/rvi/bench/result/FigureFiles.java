@@ -1,6 +1,7 @@
 package io.rvi.bench.result;
 
 import io.rvi.bench.result.internal.csv.Csv;
+import io.rvi.bench.stats.IntervalKind;
 import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -83,13 +84,21 @@ public final class FigureFiles {
    */
   public static String csv(List<CitedFigure> figures) {
     refuseTwins(figures);
-    return columns().text(figures);
+    return withKinds(columns()).text(figures);
   }
 
-  /** The same with a last column that names the bundle, for a file that leaves it. */
+  /** The same with a column that names the bundle, for a file that leaves it. */
   public static String csv(List<CitedFigure> figures, String bundle) {
     refuseTwins(figures);
-    return columns().column("bundle", one -> bundle).text(figures);
+    return withKinds(columns().column("bundle", one -> bundle)).text(figures);
+  }
+
+  /** These columns come last, so that the released ones keep their positions. */
+  private static Csv<CitedFigure> withKinds(Csv<CitedFigure> csv) {
+    return csv.column(
+            "intervalKind",
+            one -> one.intervalKind() == IntervalKind.CONFIDENCE ? "" : one.intervalKind().name())
+        .column("likeControl", one -> one.likeControl() ? "true" : "");
   }
 
   private static Csv<CitedFigure> columns() {
@@ -130,10 +139,10 @@ public final class FigureFiles {
               node.path("forks").asInt(0),
               node.path("unit").asString(""),
               node.path("note").asString(""),
-              node.path("marks")
-                  .valueStream()
-                  .map(mark -> Mark.valueOf(mark.asString()))
-                  .toList()));
+              node.path("marks").valueStream().map(mark -> Mark.valueOf(mark.asString())).toList(),
+              IntervalKind.valueOf(
+                  node.path("intervalKind").asString(IntervalKind.CONFIDENCE.name())),
+              node.path("likeControl").asBoolean(false)));
     }
     return List.copyOf(figures);
   }

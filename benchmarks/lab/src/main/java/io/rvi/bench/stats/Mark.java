@@ -46,7 +46,9 @@ public enum Mark {
   /** Acknowledged records could not be read back in time, so a loss cannot be ruled out. */
   NOT_READ_BACK('v'),
   /** A tail percentile comes from one or two slices, so it describes an incident. */
-  FEW_SLICES('w');
+  FEW_SLICES('w'),
+  /** Each rate of a sweep was offered so briefly that a single pause can decide whether it held. */
+  SHORT_STEPS('t');
 
   private final char letter;
 

@@ -8,6 +8,7 @@ import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.result.internal.stored.RunFiles;
 import io.rvi.bench.stats.Interval;
+import io.rvi.bench.stats.IntervalKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,8 +16,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.apache.commons.math3.stat.StatUtils;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Intervals of medians over few repetitions. */
 final class LoadFiguresTest {
@@ -35,10 +39,42 @@ final class LoadFiguresTest {
     assertThat(five.value()).isEqualTo(4);
     assertThat(five.low()).isCloseTo(1.026, within(0.001));
     assertThat(five.high()).isCloseTo(15.598, within(0.001));
-    assertThat(median(FROM_FIVE, values)).isEqualTo(new Figure(6.0, "ms", 1.0, 32.0, false, 6, ""));
+    assertThat(median(FROM_FIVE, values))
+        .isEqualTo(
+            new Figure(6.0, "ms", 1.0, 32.0, false, 6, "").withIntervalKind(IntervalKind.RANGE));
     assertThat(median(FROM_FIVE, values.subList(0, 4))).isEqualTo(Figure.of(3, "ms", 4));
     assertThat(median(new LoadFigures(1, true, 6), values.subList(0, 5)))
         .isEqualTo(Figure.of(4, "ms", 5));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"5, CONFIDENCE", "6, RANGE", "8, RANGE", "9, CONFIDENCE", "12, CONFIDENCE"})
+  void shouldCallTheExtremesOfRepetitionsARange(int count, IntervalKind kind) {
+    List<Double> values = IntStream.rangeClosed(1, count).asDoubleStream().boxed().toList();
+
+    assertThat(median(FROM_FIVE, values).intervalKind()).isEqualTo(kind);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "5, 2, RANGE",
+    "5, 5, RANGE",
+    "13, 2, MEASURED_CLUSTERS",
+    "20, 4, MEASURED_CLUSTERS",
+    "20, 5, CONFIDENCE"
+  })
+  void shouldSayWhatTheIntervalOfTrialsCovers(int trials, int clusters, IntervalKind kind) {
+    double[][] values =
+        IntStream.range(0, clusters)
+            .mapToObj(
+                cluster ->
+                    IntStream.range(0, trials)
+                        .filter(i -> i % clusters == cluster)
+                        .asDoubleStream()
+                        .toArray())
+            .toArray(double[][]::new);
+
+    assertThat(LoadFigures.medianOfTrials(values, 1, "ms").intervalKind()).isEqualTo(kind);
   }
 
   @Test

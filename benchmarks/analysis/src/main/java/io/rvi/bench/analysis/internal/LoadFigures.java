@@ -8,12 +8,14 @@ import io.rvi.bench.experiment.internal.marks.SliceMarks;
 import io.rvi.bench.load.Percentile;
 import io.rvi.bench.stats.Bootstrap;
 import io.rvi.bench.stats.Interval;
+import io.rvi.bench.stats.IntervalKind;
 import io.rvi.bench.stats.Mark;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
+import org.apache.commons.math3.stat.StatUtils;
 
 /**
  * Figures of one load over its repetitions: medians, with an interval where there are enough of
@@ -32,6 +34,9 @@ public record LoadFigures(long seed, boolean marksFigures, int forksNeeded) {
 
   /** Nor do trials on fewer clusters: what these differ by would not be in it. */
   private static final int CLUSTERS_FOR_INTERVAL = 2;
+
+  /** Fewer clusters than this do not show how much clusters differ. */
+  static final int CLUSTERS_TO_GENERALIZE = 5;
 
   /** Records in flight at full speed: several full requests, far below the client's bound. */
   public static final int PIPELINE_DEPTH = 256;
@@ -109,15 +114,14 @@ public record LoadFigures(long seed, boolean marksFigures, int forksNeeded) {
       return Figure.missing(unit, "no repetition succeeded");
     }
     double[] values = forks.stream().mapToDouble(value).toArray();
-    Interval interval = new Bootstrap(seed).median(values);
     if (values.length < forksNeeded) {
-      return Figure.of(interval.estimate(), unit, values.length);
+      return Figure.of(middle(values), unit, values.length);
     }
-    if (values.length < Tables.FORKS_FOR_INTERVAL) {
-      interval = FewRepetitions.median(values, interval.estimate());
-    }
-    return new Figure(
-        interval.estimate(), unit, interval.low(), interval.high(), false, values.length, "");
+    Interval interval =
+        values.length < Tables.FORKS_FOR_INTERVAL
+            ? FewRepetitions.median(values, middle(values))
+            : new Bootstrap(seed).median(values);
+    return withInterval(interval, unit, values, IntervalKind.CONFIDENCE);
   }
 
   /** The median of trials, with an interval where there are enough of them. */
@@ -127,11 +131,34 @@ public record LoadFigures(long seed, boolean marksFigures, int forksNeeded) {
     }
     double[] sorted = values.clone();
     Arrays.sort(sorted);
-    Interval interval = new Bootstrap(seed).median(sorted);
     return values.length < TRIALS_FOR_INTERVAL
-        ? Figure.of(interval.estimate(), unit, values.length)
-        : new Figure(
-            interval.estimate(), unit, interval.low(), interval.high(), false, values.length, "");
+        ? Figure.of(middle(values), unit, values.length)
+        : withInterval(new Bootstrap(seed).median(sorted), unit, values, IntervalKind.CONFIDENCE);
+  }
+
+  /**
+   * The median, to the last bit as a bootstrap estimates it, but without the cost of resampling.
+   */
+  private static double middle(double[] values) {
+    double[] sorted = Arrays.stream(values).sorted().toArray();
+    return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
+  }
+
+  /** Calls the interval a range if its ends are the extremes of the values. */
+  private static Figure withInterval(
+      Interval interval, String unit, double[] values, IntervalKind otherwise) {
+    boolean isRange =
+        interval.low() == StatUtils.min(values) && interval.high() == StatUtils.max(values);
+    return new Figure(
+            interval.estimate(), unit, interval.low(), interval.high(), false, values.length, "")
+        .withIntervalKind(isRange ? IntervalKind.RANGE : otherwise);
+  }
+
+  /** What a confidence interval covers if its trials shared this many clusters. */
+  public static IntervalKind coverage(int clusters) {
+    return clusters < CLUSTERS_TO_GENERALIZE
+        ? IntervalKind.MEASURED_CLUSTERS
+        : IntervalKind.CONFIDENCE;
   }
 
   /** Whether trials that share clusters are enough for an interval. */
@@ -145,13 +172,13 @@ public record LoadFigures(long seed, boolean marksFigures, int forksNeeded) {
    * @param clusters the trials of each cluster, finite, in any order; none empty
    */
   public static Figure medianOfTrials(double[][] clusters, long seed, String unit) {
-    int trials = Arrays.stream(clusters).mapToInt(cluster -> cluster.length).sum();
-    if (trials == 0) {
+    double[] trials = Arrays.stream(clusters).flatMapToDouble(Arrays::stream).toArray();
+    if (trials.length == 0) {
       return Figure.missing(unit, "not seen in any trial");
     }
-    Interval interval = new Bootstrap(seed).medianOfTrials(clusters);
-    return !hasInterval(trials, clusters.length)
-        ? Figure.of(interval.estimate(), unit, trials)
-        : new Figure(interval.estimate(), unit, interval.low(), interval.high(), false, trials, "");
+    return hasInterval(trials.length, clusters.length)
+        ? withInterval(
+            new Bootstrap(seed).medianOfTrials(clusters), unit, trials, coverage(clusters.length))
+        : Figure.of(middle(trials), unit, trials.length);
   }
 }

@@ -3,6 +3,7 @@ package io.rvi.bench.internal.comparison;
 import io.rvi.bench.analysis.internal.CellFilter;
 import io.rvi.bench.analysis.internal.RunData;
 import io.rvi.bench.analysis.internal.engine.RunReport;
+import io.rvi.bench.analysis.internal.engine.StoredReport;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
@@ -32,7 +33,7 @@ final class Side {
 
   Side(Bundle bundle) throws BundleException {
     this.bundle = bundle;
-    this.figures = new FigureIndex(bundle.figures());
+    this.figures = new FigureIndex(StoredReport.figures(bundle));
     this.meanings = MeaningFiles.of(bundle);
     if (bundle.has(RunJson.FINDINGS_PATH)) {
       Plan plan = RunReport.parse(bundle, RunJson.PLAN_PATH, RunJson::plan);

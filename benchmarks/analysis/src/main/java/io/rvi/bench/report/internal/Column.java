@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +23,7 @@ public final class Column<R> {
   Function<R, String> text;
   Function<R, Optional<Figure>> figure = row -> Optional.empty();
   Function<R, List<CitedFigure>> links = row -> List.of();
+  Predicate<R> isLikeControl = row -> false;
   String csvName = "";
   @Nullable String metric;
   String legend = "";
@@ -31,6 +33,7 @@ public final class Column<R> {
   boolean isTheory;
   boolean isShown = true;
   boolean isNumber;
+  boolean showsInterval;
   int dropOrder;
 
   Column(String title, Csv.Field<R> value) {
@@ -86,6 +89,18 @@ public final class Column<R> {
   /** Its figures were measured otherwise than the rest of their row. */
   public Column<R> measured(BiFunction<R, Measurement, Measurement> change) {
     refine = change;
+    return this;
+  }
+
+  /** Its figures are stalls, which in some rows equal the gap in writes without a fault. */
+  public Column<R> likeControlIf(Predicate<R> isLike) {
+    isLikeControl = isLike;
+    return this;
+  }
+
+  /** Displays its citable figure together with the interval. */
+  public Column<R> withInterval() {
+    showsInterval = true;
     return this;
   }
 

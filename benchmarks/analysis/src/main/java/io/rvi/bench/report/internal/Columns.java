@@ -105,14 +105,24 @@ public final class Columns<R> {
     return column
         .figure
         .apply(row)
-        .map(figure -> Figures.cite(idPrefix.apply(row) + column.metric, figure));
+        .map(
+            figure ->
+                Figures.cite(idPrefix.apply(row) + column.metric, figure)
+                    .withLikeControl(column.isLikeControl.test(row)));
   }
 
   /**
-   * A section with the table under its finding, then the notes and a legend of the table's marks.
+   * A section with the table under its finding, then the notes and a legend of its intervals and
+   * marks.
    */
   public Section section(String title, String finding, List<R> rows, List<String> notes) {
     List<String> all = new ArrayList<>(notes);
+    all.addAll(
+        Figures.intervalLegend(
+            shown()
+                .filter(column -> column.showsInterval)
+                .flatMap(column -> rows.stream().flatMap(row -> figure(column, row).stream()))
+                .toList()));
     markLegend(rows).ifPresent(all::add);
     return Section.of(title, table(finding, rows), Items.of(all));
   }
@@ -137,7 +147,9 @@ public final class Columns<R> {
     List<CitedFigure> links = column.links.apply(row);
     boolean hasInterval = showsIntervals && !links.isEmpty() && Figures.hasInterval(links.get(0));
     return new Table.Cell(
-        column.text.apply(row),
+        column.showsInterval
+            ? figure(column, row).map(Figures::withInterval).orElse("-")
+            : column.text.apply(row),
         column.metric == null
             ? links.stream().map(CitedFigure::id).toList()
             : List.of(FigureId.parse(idPrefix.apply(row) + column.metric)),

@@ -3,10 +3,13 @@ package io.rvi.bench.report.internal;
 import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
+import io.rvi.bench.stats.IntervalKind;
 import io.rvi.bench.stats.Mark;
 import java.math.BigDecimal;
 import java.util.Collection;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -30,15 +33,67 @@ public final class Figures {
         figure.forks(),
         figure.unit(),
         figure.remark(),
-        figure.marks());
+        figure.marks(),
+        figure.intervalKind(),
+        false);
   }
 
   /** Such as {@code 0.412 ms (0.401 to 0.423)}; the value alone if there is no interval. */
   public static String withInterval(CitedFigure figure) {
-    return figure.shortText() + (hasInterval(figure) ? " (" + figure.shortInterval() + ")" : "");
+    if (!hasInterval(figure)) {
+      return figure.shortText();
+    }
+    return figure.likeControl()
+        ? "none (" + figure.withLikeControl(false).shortText() + "; " + figure.shortInterval() + ")"
+        : figure.shortText() + " (" + figure.shortInterval() + ")";
   }
 
-  /** Whether it has a confidence interval. */
+  /** Says what the whiskers of a chart of these figures are. Plots draw a range dashed. */
+  public static String whiskers(List<CitedFigure> figures) {
+    Set<IntervalKind> kinds = intervalKinds(figures);
+    boolean hasRanges = kinds.remove(IntervalKind.RANGE);
+    String ranges = "dashed whiskers are ranges (minimum to maximum)";
+    if (kinds.isEmpty()) {
+      return hasRanges ? ranges : "no intervals";
+    }
+    String limit = "";
+    if (kinds.contains(IntervalKind.TOO_NARROW)) {
+      limit = ", but some are too narrow";
+    } else if (kinds.contains(IntervalKind.MEASURED_CLUSTERS)) {
+      limit = ", which below five clusters cover only those measured";
+    }
+    return (hasRanges ? ranges + ", and solid ones" : "whiskers")
+        + " are 95% confidence intervals"
+        + limit;
+  }
+
+  /** Explains those intervals of a table that are not plain 95% confidence intervals. */
+  static List<String> intervalLegend(List<CitedFigure> figures) {
+    return intervalKinds(figures).stream()
+        .map(Figures::legend)
+        .filter(text -> !text.isEmpty())
+        .toList();
+  }
+
+  private static String legend(IntervalKind kind) {
+    return switch (kind) {
+      case CONFIDENCE -> "";
+      case MEASURED_CLUSTERS ->
+          "A 95% confidence interval from trials on fewer than five clusters covers only the clusters measured.";
+      case TOO_NARROW ->
+          "too narrow: the interval is narrower than Student's, so its confidence is below 95%.";
+      case RANGE -> "range: the smallest and the largest observation.";
+    };
+  }
+
+  private static Set<IntervalKind> intervalKinds(List<CitedFigure> figures) {
+    return figures.stream()
+        .filter(Figures::hasInterval)
+        .map(CitedFigure::intervalKind)
+        .collect(Collectors.toCollection(() -> EnumSet.noneOf(IntervalKind.class)));
+  }
+
+  /** Whether it has an interval of any kind. */
   public static boolean hasInterval(CitedFigure figure) {
     return figure.low() != null && figure.high() != null;
   }

@@ -4,6 +4,7 @@ import io.rvi.bench.analysis.internal.CellFilter;
 import io.rvi.bench.analysis.internal.CellWarnings;
 import io.rvi.bench.analysis.internal.DecisionTables;
 import io.rvi.bench.analysis.internal.Loads;
+import io.rvi.bench.analysis.internal.Rules;
 import io.rvi.bench.analysis.internal.RunData;
 import io.rvi.bench.analysis.internal.raw.RawCheck;
 import io.rvi.bench.experiment.Findings;
@@ -16,6 +17,7 @@ import io.rvi.bench.report.internal.BasisBuilder;
 import io.rvi.bench.report.internal.DecisionView;
 import io.rvi.bench.report.internal.DescribedFigure;
 import io.rvi.bench.report.internal.ExperimentReport;
+import io.rvi.bench.report.internal.FigureIndex;
 import io.rvi.bench.report.internal.ReportData;
 import io.rvi.bench.report.internal.ReportDocument;
 import io.rvi.bench.report.internal.document.Block;
@@ -24,6 +26,7 @@ import io.rvi.bench.report.internal.document.TextRenderer;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.BundleWriter;
+import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
 import io.rvi.bench.result.Json;
 import io.rvi.bench.result.internal.meaning.Basis;
@@ -38,6 +41,7 @@ import io.rvi.bench.stats.Mark;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -95,11 +99,57 @@ public final class RunReport {
 
   /** The figures and tables of {@code derived/}. */
   public Derived derive() throws IOException {
+    return new Derived(run.table(), stored(headline()), stored(others()), files());
+  }
+
+  private List<CitedFigure> stored(List<DescribedFigure> described) {
+    List<CitedFigure> figures = DescribedFigure.figures(described);
+    return Rules.of(run.plan()).limitsClaimsToSamples()
+        ? figures
+        : figures.stream().map(SampleLimits::remove).toList();
+  }
+
+  /** Derived data for display, with the limits of samples that earlier rules did not store. */
+  public Derived shown(Derived stored) throws IOException {
     return new Derived(
-        run.table(),
-        DescribedFigure.figures(headline()),
-        DescribedFigure.figures(others()),
-        files());
+        stored.table(), shown(stored.figures()), shown(stored.curves()), stored.tables());
+  }
+
+  /** The same for some figures; see {@link SampleLimits}. */
+  List<CitedFigure> shown(List<CitedFigure> stored) throws IOException {
+    if (stored.isEmpty() || Rules.of(run.plan()).limitsClaimsToSamples()) {
+      return stored;
+    }
+    FigureIndex derived = index(Stream.concat(headline().stream(), others().stream()).toList());
+    return stored.stream()
+        .map(one -> derived.find(one.id()).map(again -> SampleLimits.add(one, again)).orElse(one))
+        .toList();
+  }
+
+  /** The same for one figure. It derives no more experiments than it takes to find that figure. */
+  CitedFigure shown(CitedFigure stored) throws IOException {
+    if (stored.value() == null || Rules.of(run.plan()).limitsClaimsToSamples()) {
+      return stored;
+    }
+    List<ExperimentAnalysis> likeliestFirst =
+        Analyses.all().stream()
+            .sorted(Comparator.comparing(one -> !one.name().equals(stored.id().experiment())))
+            .toList();
+    for (ExperimentAnalysis analysis : likeliestFirst) {
+      ExperimentReport report = analysis.report();
+      Optional<CitedFigure> again = index(report.headlineFigures(run)).find(stored.id());
+      if (again.isEmpty()) {
+        again = index(report.figures(run)).find(stored.id());
+      }
+      if (again.isPresent()) {
+        return SampleLimits.add(stored, again.get());
+      }
+    }
+    return stored;
+  }
+
+  private static FigureIndex index(List<DescribedFigure> described) {
+    return new FigureIndex(DescribedFigure.figures(described));
   }
 
   /** The basis of every figure. */
@@ -178,7 +228,7 @@ public final class RunReport {
     }
     ReportData data =
         ReportData.of(
-            derived,
+            shown(derived),
             meanings,
             qualifiers(figure -> true),
             conditions,

@@ -11,6 +11,7 @@ import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureBasis;
+import io.rvi.bench.result.FigureId;
 import io.rvi.bench.result.internal.legacy.LegacyQualifiers;
 import io.rvi.bench.result.internal.meaning.Basis;
 import io.rvi.bench.result.internal.meaning.Qualifiers;
@@ -39,7 +40,10 @@ public final class StoredReport {
             standing(bundle),
             bundle.read(Conditions.CONFIG_PATH),
             bundle.read(Conditions.ENV_PATH));
-    List<CitedFigure> figures = bundle.figures();
+    List<CitedFigure> stored = bundle.figures();
+    // One report serves the figures and the sections, which share most of their derivation.
+    Optional<RunReport> report = report(bundle);
+    List<CitedFigure> figures = derive(bundle, report, run -> run.shown(stored), stored);
     ReportData data =
         ReportData.of(
             new Derived(table, figures, List.of(), claims),
@@ -48,13 +52,45 @@ public final class StoredReport {
             conditions,
             bundle.read(RunFiles.PLAN),
             bundle.read(Conditions.PARITY_PATH),
-            sections(bundle));
+            derive(bundle, report, RunReport::tables, List.of()));
     if (bundle.has(ReportData.BACKENDS_PATH)) {
       data = RunReport.parse(bundle, ReportData.BACKENDS_PATH, data::withBackends);
     }
     return bundle.has(Deviations.PATH)
         ? RunReport.parse(bundle, Deviations.PATH, data::withDeviations)
         : data;
+  }
+
+  /** A bundle's figures for display, with the limits that its rules may not have stored. */
+  public static List<CitedFigure> figures(Bundle bundle) throws BundleException {
+    List<CitedFigure> stored = bundle.figures();
+    return derive(bundle, report(bundle), run -> run.shown(stored), stored);
+  }
+
+  /** The same for one of its figures, which is faster. */
+  public static CitedFigure figure(Bundle bundle, CitedFigure stored) throws BundleException {
+    return derive(bundle, report(bundle), run -> run.shown(stored), stored);
+  }
+
+  /** Something that is derived from a run's files. */
+  private interface Derivation<T> {
+    T of(RunReport report) throws IOException;
+  }
+
+  private static <T> T derive(
+      Bundle bundle, Optional<RunReport> report, Derivation<T> derivation, T withoutFindings)
+      throws BundleException {
+    try {
+      return report.isEmpty() ? withoutFindings : derivation.of(report.get());
+    } catch (UncheckedIOException e) {
+      throw RunData.refusal(e);
+    } catch (IOException e) {
+      throw new BundleException("bundle " + bundle.id() + ": " + e.getMessage(), e);
+    }
+  }
+
+  private static Optional<RunReport> report(Bundle bundle) throws BundleException {
+    return bundle.has(RunFiles.FINDINGS) ? Optional.of(RunReport.of(bundle)) : Optional.empty();
   }
 
   /** For results that come without qualifiers. */
@@ -72,11 +108,7 @@ public final class StoredReport {
 
   /** The experiments' own sections. */
   public static List<Section> sections(Bundle bundle) throws BundleException {
-    try {
-      return bundle.has(RunFiles.FINDINGS) ? RunReport.of(bundle).tables() : List.of();
-    } catch (UncheckedIOException e) {
-      throw RunData.refusal(e);
-    }
+    return derive(bundle, report(bundle), RunReport::tables, List.of());
   }
 
   /**
@@ -85,17 +117,12 @@ public final class StoredReport {
    */
   public static String meaning(Bundle bundle, CitedFigure figure) throws BundleException {
     String stored = new FigureBasis(bundle).meaning(figure);
-    if (!stored.isEmpty() || !bundle.has(RunFiles.FINDINGS)) {
+    if (!stored.isEmpty()) {
       return stored;
     }
-
-    try {
-      Basis basis = RunReport.of(bundle).bases().get(figure.id());
-      return basis == null ? "" : basis.meaning();
-    } catch (UncheckedIOException e) {
-      throw RunData.refusal(e);
-    } catch (IOException e) {
-      throw new BundleException("bundle " + bundle.id() + ": " + e.getMessage(), e);
-    }
+    Basis basis =
+        derive(bundle, report(bundle), RunReport::bases, Map.<FigureId, Basis>of())
+            .get(figure.id());
+    return basis == null ? "" : basis.meaning();
   }
 }

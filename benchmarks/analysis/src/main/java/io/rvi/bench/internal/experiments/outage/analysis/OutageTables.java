@@ -111,13 +111,14 @@ public final class OutageTables {
     Double low = outage.low();
     Double high = outage.high();
     return new Figure(
-        value / detectionMs,
-        "x",
-        low == null ? null : low / detectionMs,
-        high == null ? null : high / detectionMs,
-        outage.atLeast(),
-        outage.forks(),
-        "");
+            value / detectionMs,
+            "x",
+            low == null ? null : low / detectionMs,
+            high == null ? null : high / detectionMs,
+            outage.atLeast(),
+            outage.forks(),
+            "")
+        .withIntervalKind(outage.intervalKind());
   }
 
   private static Figure split(

@@ -1,0 +1,31 @@
+package io.rvi.bench.stats;
+
+/** What the two ends of a figure's interval mean. Names are stored in bundles. */
+public enum IntervalKind {
+  /** A 95% confidence interval. Figures without an interval have this kind too. */
+  CONFIDENCE("%s", "95%% CI %s"),
+  /** A 95% confidence interval from too few clusters to show how much other clusters may differ. */
+  MEASURED_CLUSTERS("%s", "95%% CI %s for the measured clusters only"),
+  /** A mean's interval that is narrower than Student's, as rules before version 11 allowed. */
+  TOO_NARROW("%s, too narrow", "interval %s, too narrow for 95%% confidence"),
+  /** The smallest and the largest observation. */
+  RANGE("range %s", "range %s");
+
+  private final String brief;
+  private final String full;
+
+  IntervalKind(String brief, String full) {
+    this.brief = brief;
+    this.full = full;
+  }
+
+  /** Labels ends such as {@code 1 to 2} where an unlabelled interval means 95% confidence. */
+  public String brief(String ends) {
+    return brief.formatted(ends);
+  }
+
+  /** Labels ends such as {@code 1 to 2} so that they can be quoted without a legend. */
+  public String full(String ends) {
+    return full.formatted(ends);
+  }
+}
