@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.api.Flush;
 import io.rvi.bench.analysis.internal.RunData;
+import io.rvi.bench.analysis.internal.TrialMeans;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Claims;
 import io.rvi.bench.experiment.Findings;
@@ -40,7 +41,7 @@ final class OverheadsTest {
   }
 
   private static Overheads.Row row(Trial... trials) {
-    return Overheads.row("cell", KILL, List.of(List.of(trials)), 1);
+    return Overheads.row("cell", KILL, List.of(List.of(trials)), new TrialMeans(1, true));
   }
 
   @Test

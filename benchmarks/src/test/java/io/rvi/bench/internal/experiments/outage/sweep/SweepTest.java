@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import io.rvi.api.Flush;
 import io.rvi.api.NodeId;
 import io.rvi.api.TopicDescription;
+import io.rvi.bench.analysis.internal.TrialMeans;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Claims.Status;
 import io.rvi.bench.experiment.OutageFinding;
@@ -70,7 +71,9 @@ final class SweepTest {
   }
 
   private static CitedFigure figure(List<SweepFinding> found, String metric) {
-    return new FigureIndex(DescribedFigure.figures(SweepReporter.figures(SweepRow.of(found, 1))))
+    return new FigureIndex(
+            DescribedFigure.figures(
+                SweepReporter.figures(SweepRow.of(found, new TrialMeans(1, true)))))
         .find(new FigureId("detection", CELL.name(), metric))
         .orElseThrow();
   }
@@ -87,6 +90,19 @@ final class SweepTest {
         .returns(40.0, CitedFigure::value)
         .returns("8 of 20 pauses of 300 ms", CitedFigure::note);
     assertThat(figure(found, "600ms.leader.false-alarms").high()).isCloseTo(16.1, within(0.1));
+  }
+
+  @Test
+  void shouldGiveMeansStudentsIntervalForTheMeasuredClusters() {
+    List<SweepFinding> found = twice(level(200, 200, 300, 4));
+
+    // 299, 300 and 301 twice: 2.571 * sqrt(0.8 / 6) to either side.
+    assertThat(figure(found, "200ms.leader.outage").high()).isCloseTo(300.939, within(0.001));
+    assertThat(List.of("outage", "stall", "false-alarms"))
+        .allSatisfy(
+            metric ->
+                assertThat(figure(found, "200ms.leader." + metric).labelledInterval())
+                    .endsWith("for the measured clusters only"));
   }
 
   @Test

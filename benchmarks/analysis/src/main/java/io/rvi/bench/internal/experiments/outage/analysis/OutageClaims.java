@@ -3,6 +3,7 @@ package io.rvi.bench.internal.experiments.outage.analysis;
 import io.rvi.bench.analysis.internal.ClaimTally;
 import io.rvi.bench.analysis.internal.Rules;
 import io.rvi.bench.analysis.internal.RunData;
+import io.rvi.bench.analysis.internal.TrialMeans;
 import io.rvi.bench.analysis.internal.Verdicts;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Claims.Claim;
@@ -185,11 +186,10 @@ final class OutageClaims {
     }
     // The detectors are matched by their means, and their distributions differ in skew.
     boolean byMeans = Rules.of(plan).recordsTimers();
-    Bootstrap bootstrap = new Bootstrap(plan.seed());
     Interval ratio =
         byMeans
-            ? bootstrap.ratioOfMeans(inSync, majority)
-            : bootstrap.ratioOfTrials(inSync, majority);
+            ? TrialMeans.of(plan).ratio(inSync, majority)
+            : new Bootstrap(plan.seed()).ratioOfTrials(inSync, majority);
     Claim bySize =
         new Claim(
             id,
@@ -238,8 +238,11 @@ final class OutageClaims {
     OutageTable.Row set = row(true, OutageEvent.FOLLOWER_KILL);
     OutageTable.Row majority = row(false, OutageEvent.FOLLOWER_KILL);
     OutageTable.Row control = row(false, OutageEvent.NONE);
-    if (set == null || majority == null || control == null) {
+    if (set == null || majority == null) {
       return Verdicts.notRun(id, claim, "fewer than " + TRIALS_MIN + " kills for each backend");
+    }
+    if (control == null) {
+      return Verdicts.notRun(id, claim, "fewer than " + TRIALS_MIN + " trials without a fault");
     }
     double stall = Objects.requireNonNull(set.detections().value());
     Status ofSet = stall >= 0.5 && stall <= FAILOVER_DETECTIONS ? Status.CONFIRMED : Status.REFUTED;

@@ -1,7 +1,7 @@
 package io.rvi.bench.internal.experiments.outage.analysis;
 
-import io.rvi.bench.analysis.internal.LoadFigures;
 import io.rvi.bench.analysis.internal.Rules;
+import io.rvi.bench.analysis.internal.TrialMeans;
 import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.OutageEvent;
@@ -10,10 +10,7 @@ import io.rvi.bench.experiment.OutageFinding.Gap;
 import io.rvi.bench.experiment.OutageFinding.Setup;
 import io.rvi.bench.experiment.OutageFinding.Trial;
 import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.stats.Bootstrap;
-import io.rvi.bench.stats.Interval;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.ToDoubleFunction;
@@ -53,7 +50,7 @@ public record Overheads(List<Row> rows) {
           all.stream().filter(one -> one.cell().equals(cell)).map(OutageFinding::trials).toList();
       for (OutageEvent event : OutageEvent.values()) {
         if (clusters.stream().flatMap(List::stream).anyMatch(trial -> trial.event() == event)) {
-          rows.add(row(cell, event, clusters, plan.seed()));
+          rows.add(row(cell, event, clusters, TrialMeans.of(plan)));
         }
       }
     }
@@ -61,14 +58,14 @@ public record Overheads(List<Row> rows) {
   }
 
   /** The row of an event, from all trials of each cluster. */
-  public static Row row(String cell, OutageEvent event, List<List<Trial>> all, long seed) {
+  public static Row row(String cell, OutageEvent event, List<List<Trial>> all, TrialMeans means) {
     List<List<Trial>> clusters =
         all.stream()
             .map(own -> own.stream().filter(t -> t.event() == event && t.gap() != null).toList())
             .filter(own -> !own.isEmpty())
             .toList();
     List<Trial> trials = clusters.stream().flatMap(List::stream).toList();
-    Figure mean = mean(clusters, Overheads::outageMs, seed);
+    Figure mean = mean(clusters, Overheads::outageMs, means);
     List<Setup> setups = trials.stream().map(Trial::setup).filter(Objects::nonNull).toList();
     String name =
         setups.stream().map(Setup::timer).distinct().sorted().collect(Collectors.joining(" or "));
@@ -85,26 +82,23 @@ public record Overheads(List<Row> rows) {
         Figure.of(timerMs, "ms", 0).withRemark("timer: " + name + "; computed from the settings"),
         trials.stream().noneMatch(trial -> gap(trial).ended())
             ? Figure.missing("ms", "writes did not resume")
-            : mean(clusters, trial -> outageMs(trial) - timerMs(trial), seed));
+            : mean(clusters, trial -> outageMs(trial) - timerMs(trial), means));
   }
 
   /** A lower bound if any outage outlasted its trial. */
-  private static Figure mean(List<List<Trial>> clusters, ToDoubleFunction<Trial> ms, long seed) {
+  private static Figure mean(
+      List<List<Trial>> clusters, ToDoubleFunction<Trial> ms, TrialMeans means) {
     double[][] values =
         clusters.stream()
             .map(own -> own.stream().mapToDouble(ms).toArray())
             .toArray(double[][]::new);
-    int trials = Arrays.stream(values).mapToInt(own -> own.length).sum();
-    if (trials == 0) {
+    if (values.length == 0) {
       return Figure.missing("ms", "no trial counts");
     }
-    Interval mean = new Bootstrap(seed).hierarchicalMean(values);
-    if (clusters.stream().flatMap(List::stream).anyMatch(trial -> !gap(trial).ended())) {
-      return Figure.atLeast(mean.estimate(), "ms", trials);
-    }
-    return LoadFigures.hasInterval(trials, values.length)
-        ? new Figure(mean.estimate(), "ms", mean.low(), mean.high(), false, trials, "")
-        : Figure.of(mean.estimate(), "ms", trials);
+    Figure mean = means.mean(values);
+    return clusters.stream().flatMap(List::stream).allMatch(trial -> gap(trial).ended())
+        ? mean
+        : Figure.atLeast(Objects.requireNonNull(mean.value()), "ms", mean.forks());
   }
 
   private static Gap gap(Trial trial) {

@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.experiments.outage.sweep.analysis;
 
+import io.rvi.bench.analysis.internal.TrialMeans;
 import io.rvi.bench.analysis.internal.Verdicts;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Claims.Claim;
@@ -37,7 +38,7 @@ public final class LagLimitClaim {
     for (String cell : cells) {
       List<SweepFinding> own = findings.stream().filter(one -> one.cell().equals(cell)).toList();
       List<SweepRow> rows =
-          SweepRow.of(own, plan.seed()).stream()
+          SweepRow.of(own, TrialMeans.of(plan)).stream()
               .filter(row -> row.role() == SweepFinding.Role.FOLLOWER && row.kills() > 0)
               .toList();
       // A lag limit that is set explicitly does not follow the sweep.

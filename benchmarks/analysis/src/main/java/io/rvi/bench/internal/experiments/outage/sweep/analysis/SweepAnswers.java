@@ -59,7 +59,7 @@ record SweepAnswers(ReportData data, Outline outline) {
         plot.curve("Paused " + role.label() + " (%)", row.backend(), name(row), points);
       }
     }
-    String title = "Pauses that caused a failover or an eviction";
+    String title = "Pauses followed by a failover or an eviction";
     outline.answer(
         Topic.OTHER,
         "How short can failure detection be?",

@@ -3,6 +3,7 @@ package io.rvi.bench.internal.experiments.outage.sweep.analysis;
 import static io.rvi.bench.internal.experiments.outage.sweep.analysis.DetectionAnalysis.NAME;
 
 import io.rvi.bench.analysis.internal.RunData;
+import io.rvi.bench.analysis.internal.TrialMeans;
 import io.rvi.bench.analysis.internal.raw.OperationTimes;
 import io.rvi.bench.analysis.internal.raw.RawCheck;
 import io.rvi.bench.experiment.Figure;
@@ -53,7 +54,8 @@ public final class SweepReporter implements ExperimentReport {
   }
 
   private static List<SweepRow> rows(RunData run) {
-    return run.derived(Rows.class, (plan, found) -> new Rows(SweepRow.of(stored(run), plan.seed())))
+    return run.derived(
+            Rows.class, (plan, found) -> new Rows(SweepRow.of(stored(run), TrialMeans.of(plan))))
         .all();
   }
 
@@ -89,12 +91,10 @@ public final class SweepReporter implements ExperimentReport {
         .means("Pauses after which a healthy node left the in-sync set.")
         .total();
     addWithInterval(c, "false-alarms", "percent", row -> row.share(Pause::isFalseAlarm))
-        .means("Share of pauses that caused a failover or an eviction.")
+        .means("Share of pauses that were followed by a failover or an eviction.")
         .total()
         .wide();
-    c.show("stall", SweepRow::stall)
-        .csv("stall_ms")
-        .cite("stall")
+    addWithInterval(c, "stall", "ms", SweepRow::pauseStall)
         .means("Mean of the longest gap in writes around a pause.")
         .total()
         .dropOrder(2);
@@ -118,11 +118,10 @@ public final class SweepReporter implements ExperimentReport {
       Columns<SweepRow> c, String metric, String unit, Function<SweepRow, Figure> figure) {
     String name = metric.replace('-', '_');
     Column<SweepRow> column =
-        c.show(metric.replace('-', ' ') + " (95 %)", figure::apply)
+        c.show(metric.replace('-', ' ') + " (interval)", figure::apply)
             .csv(name + "_" + unit)
             .cite(metric)
-            .text(
-                row -> Figures.withInterval(Figures.cite(prefix(row) + metric, figure.apply(row))));
+            .withInterval();
     c.csv(name + "_low", row -> figure.apply(row).low());
     c.csv(name + "_high", row -> figure.apply(row).high());
     return column;
@@ -149,7 +148,7 @@ public final class SweepReporter implements ExperimentReport {
           how(cell, own.stream().mapToInt(row -> row.pauses().size()).sum(), clusters)
               .total(
                   Figures.cite(NAME + "/" + cell + "/" + SHORTEST, shortest(own)),
-                  "The shortest detection time from which on no pause caused a false alarm."));
+                  "The shortest detection time at and above which no pause was followed by a false alarm."));
     }
     return figures;
   }

@@ -1,5 +1,7 @@
 package io.rvi.bench.internal.experiments.outage.sweep.analysis;
 
+import io.rvi.bench.analysis.internal.LoadFigures;
+import io.rvi.bench.analysis.internal.TrialMeans;
 import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.internal.experiments.outage.analysis.Overheads;
 import io.rvi.bench.internal.experiments.outage.sweep.analysis.SweepFinding.Level;
@@ -7,6 +9,7 @@ import io.rvi.bench.internal.experiments.outage.sweep.analysis.SweepFinding.Paus
 import io.rvi.bench.internal.experiments.outage.sweep.analysis.SweepFinding.Role;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -17,6 +20,7 @@ import org.apache.commons.math3.stat.interval.IntervalUtils;
  * One role at one detection time of a cell, over all repetitions. The sample size of its figures is
  * the number of clusters; their remarks count the pauses or kills.
  *
+ * @param stall the mean of the longest gaps around the pauses
  * @param crashes the outages after this role was killed
  */
 public record SweepRow(
@@ -26,11 +30,12 @@ public record SweepRow(
     long pauseMs,
     int clusters,
     List<Pause> pauses,
+    Figure stall,
     Overheads.Row crashes) {
   private static final double PERCENT = 100;
 
   /** By cell, role and detection time. */
-  public static List<SweepRow> of(List<SweepFinding> findings, long seed) {
+  public static List<SweepRow> of(List<SweepFinding> findings, TrialMeans means) {
     Map<String, Map<Long, List<Level>>> cells = new TreeMap<>();
     for (SweepFinding found : findings) {
       for (Level level : found.levels()) {
@@ -45,24 +50,44 @@ public record SweepRow(
         (cell, times) -> {
           long pauseMs = findings.get(0).pauseMs();
           for (Role role : Role.values()) {
-            times.values().forEach(levels -> rows.add(of(cell, role, pauseMs, levels, seed)));
+            times.values().forEach(levels -> rows.add(of(cell, role, pauseMs, levels, means)));
           }
         });
     return rows;
   }
 
-  private static SweepRow of(String cell, Role role, long pauseMs, List<Level> levels, long seed) {
+  private static SweepRow of(
+      String cell, Role role, long pauseMs, List<Level> levels, TrialMeans means) {
+    List<List<Pause>> pauses =
+        levels.stream()
+            .map(level -> level.pauses().stream().filter(pause -> pause.role() == role).toList())
+            .filter(own -> !own.isEmpty())
+            .toList();
     return new SweepRow(
         cell,
         levels.get(0).detectionMs(),
         role,
         pauseMs,
         (int) levels.stream().filter(level -> !level.pauses().isEmpty()).count(),
-        levels.stream()
-            .flatMap(level -> level.pauses().stream())
-            .filter(pause -> pause.role() == role)
-            .toList(),
-        Overheads.row(cell, role.kill, levels.stream().map(Level::kills).toList(), seed));
+        pauses.stream().flatMap(List::stream).toList(),
+        meanStall(pauses, means),
+        Overheads.row(cell, role.kill, levels.stream().map(Level::kills).toList(), means));
+  }
+
+  private static Figure meanStall(List<List<Pause>> clusters, TrialMeans means) {
+    if (clusters.isEmpty()) {
+      return Figure.missing("ms", "no pause was done");
+    }
+    if (means.widens()) {
+      return means.mean(
+          clusters.stream()
+              .map(own -> own.stream().mapToDouble(pause -> pause.stallNs() / 1e6).toArray())
+              .toArray(double[][]::new));
+    }
+    // Earlier rules stored no interval, and averaged before converting the unit.
+    LongSummaryStatistics stallsNs =
+        clusters.stream().flatMap(List::stream).mapToLong(Pause::stallNs).summaryStatistics();
+    return Figure.of(stallsNs.getAverage() / 1e6, "ms", (int) stallsNs.getCount());
   }
 
   int count(Predicate<Pause> which) {
@@ -81,23 +106,18 @@ public record SweepRow(
     int count = count(which);
     ConfidenceInterval interval = IntervalUtils.getWilsonScoreInterval(pauses.size(), count, 0.95);
     return new Figure(
-        PERCENT * count / pauses.size(),
-        "%",
-        count == 0 ? 0 : PERCENT * interval.getLowerBound(),
-        count == pauses.size() ? PERCENT : PERCENT * interval.getUpperBound(),
-        false,
-        clusters,
-        count + " of " + sample());
+            PERCENT * count / pauses.size(),
+            "%",
+            count == 0 ? 0 : PERCENT * interval.getLowerBound(),
+            count == pauses.size() ? PERCENT : PERCENT * interval.getUpperBound(),
+            false,
+            clusters,
+            count + " of " + sample())
+        .withIntervalKind(LoadFigures.coverage(clusters));
   }
 
-  Figure stall() {
-    return pauses.isEmpty()
-        ? Figure.missing("ms", "no pause was done")
-        : Figure.of(
-                pauses.stream().mapToLong(Pause::stallNs).average().orElseThrow() / 1e6,
-                "ms",
-                clusters)
-            .withRemark("mean of " + sample());
+  Figure pauseStall() {
+    return overClusters(stall, sample());
   }
 
   int kills() {
@@ -105,17 +125,21 @@ public record SweepRow(
   }
 
   Figure outage() {
-    Figure mean = crashes.mean();
+    return overClusters(crashes.mean(), kills() + " kills");
+  }
+
+  private Figure overClusters(Figure mean, String trials) {
     return mean.value() == null
         ? mean
         : new Figure(
-            mean.value(),
-            "ms",
-            mean.low(),
-            mean.high(),
-            mean.atLeast(),
-            clusters,
-            "mean of " + kills() + " kills");
+                mean.value(),
+                "ms",
+                mean.low(),
+                mean.high(),
+                mean.atLeast(),
+                clusters,
+                "mean of " + trials)
+            .withIntervalKind(mean.intervalKind());
   }
 
   private String sample() {
