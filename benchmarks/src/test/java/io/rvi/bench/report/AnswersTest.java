@@ -119,13 +119,12 @@ final class AnswersTest {
   void shouldNotCallAnOutageWhatIsNoLongerThanWithoutAnEvent() {
     ReportData data =
         data(
-            figure("outage/" + ISR + "none.p50", 10),
-            figure("outage/" + RAFT + "none.p50", 25),
             figure("outage/" + ISR + "follower-kill.p50", 685),
-            figure("outage/" + RAFT + "follower-kill.p50", 27));
+            figure("outage/" + RAFT + "follower-kill.p50", 27).withLikeControl(true));
 
     assertThat(findings(data))
-        .contains("685 ms for isr and 27 ms for raft; raft had similar gaps without a failure");
+        .contains(
+            "685 ms for isr and none (27 ms) for raft; raft had similar gaps without a failure");
   }
 
   @Test
@@ -139,7 +138,7 @@ final class AnswersTest {
             figure(kill + "overhead", 30));
 
     assertThat(findings(data))
-        .contains("the gap in writes was 685 ms for isr")
+        .contains("the median stall was 685 ms for isr")
         .contains("exceeded the detection timer by 30 ms for isr");
     assertThat(Samples.svg(data, "outage-overhead")).contains(">660 + 30</text>");
   }

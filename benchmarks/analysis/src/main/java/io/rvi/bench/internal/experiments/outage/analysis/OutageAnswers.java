@@ -28,6 +28,7 @@ import java.util.stream.Stream;
  */
 record OutageAnswers(ReportData data, Outline outline) {
   private static final String OUTAGE = "outage";
+  private static final String FOLLOWER_TIMER = OutageEvent.FOLLOWER_KILL.label() + ".timer";
   private static final String TRIAL = "trial";
   private static final String AXIS = "Gap in writes (ms)";
   private static final String RUN = "-P experiment=outage -P replicas=3";
@@ -104,26 +105,40 @@ record OutageAnswers(ReportData data, Outline outline) {
     }
 
     Optional<Contrast> split = Contrast.of(gaps, STALL);
-    String gap = gaps.replicas() + ", the gap in writes was";
+    String gap = gaps.replicas() + ", the stall was";
     if (split.isEmpty()) {
       outline.conclude(
           Topic.STALLS, Cause.NONE, gaps.statement("After a follower crash with " + gap, TRIAL));
       return;
     }
     Contrast contrast = split.get();
+    boolean sparesOthers =
+        contrast.low().all().stream().allMatch(one -> one.figure().likeControl());
     Sentence claim =
         Sentence.of(
             "A follower crash stalls "
                 + contrast.high().backends()
-                + " far longer than "
+                + (sparesOthers ? " but not " : " far longer than ")
                 + contrast.low().backends());
     Sentence evidence = gaps.values().between(": with " + gap + " ", gaps.limits(TRIAL));
-    String detection = new ConditionsText(data).detection();
     Cause cause = contrast.cause(ReplicationProtocol.IN_SYNC_SET);
-    if (cause == Cause.PROTOCOL && !detection.isEmpty()) {
-      evidence.say("; the longer gap follows from " + detection);
+    if (cause == Cause.PROTOCOL && contrast.high().all().stream().anyMatch(this::exceedsTimer)) {
+      cause = Cause.UNKNOWN;
+    }
+    MetricByBackend timers = contrast.high().with(OUTAGE, FOLLOWER_TIMER);
+    if (cause == Cause.PROTOCOL) {
+      evidence.append(timers.values().between("; the configured wait for a follower is ", ""));
     }
     outline.conclude(Topic.STALLS, cause, claim, evidence);
+  }
+
+  /** The protocol explains only the wait for the timer, which must therefore be most of a stall. */
+  private boolean exceedsTimer(Reading stall) {
+    return stall.figure().atLeast()
+        || data.book()
+            .measured(OUTAGE, stall.row().cell(), FOLLOWER_TIMER)
+            .filter(timer -> stall.value() > 2 * Figures.value(timer))
+            .isPresent();
   }
 
   private Optional<OutageEvent> first(List<OutageEvent> events) {
@@ -145,9 +160,8 @@ record OutageAnswers(ReportData data, Outline outline) {
 
   private Sentence finding(OutageEvent event) {
     MetricByBackend medians = medians(event);
-    Sentence finding =
-        medians.statement(after(event, medians) + ", the median gap in writes was", TRIAL);
-    MetricByBackend usual = medians.where(this::isLikeControl);
+    Sentence finding = medians.statement(after(event, medians) + ", the median stall was", TRIAL);
+    MetricByBackend usual = medians.where(one -> one.figure().likeControl());
     finding.say(
         usual.isEmpty() ? "" : "; " + usual.backends() + " had similar gaps without a failure");
     // The note counts the trials that resumed, if some did not. A median hides a minority of them.
@@ -159,14 +173,6 @@ record OutageAnswers(ReportData data, Outline outline) {
 
   private static String after(OutageEvent event, MetricByBackend readings) {
     return "After a " + words(event) + " with " + readings.replicas();
-  }
-
-  private boolean isLikeControl(Reading gap) {
-    return !gap.figure().atLeast()
-        && data.book()
-            .measured(OUTAGE, gap.row().cell(), "none.p50")
-            .filter(control -> Figures.low(gap.figure()) <= Figures.high(control))
-            .isPresent();
   }
 
   private void replicas(OutageEvent main) {
@@ -242,7 +248,8 @@ record OutageAnswers(ReportData data, Outline outline) {
                 .measured(OUTAGE, one.row().cell(), event.label() + ".max")
                 .filter(max -> !one.figure().atLeast());
         String text =
-            Plot.label(one.figure())
+            (one.figure().likeControl() ? "none: " : "")
+                + Plot.label(one.figure())
                 + worst.map(max -> " (max " + Plot.label(max) + ")").orElse("");
         List<CitedFigure> figures = Stream.concat(Stream.of(one.figure()), worst.stream()).toList();
         plot.add(

@@ -23,8 +23,13 @@ import org.jspecify.annotations.Nullable;
 public final class OutageColumns {
   private OutageColumns() {}
 
-  /** One row per cell and class of events. */
+  /** One row per cell and class of events, without comparing any with its control. */
   public static Columns<Row> events() {
+    return events(new Control(List.of()));
+  }
+
+  /** One row per cell and class of events. */
+  static Columns<Row> events(Control control) {
     Columns<Row> c = new Columns<>(OutageColumns::prefix);
     c.about(row -> OutageAnswers.words(row.event()));
     c.show("cell", Row::cell).csv("cell");
@@ -37,11 +42,12 @@ public final class OutageColumns {
         .text(row -> Figures.trials(row.trials(), row.voids()));
     c.csv("voids", Row::voids);
     c.csv("resumed", Row::resumed);
-    c.show("median (95 %)", Row::outage)
+    c.show("median (interval)", Row::outage)
         .csv("p50_ms")
         .cite("p50")
         .means("Median of the longest gap in writes.")
-        .text(row -> Figures.withInterval(Figures.cite(prefix(row) + "p50", row.outage())));
+        .likeControlIf(control::explains)
+        .withInterval();
     c.csv("p50_low", row -> row.outage().low());
     c.csv("p50_high", row -> row.outage().high());
     c.csv("at_least", row -> row.outage().atLeast());
@@ -89,14 +95,11 @@ public final class OutageColumns {
 
   private static void addMean(
       Columns<Overheads.Row> c, String name, String meaning, Function<Overheads.Row, Figure> mean) {
-    c.show(name + " (95 %)", mean::apply)
+    c.show(name + " (interval)", mean::apply)
         .csv(name + "_ms")
         .cite(name)
         .means(meaning)
-        .text(
-            row ->
-                Figures.withInterval(
-                    Figures.cite(prefix(row.cell(), row.event()) + name, mean.apply(row))));
+        .withInterval();
     c.csv(name + "_low", row -> mean.apply(row).low());
     c.csv(name + "_high", row -> mean.apply(row).high());
   }

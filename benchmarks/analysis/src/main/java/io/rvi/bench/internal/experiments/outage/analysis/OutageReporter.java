@@ -44,6 +44,7 @@ public final class OutageReporter implements ExperimentReport {
               + " resume: in at least half of the trials for a median, in at least one for"
               + " the longest. A cluster's first event hits JVMs that have not failed over"
               + " before.",
+          "A median of none means that the event's gaps equal those without a fault: their median is at most a quarter longer, and the longest at most twice as long.",
           "Median times from the event: recovered, until latency was back to normal; to"
               + " epoch, until a replica knew of a newer epoch; to leader, until that epoch"
               + " had a leader; to ack, until the next acknowledgement.");
@@ -65,12 +66,15 @@ public final class OutageReporter implements ExperimentReport {
     return run.derived(OutageTable.class, OutageTables::of).rows();
   }
 
+  private static Columns<OutageTable.Row> events(RunData run) {
+    return OutageColumns.events(new Control(run.findings().outages()));
+  }
+
   @Override
   public List<DescribedFigure> headlineFigures(RunData run) {
     List<DescribedFigure> figures =
         new ArrayList<>(
-            OutageColumns.events()
-                .described(rows(run), row -> trials(run, row.cell(), row.event())));
+            events(run).described(rows(run), row -> trials(run, row.cell(), row.event())));
     figures.addAll(
         OutageColumns.overheads()
             .described(overheads(run), row -> trials(run, row.cell(), row.event())));
@@ -129,7 +133,7 @@ public final class OutageReporter implements ExperimentReport {
     Map<String, String> files = new HashMap<>();
     List<OutageFinding> clusters = run.findings().outages();
     if (!clusters.isEmpty()) {
-      files.put(DerivedTables.OUTAGES, OutageColumns.events().csvText(rows(run)));
+      files.put(DerivedTables.OUTAGES, events(run).csvText(rows(run)));
       files.put(DerivedTables.OUTAGE_TRIALS, OutageColumns.trialsCsv(clusters));
     }
     if (!overheads(run).isEmpty()) {
@@ -151,7 +155,7 @@ public final class OutageReporter implements ExperimentReport {
     notes.addAll(LEGEND);
     List<Section> sections = new ArrayList<>();
     if (!run.findings().outages().isEmpty()) {
-      sections.add(OutageColumns.events().section("Outages", finding(rows(run)), rows(run), notes));
+      sections.add(events(run).section("Outages", finding(rows(run)), rows(run), notes));
     }
     if (!overheads(run).isEmpty()) {
       String caption = "Each mean outage is a detection timer plus an overhead";
