@@ -17,6 +17,7 @@ import io.rvi.bench.internal.engine.PlannedLoad;
 import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.internal.experiments.rate.analysis.RateAnalysis;
 import io.rvi.bench.internal.experiments.rate.analysis.RateClimb;
+import io.rvi.bench.internal.experiments.rate.analysis.SustainedRate;
 import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.bench.internal.trial.FollowUp;
 import io.rvi.bench.lab.Topology;
@@ -53,7 +54,9 @@ public final class RateExperiment implements Experiment {
           "rateTime",
           SettingType.DURATION,
           "10s",
-          "Time at each rate; the first third is not counted.",
+          "Time at each rate; the first third is not counted. Below "
+              + SustainedRate.STEP_MIN.toSeconds()
+              + "s, sustained rates are marked SHORT STEPS.",
           value ->
               value.toMillis() < 1_000 || value.toMillis() > 600_000 ? "must be 1s to 10min" : "");
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.api.Flush;
 import io.rvi.bench.analysis.internal.RunData;
+import io.rvi.bench.analysis.internal.engine.RunReport;
 import io.rvi.bench.analysis.internal.engine.RunVerdict;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Figure;
@@ -24,8 +25,12 @@ import io.rvi.bench.load.OpenLoop;
 import io.rvi.bench.load.OpenLoopPlan;
 import io.rvi.bench.load.ScriptedLog;
 import io.rvi.bench.load.VirtualClock;
+import io.rvi.bench.report.Derived;
+import io.rvi.bench.report.DerivedTables;
 import io.rvi.bench.result.Validity;
+import io.rvi.bench.stats.IntervalKind;
 import io.rvi.bench.stats.Mark;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,31 +39,16 @@ import java.util.Objects;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The sustained rate over several clusters: its interval, and what marks it. */
 final class SustainedRateTest {
   private static final Cell CELL =
       new Cell("isr", 3, Flush.NONE, 64, Topology.PROCESSES, Map.of(), false);
   private static final Duration LENGTH = Duration.ofSeconds(3);
-  private static final Plan RUN =
-      Plan.ofAll(
-          "test",
-          1,
-          1,
-          new Shape(200, LENGTH, Duration.ZERO, Duration.ZERO, LENGTH, 0),
-          List.of(),
-          new Plan.Trials(
-              null,
-              null,
-              null,
-              new RatePlan(
-                  List.of(CELL),
-                  List.of(2_000, 5_000, 10_000),
-                  LENGTH,
-                  LENGTH,
-                  Duration.ofMillis(50),
-                  0,
-                  6)));
+  private static final Plan RUN = run(LENGTH);
+
   private static final LoadFinding HELD = SampleLoads.late(0, 0);
   private static final LoadFinding MISSED = SampleLoads.with(HELD, Map.of("saturated", true));
 
@@ -67,7 +57,9 @@ final class SustainedRateTest {
     List<RateFinding> found = clusters(fork -> fork == 0 ? MISSED : HELD);
 
     assertThat(median(found))
-        .isEqualTo(new Figure(5_000.0, "records/s", 2_000.0, 10_000.0, false, 6, ""));
+        .isEqualTo(
+            new Figure(5_000.0, "records/s", 2_000.0, 10_000.0, false, 6, "")
+                .withIntervalKind(IntervalKind.RANGE));
     assertThat(median(found.subList(1, 4))).isEqualTo(Figure.of(5_000, "records/s", 3));
 
     found.set(0, cluster(0, new Rung(10_000, false, HELD)));
@@ -99,6 +91,31 @@ final class SustainedRateTest {
             new Rung(3_000, true, SampleLoads.warmed(false, true))));
 
     assertThat(heldByAll(found)).isEqualTo(Figure.of(3_000, "records/s", 6));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"29, 11, true", "30, 11, false", "29, 10, false"})
+  void shouldStoreTheMarkOfShortStepsWithoutDegradingTheRun(
+      int seconds, int rules, boolean isMarked) throws IOException {
+    RunData run =
+        new RunData(
+            run(Duration.ofSeconds(seconds)).withRules(rules),
+            findings(clusters(fork -> HELD)),
+            null);
+    RunVerdict verdict = new RunVerdict();
+    new RateAnalysis().judge(run, verdict);
+    Derived derived = new RunReport(run).derive();
+
+    assertThat(derived.curves())
+        .filteredOn(figure -> figure.marks().contains(Mark.SHORT_STEPS))
+        .extracting(figure -> figure.id().metric())
+        .isEqualTo(
+            isMarked ? List.of("sustained", "sustained.next", "sustained.median") : List.of());
+    assertThat(
+            Objects.requireNonNull(derived.tables().get(DerivedTables.RATES_JSON))
+                .contains(Mark.SHORT_STEPS.name()))
+        .isEqualTo(isMarked);
+    assertThat(verdict.validity()).isEqualTo(Validity.VALID);
   }
 
   @Test
@@ -134,6 +151,27 @@ final class SustainedRateTest {
         .anyMatch(reason -> reason.contains("REPLICA DROPPED"));
     assertThat(afterOneRate(true, loss).reasons())
         .anyMatch(reason -> reason.contains("PROMISE BROKEN"));
+  }
+
+  private static Plan run(Duration step) {
+    return Plan.ofAll(
+        "test",
+        1,
+        1,
+        new Shape(200, LENGTH, Duration.ZERO, Duration.ZERO, LENGTH, 0),
+        List.of(),
+        new Plan.Trials(
+            null,
+            null,
+            null,
+            new RatePlan(
+                List.of(CELL),
+                List.of(2_000, 5_000, 10_000),
+                step,
+                LENGTH,
+                Duration.ofMillis(50),
+                0,
+                6)));
   }
 
   private static RunVerdict afterOneRate(boolean isMissed, LoadFinding.Audit audit) {

@@ -35,6 +35,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Reports latency against offered rate, and the highest rate sustained. */
 public final class RateReporter implements ExperimentReport {
@@ -66,28 +67,38 @@ public final class RateReporter implements ExperimentReport {
   private static final String FOLLOW_UP =
       "Where it could, a trial took over the cluster or the JVMs of a latency repetition after its bursts, beside that repetition's idle clusters.";
 
+  private static final String SHORT_STEPS =
+      Mark.SHORT_STEPS.label()
+          + ": each rate was offered for less than "
+          + SustainedRate.STEP_MIN.toSeconds()
+          + " s, so a single pause can decide whether it held. Raise rateTime to measure a capacity.";
   private static final String GROUPS =
       "Above 10,000/s, appends are sent in groups, about one per millisecond. A group's appends count with the time and outcome of the whole group.";
 
   @Override
   public List<DescribedFigure> figures(RunData run) {
-    List<DescribedFigure> figures =
-        new ArrayList<>(figures(run.derived(RateTable.class, RateTables::of)));
+    List<DescribedFigure> figures = new ArrayList<>(figures(table(run)));
     SustainedRate.medians(run.plan(), run.findings())
         .forEach(
             (cell, median) ->
                 figures.add(
-                    bounded(run.derived(RateTable.class, RateTables::of), cell)
+                    bounded(table(run), cell)
                         .statistic(
-                            Figures.cite("rate/" + cell + "/" + MEDIAN, median),
+                            Figures.cite(
+                                "rate/" + cell + "/" + MEDIAN,
+                                SustainedRate.limited(run.plan(), median)),
                             "The median of each cluster's highest rate within the p99 bound. Its interval includes the step to the next rate tried.")));
     figures.addAll(endToEnd(run).figures());
     return figures;
   }
 
+  private static RateTable table(RunData run) {
+    return SustainedRate.limited(run.plan(), run.derived(RateTable.class, RateTables::of));
+  }
+
   private static EndToEnd endToEnd(RunData run) {
     EndToEnd table = new EndToEnd(run.plan());
-    for (RateTable.Row row : run.derived(RateTable.class, RateTables::of).rows()) {
+    for (RateTable.Row row : table(run).rows()) {
       table.add(
           "rate/" + row.cell() + "/" + row.rate() + ".",
           row.cell(),
@@ -142,7 +153,19 @@ public final class RateReporter implements ExperimentReport {
             .mapToInt(RateTable.Row::trials)
             .max()
             .orElse(0);
-    return how(cell, trials).load(run -> "p99 limit " + Figures.plain(table.latencyMaxMs()) + "ms");
+    return how(cell, trials)
+        .load(
+            run ->
+                "p99 limit "
+                    + Figures.plain(table.latencyMaxMs())
+                    + "ms"
+                    + step(run.plan().rate()));
+  }
+
+  private static String step(@Nullable RatePlan plan) {
+    return plan == null
+        ? ""
+        : " in steps of " + Figures.plain(plan.length().toMillis() / 1e3) + "s";
   }
 
   private static Measurement how(RateTable.Row row) {
@@ -160,7 +183,10 @@ public final class RateReporter implements ExperimentReport {
     if (run.findings().rate().isEmpty()) {
       return Map.of();
     }
-    RateTable table = run.derived(RateTable.class, RateTables::of);
+    RateTable table =
+        Rules.of(run.plan()).limitsClaimsToSamples()
+            ? table(run)
+            : run.derived(RateTable.class, RateTables::of);
     RatePlan plan = Objects.requireNonNull(run.plan().rate());
     return Map.of(
         DerivedTables.RATES, RateColumns.rates(table).csvText(table.rows()),
@@ -173,7 +199,7 @@ public final class RateReporter implements ExperimentReport {
     if (run.findings().rate().isEmpty()) {
       return List.of();
     }
-    RateTable table = run.derived(RateTable.class, RateTables::of);
+    RateTable table = table(run);
     List<String> notes = new ArrayList<>();
     for (RateFinding one : run.findings().rate()) {
       notes.addAll(Figures.note(one.cell(), one.fork(), "FAILED", one.failure()));
@@ -184,6 +210,9 @@ public final class RateReporter implements ExperimentReport {
     }
     String warmed = Rules.of(run.plan()).adaptsWarmUp() ? "warmed up" : "warmed at full speed";
     notes.addAll(List.of("Each trial uses a fresh cluster, " + warmed + METHOD, HELD));
+    if (SustainedRate.hasShortSteps(run.plan())) {
+      notes.add(SHORT_STEPS);
+    }
     if (followsLatency(run.plan())) {
       notes.add(FOLLOW_UP);
     }

@@ -9,10 +9,13 @@ import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.RateFinding;
 import io.rvi.bench.experiment.RatePlan;
+import io.rvi.bench.experiment.RateTable;
 import io.rvi.bench.experiment.RungVerdict;
 import io.rvi.bench.experiment.internal.marks.SliceMarks;
 import io.rvi.bench.load.Percentile;
+import io.rvi.bench.stats.IntervalKind;
 import io.rvi.bench.stats.Mark;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +26,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The rate that a typical cluster sustains, and the marks of a sustained rate. */
 public final class SustainedRate {
+  /** In a shorter step, one ordinary garbage collection can delay over 1% of the appends. */
+  public static final Duration STEP_MIN = Duration.ofSeconds(30);
+
   private static final String UNIT = "records/s";
 
   private SustainedRate() {}
@@ -64,8 +70,42 @@ public final class SustainedRate {
     if (limits.stream().allMatch(limit -> limit.next() != null)) {
       Figure next = figures.median(limits, limit -> Objects.requireNonNull(limit.next()), UNIT);
       median = new Figure(value, UNIT, held.low(), next.high(), false, limits.size(), "");
+      if (held.intervalKind() == IntervalKind.RANGE && next.intervalKind() == IntervalKind.RANGE) {
+        median = median.withIntervalKind(IntervalKind.RANGE);
+      }
     }
     return marked(run, median, limits.stream().map(limit -> limit.held().load()).toList());
+  }
+
+  /** Whether the sweep offered each rate too briefly to call any of them sustained. */
+  static boolean hasShortSteps(Plan run) {
+    RatePlan plan = run.rate();
+    return plan != null && plan.length().compareTo(STEP_MIN) < 0;
+  }
+
+  /**
+   * Adds the mark for short steps. The run went as planned, so its verdict never sees this mark.
+   */
+  static Figure limited(Plan run, Figure rate) {
+    return hasShortSteps(run) && rate.value() != null
+        ? rate.withMarks(List.of(Mark.SHORT_STEPS))
+        : rate;
+  }
+
+  /** The same for all sustained rates of a table, and the next higher ones. */
+  static RateTable limited(Plan run, RateTable table) {
+    return new RateTable(
+        table.latencyMaxMs(),
+        table.rows(),
+        table.sustained().stream()
+            .map(
+                one ->
+                    new RateTable.Sustained(
+                        one.cell(),
+                        limited(run, one.rate()),
+                        limited(run, one.next()),
+                        one.marks()))
+            .toList());
   }
 
   /** Marks a rate by the loads that show that it held. */
