@@ -1,5 +1,6 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.analysis.internal.engine.StoredReport;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.CitedFigure;
@@ -65,7 +66,7 @@ record ResolvedId(Bundle bundle, @Nullable CitedFigure figure) {
           ("bundle " + bundle.id() + " has no figure " + id.figure())
               + advice(id.figure(), bundle.figures()));
     }
-    return new ResolvedId(bundle, figure.get());
+    return new ResolvedId(bundle, StoredReport.figure(bundle, figure.get()));
   }
 
   private static Optional<CitedFigure> find(Bundle bundle, String id) throws BundleException {
@@ -96,7 +97,8 @@ record ResolvedId(Bundle bundle, @Nullable CitedFigure figure) {
               + String.join(" or ", choices));
     }
     Holder only = holders.get(0);
-    return new ResolvedId(options.intact(only.entry().bundle()), only.figure());
+    Bundle bundle = options.intact(only.entry().bundle());
+    return new ResolvedId(bundle, StoredReport.figure(bundle, only.figure()));
   }
 
   /** A figure without a value is suggested only if none with a value is close. */

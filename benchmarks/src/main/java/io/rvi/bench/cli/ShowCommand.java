@@ -159,7 +159,7 @@ final class ShowCommand implements Callable<Integer> {
       terminal.print(meaning);
     }
     if (figure.low() != null && figure.high() != null) {
-      terminal.print("95 % interval: " + figure.shortInterval());
+      terminal.print(figure.labelledInterval());
     }
     terminal.print("sample: " + basis.sample(figure));
     List<String> conditions = basis.conditions(figure);
@@ -198,7 +198,7 @@ final class ShowCommand implements Callable<Integer> {
       ObjectNode node = Json.object();
       BundleText.describe(bundle, node);
       ArrayNode figures = node.putArray("figures");
-      bundle.figures().forEach(figure -> figures.add(figure.json()));
+      StoredReport.figures(bundle).forEach(figure -> figures.add(figure.json()));
       context.terminal().out().print(Json.text(node));
       return;
     }

@@ -172,7 +172,8 @@ final class ReportFilesTest {
 
     assertThat(svg)
         .contains(
-            "2828 records/s for isr (min ISR 1) and 2828 records/s for raft", ">limit 50 ms</text>")
+            "2828 records/s [SHORT STEPS] for isr (min ISR 1) and 2828 records/s [SHORT STEPS] for raft",
+            ">limit 50 ms</text>")
         .contains("data-id=\"rate/isr-n3-none-1024/500.p50\"")
         .contains("data-id=\"rate/raft-n3-none-1024/2828.p99\"")
         .doesNotContain("/500.p99\"", "/4000.p50\"", "/8000.p50\"");

@@ -35,7 +35,7 @@ public record Provenance(String derived, List<String> raw) {
 
   private static String derived(Bundle bundle, CitedFigure figure) throws BundleException {
     for (String path : FigureFiles.JSON_PATHS) {
-      if (bundle.figures(path).contains(figure)) {
+      if (bundle.figures(path).stream().anyMatch(one -> one.id().equals(figure.id()))) {
         return path;
       }
     }

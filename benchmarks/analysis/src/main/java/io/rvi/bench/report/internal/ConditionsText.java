@@ -150,10 +150,7 @@ public record ConditionsText(ReportData data) {
     List<CitedFigure> figures = plot.figures();
     List<CitedFigure> drawn = plot.drawn().filter(one -> one.forks() > 0).toList();
     List<Row> rows = data.rows(figures);
-    String intervals =
-        drawn.stream().anyMatch(Figures::hasInterval)
-            ? "whiskers are 95% confidence intervals"
-            : "no intervals";
+    String intervals = Figures.whiskers(drawn);
     String size =
         sample.isEmpty() || drawn.isEmpty()
             ? ""

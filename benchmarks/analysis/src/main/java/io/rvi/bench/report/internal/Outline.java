@@ -45,6 +45,9 @@ public final class Outline {
         " Cause: the implementation, not the protocol.",
         ". The implementation causes this, not the protocol."),
     FLUSH_CLASS(" Cause: the flush class, not the protocol.", ", because of the flush class."),
+    SETTINGS(
+        " The settings differ too, so this run shows no single cause.",
+        ". The settings differ too, so this run shows no single cause."),
     UNKNOWN(
         " This run cannot tell protocol from implementation.",
         ". This run cannot tell protocol from implementation."),

@@ -16,6 +16,7 @@ import io.rvi.bench.experiment.SlowFinding;
 import io.rvi.bench.experiment.SlowLevel;
 import io.rvi.bench.experiment.SlowPlan;
 import io.rvi.bench.experiment.SlowTable;
+import io.rvi.bench.stats.IntervalKind;
 import io.rvi.spi.SettingType;
 import java.util.Arrays;
 import java.util.List;
@@ -138,13 +139,14 @@ final class SlowClaims {
     return median.value() == null || median.low() != null
         ? median
         : new Figure(
-            median.value(),
-            "x",
-            Arrays.stream(added).min().orElseThrow(),
-            Arrays.stream(added).max().orElseThrow(),
-            false,
-            added.length,
-            "");
+                median.value(),
+                "x",
+                Arrays.stream(added).min().orElseThrow(),
+                Arrays.stream(added).max().orElseThrow(),
+                false,
+                added.length,
+                "")
+            .withIntervalKind(IntervalKind.RANGE);
   }
 
   /** Every delay has to keep to the bounds by itself, as a long one would outweigh all others. */
@@ -186,7 +188,11 @@ final class SlowClaims {
         added.text(),
         added.low() == null
             ? ""
-            : String.format(Locale.ROOT, " (%.3f to %.3f)", added.low(), added.high()),
+            : " ("
+                + added
+                    .intervalKind()
+                    .brief(String.format(Locale.ROOT, "%.3f to %.3f", added.low(), added.high()))
+                + ")",
         row.evictions());
   }
 
