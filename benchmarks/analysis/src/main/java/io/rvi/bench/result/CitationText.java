@@ -28,7 +28,7 @@ final class CitationText {
     String notes = superseded(bundle) + (bundle.hasColdJvms() ? "; latencies from cold JVMs" : "");
     String validity = validity(bundle);
     return fit(
-        () -> validity + list(": ", "; ", caveats) + notes + list("; ", "; ", conditions),
+        () -> validity + reasons(validity, "; ", caveats) + notes + list("; ", "; ", conditions),
         List.of(conditions, caveats),
         lengthMax);
   }
@@ -67,12 +67,13 @@ final class CitationText {
             + validity(bundle)
             + (isUnaffected && bundle.validity() == Validity.DEGRADED ? " by other figures" : "");
     String superseded = superseded(bundle);
+    String standing = validity(bundle);
     return fit(
         () ->
             (value + " (" + String.join("; ", details) + ")")
                 + list(" for ", ", ", Stream.concat(cell.stream(), conditions.stream()).toList())
                 + validity
-                + list(": ", ", ", caveats)
+                + reasons(standing, ", ", caveats)
                 + superseded,
         List.of(conditions, caveats),
         lengthMax);
@@ -81,6 +82,11 @@ final class CitationText {
   private static String validity(Bundle bundle) throws BundleException {
     return MeaningFiles.standing(bundle)
         + (bundle.validity() == Validity.INVALID ? " (do not cite)" : "");
+  }
+
+  /** The reason for a preview begins with that word, which the validity has just said. */
+  private static String reasons(String validity, String separator, List<String> caveats) {
+    return list(": ", separator, caveats).replace(" " + validity + ", ", " ");
   }
 
   private static String superseded(Bundle bundle) throws BundleException {
