@@ -3,6 +3,7 @@ package io.rvi.bench.report;
 import io.rvi.bench.analysis.internal.CellFilter;
 import io.rvi.bench.analysis.internal.Layouts;
 import io.rvi.bench.analysis.internal.engine.RunReport;
+import io.rvi.bench.analysis.internal.engine.StoredReport;
 import io.rvi.bench.analysis.internal.raw.OperationLines;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
@@ -60,7 +61,7 @@ public final class Export {
   public static Map<String, String> of(Bundle bundle, Format format) throws BundleException {
     return switch (format) {
       case CSV -> {
-        List<CitedFigure> figures = bundle.figures();
+        List<CitedFigure> figures = StoredReport.figures(bundle);
         yield figures.isEmpty()
             ? Map.of()
             : Map.of("figures.csv", FigureFiles.csv(figures, label(bundle)));

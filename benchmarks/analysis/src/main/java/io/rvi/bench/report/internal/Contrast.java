@@ -1,10 +1,12 @@
 package io.rvi.bench.report.internal;
 
+import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.report.internal.Outline.Cause;
 import io.rvi.spi.ReplicationProtocol;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 
 /** Backends whose values of one metric are clearly higher than those of the others. */
@@ -43,7 +45,8 @@ public record Contrast(MetricByBackend high, MetricByBackend low) {
 
   /**
    * The protocol is the cause if theory expects the difference and it separates the protocols. If
-   * backends of one protocol stand on both sides, their implementations are.
+   * backends of one protocol stand on both sides, their implementations are. Either needs a design
+   * on each side that differs in nothing else.
    *
    * @param expectedHigh the protocol for which theory expects the higher values
    */
@@ -54,10 +57,33 @@ public record Contrast(MetricByBackend high, MetricByBackend low) {
         || below.contains(ReplicationProtocol.UNDECLARED)) {
       return Cause.UNKNOWN;
     }
+    if (!high.data().differences().isEmpty() || !hasPair((one, other) -> true)) {
+      return Cause.SETTINGS;
+    }
     if (!Collections.disjoint(above, below)) {
-      return Cause.IMPLEMENTATION;
+      return hasPair(this::shareProtocol) ? Cause.IMPLEMENTATION : Cause.SETTINGS;
     }
     return above.contains(expectedHigh) ? Cause.PROTOCOL : Cause.UNKNOWN;
+  }
+
+  /** Whether two backends on opposite sides have equal flush classes and records, and are alike. */
+  private boolean hasPair(BiPredicate<Row, Row> areAlike) {
+    return high.rows().stream()
+        .anyMatch(
+            one ->
+                low.rows().stream()
+                    .anyMatch(
+                        other ->
+                            !one.backend().equals(other.backend())
+                                && one.flush().equals(other.flush())
+                                && one.recordBytes() == other.recordBytes()
+                                && areAlike.test(one, other)));
+  }
+
+  private boolean shareProtocol(Row one, Row other) {
+    ReportData data = high.data();
+    return data.protocol(one.backend()) == data.protocol(other.backend())
+        && data.minIsr(one).equals(data.minIsr(other));
   }
 
   private static Set<ReplicationProtocol> protocols(MetricByBackend readings) {

@@ -167,7 +167,7 @@ public final class BarPlot extends Plot {
         mark.bar(left, y, x(Math.min(bar.part(), bar.length())) - left, isQualified(figure));
       }
       if (figure.low() != null && figure.high() != null) {
-        mark.whisker(x(figure.low()), y, x(figure.high()), y, false);
+        mark.whisker(x(figure.low()), y, x(figure.high()), y, false, figure.intervalKind());
       }
       mark.text(Font.SMALL, left - 6, y, "end", bar.text());
     }

@@ -49,7 +49,7 @@ public record Table(String caption, List<Heading> headings, List<Row> rows) impl
         List.of(
             new Heading("id", false, 0),
             new Heading("value", true, 0),
-            new Heading("95 % interval", false, 0),
+            new Heading("interval", false, 0),
             new Heading("n", true, 0),
             new Heading("note", false, 1));
     return new Table(caption, headings, figures.stream().map(Table::row).toList());
