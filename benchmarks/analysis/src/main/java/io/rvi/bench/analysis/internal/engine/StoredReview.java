@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Reads complete bundles for a review. It takes their stored figures and derives nothing. */
+/** Reads complete bundles for a review. Their figures are those that {@code cite} gives. */
 public final class StoredReview {
   private StoredReview() {}
 
@@ -51,7 +51,7 @@ public final class StoredReview {
             StoredReport.standing(bundle),
             bundle.read(Conditions.CONFIG_PATH),
             bundle.read(Conditions.ENV_PATH));
-    List<CitedFigure> figures = bundle.figures();
+    List<CitedFigure> figures = StoredReport.figures(bundle);
     ReportData data =
         ReportData.of(
             new Derived(table, figures, List.of(), Map.of()),
