@@ -47,6 +47,17 @@ public final class OutageExperiment implements Experiment {
   public static final Setting<List<Integer>> REPLICAS =
       KeyChecks.counts("outageReplicas", "3", "Replica counts that get outageTrials trials.");
 
+  private static final String FIRST = "first";
+  private static final String EVERY = "every";
+
+  public static final Setting<String> FLUSH =
+      new Setting<>(
+          "outageFlush",
+          SettingType.NAME,
+          FIRST,
+          "Flush classes for outage trials: first, for the first class of flush alone, or every.",
+          value -> Set.of(FIRST, EVERY).contains(value) ? "" : "must be first or every");
+
   public static final Setting<Integer> RATE =
       KeyChecks.range(
           "outageRatePerSecond",
@@ -129,7 +140,7 @@ public final class OutageExperiment implements Experiment {
   @Override
   public List<Setting<?>> keys() {
     return List.of(
-        TRIALS, TRIALS_ELSEWHERE, REPLICAS, RATE, EVENTS, EVENTS_ELSEWHERE, MINOR_EVENTS);
+        TRIALS, TRIALS_ELSEWHERE, REPLICAS, FLUSH, RATE, EVENTS, EVENTS_ELSEWHERE, MINOR_EVENTS);
   }
 
   @Override
@@ -164,7 +175,9 @@ public final class OutageExperiment implements Experiment {
     for (Grid.Point point : draft.points()) {
       boolean isMain = experiments.outageReplicas().contains(point.replicas());
       int trials = isMain ? experiments.outageTrials() : experiments.outageTrialsElsewhere();
-      if (point.flush() == config.grid().mainFlush() && trials > 0) {
+      boolean isWanted =
+          point.flush() == config.grid().mainFlush() || config.value(FLUSH).equals(EVERY);
+      if (isWanted && trials > 0) {
         Cell configured = draft.cell(point, Map.of());
         List<OutageEvent> wanted = isMain ? events : elsewhere;
         for (Cell cell : isMain ? draft.designs(configured) : List.of(configured)) {
