@@ -49,7 +49,9 @@ public enum Preset {
    * disk losses, kills, and latency at two rates.
    */
   DESIGNS,
-  /** Raft with fsync, ISR at min ISR 2 and Kafka, with a slow follower and between distant nodes. */
+  /**
+   * Raft with fsync, ISR at min ISR 2 and Kafka, with a slow follower and between distant nodes.
+   */
   DESIGNS_NETWORK;
 
   /** The texts that it sets, by key. */

@@ -11,11 +11,18 @@ import org.jspecify.annotations.Nullable;
  * @param cells their names
  * @param repetitions fresh clusters of each under load, 1 or more
  * @param oneJvm true if their nodes run in the client's JVM while under load; otherwise null
+ * @param highRatePerSecond the rate of a second open loop on the same clusters; null for none
  */
 public record LoadScope(
     List<String> cells,
     int repetitions,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean oneJvm) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean oneJvm,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer highRatePerSecond) {
+  /** At the plan's rate alone. */
+  public LoadScope(List<String> cells, int repetitions, @Nullable Boolean oneJvm) {
+    this(cells, repetitions, oneJvm, null);
+  }
+
   /** With each cell's own topology. */
   public LoadScope(List<String> cells, int repetitions) {
     this(cells, repetitions, null);

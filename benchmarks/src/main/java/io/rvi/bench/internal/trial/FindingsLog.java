@@ -94,7 +94,8 @@ public final class FindingsLog {
             later.load() == null ? earlier.load() : later.load(),
             later.crash() == null ? earlier.crash() : later.crash(),
             later.loss() == null ? earlier.loss() : later.loss(),
-            failure));
+            failure,
+            later.highRateLoad() == null ? earlier.highRateLoad() : later.highRateLoad()));
   }
 
   /** Whether any of these findings records a failure. */

@@ -62,6 +62,14 @@ public interface LoadTarget extends PairedGroup.Member {
   /** Ends the period without load. */
   default void endIdle() throws IOException {}
 
+  /** Checks the loads so far and warms up for the high rate, in a plan that has one. */
+  default void settleAtHighRate() throws TrialException, IOException, InterruptedException {}
+
+  /** Its loads at the high rate; each call of one takes a slice. */
+  default List<StepWork> highRateSlices() {
+    return List.of();
+  }
+
   /** Checks the latency loads, and warms up for bursts if there are any. */
   default void endLatency()
       throws StartException, TrialException, IOException, InterruptedException {}

@@ -53,6 +53,10 @@ public final class CellWarnings {
     if (!plan.marksFigures() && loads.stream().anyMatch(LoadFinding::unsteady)) {
       warnings.add(new Warning(Mark.NOT_STEADY));
     }
+    // The other marks of the high rate concern only its own figures.
+    ConditionMarks.of(LoadLevel.HIGH.loads(findings, cell.name()), "repetitions", true).stream()
+        .filter(warning -> warning.mark() == Mark.PROMISE_BROKEN)
+        .forEach(warnings::add);
     if (CrashCounts.allTrials(CellFilter.found(findings, cell, CellFinding::crash)).stream()
         .anyMatch(trial -> !trial.audit().clean())) {
       warnings.add(new Warning(Mark.PROMISE_BROKEN));

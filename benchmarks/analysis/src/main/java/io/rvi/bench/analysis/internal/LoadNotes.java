@@ -35,6 +35,14 @@ public final class LoadNotes {
             shape.ratePerSecond(),
             Loads.rhythmInWords(shape),
             seconds(shape.measured())));
+    if (LoadLevel.of(plan).contains(LoadLevel.HIGH)) {
+      notes.add(
+          String.format(
+              Locale.ROOT,
+              "The same clusters were then loaded for as long at %.0f records/s. Figures of that"
+                  + " load have a table of their own.",
+              LoadLevel.HIGH.shape(plan).ratePerSecond()));
+    }
     Workload.Layout layout = Layouts.of(shape);
     if (!Layouts.isSingle(shape)) {
       notes.add(

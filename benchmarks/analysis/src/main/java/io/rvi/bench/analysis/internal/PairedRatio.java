@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The ratio of two loads that took turns. It is formed within each round, where both meet the same
  * host, then within each repetition. Fresh clusters differ by more than rounds do, so only the
- * spread across repetitions is its uncertainty.
+ * spread across repetitions is its uncertainty. A {@linkplain #difference difference} is formed in
+ * the same way.
  *
  * @param isWithinRun whether the figure's interval is that of one repetition's rounds
  */
@@ -26,6 +27,30 @@ public record PairedRatio(Figure figure, boolean isWithinRun) {
 
   /** This part of the rounds is left out at each end, so that a stall does not decide. */
   private static final int TRIMMED_PART = 5;
+
+  private static final double NS_PER_MS = 1e6;
+
+  /**
+   * The scale on which the two values of a round are compared, and on which rounds are averaged.
+   */
+  private enum Scale {
+    LOG_RATIO("x"),
+    DIFFERENCE("ms");
+
+    private final String unit;
+
+    Scale(String unit) {
+      this.unit = unit;
+    }
+
+    double compare(double over, double under) {
+      return this == LOG_RATIO ? Math.log(over / under) : (over - under) / NS_PER_MS;
+    }
+
+    double shown(double mean) {
+      return this == LOG_RATIO ? exp(mean) : rounded(mean);
+    }
+  }
 
   /**
    * One repetition of a load.
@@ -75,14 +100,23 @@ public record PairedRatio(Figure figure, boolean isWithinRun) {
    * The geometric mean over repetitions; empty if none has both loads, or if failures decide one.
    */
   public static Optional<PairedRatio> of(List<Series> over, List<Series> under) {
+    return of(over, under, Scale.LOG_RATIO);
+  }
+
+  /** The mean difference in milliseconds, of series in nanoseconds; empty where the ratio is. */
+  public static Optional<PairedRatio> difference(List<Series> over, List<Series> under) {
+    return of(over, under, Scale.DIFFERENCE);
+  }
+
+  private static Optional<PairedRatio> of(List<Series> over, List<Series> under, Scale scale) {
     List<double[]> repetitions =
         over.stream()
             .flatMap(
                 one ->
                     under.stream()
                         .filter(other -> other.fork() == one.fork() && other.set() == one.set())
-                        .map(other -> logRatios(one, other)))
-            .filter(logs -> logs.length > 0)
+                        .map(other -> rounds(one, other, scale)))
+            .filter(rounds -> rounds.length > 0)
             .toList();
     double[] means = repetitions.stream().mapToDouble(PairedRatio::trimmedMean).toArray();
     int count = means.length;
@@ -93,26 +127,27 @@ public record PairedRatio(Figure figure, boolean isWithinRun) {
     if (count >= REPETITIONS_MIN) {
       return Optional.of(
           new PairedRatio(
-              figure(mean, Math.sqrt(StatUtils.variance(means) / count), count - 1, count), false));
+              figure(scale, mean, Math.sqrt(StatUtils.variance(means) / count), count - 1, count),
+              false));
     }
     double[] rounds = repetitions.get(0);
     if (count > 1 || rounds.length < REPETITIONS_MIN) {
-      return Optional.of(new PairedRatio(Figure.of(exp(mean), "x", count), false));
+      return Optional.of(new PairedRatio(Figure.of(scale.shown(mean), scale.unit, count), false));
     }
     int kept = rounds.length - 2 * trimmed(rounds);
     return Optional.of(
         new PairedRatio(
-            figure(mean, standardError(rounds, kept), kept - 1, 1)
+            figure(scale, mean, standardError(rounds, kept), kept - 1, 1)
                 .withRemark("interval within one run; fresh clusters differ by more"),
             true));
   }
 
   /** Sorted. */
-  private static double[] logRatios(Series over, Series under) {
+  private static double[] rounds(Series over, Series under, Scale scale) {
     return IntStream.range(0, Math.min(over.values().size(), under.values().size()))
         .filter(i -> over.values().get(i) > 0 && under.values().get(i) > 0)
-        .mapToDouble(i -> Math.log(over.values().get(i) / under.values().get(i)))
-        .filter(log -> !Double.isNaN(log))
+        .mapToDouble(i -> scale.compare(over.values().get(i), under.values().get(i)))
+        .filter(value -> !Double.isNaN(value))
         .sorted()
         .toArray();
   }
@@ -130,13 +165,21 @@ public record PairedRatio(Figure figure, boolean isWithinRun) {
     double least = sorted[trimmed(sorted)];
     double most = sorted[sorted.length - 1 - trimmed(sorted)];
     double[] winsorized =
-        Arrays.stream(sorted).map(log -> Math.max(least, Math.min(most, log))).toArray();
+        Arrays.stream(sorted).map(value -> Math.max(least, Math.min(most, value))).toArray();
     return Math.sqrt(StatUtils.variance(winsorized) * (sorted.length - 1) / (kept * (kept - 1.0)));
   }
 
-  private static Figure figure(double log, double standardError, int degrees, int forks) {
+  private static Figure figure(
+      Scale scale, double mean, double standardError, int degrees, int forks) {
     double margin = standardError * FewRepetitions.student(degrees);
-    return new Figure(exp(log), "x", exp(log - margin), exp(log + margin), false, forks, "");
+    return new Figure(
+        scale.shown(mean),
+        scale.unit,
+        scale.shown(mean - margin),
+        scale.shown(mean + margin),
+        false,
+        forks,
+        "");
   }
 
   /** Rounded like every result of logarithms. */

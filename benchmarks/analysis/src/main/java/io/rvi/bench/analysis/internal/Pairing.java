@@ -73,11 +73,16 @@ public final class Pairing {
 
   /** The same by the cell's name. */
   public static List<Series> medians(Findings findings, String cell) {
+    return medians(findings, cell, LoadLevel.BASE);
+  }
+
+  /** The same at any level. */
+  public static List<Series> medians(Findings findings, String cell, LoadLevel level) {
     return findings.cells().stream()
         .filter(found -> found.cell().equals(cell))
         .flatMap(
             found ->
-                Stream.ofNullable(found.load())
+                Stream.ofNullable(level.load(found))
                     .flatMap(load -> Series.of(found.fork(), load.slices())))
         .toList();
   }

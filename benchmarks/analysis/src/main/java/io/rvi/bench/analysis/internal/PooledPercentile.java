@@ -29,15 +29,17 @@ public final class PooledPercentile {
 
   private PooledPercentile() {}
 
+  /** The operations that a percentile is pooled over, from the times that the findings store. */
+  public static long operations(double quantile, List<LoadFinding> loads) {
+    return operations(quantile, loads, stored(loads));
+  }
+
   /**
    * The operations that a percentile of these loads is pooled over; 0 where {@link #of} is empty.
    */
-  public static long operations(double quantile, List<LoadFinding> loads) {
-    long[] each =
-        loads.stream()
-            .flatMap(load -> Stream.ofNullable(load.slowest()))
-            .mapToLong(SlowestTimes::operations)
-            .toArray();
+  public static long operations(
+      double quantile, List<LoadFinding> loads, List<SlowestTimes> times) {
+    long[] each = times.stream().mapToLong(SlowestTimes::operations).toArray();
     long all = Arrays.stream(each).sum();
     boolean isPooled =
         each.length == loads.size()
@@ -49,22 +51,22 @@ public final class PooledPercentile {
 
   /** The p99 from the times that the findings store; empty where {@link #of} is. */
   public static Optional<Figure> p99(List<LoadFinding> loads, LoadFigures rules) {
-    return of(
-        0.99,
-        loads,
-        loads.stream().flatMap(one -> Stream.ofNullable(one.slowest())).toList(),
-        rules);
+    return of(0.99, loads, stored(loads), rules);
+  }
+
+  private static List<SlowestTimes> stored(List<LoadFinding> loads) {
+    return loads.stream().flatMap(one -> Stream.ofNullable(one.slowest())).toList();
   }
 
   /**
-   * The figure in milliseconds. It is empty if the rate was missed, if a finding does not store its
-   * slowest times, if every repetition has enough operations, or if all together have too few.
+   * The figure in milliseconds. It is empty if the rate was missed, if the times of a load are
+   * missing, if every repetition has enough operations, or if all together have too few.
    *
    * @param times one for each load
    */
   public static Optional<Figure> of(
       double quantile, List<LoadFinding> loads, List<SlowestTimes> times, LoadFigures rules) {
-    long operations = operations(quantile, loads);
+    long operations = operations(quantile, loads, times);
     if (operations == 0) {
       return Optional.empty();
     }

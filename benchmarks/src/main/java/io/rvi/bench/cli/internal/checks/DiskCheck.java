@@ -1,6 +1,7 @@
 package io.rvi.bench.cli.internal.checks;
 
 import io.rvi.api.Flush;
+import io.rvi.bench.analysis.internal.LoadLevel;
 import io.rvi.bench.cli.internal.checks.PreflightChecks.Grade;
 import io.rvi.bench.cli.internal.checks.PreflightChecks.Result;
 import io.rvi.bench.config.RunConfig;
@@ -9,6 +10,7 @@ import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.internal.engine.PlanDraft;
+import io.rvi.bench.internal.experiments.latency.LatencyExperiment;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.result.BundleWriter;
@@ -18,6 +20,7 @@ import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
@@ -67,10 +70,7 @@ final class DiskCheck {
     Plan plan = PlanDraft.plan(config).plan();
     // Each step's cluster is deleted before the next starts.
     double largest =
-        plan.steps().stream()
-            .mapToDouble(step -> bytes(plan.shape(), step, copies))
-            .max()
-            .orElse(0);
+        plan.steps().stream().mapToDouble(step -> bytes(plan, step, copies)).max().orElse(0);
     return (long) (RESERVE_BYTES + largest);
   }
 
@@ -91,7 +91,9 @@ final class DiskCheck {
       return result(
           Grade.UNFIT,
           text
-              + "; set -P work=DIR to a larger disk, or lower ratePerSecond, duration or recordBytes");
+              + "; set -P work=DIR to a larger disk, or lower "
+              + (config.value(LatencyExperiment.HIGH_RATE) > 0 ? "highRatePerSecond, " : "")
+              + "ratePerSecond, duration or recordBytes");
     }
     if (!holdsData) {
       return result(Grade.FINE, text);
@@ -104,19 +106,22 @@ final class DiskCheck {
     return result(Grade.FINE, text);
   }
 
-  private double bytes(Shape shape, Step step, ToIntFunction<Cell> copies) {
+  private double bytes(Plan plan, Step step, ToIntFunction<Cell> copies) {
     List<Cell> cells = step instanceof Step.LoadStep load ? load.cells() : List.of();
     return cells.stream()
-        .mapToDouble(cell -> copies.applyAsInt(cell) * replicaBytes(shape, cell))
+        .mapToDouble(cell -> copies.applyAsInt(cell) * replicaBytes(plan, cell))
         .sum();
   }
 
-  private double replicaBytes(Shape shape, Cell cell) {
+  private double replicaBytes(Plan plan, Cell cell) {
+    Shape shape = plan.shape();
     long millis = shape.warmUp().plus(shape.measured()).toMillis();
     if (value(cell.backend(), "log.retention.ms") instanceof Duration age && age.toMillis() > 0) {
       millis = Math.min(millis, age.toMillis());
     }
-    double bytes = shape.ratePerSecond() * millis / 1e3 * cell.recordBytes();
+    // Retention may delete the records of a lower rate, so the highest one gives a lower bound.
+    double rate = Collections.max(LoadLevel.of(plan)).shape(plan).ratePerSecond();
+    double bytes = rate * millis / 1e3 * cell.recordBytes();
     return value(cell.backend(), "log.retention.bytes") instanceof Number max && max.longValue() > 0
         ? Math.min(bytes, max.doubleValue())
         : bytes;

@@ -1,6 +1,7 @@
 package io.rvi.bench.internal.experiments.latency;
 
 import io.rvi.api.LogClient;
+import io.rvi.bench.analysis.internal.LoadLevel;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.TrialException;
 import io.rvi.bench.internal.trial.LoadTrial;
@@ -11,6 +12,8 @@ import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.DirtyPages;
 import io.rvi.spi.StartException;
 import java.io.IOException;
+import java.util.Map;
+import java.util.Objects;
 
 /** One cell's topic, which takes turns with the others and counts the bytes that they add. */
 final class CellTopic {
@@ -24,19 +27,24 @@ final class CellTopic {
   private final Cluster cluster;
   private final LogClient client;
   private final TopicClients clients;
-  private final LoadTrial trial;
+  private final Map<LoadLevel, LoadTrial> trials;
   private ByteCount bytes = ByteCount.ZERO;
   private int slices;
 
   /** The appends that were sent before the last write-back. */
   private long written;
 
-  CellTopic(Cell cell, Cluster cluster, LogClient client, TopicClients clients, LoadTrial trial) {
+  CellTopic(
+      Cell cell,
+      Cluster cluster,
+      LogClient client,
+      TopicClients clients,
+      Map<LoadLevel, LoadTrial> trials) {
     this.cell = cell;
     this.cluster = cluster;
     this.client = client;
     this.clients = clients;
-    this.trial = trial;
+    this.trials = Map.copyOf(trials);
   }
 
   Cell cell() {
@@ -55,24 +63,31 @@ final class CellTopic {
     return clients;
   }
 
+  /** Its load at the base rate, which has the idle period and the bursts too. */
   LoadTrial trial() {
-    return trial;
+    return trial(LoadLevel.BASE);
+  }
+
+  LoadTrial trial(LoadLevel level) {
+    return Objects.requireNonNull(trials.get(level));
   }
 
   ByteCount bytes() {
     return bytes;
   }
 
-  void slice() throws StartException, TrialException, IOException, InterruptedException {
-    turn(slices++ < COUNTED_SLICES, trial::latencyRound);
-    if ((trial.sent() - written) * cell.recordBytes() > UNWRITTEN_BYTES_MAX) {
+  void slice(LoadLevel level)
+      throws StartException, TrialException, IOException, InterruptedException {
+    turn(slices++ < COUNTED_SLICES, trial(level)::latencyRound);
+    long sent = trials.values().stream().mapToLong(LoadTrial::sent).sum();
+    if ((sent - written) * cell.recordBytes() > UNWRITTEN_BYTES_MAX) {
       DirtyPages.writeBack(cluster);
-      written = trial.sent();
+      written = sent;
     }
   }
 
   void burst() throws StartException, TrialException, IOException, InterruptedException {
-    turn(true, trial::throughputRound);
+    turn(true, trial()::throughputRound);
     DirtyPages.writeBack(cluster);
   }
 

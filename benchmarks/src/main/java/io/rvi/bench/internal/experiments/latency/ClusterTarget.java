@@ -5,6 +5,7 @@ import io.rvi.api.LogClient;
 import io.rvi.api.NodeId;
 import io.rvi.bench.analysis.internal.Groups;
 import io.rvi.bench.analysis.internal.Layouts;
+import io.rvi.bench.analysis.internal.LoadLevel;
 import io.rvi.bench.analysis.internal.Loads;
 import io.rvi.bench.analysis.internal.Pairing;
 import io.rvi.bench.analysis.internal.SharedClusters;
@@ -49,6 +50,7 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -75,13 +77,15 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
   private final ClusterSpec spec;
   private final OpenResources held = new OpenResources();
   private final List<CellTopic> topics = new ArrayList<>();
-  private final Map<Cell, LoadFinding> loads = new HashMap<>();
+  private final Map<Load, LoadFinding> loads = new HashMap<>();
   private List<NodeId> placement = List.of();
   private @Nullable ClusterWarmUp warmUp;
   private final List<Cluster> clusters = new ArrayList<>();
   private final List<Injected> delayed = new ArrayList<>();
-  private @Nullable WarmUpCurve latencyCurve;
+  private final Map<LoadLevel, WarmUpCurve> latencyCurves = new EnumMap<>(LoadLevel.class);
   private @Nullable WarmUpCurve throughputCurve;
+
+  private record Load(Cell cell, LoadLevel level) {}
 
   /** {@code cells} start with the widest. */
   ClusterTarget(TrialContext context, Plan plan, List<Cell> cells, int fork) {
@@ -153,7 +157,9 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
       own.subList(0, hasCommonLeader ? 1 : own.size()).forEach(topic -> primed.add(topic.trial()));
     }
     if (Pairing.applies(plan)) {
-      topics.forEach(topic -> topic.trial().joinSet(set));
+      for (LoadLevel level : LoadLevel.of(plan)) {
+        topics.forEach(topic -> topic.trial(level).joinSet(set));
+      }
     }
     warmUp =
         new ClusterWarmUp(
@@ -176,7 +182,7 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
    * because some keep their log in the heap.
    */
   private WarmUpLoad shapes(List<LoadTrial> primed) {
-    WarmUpLoad paced = onAllTopics(LoadTrial::openLoop);
+    WarmUpLoad paced = WarmUpLoad.inTurn(LoadLevel.of(plan).stream().map(this::paced).toList());
     boolean isOwn = Pairing.isShortened(plan) || new SharedClusters(plan).sharesJvms(widest());
     if (shape.saturation().isZero() || !isOwn) {
       return paced;
@@ -206,9 +212,14 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
         Topics.createOn(cluster, client, name, placement.subList(0, cell.replicas()));
       }
       TopicClients clients = clients(cluster, client, name, cell);
-      LoadTrial trial = held.add(new LoadTrial(cluster, clients, cell, shape, context.seed()));
-      trial.keepSlowest();
-      created.add(new CellTopic(cell, cluster, client, clients, trial));
+      Map<LoadLevel, LoadTrial> trials = new EnumMap<>(LoadLevel.class);
+      for (LoadLevel level : LoadLevel.of(plan)) {
+        LoadTrial trial =
+            held.add(new LoadTrial(cluster, clients, cell, level.shape(plan), context.seed()));
+        trial.keepSlowest();
+        trials.put(level, trial);
+      }
+      created.add(new CellTopic(cell, cluster, client, clients, trials));
     }
     topics.addAll(created);
     return created;
@@ -264,6 +275,10 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
     return WarmUpLoad.inTurn(topics.stream().map(topic -> load.apply(topic.trial())).toList());
   }
 
+  private WarmUpLoad paced(LoadLevel level) {
+    return WarmUpLoad.inTurn(topics.stream().map(topic -> topic.trial(level).openLoop()).toList());
+  }
+
   @Override
   public void settle() throws TrialException, IOException, InterruptedException {
     level();
@@ -275,7 +290,11 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
       }
       clusters.forEach(cluster -> delayed.add(Harm.delayLinks(cluster, delay().get())));
     }
-    latencyCurve = warm(onAllTopics(LoadTrial::openLoop), "warm-up.json");
+    warm(LoadLevel.BASE);
+  }
+
+  private void warm(LoadLevel level) throws TrialException, IOException, InterruptedException {
+    latencyCurves.put(level, warm(paced(level), level.prefix() + "warm-up.json"));
   }
 
   /** A curve that several cells share is stored once, with the widest; findings get its stages. */
@@ -301,7 +320,11 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
 
   @Override
   public List<StepWork> latencySlices() {
-    return topics.stream().<StepWork>map(topic -> topic::slice).toList();
+    return slices(LoadLevel.BASE);
+  }
+
+  private List<StepWork> slices(LoadLevel level) {
+    return topics.stream().<StepWork>map(topic -> () -> topic.slice(level)).toList();
   }
 
   @Override
@@ -319,13 +342,28 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
   }
 
   @Override
-  public void endLatency() throws TrialException, IOException, InterruptedException {
+  public void settleAtHighRate() throws TrialException, IOException, InterruptedException {
+    readBack(LoadLevel.BASE);
+    warm(LoadLevel.HIGH);
+  }
+
+  @Override
+  public List<StepWork> highRateSlices() {
+    return slices(LoadLevel.HIGH);
+  }
+
+  private void readBack(LoadLevel level) throws TrialException, IOException, InterruptedException {
     for (CellTopic topic : topics) {
-      // Recorded at once, in case the throughput load fails.
-      if (topic.trial().readLatencyBack().records().lost() > 0) {
-        finish(topic);
+      // Recorded at once, in case a later load fails.
+      if (topic.trial(level).readLatencyBack().records().lost() > 0) {
+        finish(topic, level);
       }
     }
+  }
+
+  @Override
+  public void endLatency() throws TrialException, IOException, InterruptedException {
+    readBack(Collections.max(LoadLevel.of(plan)));
     if (!shape.saturation().isZero()) {
       level();
       throughputCurve =
@@ -365,7 +403,9 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
   @Override
   public void finish() throws StartException, TrialException, IOException, InterruptedException {
     for (CellTopic topic : topics) {
-      finish(topic);
+      for (LoadLevel level : LoadLevel.of(plan)) {
+        finish(topic, level);
+      }
     }
     for (Injected delay : delayed) {
       Clusters.evidence(delay);
@@ -373,20 +413,22 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
     }
   }
 
-  private void finish(CellTopic topic) throws TrialException, IOException, InterruptedException {
+  private void finish(CellTopic topic, LoadLevel level)
+      throws TrialException, IOException, InterruptedException {
     Step place = new Step.CellStep(topic.cell(), fork);
+    boolean isBase = level == LoadLevel.BASE;
     loads.put(
-        topic.cell(),
+        new Load(topic.cell(), level),
         topic
-            .trial()
+            .trial(level)
             .finish(
                 context.raw(),
                 place,
-                "latency",
-                name -> context.raw().file(place, name),
-                Objects.requireNonNull(latencyCurve),
-                throughputCurve,
-                topic.bytes().asLoadBytes(topic.cell().recordBytes())));
+                level.file(),
+                name -> context.raw().file(place, level.pauseLogs() + name),
+                Objects.requireNonNull(latencyCurves.get(level)),
+                isBase ? throughputCurve : null,
+                isBase ? topic.bytes().asLoadBytes(topic.cell().recordBytes()) : null));
   }
 
   @Override
@@ -398,10 +440,15 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
   @Override
   public void record(FindingsLog found, @Nullable String failure) {
     for (Cell cell : cells) {
-      LoadFinding load = loads.get(cell);
-      // A later failure must not hide a broken promise.
-      boolean isKept = failure == null || (load != null && AuditMarks.hasLoss(load));
-      found.add(new CellFinding(cell.name(), fork, isKept ? load : null, null, null, failure));
+      LoadFinding base = kept(new Load(cell, LoadLevel.BASE), failure);
+      LoadFinding high = kept(new Load(cell, LoadLevel.HIGH), failure);
+      found.add(new CellFinding(cell.name(), fork, base, null, null, failure, high));
     }
+  }
+
+  /** A later failure must not hide a broken promise. */
+  private @Nullable LoadFinding kept(Load which, @Nullable String failure) {
+    LoadFinding load = loads.get(which);
+    return failure == null || (load != null && AuditMarks.hasLoss(load)) ? load : null;
   }
 }

@@ -23,6 +23,7 @@ import io.rvi.bench.experiment.internal.cell.BackendSupport;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.internal.engine.PlanDraft;
+import io.rvi.bench.internal.engine.PlannedLoad;
 import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.internal.engine.Trial;
 import io.rvi.bench.internal.experiments.latency.analysis.LatencyAnalysis;
@@ -75,6 +76,15 @@ public final class LatencyExperiment implements Experiment {
           3,
           30,
           "Slices into which duration is split; all loads of a repetition take them in turn. A preset's number is lowered for short loads and slow links.");
+
+  public static final Setting<Integer> HIGH_RATE =
+      KeyChecks.range(
+          "highRatePerSecond",
+          0,
+          0,
+          20_000,
+          "A second, higher append rate at which the latency experiment measures the same clusters"
+              + " for as long again; 0 skips it.");
 
   /** Of {@code io.rvi.bench.experiment.Workload.Rhythm}. */
   private static final Set<String> RHYTHMS = Set.of("constant", "poisson", "bursts");
@@ -138,7 +148,8 @@ public final class LatencyExperiment implements Experiment {
 
   @Override
   public List<Setting<?>> keys() {
-    return List.of(SATURATION, LINK_DELAY, REPLICAS, REPETITIONS, ROUNDS, OneJvm.KEY, ARRIVALS);
+    return List.of(
+        SATURATION, LINK_DELAY, REPLICAS, REPETITIONS, ROUNDS, HIGH_RATE, OneJvm.KEY, ARRIVALS);
   }
 
   private static String validateReplicas(List<String> values) {
@@ -183,6 +194,9 @@ public final class LatencyExperiment implements Experiment {
           "only experiment latency has another rhythm than constant; add latency or drop the key");
     }
     config.grid().backends().forEach(name -> checkDelay(config, name));
+    if (selected) {
+      checkHighRate(config);
+    }
     if (config.value(OneJvm.KEY)
         && (config.topology() == Topology.HOSTS
             || config.grid().backends().stream()
@@ -190,6 +204,29 @@ public final class LatencyExperiment implements Experiment {
       throw config.refusal(
           OneJvm.KEY, "these hosts or backends need processes of their own; drop the key");
     }
+  }
+
+  private static void checkHighRate(RunConfig config) {
+    int rate = config.value(HIGH_RATE);
+    if (rate > 0 && !hasHighRate(config) && config.origin(HIGH_RATE).isUsers()) {
+      throw config.refusal(
+          HIGH_RATE,
+          "must exceed ratePerSecond, "
+              + config.load().ratePerSecond()
+              + "; raise it or set it to 0");
+    }
+    Duration load = config.load().warmup().plus(config.load().duration());
+    if (hasHighRate(config) && rate * Estimates.seconds(load) > KeyChecks.APPENDS_MAX) {
+      throw config.refusal(
+          HIGH_RATE,
+          "exceeds "
+              + KeyChecks.APPENDS_MAX
+              + " appends per repetition at this duration; lower either");
+    }
+  }
+
+  private static boolean hasHighRate(RunConfig config) {
+    return config.value(HIGH_RATE) > config.load().ratePerSecond();
   }
 
   /** Links as slow as failure detection look like failures: the ISR shrinks, leaders change. */
@@ -218,6 +255,10 @@ public final class LatencyExperiment implements Experiment {
     if (!WorkloadKeys.layout(config).equals(Workload.Layout.SINGLE)) {
       draft.note("latency gets no baseline, prediction or claim: each " + Layouts.SINGLE_ONLY);
     }
+    if (config.value(HIGH_RATE) > 0 && !hasHighRate(config)) {
+      draft.note(
+          "latency skips the preset's highRatePerSecond, which does not exceed ratePerSecond");
+    }
     for (Grid.Point point : draft.points()) {
       if (config.load().linkDelay().isEmpty()
           || !draft.skips(point.backend(), "latency with linkDelay", Feature.LINK_FAULTS)) {
@@ -237,12 +278,12 @@ public final class LatencyExperiment implements Experiment {
                   .map(Cell::name)
                   .filter(name -> chosen.isOfAll() || plain.contains(name))
                   .toList();
-          if (config.value(OneJvm.KEY)) {
-            return Optional.of(new LoadScope(names, forks, true));
-          }
-          return chosen.isOfAll() && names.size() == cells.size()
+          Boolean oneJvm = config.value(OneJvm.KEY) ? true : null;
+          Integer highRate = hasHighRate(config) ? config.value(HIGH_RATE) : null;
+          boolean isUsual = chosen.isOfAll() && names.size() == cells.size();
+          return isUsual && oneJvm == null && highRate == null
               ? Optional.empty()
-              : Optional.of(new LoadScope(names, forks));
+              : Optional.of(new LoadScope(names, forks, oneJvm, highRate));
         });
   }
 
@@ -279,6 +320,15 @@ public final class LatencyExperiment implements Experiment {
             run.seconds(),
             run.scalableSeconds(),
             trial -> LatencyProgress.run(trial, run)));
+  }
+
+  @Override
+  public List<PlannedLoad> loadsAtOwnRates(Plan plan) {
+    return plan.steps().stream()
+        .filter(Step.LoadStep.class::isInstance)
+        .limit(1)
+        .flatMap(step -> new LatencyRun(plan, (Step.LoadStep) step).loadsWithHighRate().stream())
+        .toList();
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.experiments.latency;
 
+import io.rvi.bench.analysis.internal.LoadLevel;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellFinding;
 import io.rvi.bench.experiment.LoadFinding;
@@ -45,16 +46,21 @@ final class LatencyProgress {
     if (load == null || (AuditMarks.hasLoss(load) && found.failure() != null)) {
       return backend + "FAILED: " + found.failure();
     }
-    List<Mark> marks =
-        Mark.union(
-            load.marks(load.p50()), AuditMarks.warnings(load).stream().map(Warning::mark).toList());
+    LoadFinding high = found.highRateLoad();
     return backend
         + (run.plan().shape().rounds() == null ? "" : "n=" + cell.replicas() + " ")
         + (cells.stream().allMatch(one -> one.flush() == cell.flush())
             ? ""
             : cell.flush().name().toLowerCase(Locale.ROOT) + " ")
         + "p50 "
-        + load.p50().text()
-        + Mark.suffix(marks);
+        + median(load)
+        + (high == null ? "" : ", at " + run.rate(LoadLevel.HIGH) + " " + median(high));
+  }
+
+  private static String median(LoadFinding load) {
+    List<Mark> marks =
+        Mark.union(
+            load.marks(load.p50()), AuditMarks.warnings(load).stream().map(Warning::mark).toList());
+    return load.p50().text() + Mark.suffix(marks);
   }
 }

@@ -2,6 +2,7 @@ package io.rvi.bench.internal.experiments.latency;
 
 import io.rvi.bench.analysis.internal.Groups;
 import io.rvi.bench.analysis.internal.Layouts;
+import io.rvi.bench.analysis.internal.LoadLevel;
 import io.rvi.bench.analysis.internal.Loads;
 import io.rvi.bench.analysis.internal.Pairing;
 import io.rvi.bench.analysis.internal.SharedClusters;
@@ -10,6 +11,8 @@ import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.internal.engine.Experiments;
+import io.rvi.bench.internal.engine.PlannedLoad;
+import io.rvi.bench.internal.engine.PlannedLoad.Phase;
 import io.rvi.bench.internal.trial.BaselineTarget;
 import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.bench.internal.trial.FollowUp;
@@ -31,10 +34,12 @@ import java.util.Random;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * One repetition: fresh clusters and baselines that are alive together, and take short slices in
- * random order. Bursts come last, because the write-back of their data would disturb the latencies.
+ * random order. A high rate follows the base rate, and bursts come last, because the write-back of
+ * a heavier load's data would disturb the latencies of a lighter one.
  */
 record LatencyRun(Plan plan, Step.LoadStep step) {
   /** Several heartbeats of every topic. */
@@ -138,6 +143,13 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
       Thread.sleep(idle().toMillis());
       set.each(LoadTarget::endIdle);
     }
+    if (hasHighRate()) {
+      phases.accept("warming up for " + rate(LoadLevel.HIGH));
+      set.each(LoadTarget::settleAtHighRate);
+      set.each(LoadTarget::level);
+      phases.accept("measuring latency at " + rate(LoadLevel.HIGH));
+      set.inRounds(Loads.rounds(shape), LoadTarget::highRateSlices);
+    }
     phases.accept(shape.saturation().isZero() ? "reading back" : "warming up for bursts");
     set.each(LoadTarget::endLatency);
     if (!shape.saturation().isZero()) {
@@ -146,6 +158,15 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
       set.inRounds(Loads.throughputRounds(shape), LoadTarget::bursts);
     }
     set.each(LoadTarget::finish);
+  }
+
+  private boolean hasHighRate() {
+    return LoadLevel.of(plan).contains(LoadLevel.HIGH);
+  }
+
+  /** Such as {@code 2000/s}. */
+  String rate(LoadLevel level) {
+    return Math.round(level.shape(plan).ratePerSecond()) + "/s";
   }
 
   /** How long the nodes' idle CPU time is measured; not at all where they have no processes. */
@@ -159,9 +180,35 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
     return Pairing.isInOneJvm(plan) || step.cell().topology() == Topology.EMBEDDED;
   }
 
+  /** What each set of JVMs is sent at both rates; nothing without a high rate. */
+  List<PlannedLoad> loadsWithHighRate() {
+    return hasHighRate() ? clusters().stream().map(this::atBothRates).toList() : List.of();
+  }
+
+  /** The topics of shared JVMs take turns during the warm-ups. */
+  private PlannedLoad atBothRates(List<Cell> cells) {
+    Shape high = LoadLevel.HIGH.shape(plan);
+    double measured = Estimates.seconds(high.warmUp().plus(high.measured()));
+    return new PlannedLoad(
+        cells,
+        List.of(
+            new Phase(
+                plan.shape().ratePerSecond(),
+                measured + warmUpSeconds(cells.get(0)) / cells.size()),
+            new Phase(
+                high.ratePerSecond(), measured + Estimates.furtherWarmUp(high) / cells.size())),
+        isEmbedded(),
+        "highRatePerSecond, duration or warmup");
+  }
+
   /** What {@code rvi plan} says of it. */
   String size() {
-    return followUps().stream().map(one -> "then " + one.name()).collect(Collectors.joining(", "));
+    Stream<String> rates =
+        hasHighRate()
+            ? Stream.of("at " + rate(LoadLevel.BASE) + " and " + rate(LoadLevel.HIGH))
+            : Stream.empty();
+    return Stream.concat(rates, followUps().stream().map(one -> "then " + one.name()))
+        .collect(Collectors.joining(", "));
   }
 
   /** The expected duration. */
@@ -175,13 +222,15 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
       seconds +=
           Estimates.start(cells.get(0), 1)
               + warmUpSeconds(cells.get(0))
+              + (hasHighRate() ? Estimates.furtherWarmUp(shape) : 0)
               + (shape.saturation().isZero() ? 0 : Estimates.furtherWarmUp(shape));
     }
     for (Cell cell : step.cells()) {
-      seconds +=
+      double perLevel =
           Estimates.READ_BACK_S
               + Estimates.SLICE_S * Loads.rounds(shape)
-              + Estimates.seconds(shape.warmUp().plus(shape.measured()).plus(shape.saturation()));
+              + Estimates.seconds(shape.warmUp().plus(shape.measured()));
+      seconds += LoadLevel.of(plan).size() * perLevel + Estimates.seconds(shape.saturation());
       seconds +=
           Loads.delay(shape, cell).isPresent()
               ? Estimates.seconds(shape.warmUp().plus(Loads.ownTime(shape)))

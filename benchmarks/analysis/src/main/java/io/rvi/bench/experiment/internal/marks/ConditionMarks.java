@@ -182,6 +182,11 @@ public final class ConditionMarks {
         .toList();
   }
 
+  /** The warning for CPU time that a hypervisor or a quota withheld, which no load can cause. */
+  public static Optional<Warning> ofWithheldCpu(LoadFinding load) {
+    return Optional.ofNullable(load.conditions()).flatMap(seen -> steal(seen.steal()));
+  }
+
   private static Optional<Warning> steal(LoadConditions.@Nullable Steal steal) {
     if (steal == null) {
       return Optional.empty();

@@ -4,6 +4,8 @@ import io.rvi.bench.analysis.internal.CellFilter;
 import io.rvi.bench.analysis.internal.CellWarnings;
 import io.rvi.bench.analysis.internal.DecisionTables;
 import io.rvi.bench.analysis.internal.Layouts;
+import io.rvi.bench.analysis.internal.LoadFigures;
+import io.rvi.bench.analysis.internal.LoadLevel;
 import io.rvi.bench.analysis.internal.Pairing;
 import io.rvi.bench.analysis.internal.RunData;
 import io.rvi.bench.analysis.internal.Verdicts;
@@ -14,8 +16,12 @@ import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellFinding;
 import io.rvi.bench.experiment.Claims.Claim;
 import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.experiment.internal.marks.ConditionMarks;
+import io.rvi.bench.experiment.internal.marks.Warning;
 import io.rvi.bench.report.internal.ExperimentReport;
+import io.rvi.bench.report.internal.Measurement;
 import io.rvi.bench.result.internal.meaning.Severity;
+import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -64,6 +70,35 @@ public final class LatencyAnalysis implements ExperimentAnalysis {
               && !DecisionTables.isPreview(run.plan()),
           Severity.DEGRADED,
           CellWarnings.ONE_JVM);
+      judgeHighRate(run, cell, verdict);
+    }
+  }
+
+  /**
+   * The marks of the median degrade the bundle, as at the base rate. The exception is a design that
+   * fills the CPUs by itself: that is a result at this rate, and its figures keep the mark.
+   */
+  private void judgeHighRate(RunData run, Cell cell, RunVerdict verdict) {
+    List<LoadFinding> loads = LoadLevel.HIGH.loads(run.findings(), cell.name());
+    if (loads.isEmpty()) {
+      return;
+    }
+    String where = cell.name() + " at " + Measurement.rate(loads.get(0).targetPerSecond());
+    CellVerdict own = verdict.cell(name(), cell.name(), where).part(LatencyReporter.HIGH_RATE);
+    own.addAudits(loads, "repetitions");
+    loads.forEach(own::addConsumers);
+    List<Mark> marks = new LoadFigures(run.plan()).percentile(loads, LoadFinding::p50).marks();
+    own.addIf(marks.contains(Mark.SATURATED), Severity.DEGRADED, new Warning(Mark.SATURATED));
+    for (Warning warning : ConditionMarks.of(loads, "repetitions", true)) {
+      own.addIf(
+          marks.contains(warning.mark()) && warning.mark() != Mark.CPU_STARVED,
+          Severity.DEGRADED,
+          warning);
+    }
+    List<Warning> withheld =
+        loads.stream().flatMap(load -> ConditionMarks.ofWithheldCpu(load).stream()).toList();
+    if (2 * withheld.size() >= loads.size()) {
+      own.addIf(true, Severity.DEGRADED, withheld.get(0));
     }
   }
 

@@ -1,10 +1,12 @@
 package io.rvi.bench.internal.experiments.latency.analysis;
 
+import io.rvi.bench.analysis.internal.LoadLevel;
 import io.rvi.bench.analysis.internal.PairedRatio;
 import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.report.internal.ConditionsText;
 import io.rvi.bench.report.internal.EndToEnd;
 import io.rvi.bench.report.internal.Figures;
+import io.rvi.bench.report.internal.LatencyIds;
 import io.rvi.bench.report.internal.MetricByBackend;
 import io.rvi.bench.report.internal.Outline;
 import io.rvi.bench.report.internal.Outline.Topic;
@@ -25,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.DoubleFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -63,6 +66,7 @@ record LatencyAnswers(ReportData data, Outline outline) {
       new LatencyConclusion(data, outline).add(medians);
       endToEnd();
       percentiles(medians);
+      highRate(medians);
     }
     throughput();
   }
@@ -208,6 +212,49 @@ record LatencyAnswers(ReportData data, Outline outline) {
   }
 
   private void percentiles(MetricByBackend medians) {
+    tail(medians, LoadLevel.BASE, 0.99)
+        .ifPresent(
+            finding ->
+                outline.answer(
+                    Topic.LATENCY,
+                    "How slow are the slowest appends?",
+                    chart(
+                        "percentiles",
+                        finding,
+                        "Append latency by percentile",
+                        percentiles(medians, LoadLevel.BASE))));
+  }
+
+  private void highRate(MetricByBackend base) {
+    MetricByBackend medians = base.with("latency", new LatencyIds(LoadLevel.HIGH).metric(0.5));
+    if (medians.isEmpty()) {
+      return;
+    }
+    ConditionsText setup = new ConditionsText(data);
+    String rate = rate(data, LoadLevel.HIGH);
+    Sentence finding =
+        medians.statement(
+            "At " + rate + ", median append latency" + under(medians) + " was", CLUSTER);
+    tail(medians, LoadLevel.HIGH, 0.999).ifPresent(tail -> finding.say(". ").append(tail));
+    outline.answer(
+        Topic.LATENCY,
+        "What does an append cost under load?",
+        setup.chart(
+            "percentiles-high-rate",
+            finding,
+            "Append latency by percentile at " + rate,
+            percentiles(base, LoadLevel.HIGH),
+            CLUSTER,
+            ConditionsText.join(rate, setup.workload(), setup.linkDelay(), setup.oneJvm())));
+  }
+
+  /** Such as {@code 2000 appends/s}. */
+  static String rate(ReportData data, LoadLevel level) {
+    return new ConditionsText(data)
+        .rate(level == LoadLevel.BASE ? "ratePerSecond" : "highRatePerSecond");
+  }
+
+  private LinePlot percentiles(MetricByBackend medians, LoadLevel level) {
     LinePlot plot = new LinePlot(data.backends(), new LinePlot.Axis("Percentile", true), TIME);
     List<Row> rows = new ArrayList<>(medians.rows());
     otherFlush(medians).ifPresent(other -> rows.addAll(other.rows()));
@@ -215,7 +262,7 @@ record LatencyAnswers(ReportData data, Outline outline) {
       List<Point> points = new ArrayList<>();
       for (double quantile : QUANTILES) {
         data.book()
-            .positive("latency", row.cell(), PercentileFigures.metric(quantile))
+            .positive("latency", row.cell(), new LatencyIds(level).metric(quantile))
             .ifPresent(
                 one ->
                     points.add(
@@ -224,26 +271,22 @@ record LatencyAnswers(ReportData data, Outline outline) {
       String panel = ConditionsText.join("Latency", ReportData.differences(row, rows));
       plot.curve(panel, row.backend(), row.backend(), points);
     }
-    double highest =
-        QUANTILES.stream()
-            .filter(
-                one ->
-                    one <= 0.99
-                        && medians
-                            .with("latency", PercentileFigures.metric(one))
-                            .rows()
-                            .equals(medians.rows()))
-            .reduce(0.5, Math::max);
-    if (highest > 0.5) {
-      MetricByBackend tail = medians.with("latency", PercentileFigures.metric(highest));
-      Sentence finding =
-          tail.statement(
-              "The p" + Figures.percent(highest) + " latency" + under(tail) + " was", CLUSTER);
-      outline.answer(
-          Topic.LATENCY,
-          "How slow are the slowest appends?",
-          chart("percentiles", finding, "Append latency by percentile", plot));
-    }
+    return plot;
+  }
+
+  /** States the highest percentile, up to a limit, that all of these cells have. */
+  private Optional<Sentence> tail(MetricByBackend medians, LoadLevel level, double limit) {
+    DoubleFunction<MetricByBackend> at =
+        quantile -> medians.with("latency", new LatencyIds(level).metric(quantile));
+    return QUANTILES.stream()
+        .filter(one -> one > 0.5 && one <= limit && at.apply(one).rows().equals(medians.rows()))
+        .max(Double::compare)
+        .map(
+            highest ->
+                at.apply(highest)
+                    .statement(
+                        "The p" + Figures.percent(highest) + " latency" + under(medians) + " was",
+                        CLUSTER));
   }
 
   private void throughput() {

@@ -1,7 +1,10 @@
 package io.rvi.bench.internal.experiments.latency.analysis;
 
+import io.rvi.api.Flush;
 import io.rvi.bench.analysis.internal.CellFilter;
 import io.rvi.bench.analysis.internal.Floors;
+import io.rvi.bench.analysis.internal.LoadFigures;
+import io.rvi.bench.analysis.internal.LoadLevel;
 import io.rvi.bench.analysis.internal.PairedRatio.Series;
 import io.rvi.bench.analysis.internal.Pairing;
 import io.rvi.bench.analysis.internal.RunData;
@@ -13,6 +16,8 @@ import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.load.floor.FloorSpec;
 import io.rvi.bench.report.internal.DescribedFigure;
+import io.rvi.bench.report.internal.Figures;
+import io.rvi.bench.report.internal.LatencyIds;
 import io.rvi.bench.report.internal.Measurement;
 import io.rvi.bench.report.internal.RatioTable;
 import io.rvi.bench.report.internal.RatioTable.Terms;
@@ -22,17 +27,14 @@ import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The ratios between the loads of a repetition: backends, acknowledgement rules, replica counts and
- * flush classes.
+ * The ratios between the loads of a repetition: backends, acknowledgement rules, replica counts,
+ * flush classes, and designs that differ in both backend and flush class.
  */
 final class LatencyRatios {
   /** The first part of their ids. */
@@ -45,23 +47,28 @@ final class LatencyRatios {
   private static final int USUAL_REPLICAS = 3;
 
   private final RunData run;
-  private final Map<Cell, DecisionTable.Load> loads = new LinkedHashMap<>();
   private final RatioTable backends = new RatioTable();
+  private final RatioTable designs = new RatioTable();
   private final RatioTable rules = new RatioTable();
   private final RatioTable others = new RatioTable();
+  private final FsyncCosts fsync;
+
+  /** A cell's load that has a median. */
+  private record Load(Cell cell, DecisionTable.Row row, LoadLevel level, Figure p50) {}
 
   LatencyRatios(RunData run) {
     this.run = run;
-    for (DecisionTable.Row row : run.table().rows()) {
-      Figure p50 = row.load().p50();
-      run.plan().cells().stream()
-          .filter(cell -> cell.name().equals(row.cell()) && p50.value() != null && !p50.atLeast())
-          .forEach(cell -> loads.put(cell, row.load()));
-    }
-    for (Cell cell : loads.keySet()) {
-      addBackends(cell);
-      addSiblings(cell);
-      addBaseline(cell);
+    this.fsync = new FsyncCosts(run);
+    for (LoadLevel level : LoadLevel.of(run.plan())) {
+      List<Load> loads = loads(level);
+      for (Load load : loads) {
+        addBackends(load, loads);
+        addDesigns(load, loads);
+        addSiblings(load, loads);
+        if (level == LoadLevel.BASE) {
+          addBaseline(load.cell(), load.p50());
+        }
+      }
     }
     run.plan().cells().stream()
         .map(Floors::rules)
@@ -70,79 +77,123 @@ final class LatencyRatios {
         .forEach(specs -> addRules(specs.get(0), specs.get(1)));
   }
 
-  private DecisionTable.Load load(Cell cell) {
-    return Objects.requireNonNull(loads.get(cell));
+  private List<Load> loads(LoadLevel level) {
+    List<Load> loads = new ArrayList<>();
+    for (DecisionTable.Row row : run.table().rows()) {
+      Figure p50 =
+          level == LoadLevel.BASE
+              ? row.load().p50()
+              : new LoadFigures(run.plan())
+                  .percentile(level.loads(run.findings(), row.cell()), LoadFinding::p50);
+      run.plan().cells().stream()
+          .filter(cell -> cell.name().equals(row.cell()) && p50.value() != null && !p50.atLeast())
+          .forEach(cell -> loads.add(new Load(cell, row, level, p50)));
+    }
+    return loads;
   }
 
   /** Against the first cell of each backend that is earlier in the alphabet. */
-  private void addBackends(Cell cell) {
+  private void addBackends(Load load, List<Load> all) {
     Set<String> seen = new HashSet<>();
-    for (Cell other : loads.keySet()) {
-      if (Pairing.areCounterparts(cell, other)
-          && other.backend().compareTo(cell.backend()) < 0
-          && seen.add(other.backend())) {
-        addMedians(backends, cell, other, other.backend(), "another backend's");
-        others.add(
-            new Terms(
-                id(cell.name(), "burst.against-" + other.backend()),
-                cell.name() + " burst throughput",
-                other.name(),
-                "Burst throughput over another backend's, in the same repetition.",
-                Mark.union(load(cell).throughput().marks(), load(other).throughput().marks())),
-            bursts(cell),
-            bursts(other),
-            forks -> how(cell, other, forks).load(LatencyReporter::fullSpeed));
+    for (Load other : all) {
+      String backend = other.cell().backend();
+      if (Pairing.areCounterparts(load.cell(), other.cell())
+          && backend.compareTo(load.cell().backend()) < 0
+          && seen.add(backend)) {
+        addMedians(backends, load, other, "another backend's");
+        if (load.level() == LoadLevel.BASE) {
+          addBursts(load, other);
+        }
       }
     }
   }
 
-  private void addSiblings(Cell cell) {
-    List<Cell> siblings =
-        loads.keySet().stream()
+  private void addBursts(Load load, Load other) {
+    others.add(
+        new Terms(
+            id(load.cell().name(), "burst.against-" + other.cell().backend()),
+            load.cell().name() + " burst throughput",
+            other.cell().name(),
+            "Burst throughput over another backend's, in the same repetition.",
+            Mark.union(
+                load.row().load().throughput().marks(), other.row().load().throughput().marks())),
+        bursts(load.cell()),
+        bursts(other.cell()),
+        forks -> how(load.cell(), other.cell(), forks).load(LatencyReporter::fullSpeed));
+  }
+
+  /** Against the first cell of each other backend in each weaker flush class. */
+  private void addDesigns(Load load, List<Load> all) {
+    Set<List<Object>> seen = new HashSet<>();
+    for (Load other : all) {
+      Cell cell = other.cell();
+      if (!cell.backend().equals(load.cell().backend())
+          && cell.flush().compareTo(load.cell().flush()) < 0
+          && cell.replicas() == load.cell().replicas()
+          && cell.recordBytes() == load.cell().recordBytes()
+          && seen.add(List.of(cell.backend(), cell.flush()))) {
+        String flush = other.row().flush();
+        addMedians(designs, load, other, "that of " + cell.backend() + " with flush " + flush);
+      }
+    }
+  }
+
+  private void addSiblings(Load load, List<Load> all) {
+    Cell cell = load.cell();
+    List<Load> siblings =
+        all.stream()
             .filter(
                 one ->
-                    one.backend().equals(cell.backend())
-                        && one.settings().equals(cell.settings())
-                        && one.recordBytes() == cell.recordBytes())
+                    one.cell().backend().equals(cell.backend())
+                        && one.cell().settings().equals(cell.settings())
+                        && one.cell().recordBytes() == cell.recordBytes())
             .toList();
     siblings.stream()
-        .filter(one -> one.flush() == cell.flush())
+        .filter(one -> one.cell().flush() == cell.flush())
         .min(
-            Comparator.comparing((Cell one) -> one.replicas() != USUAL_REPLICAS)
-                .thenComparing(Cell::replicas))
-        .filter(one -> !one.equals(cell))
-        .ifPresent(
-            one ->
-                addMedians(
-                    others, cell, one, "n" + one.replicas(), "that with another replica count"));
+            Comparator.comparing((Load one) -> one.cell().replicas() != USUAL_REPLICAS)
+                .thenComparing(one -> one.cell().replicas()))
+        .filter(one -> !one.equals(load))
+        .ifPresent(one -> addMedians(others, load, one, "that with another replica count"));
     siblings.stream()
-        .filter(one -> one.replicas() == cell.replicas())
-        .min(Comparator.comparing(Cell::flush))
-        .filter(one -> !one.equals(cell))
-        .ifPresent(
-            one ->
-                addMedians(
-                    others,
-                    cell,
-                    one,
-                    "flush-" + one.flush().name().toLowerCase(Locale.ROOT),
-                    "that of another flush class"));
+        .filter(one -> one.cell().replicas() == cell.replicas())
+        .min(Comparator.comparing(one -> one.cell().flush()))
+        .filter(one -> !one.equals(load))
+        .ifPresent(one -> addFlushClasses(load, one));
   }
 
-  private void addMedians(RatioTable table, Cell cell, Cell other, String name, String whose) {
+  private void addFlushClasses(Load load, Load weakest) {
+    addMedians(others, load, weakest, "that of another flush class");
+    if (weakest.cell().flush() == Flush.NONE) {
+      fsync.add(load.level(), load.row(), weakest.row(), marks(load, weakest));
+    }
+  }
+
+  private void addMedians(RatioTable table, Load load, Load other, String whose) {
+    LoadLevel level = load.level();
+    String rate =
+        LoadLevel.of(run.plan()).size() == 1
+            ? ""
+            : " at " + Figures.plain(level.shape(run.plan()).ratePerSecond()) + "/s";
     table.add(
         new Terms(
-            id(cell.name(), P50_AGAINST + name),
-            cell.name() + " p50",
-            other.name(),
+            new LatencyIds(level).ratio(load.row(), other.row()).toString(),
+            load.cell().name() + " p50" + rate,
+            other.cell().name(),
             "Median append latency over " + whose + ", in slices that took turns.",
-            Mark.union(load(cell).p50().marks(), load(other).p50().marks())),
-        Pairing.medians(run.findings(), cell),
-        Pairing.medians(run.findings(), other),
-        forks -> how(cell, other, forks));
+            marks(load, other)),
+        Pairing.medians(run.findings(), load.cell().name(), level),
+        Pairing.medians(run.findings(), other.cell().name(), level),
+        forks ->
+            LatencyReporter.loads(load.cell().name(), forks, level)
+                .comparing(List.of(other.cell().name())));
   }
 
-  private void addBaseline(Cell cell) {
+  private static List<Mark> marks(Load load, Load other) {
+    return Mark.union(load.p50().marks(), other.p50().marks());
+  }
+
+  private void addBaseline(Cell cell, Figure p50) {
     if (cell.declaresProtocol()) {
       others.add(
           new Terms(
@@ -150,7 +201,7 @@ final class LatencyRatios {
               cell.name() + " p50",
               "its baseline",
               "Median append latency over its baseline's, in slices that took turns.",
-              load(cell).p50().marks()),
+              p50.marks()),
           Pairing.medians(run.findings(), cell),
           baseline(Floors.name(Floors.under(cell), run.plan().shape())),
           forks -> how(cell, cell, forks));
@@ -221,7 +272,10 @@ final class LatencyRatios {
   }
 
   List<DescribedFigure> figures() {
-    return Stream.of(backends, rules, others).flatMap(table -> table.figures().stream()).toList();
+    return Stream.concat(
+            Stream.of(backends, rules, others, designs).flatMap(table -> table.figures().stream()),
+            fsync.figures().stream())
+        .toList();
   }
 
   List<Section> mainSections() {
@@ -234,6 +288,16 @@ final class LatencyRatios {
                     "All against majority",
                     "The baseline (bare sockets and files) under both acknowledgement rules")
                 .stream())
+        .toList();
+  }
+
+  /** The comparisons across flush classes. */
+  List<Section> flushSections() {
+    String finding =
+        "Median append latency of designs that differ in both backend and flush class, so that no"
+            + " ratio has a single cause";
+    return Stream.concat(
+            designs.sections("Designs in pairs", finding).stream(), fsync.sections().stream())
         .toList();
   }
 

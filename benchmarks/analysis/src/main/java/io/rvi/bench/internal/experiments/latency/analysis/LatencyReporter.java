@@ -1,8 +1,8 @@
 package io.rvi.bench.internal.experiments.latency.analysis;
 
-import io.rvi.bench.analysis.internal.CellFilter;
 import io.rvi.bench.analysis.internal.DecisionTables;
 import io.rvi.bench.analysis.internal.Layouts;
+import io.rvi.bench.analysis.internal.LoadLevel;
 import io.rvi.bench.analysis.internal.LoadNotes;
 import io.rvi.bench.analysis.internal.Loads;
 import io.rvi.bench.analysis.internal.Pairing;
@@ -18,6 +18,7 @@ import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.experiment.Workload;
 import io.rvi.bench.report.internal.Column;
 import io.rvi.bench.report.internal.Columns;
 import io.rvi.bench.report.internal.DecisionView;
@@ -36,9 +37,11 @@ import io.rvi.bench.report.internal.ReportData;
 import io.rvi.bench.report.internal.document.Section;
 import io.rvi.bench.result.FigureId;
 import io.rvi.bench.result.internal.meaning.Basis;
+import io.rvi.bench.result.internal.stored.RunFiles;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -50,6 +53,10 @@ public final class LatencyReporter implements ExperimentReport {
   static final String NAME = "latency";
   static final String P50 = "append.response.p50";
   static final String P99 = "append.response.p99";
+
+  /** The part of the experiment that the figures and problems of the high rate belong to. */
+  static final String HIGH_RATE = "high-rate";
+
   private static final String NOISY = "noisy repetitions";
 
   /** The figures of a row of the decision table; {@code isNoisy} takes a percentile such as p50. */
@@ -97,6 +104,22 @@ public final class LatencyReporter implements ExperimentReport {
         .under(Measurement.Condition.GRID_LOAD);
   }
 
+  /** The same at any level. Problems of the high rate are scoped to its part. */
+  static Measurement loads(String cell, int repetitions, LoadLevel level) {
+    Measurement base = loads(cell, repetitions);
+    return level == LoadLevel.BASE
+        ? base
+        : base.part(HIGH_RATE).load(run -> openLoop(level.shape(run.plan())));
+  }
+
+  private static String openLoop(Shape shape) {
+    Workload.Rhythm rhythm = Loads.workload(shape).rhythm();
+    return Measurement.rate(shape.ratePerSecond())
+        + (rhythm == Workload.Rhythm.CONSTANT
+            ? ""
+            : " (" + rhythm.name().toLowerCase(Locale.ROOT) + ")");
+  }
+
   static String fullSpeed(RunData run) {
     return (Layouts.isSingle(run.plan().shape()) ? "one producer at " : "")
         + "full speed (a burst, not a capacity)";
@@ -118,7 +141,11 @@ public final class LatencyReporter implements ExperimentReport {
 
   @Override
   public List<DescribedFigure> figures(RunData run) throws IOException {
-    List<DescribedFigure> figures = new ArrayList<>(PercentileFigures.of(run));
+    List<DescribedFigure> figures = new ArrayList<>();
+    for (LoadLevel level : LoadLevel.of(run.plan())) {
+      figures.addAll(PercentileFigures.of(run, level));
+    }
+    figures.addAll(new HighRateSection(run).figures());
     figures.addAll(endToEnd(run).figures());
     figures.addAll(BaselineSection.figures(run));
     figures.addAll(WorkSection.figures(run));
@@ -130,8 +157,12 @@ public final class LatencyReporter implements ExperimentReport {
 
   @Override
   public List<Section> tables(RunData run) {
-    List<Section> sections = new ArrayList<>(endToEnd(run).sections("End-to-end latency"));
-    sections.addAll(new LatencyRatios(run).mainSections());
+    List<Section> sections = new ArrayList<>(new HighRateSection(run).sections());
+    sections.addAll(endToEnd(run).sections("End-to-end latency"));
+    LatencyRatios ratios = new LatencyRatios(run);
+    sections.addAll(ratios.mainSections());
+    // The summary of a preview stays short.
+    sections.addAll(DecisionTables.isPreview(run.plan()) ? List.of() : ratios.flushSections());
     LatencyVerdicts unpaired = run.derived(LatencyVerdicts.class, LatencyVerdicts::new);
     sections.addAll(unpaired.isSuperseded() ? List.of() : unpaired.sections(run.table()));
     return sections;
@@ -139,20 +170,25 @@ public final class LatencyReporter implements ExperimentReport {
 
   private static EndToEnd endToEnd(RunData run) {
     EndToEnd table = new EndToEnd(run.plan());
-    for (Cell cell : run.plan().cells()) {
-      List<LoadFinding> loads = CellFilter.found(run.findings(), cell, CellFinding::load);
-      table.add(
-          NAME + "/" + cell.name() + "/",
-          cell.name(),
-          loads,
-          () -> loads(cell.name(), loads.size()));
+    for (LoadLevel level : LoadLevel.of(run.plan())) {
+      for (Cell cell : run.plan().cells()) {
+        List<LoadFinding> loads = level.loads(run.findings(), cell.name());
+        table.add(
+            NAME + "/" + cell.name() + "/" + level.prefix(),
+            cell.name(),
+            loads,
+            () -> loads(cell.name(), loads.size(), level));
+      }
     }
     return table;
   }
 
   @Override
   public List<Section> supportingTables(RunData run) {
-    List<Section> sections = new ArrayList<>(new LatencyRatios(run).otherSections());
+    LatencyRatios ratios = new LatencyRatios(run);
+    List<Section> sections =
+        new ArrayList<>(DecisionTables.isPreview(run.plan()) ? ratios.flushSections() : List.of());
+    sections.addAll(ratios.otherSections());
     LatencyVerdicts unpaired = run.derived(LatencyVerdicts.class, LatencyVerdicts::new);
     sections.addAll(unpaired.isSuperseded() ? unpaired.sections(run.table()) : List.of());
     sections.addAll(BaselineSection.of(run));
@@ -217,6 +253,7 @@ public final class LatencyReporter implements ExperimentReport {
   @Override
   public void describe(ReportData data, Outline outline) {
     new LatencyAnswers(data, outline).add();
+    new DesignsAnswer(data, outline).add();
     Headlines headlines = outline.headlines();
     headlines.offerForAnyMinIsr(Role.P50, NAME, P50);
     headlines.offerForAnyMinIsr(Role.P99, NAME, P99);
@@ -235,9 +272,13 @@ public final class LatencyReporter implements ExperimentReport {
   @Override
   public Optional<ExportedLoad> exportedLoad(Plan plan, String name) {
     Shape shape = plan.shape();
-    return name.equals(NAME)
-        ? Optional.of(new ExportedLoad(shape.warmUp(), shape.measured(), Layouts.of(shape), true))
-        : Optional.empty();
+    return LoadLevel.of(plan).stream()
+        .filter(level -> level.file().equals(name))
+        .findFirst()
+        .map(
+            level ->
+                new ExportedLoad(
+                    shape.warmUp(), shape.measured(), Layouts.of(shape), level == LoadLevel.BASE));
   }
 
   @Override
@@ -253,16 +294,31 @@ public final class LatencyReporter implements ExperimentReport {
 
   @Override
   public void check(RunData run, RawCheck check) {
-    long warmUpNs = run.plan().shape().warmUp().toNanos();
     for (CellFinding finding : run.findings().cells()) {
-      LoadFinding load = finding.load();
-      if (load != null) {
-        String raw = RawCheck.directory(finding.cell(), finding.fork());
-        check.file(
-            raw + "latency.csv.gz", file -> check.load(OperationTimes.read(file, warmUpNs), load));
-        check.endToEnd(raw + "latency", load, warmUpNs);
-        check.pauses(raw, load);
+      String raw = RawCheck.directory(finding.cell(), finding.fork());
+      for (LoadLevel level : LoadLevel.values()) {
+        LoadFinding load = level.load(finding);
+        if (load != null) {
+          long warmUpNs = run.plan().shape().warmUp().toNanos();
+          check.file(
+              raw + level.file() + ".csv.gz",
+              file -> check.load(OperationTimes.read(file, warmUpNs), load));
+          check.endToEnd(raw + level.file(), load, warmUpNs);
+          check.pauses(raw + level.pauseLogs(), load);
+        }
+      }
+      if (!hasPlannedHighRate(run.plan(), finding)) {
+        check.complain(raw, "its load at the high rate is not the one in " + RunFiles.PLAN);
       }
     }
+  }
+
+  /** A repetition that went missing at the high rate alone could be its worst one. */
+  private static boolean hasPlannedHighRate(Plan plan, CellFinding finding) {
+    boolean isPlanned = LoadLevel.of(plan).contains(LoadLevel.HIGH);
+    LoadFinding load = finding.highRateLoad();
+    return load == null
+        ? !isPlanned || finding.load() == null || finding.failure() != null
+        : isPlanned && load.targetPerSecond() == LoadLevel.HIGH.shape(plan).ratePerSecond();
   }
 }

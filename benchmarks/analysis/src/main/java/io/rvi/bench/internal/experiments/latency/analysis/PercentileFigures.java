@@ -1,6 +1,7 @@
 package io.rvi.bench.internal.experiments.latency.analysis;
 
 import io.rvi.bench.analysis.internal.LoadFigures;
+import io.rvi.bench.analysis.internal.LoadLevel;
 import io.rvi.bench.analysis.internal.PooledPercentile;
 import io.rvi.bench.analysis.internal.RunData;
 import io.rvi.bench.analysis.internal.raw.OperationTimes;
@@ -15,11 +16,14 @@ import io.rvi.bench.load.Percentile;
 import io.rvi.bench.load.SlowestTimes;
 import io.rvi.bench.report.internal.DescribedFigure;
 import io.rvi.bench.report.internal.Figures;
+import io.rvi.bench.report.internal.LatencyIds;
 import io.rvi.bench.stats.Mark;
 import io.rvi.bench.stats.SampleSize;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /** The percentiles other than p50 and p99, computed from the recorded operations. */
 final class PercentileFigures {
@@ -28,45 +32,54 @@ final class PercentileFigures {
 
   private PercentileFigures() {}
 
-  /** Such as {@code append.response.p99.9}. */
-  static String metric(double quantile) {
-    return "append.response.p" + Figures.percent(quantile);
-  }
-
   static String meaning(double quantile) {
     return "The p"
         + Figures.percent(quantile)
         + " of the time from an append's intended start to its acknowledgement.";
   }
 
-  static List<DescribedFigure> of(RunData run) throws IOException {
+  /** A percentile, and the operations that it is pooled over; 0 if it is not pooled. */
+  record Value(Figure figure, long pooled) {}
+
+  static List<DescribedFigure> of(RunData run, LoadLevel level) throws IOException {
     List<DescribedFigure> figures = new ArrayList<>();
     for (Cell cell : run.plan().cells()) {
-      List<OperationTimes> forks = new ArrayList<>();
-      List<LoadFinding> loads = new ArrayList<>();
-      for (CellFinding finding : run.findings().cells()) {
-        if (finding.cell().equals(cell.name()) && finding.load() != null) {
-          loads.add(finding.load());
-          String path = RawCheck.directory(finding.cell(), finding.fork()) + "latency.csv.gz";
-          forks.add(OperationTimes.read(run.path(path), run.plan().shape().warmUp().toNanos()));
-        }
-      }
-      List<SlowestTimes> times =
-          loads.stream().allMatch(load -> load.slowest() != null)
-              ? forks.stream().map(OperationTimes::slowest).toList()
-              : List.of();
-      for (double quantile : loads.isEmpty() ? List.<Double>of() : QUANTILES) {
-        String id = "latency/" + cell.name() + "/" + metric(quantile);
-        Figure figure =
-            PooledPercentile.of(quantile, loads, times, new LoadFigures(run.plan()))
-                .orElseGet(() -> percentile(run.plan(), quantile, forks, loads));
+      int repetitions = level.loads(run.findings(), cell.name()).size();
+      for (Map.Entry<Double, Value> one : values(run, level, cell.name(), QUANTILES).entrySet()) {
+        String id = new LatencyIds(level).percentile(cell.name(), one.getKey()).toString();
         figures.add(
-            LatencyReporter.loads(cell.name(), loads.size())
-                .pooledOver(PooledPercentile.operations(quantile, loads))
-                .statistic(Figures.cite(id, figure), meaning(quantile)));
+            LatencyReporter.loads(cell.name(), repetitions, level)
+                .pooledOver(one.getValue().pooled())
+                .statistic(Figures.cite(id, one.getValue().figure()), meaning(one.getKey())));
       }
     }
     return figures;
+  }
+
+  /** A cell's percentiles by quantile; none if it has no load at this level. */
+  static Map<Double, Value> values(
+      RunData run, LoadLevel level, String cell, List<Double> quantiles) throws IOException {
+    List<OperationTimes> forks = new ArrayList<>();
+    for (CellFinding finding : run.findings().cells()) {
+      if (finding.cell().equals(cell) && level.load(finding) != null) {
+        String path = RawCheck.directory(cell, finding.fork()) + level.file() + ".csv.gz";
+        forks.add(OperationTimes.read(run.path(path), run.plan().shape().warmUp().toNanos()));
+      }
+    }
+    List<LoadFinding> loads = level.loads(run.findings(), cell);
+    // Released bundles pool the tail of the base rate only where they pool its p99.
+    List<SlowestTimes> times =
+        level == LoadLevel.HIGH || loads.stream().allMatch(load -> load.slowest() != null)
+            ? forks.stream().map(OperationTimes::slowest).toList()
+            : List.of();
+    Map<Double, Value> values = new LinkedHashMap<>();
+    for (double quantile : loads.isEmpty() ? List.<Double>of() : quantiles) {
+      Figure figure =
+          PooledPercentile.of(quantile, loads, times, new LoadFigures(run.plan()))
+              .orElseGet(() -> percentile(run.plan(), quantile, forks, loads));
+      values.put(quantile, new Value(figure, PooledPercentile.operations(quantile, loads, times)));
+    }
+    return values;
   }
 
   private static Figure percentile(

@@ -3,6 +3,7 @@ package io.rvi.bench.internal.experiments.latency.analysis;
 import io.rvi.bench.analysis.internal.LoadNotes;
 import io.rvi.bench.experiment.CellFinding;
 import io.rvi.bench.experiment.Findings;
+import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.RateFinding;
 import io.rvi.bench.load.warmup.WarmUpCurve;
 import io.rvi.bench.report.internal.Columns;
@@ -26,6 +27,10 @@ final class WarmUpSection {
       if (finding.load() != null) {
         report.add(finding.cell(), "latency", finding.load().warmUp());
         report.add(finding.cell(), "bursts", finding.load().throughputWarmUp());
+      }
+      LoadFinding high = finding.highRateLoad();
+      if (high != null) {
+        report.add(finding.cell(), Math.round(high.targetPerSecond()) + "/s", high.warmUp());
       }
     }
     findings.slow().forEach(one -> report.add(one.cell(), "slow follower", one.warmUp()));

@@ -1,0 +1,54 @@
+package io.rvi.bench.report.internal;
+
+import io.rvi.bench.analysis.internal.LoadLevel;
+import io.rvi.bench.experiment.DecisionTable.Row;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.FigureId;
+import java.util.Optional;
+import java.util.StringJoiner;
+
+/** The ids of the latency experiment's figures at one rate, for those who write and read them. */
+public record LatencyIds(LoadLevel level) {
+  private static final String LATENCY = "latency";
+
+  /** The metric of a percentile, such as {@code high-rate.append.response.p99.9}. */
+  public String metric(double quantile) {
+    return level.prefix() + "append.response.p" + Figures.percent(quantile);
+  }
+
+  /** A percentile of a cell's response times. */
+  public FigureId percentile(String cell, double quantile) {
+    return new FigureId(LATENCY, cell, metric(quantile));
+  }
+
+  /** The milliseconds that fsync adds to a cell's median; see {@link #paired}. */
+  public FigureId fsyncCost(String cell) {
+    return new FigureId(LATENCY, cell, level.prefix() + "p50.added-by-fsync");
+  }
+
+  /**
+   * One cell's median over another's; see {@link #paired}. Each pair has one direction: the
+   * stronger flush class over the weaker, and otherwise the backend that is later in the alphabet
+   * over the earlier. Of a backend's cells that differ only in min ISR, the first is the divisor
+   * for all other backends.
+   */
+  public FigureId ratio(Row over, Row under) {
+    StringJoiner name = new StringJoiner("-", level.prefix() + "p50.against-", "");
+    if (!over.backend().equals(under.backend())) {
+      name.add(under.backend());
+    }
+    if (over.replicas() != under.replicas()) {
+      name.add("n" + under.replicas());
+    }
+    if (!over.flush().equals(under.flush())) {
+      name.add("flush-" + under.flush());
+    }
+    return new FigureId("ratio", over.cell(), name.toString());
+  }
+
+  /** A paired figure. That of a single repetition is stored under an id of its own. */
+  public static Optional<CitedFigure> paired(FigureIndex book, FigureId id) {
+    return book.measured(id.experiment(), id.cell(), id.metric())
+        .or(() -> book.measured(id.experiment(), id.cell(), id.metric() + RatioTable.WITHIN_RUN));
+  }
+}
