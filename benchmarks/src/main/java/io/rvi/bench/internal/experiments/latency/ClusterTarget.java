@@ -293,14 +293,13 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
     warm(LoadLevel.BASE);
   }
 
-  private void warm(LoadLevel level) throws TrialException, IOException, InterruptedException {
-    latencyCurves.put(level, warm(paced(level), level.prefix() + "warm-up.json"));
+  private void warm(LoadLevel level) throws IOException, InterruptedException {
+    WarmUpCurve curve = Objects.requireNonNull(warmUp).apply(paced(level));
+    latencyCurves.put(level, store(curve, level.prefix() + "warm-up.json"));
   }
 
   /** A curve that several cells share is stored once, with the widest; findings get its stages. */
-  private WarmUpCurve warm(WarmUpLoad load, String file)
-      throws TrialException, IOException, InterruptedException {
-    WarmUpCurve curve = Objects.requireNonNull(warmUp).apply(load);
+  private WarmUpCurve store(WarmUpCurve curve, String file) throws IOException {
     if (topics.size() == 1) {
       return curve;
     }
@@ -366,8 +365,10 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
     readBack(Collections.max(LoadLevel.of(plan)));
     if (!shape.saturation().isZero()) {
       level();
-      throughputCurve =
-          warm(writtenBack(onAllTopics(LoadTrial::saturation)), "throughput-warm-up.json");
+      WarmUpLoad bursts = writtenBack(onAllTopics(LoadTrial::saturation));
+      ClusterWarmUp own = Objects.requireNonNull(warmUp);
+      WarmUpCurve curve = Pairing.isShortened(plan) ? own.applyBriefly(bursts) : own.apply(bursts);
+      throughputCurve = store(curve, "throughput-warm-up.json");
     }
   }
 
