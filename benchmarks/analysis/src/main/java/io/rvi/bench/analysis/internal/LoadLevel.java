@@ -48,18 +48,8 @@ public enum LoadLevel {
         .toList();
   }
 
-  /** What sets its metrics and raw files apart from those of the base rate. */
+  /** What sets its metrics and files apart from those of the base rate. */
   public String prefix() {
     return this == BASE ? "" : "high-rate.";
-  }
-
-  /** The name of its files of operations, without their extensions. */
-  public String file() {
-    return this == BASE ? "latency" : "latency.high-rate";
-  }
-
-  /** The start of the names of its pause logs. */
-  public String pauseLogs() {
-    return this == BASE ? "" : file() + ".";
   }
 }

@@ -10,7 +10,6 @@ import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.internal.engine.PlanDraft;
-import io.rvi.bench.internal.experiments.latency.LatencyExperiment;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.result.BundleWriter;
@@ -92,7 +91,7 @@ final class DiskCheck {
           Grade.UNFIT,
           text
               + "; set -P work=DIR to a larger disk, or lower "
-              + (config.value(LatencyExperiment.HIGH_RATE) > 0 ? "highRatePerSecond, " : "")
+              + (hasHighRate() ? "highRatePerSecond, " : "")
               + "ratePerSecond, duration or recordBytes");
     }
     if (!holdsData) {
@@ -104,6 +103,10 @@ final class DiskCheck {
       return result(flushes ? Grade.POOR : Grade.FINE, text + "; in memory: fsync costs nothing");
     }
     return result(Grade.FINE, text);
+  }
+
+  private boolean hasHighRate() {
+    return LoadLevel.of(PlanDraft.plan(config).plan()).contains(LoadLevel.HIGH);
   }
 
   private double bytes(Plan plan, Step step, ToIntFunction<Cell> copies) {

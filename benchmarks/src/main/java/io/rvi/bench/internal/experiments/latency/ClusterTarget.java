@@ -17,6 +17,7 @@ import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.TrialException;
 import io.rvi.bench.experiment.internal.marks.AuditMarks;
+import io.rvi.bench.internal.experiments.latency.analysis.LatencyAnalysis;
 import io.rvi.bench.internal.trial.ClusterWarmUp;
 import io.rvi.bench.internal.trial.Clusters;
 import io.rvi.bench.internal.trial.FindingsLog;
@@ -425,8 +426,8 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
             .finish(
                 context.raw(),
                 place,
-                level.file(),
-                name -> context.raw().file(place, level.pauseLogs() + name),
+                LatencyAnalysis.file(level),
+                name -> context.raw().file(place, LatencyAnalysis.pauseLogs(level) + name),
                 Objects.requireNonNull(latencyCurves.get(level)),
                 isBase ? throughputCurve : null,
                 isBase ? topic.bytes().asLoadBytes(topic.cell().recordBytes()) : null));

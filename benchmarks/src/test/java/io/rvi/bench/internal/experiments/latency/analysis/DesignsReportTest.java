@@ -31,7 +31,6 @@ import io.rvi.bench.report.ReportFiles;
 import io.rvi.bench.report.internal.DescribedFigure;
 import io.rvi.bench.report.internal.FigureIndex;
 import io.rvi.bench.report.internal.Figures;
-import io.rvi.bench.report.internal.LatencyIds;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
 import io.rvi.bench.result.Validity;
@@ -266,7 +265,8 @@ final class DesignsReportTest {
     StringBuilder text = new StringBuilder("after_last_ns,late_ns,response_ns,outcome\n");
     Arrays.stream(timesNs).forEach(ns -> text.append("1000,0,").append(ns).append(",committed\n"));
     try (OutputStream out =
-        new GZIPOutputStream(Files.newOutputStream(raw.resolve(level.file() + ".csv.gz")))) {
+        new GZIPOutputStream(
+            Files.newOutputStream(raw.resolve(LatencyAnalysis.file(level) + ".csv.gz")))) {
       out.write(text.toString().getBytes(UTF_8));
     }
     int each = appends / ROUNDS;

@@ -5,7 +5,6 @@ import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.report.internal.CellName;
 import io.rvi.bench.report.internal.ConditionsText;
 import io.rvi.bench.report.internal.Figures;
-import io.rvi.bench.report.internal.LatencyIds;
 import io.rvi.bench.report.internal.Outline;
 import io.rvi.bench.report.internal.Outline.Cause;
 import io.rvi.bench.report.internal.Outline.Topic;

@@ -10,7 +10,6 @@ import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.report.internal.Columns;
 import io.rvi.bench.report.internal.DescribedFigure;
 import io.rvi.bench.report.internal.Figures;
-import io.rvi.bench.report.internal.LatencyIds;
 import io.rvi.bench.report.internal.Measurement;
 import io.rvi.bench.report.internal.RatioTable;
 import io.rvi.bench.report.internal.document.Section;

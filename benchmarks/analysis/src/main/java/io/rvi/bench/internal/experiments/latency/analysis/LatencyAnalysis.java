@@ -30,6 +30,16 @@ public final class LatencyAnalysis implements ExperimentAnalysis {
   /** The name in key {@code experiment}. */
   public static final String NAME = "latency";
 
+  /** The name of a level's files of operations, without their extensions. */
+  public static String file(LoadLevel level) {
+    return level == LoadLevel.BASE ? NAME : NAME + "." + LatencyReporter.HIGH_RATE;
+  }
+
+  /** The start of the names of a level's pause logs. */
+  public static String pauseLogs(LoadLevel level) {
+    return level == LoadLevel.BASE ? "" : file(level) + ".";
+  }
+
   @Override
   public String name() {
     return NAME;

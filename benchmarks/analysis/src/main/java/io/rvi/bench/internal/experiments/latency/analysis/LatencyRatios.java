@@ -17,7 +17,6 @@ import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.load.floor.FloorSpec;
 import io.rvi.bench.report.internal.DescribedFigure;
 import io.rvi.bench.report.internal.Figures;
-import io.rvi.bench.report.internal.LatencyIds;
 import io.rvi.bench.report.internal.Measurement;
 import io.rvi.bench.report.internal.RatioTable;
 import io.rvi.bench.report.internal.RatioTable.Terms;

@@ -273,7 +273,7 @@ public final class LatencyReporter implements ExperimentReport {
   public Optional<ExportedLoad> exportedLoad(Plan plan, String name) {
     Shape shape = plan.shape();
     return LoadLevel.of(plan).stream()
-        .filter(level -> level.file().equals(name))
+        .filter(level -> LatencyAnalysis.file(level).equals(name))
         .findFirst()
         .map(
             level ->
@@ -301,10 +301,10 @@ public final class LatencyReporter implements ExperimentReport {
         if (load != null) {
           long warmUpNs = run.plan().shape().warmUp().toNanos();
           check.file(
-              raw + level.file() + ".csv.gz",
+              raw + LatencyAnalysis.file(level) + ".csv.gz",
               file -> check.load(OperationTimes.read(file, warmUpNs), load));
-          check.endToEnd(raw + level.file(), load, warmUpNs);
-          check.pauses(raw + level.pauseLogs(), load);
+          check.endToEnd(raw + LatencyAnalysis.file(level), load, warmUpNs);
+          check.pauses(raw + LatencyAnalysis.pauseLogs(level), load);
         }
       }
       if (!hasPlannedHighRate(run.plan(), finding)) {

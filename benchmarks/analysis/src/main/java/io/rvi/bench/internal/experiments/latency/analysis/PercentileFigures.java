@@ -16,7 +16,6 @@ import io.rvi.bench.load.Percentile;
 import io.rvi.bench.load.SlowestTimes;
 import io.rvi.bench.report.internal.DescribedFigure;
 import io.rvi.bench.report.internal.Figures;
-import io.rvi.bench.report.internal.LatencyIds;
 import io.rvi.bench.stats.Mark;
 import io.rvi.bench.stats.SampleSize;
 import java.io.IOException;
@@ -62,7 +61,8 @@ final class PercentileFigures {
     List<OperationTimes> forks = new ArrayList<>();
     for (CellFinding finding : run.findings().cells()) {
       if (finding.cell().equals(cell) && level.load(finding) != null) {
-        String path = RawCheck.directory(cell, finding.fork()) + level.file() + ".csv.gz";
+        String path =
+            RawCheck.directory(cell, finding.fork()) + LatencyAnalysis.file(level) + ".csv.gz";
         forks.add(OperationTimes.read(run.path(path), run.plan().shape().warmUp().toNanos()));
       }
     }

@@ -1,7 +1,10 @@
-package io.rvi.bench.report.internal;
+package io.rvi.bench.internal.experiments.latency.analysis;
 
 import io.rvi.bench.analysis.internal.LoadLevel;
 import io.rvi.bench.experiment.DecisionTable.Row;
+import io.rvi.bench.report.internal.FigureIndex;
+import io.rvi.bench.report.internal.Figures;
+import io.rvi.bench.report.internal.RatioTable;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
 import java.util.Optional;
@@ -9,8 +12,6 @@ import java.util.StringJoiner;
 
 /** The ids of the latency experiment's figures at one rate, for those who write and read them. */
 public record LatencyIds(LoadLevel level) {
-  private static final String LATENCY = "latency";
-
   /** The metric of a percentile, such as {@code high-rate.append.response.p99.9}. */
   public String metric(double quantile) {
     return level.prefix() + "append.response.p" + Figures.percent(quantile);
@@ -18,12 +19,12 @@ public record LatencyIds(LoadLevel level) {
 
   /** A percentile of a cell's response times. */
   public FigureId percentile(String cell, double quantile) {
-    return new FigureId(LATENCY, cell, metric(quantile));
+    return new FigureId(LatencyReporter.NAME, cell, metric(quantile));
   }
 
   /** The milliseconds that fsync adds to a cell's median; see {@link #paired}. */
   public FigureId fsyncCost(String cell) {
-    return new FigureId(LATENCY, cell, level.prefix() + "p50.added-by-fsync");
+    return new FigureId(LatencyReporter.NAME, cell, level.prefix() + "p50.added-by-fsync");
   }
 
   /**
@@ -33,7 +34,7 @@ public record LatencyIds(LoadLevel level) {
    * for all other backends.
    */
   public FigureId ratio(Row over, Row under) {
-    StringJoiner name = new StringJoiner("-", level.prefix() + "p50.against-", "");
+    StringJoiner name = new StringJoiner("-", level.prefix() + LatencyRatios.P50_AGAINST, "");
     if (!over.backend().equals(under.backend())) {
       name.add(under.backend());
     }
@@ -43,7 +44,7 @@ public record LatencyIds(LoadLevel level) {
     if (!over.flush().equals(under.flush())) {
       name.add("flush-" + under.flush());
     }
-    return new FigureId("ratio", over.cell(), name.toString());
+    return new FigureId(LatencyRatios.RATIO, over.cell(), name.toString());
   }
 
   /** A paired figure. That of a single repetition is stored under an id of its own. */

@@ -1,0 +1,74 @@
+package io.rvi.bench.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rvi.bench.cli.internal.ExitCode;
+import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.load.Outcome;
+import io.rvi.bench.report.Export;
+import io.rvi.bench.report.RunJson;
+import io.rvi.bench.result.Bundle;
+import io.rvi.bench.result.BundleShelf;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A whole run at two rates, from its plan to a citation. */
+@Tag("slow")
+final class HighRateRunTest {
+  private static final String CELL = "memory-n3-none-1024";
+
+  @TempDir Path temp;
+
+  @Test
+  void shouldReadBackVerifyExportAndCiteTheHighRate() throws IOException {
+    Shell shell = new Shell();
+    Path out = temp.resolve("out");
+    // Two partitions spare the run its baselines.
+    Path config =
+        Files.writeString(
+            temp.resolve("run.yaml"),
+            """
+            preset: smoke
+            experiment: latency
+            backend: memory
+            topology: embedded
+            replicas: 3
+            partitions: 2
+            consumers: 1
+            failureDetection: 5s
+            ratePerSecond: 100
+            highRatePerSecond: 500
+            warmup: 300ms
+            duration: 1s
+            latencyRounds: 5
+            saturation: 0ms
+            """);
+
+    String summary =
+        shell.run(ExitCode.FINE, "run", "-c", config, "-o", out, "-P", "work=" + temp.resolve("w"));
+
+    assertThat(shell.errors() + summary).contains("Latency at 500 appends/s");
+    Bundle bundle = Bundle.open(new BundleShelf(out).directories().get(0));
+    shell.run(ExitCode.FINE, "verify", bundle.directory());
+    LoadFinding high =
+        Objects.requireNonNull(
+            RunJson.findings(bundle.read(RunJson.FINDINGS_PATH)).cells().get(0).highRateLoad());
+    assertThat(high.p50().samples()).isEqualTo(500);
+    assertThat(Objects.requireNonNull(high.audit()).records().intact())
+        .isGreaterThanOrEqualTo(high.counts().of(Outcome.COMMITTED));
+    assertThat(Export.of(bundle, Export.Format.HGRM))
+        .containsOnlyKeys(CELL + "-f00.hgrm", CELL + "-f00-latency.high-rate.hgrm");
+    String ids = BundleText.key(bundle) + "#latency/" + CELL + "/";
+    for (String metric : new String[] {"append.achieved", "end-to-end.unreceived"}) {
+      assertThat(shell.run(ExitCode.FINE, "cite", ids + "high-rate." + metric, "-o", out))
+          .contains(", 500 appends/s");
+      assertThat(shell.run(ExitCode.FINE, "cite", ids + metric, "-o", out))
+          .contains(", 100 appends/s");
+    }
+  }
+}
