@@ -165,7 +165,7 @@ public final class BarPlot extends Plot {
         mark.bar(left, y, x(Math.min(bar.part(), bar.length())) - left, isQualified(figure));
       }
       if (figure.low() != null && figure.high() != null) {
-        mark.whisker(x(figure.low()), y, x(figure.high()), y, false);
+        mark.whisker(x(figure.low()), y, x(figure.high()), y, false, figure.intervalKind());
       }
       mark.text(Font.SMALL, x(bar.end()) + 6, y, "start", bar.text());
     }

@@ -122,7 +122,7 @@ final class Panel {
     CitedFigure figure = point.figure();
     Shapes mark = canvas.mark(curve.series(), figure, curve.panel() + ", " + curve.name());
     if (figure.low() != null && figure.high() != null) {
-      mark.whisker(x, y(figure.low()), x, y(figure.high()), true);
+      mark.whisker(x, y(figure.low()), x, y(figure.high()), true, figure.intervalKind());
       taken.add(
           new Rectangle2D.Double(
               x - 5, y(figure.high()) - 1, 10, y(figure.low()) - y(figure.high()) + 2));

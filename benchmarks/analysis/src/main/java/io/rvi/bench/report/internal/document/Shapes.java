@@ -1,5 +1,6 @@
 package io.rvi.bench.report.internal.document;
 
+import io.rvi.bench.stats.IntervalKind;
 import java.awt.geom.Line2D;
 import java.math.BigDecimal;
 import java.util.List;
@@ -41,9 +42,12 @@ record Shapes(Element group, String paint, String paper, int symbol) {
   }
 
   /** An interval with a cap at each end. */
-  void whisker(double x1, double y1, double x2, double y2, boolean isVertical) {
+  void whisker(double x1, double y1, double x2, double y2, boolean isVertical, IntervalKind kind) {
     String cap = isVertical ? "m-5 0h10m-5 0" : "m0-4v8m0-4";
-    stroke("M" + at(x1, y1) + cap + "L" + at(x2, y2) + cap, 1.5).addClass("ci");
+    Element line = stroke("M" + at(x1, y1) + cap + "L" + at(x2, y2) + cap, 1.5).addClass("ci");
+    if (kind == IntervalKind.RANGE) {
+      line.attr("stroke-dasharray", "3 2");
+    }
   }
 
   void bar(double x, double y, double length, boolean isHollow) {
