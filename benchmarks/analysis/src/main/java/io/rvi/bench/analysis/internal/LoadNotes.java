@@ -35,14 +35,7 @@ public final class LoadNotes {
             shape.ratePerSecond(),
             Loads.rhythmInWords(shape),
             seconds(shape.measured())));
-    if (LoadLevel.of(plan).contains(LoadLevel.HIGH)) {
-      notes.add(
-          String.format(
-              Locale.ROOT,
-              "The same clusters were then loaded for as long at %.0f records/s. Figures of that"
-                  + " load have a table of their own.",
-              LoadLevel.HIGH.shape(plan).ratePerSecond()));
-    }
+    highRate(plan).ifPresent(notes::add);
     Workload.Layout layout = Layouts.of(shape);
     if (!Layouts.isSingle(shape)) {
       notes.add(
@@ -85,6 +78,17 @@ public final class LoadNotes {
     notes.addAll(Pairing.applies(plan) ? pairing(plan, findings) : sharing(plan, layout));
     repeats(findings).ifPresent(notes::add);
     return notes;
+  }
+
+  private static Optional<String> highRate(Plan plan) {
+    return LoadLevel.of(plan).contains(LoadLevel.HIGH)
+        ? Optional.of(
+            String.format(
+                Locale.ROOT,
+                "The same clusters were then loaded for as long at %.0f records/s. Figures of that"
+                    + " load have a table of their own.",
+                LoadLevel.HIGH.shape(plan).ratePerSecond()))
+        : Optional.empty();
   }
 
   private static Optional<String> repeats(Findings findings) {
