@@ -43,7 +43,14 @@ public enum Preset {
   /** Latency of the backends and both baseline rules at three round trips between nodes. */
   DISTANCE,
   /** Crashes tolerated, stalls and median latency at 1, 2, 3 and 5 replicas, in a few minutes. */
-  BRIEF;
+  BRIEF,
+  /**
+   * Raft and ISR at min ISR 2, each with and without fsync, beside Kafka: one node's power loss,
+   * disk losses, kills, and latency at two rates.
+   */
+  DESIGNS,
+  /** Raft with fsync, ISR at min ISR 2 and Kafka, with a slow follower and between distant nodes. */
+  DESIGNS_NETWORK;
 
   /** The texts that it sets, by key. */
   Map<String, String> texts() {

@@ -34,7 +34,8 @@ public final class RunKeys {
           SettingType.oneOf(Preset.class),
           "quick",
           "Starting values, which other keys override: smoke, brief, quick, standard, full,"
-              + " parity, kafka-defaults, ratis-defaults, three-zones, distance or reference.");
+              + " parity, kafka-defaults, ratis-defaults, three-zones, distance, reference,"
+              + " designs or designs-network.");
 
   static final Setting<List<String>> BACKEND =
       new Setting<>(
