@@ -23,6 +23,7 @@ import io.rvi.bench.internal.experiments.slow.analysis.SlowSteps;
 import io.rvi.bench.internal.trial.Baselines;
 import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.bench.internal.trial.LoadedCluster;
+import io.rvi.bench.internal.trial.MatchedWindows;
 import io.rvi.bench.internal.trial.MemoryBudget;
 import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.lab.ClusterSpec;
@@ -171,34 +172,51 @@ public final class SlowExperiment implements Experiment {
     draft.trials(all -> new Plan.Trials(all.outages(), all.durability(), own, all.rate()));
     if (config.value(MATCHED)) {
       Shape shape = draft.shape();
-      List<Cell> cells = MatchedWindows.cells(own);
-      planned.stream()
-          .filter(
-              cell ->
-                  !MatchedWindows.levels(own, cell).isEmpty() && !MatchedWindows.statesWindow(cell))
-          .forEach(
-              cell ->
-                  draft.note(
-                      cell.backend()
-                          + " skips matched windows: it has no replication window to set"));
+      List<Cell> cells = matchedCells(draft, own);
       for (int fork = 0; fork < own.clusters() && !cells.isEmpty(); fork++) {
         draft.trial(cells, fork, extras -> matchedTask(shape, own, extras));
       }
     }
   }
 
+  /** The levels to repeat with matched windows. */
+  private static List<SlowLevel> matchedLevels(SlowPlan plan, Cell cell) {
+    return plan.levels().stream()
+        .filter(level -> level.kind() == SlowLevel.Kind.DELAY && SlowLevels.appliesTo(level, cell))
+        .toList();
+  }
+
+  /** The plan's cells with matched windows, without the backends that state no window. */
+  private static List<Cell> matchedCells(PlanDraft draft, SlowPlan plan) {
+    long roundTripMs =
+        plan.levels().stream().mapToLong(SlowLevels::addedRoundTripMs).max().orElse(0);
+    int inFlight =
+        MatchedWindows.inFlight(plan.cells(), plan.ratePerSecond(), (double) roundTripMs);
+    List<Cell> cells = new ArrayList<>();
+    for (Cell cell : plan.cells()) {
+      if (matchedLevels(plan, cell).isEmpty()) {
+        continue;
+      }
+      if (MatchedWindows.statesWindow(cell)) {
+        cells.add(MatchedWindows.of(cell, inFlight));
+      } else {
+        draft.note(MatchedWindows.skipped(cell));
+      }
+    }
+    return cells;
+  }
+
   private static Task matchedTask(Shape shape, SlowPlan slow, List<Plan.Extra> extras) {
     List<SlowLevel> levels =
         extras.stream()
-            .flatMap(extra -> MatchedWindows.levels(slow, extra.cell()).stream())
+            .flatMap(extra -> matchedLevels(slow, extra.cell()).stream())
             .distinct()
             .toList();
     return new Task(
         levels.size() + " levels with matched windows",
         extras.stream()
             .mapToDouble(
-                extra ->
-                    seconds(shape, slow, extra.cell(), MatchedWindows.levels(slow, extra.cell())))
+                extra -> seconds(shape, slow, extra.cell(), matchedLevels(slow, extra.cell())))
             .sum(),
         extras.stream().mapToDouble(one -> Estimates.scalableWarmUp(shape, one.cell())).sum(),
         trial -> {

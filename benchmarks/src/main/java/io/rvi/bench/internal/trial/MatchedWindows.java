@@ -1,23 +1,23 @@
-package io.rvi.bench.internal.experiments.slow;
+package io.rvi.bench.internal.trial;
 
 import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.experiment.SlowLevel;
-import io.rvi.bench.experiment.SlowPlan;
-import io.rvi.bench.experiment.internal.cell.SlowLevels;
 import io.rvi.bench.lab.Lab;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.ParityItem;
+import io.rvi.spi.Setting;
 import io.rvi.spi.Settings;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Gives all backends the same wide replication and client windows, so that a delayed follower costs
  * an append little more than the round trips that its protocol requires.
  */
-final class MatchedWindows {
+public final class MatchedWindows {
   /** The largest values that the two keys accept. */
   private static final int REPLICATION_WINDOW = 8;
 
@@ -28,39 +28,43 @@ final class MatchedWindows {
 
   private MatchedWindows() {}
 
-  /** The levels to repeat with matched windows. */
-  static List<SlowLevel> levels(SlowPlan plan, Cell cell) {
-    return plan.levels().stream()
-        .filter(level -> level.kind() == SlowLevel.Kind.DELAY && SlowLevels.appliesTo(level, cell))
-        .toList();
-  }
-
-  /** The plan's cells with matched windows, without the backends that state no window. */
-  static List<Cell> cells(SlowPlan plan) {
-    int inFlight = inFlight(plan);
-    return plan.cells().stream()
-        .filter(cell -> !levels(plan, cell).isEmpty() && statesWindow(cell))
-        .map(cell -> matched(cell, inFlight))
-        .toList();
-  }
-
-  /** Enough requests that no append queues in the client, and no fewer than any backend has. */
-  private static int inFlight(SlowPlan plan) {
-    long roundTripMs =
-        plan.levels().stream().mapToLong(SlowLevels::addedRoundTripMs).max().orElse(0);
-    double needed = Math.ceil(plan.ratePerSecond() * ROUND_TRIPS * roundTripMs / 1_000);
-    return plan.cells().stream()
+  /** Enough requests that no append queues in the client, and no fewer than any cell has. */
+  public static int inFlight(List<Cell> cells, double ratePerSecond, double roundTripMs) {
+    double needed = Math.ceil(ratePerSecond * ROUND_TRIPS * roundTripMs / 1_000);
+    return cells.stream()
         .map(cell -> settings(cell).get(CommonSettings.IN_FLIGHT))
         .reduce((int) Math.min(IN_FLIGHT_MAX, needed), Math::max);
   }
 
-  static boolean statesWindow(Cell cell) {
-    return Lab.backend(cell.backend())
-        .effective(settings(cell), cell.replicas())
-        .containsKey(ParityItem.REPLICATION_WINDOW);
+  /** Whether a cell's windows can be matched. */
+  public static boolean statesWindow(Cell cell) {
+    return effective(cell).containsKey(ParityItem.REPLICATION_WINDOW);
   }
 
-  private static Cell matched(Cell cell, int inFlight) {
+  /** What a plan says of a cell whose windows cannot be matched. */
+  public static String skipped(Cell cell) {
+    return cell.backend() + " skips matched windows: it has no replication window to set";
+  }
+
+  /** Whether both windows are the same in effect, whichever keys set them. */
+  public static boolean haveSameWindows(Cell one, Cell other) {
+    return Stream.of(ParityItem.REPLICATION_WINDOW, ParityItem.IN_FLIGHT)
+        .allMatch(item -> Objects.equals(effective(one).get(item), effective(other).get(item)));
+  }
+
+  /** The two settings that {@link #of} gave a cell. */
+  public static Map<String, String> settingsOf(Cell matched) {
+    Settings all = settings(matched);
+    return Stream.of(CommonSettings.REPLICATION_WINDOW, CommonSettings.IN_FLIGHT)
+        .collect(Collectors.toMap(Setting::key, key -> all.get(key).toString()));
+  }
+
+  private static Map<ParityItem, String> effective(Cell cell) {
+    return Lab.backend(cell.backend()).effective(settings(cell), cell.replicas());
+  }
+
+  /** A cell with matched windows, under the same name. */
+  public static Cell of(Cell cell, int inFlight) {
     Map<String, String> given =
         settings(cell)
             .with(CommonSettings.REPLICATION_WINDOW, REPLICATION_WINDOW)
