@@ -6,6 +6,7 @@ import io.rvi.bench.analysis.internal.engine.Planner;
 import io.rvi.bench.config.Grid;
 import io.rvi.bench.config.LoadShape;
 import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.config.internal.FlushChoices;
 import io.rvi.bench.config.internal.WorkloadKeys;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.LoadScope;
@@ -117,6 +118,13 @@ public final class PlanDraft {
   /** The grid's points, for the backends that support the experiment. */
   public List<Grid.Point> points() {
     return config.grid().points().stream().filter(this::supports).toList();
+  }
+
+  /** Those of the {@link #points} that key {@code deployments} leaves. */
+  public List<Grid.Point> deployedPoints() {
+    return FlushChoices.among(config, config.grid().points()).stream()
+        .filter(this::supports)
+        .toList();
   }
 
   /** A cell for each replica count and each backend that supports the experiment. */

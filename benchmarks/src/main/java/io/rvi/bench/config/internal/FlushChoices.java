@@ -1,0 +1,71 @@
+package io.rvi.bench.config.internal;
+
+import io.rvi.api.Flush;
+import io.rvi.bench.config.Grid;
+import io.rvi.bench.config.RunConfig;
+import io.rvi.spi.Setting;
+import io.rvi.spi.SettingType;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/** The key that limits backends to the flush classes with which they would be deployed. */
+public final class FlushChoices {
+  private static final String EVERY = "every";
+
+  /** Experiment {@code deployment} lists and checks it, and {@code distance} borrows it. */
+  public static final Setting<List<String>> KEY =
+      new Setting<>(
+          "deployments",
+          KeyChecks.listOf(SettingType.TEXT),
+          EVERY,
+          "Limits backends to some flush classes in the deployment and distance experiments, such"
+              + " as raft/group. A backend that is not named runs every class.",
+          KeyChecks::validateList);
+
+  private FlushChoices() {}
+
+  /** Refuses a choice that is malformed, or that the user made for something outside the run. */
+  public static void check(RunConfig config) {
+    List<String> flushes = Stream.of(Flush.values()).map(FlushChoices::label).toList();
+    for (String choice : choices(config)) {
+      String[] parts = choice.split("/", -1);
+      if (parts.length != 2 || !flushes.contains(parts[1])) {
+        throw config.refusal(
+            KEY, "\"" + choice + "\" is not backend/flush with a class among " + flushes);
+      }
+      // A preset's choices must not get in the way of -P backend or -P flush.
+      if (config.origin(KEY).isUsers()
+          && config.grid().points().stream().noneMatch(point -> label(point).equals(choice))) {
+        throw config.refusal(
+            KEY, "\"" + choice + "\" is not in this run; add it to backend and flush, or drop it");
+      }
+    }
+  }
+
+  /** The chosen points, and all points of a backend that has no chosen one among them. */
+  public static List<Grid.Point> among(RunConfig config, List<Grid.Point> points) {
+    List<String> choices = choices(config);
+    List<Grid.Point> chosen = points.stream().filter(one -> choices.contains(label(one))).toList();
+    return points.stream()
+        .filter(
+            point ->
+                chosen.contains(point)
+                    || chosen.stream().noneMatch(one -> one.backend().equals(point.backend())))
+        .toList();
+  }
+
+  private static List<String> choices(RunConfig config) {
+    List<String> given =
+        config.value(KEY).stream().map(text -> text.strip().toLowerCase(Locale.ROOT)).toList();
+    return given.equals(List.of(EVERY)) ? List.of() : given;
+  }
+
+  private static String label(Flush flush) {
+    return flush.name().toLowerCase(Locale.ROOT);
+  }
+
+  private static String label(Grid.Point point) {
+    return point.backend() + "/" + label(point.flush());
+  }
+}
