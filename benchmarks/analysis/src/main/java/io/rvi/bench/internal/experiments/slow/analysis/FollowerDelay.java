@@ -5,6 +5,7 @@ import io.rvi.bench.report.internal.ConditionsText;
 import io.rvi.bench.report.internal.Contrast;
 import io.rvi.bench.report.internal.MetricByBackend;
 import io.rvi.bench.report.internal.Outline;
+import io.rvi.bench.report.internal.Outline.Cause;
 import io.rvi.bench.report.internal.Outline.Topic;
 import io.rvi.bench.report.internal.ReportData;
 import io.rvi.bench.report.internal.document.Chart;
@@ -28,7 +29,7 @@ record FollowerDelay(ReportData data, Outline outline) {
         new ArrayList<>(data.book().levels(SLOW, "delay-(\\d+)ms\\.p50\\.settled"));
     delays.removeIf(delay -> medians(delay).isEmpty());
     if (delays.isEmpty()) {
-      outline.unmeasured("Latency with a slow follower", "-P experiment=slow");
+      outline.unmeasured("Latency at several delays of one follower", "-P experiment=slow");
       return;
     }
     int longest = Collections.max(delays);
@@ -55,20 +56,7 @@ record FollowerDelay(ReportData data, Outline outline) {
     }
 
     Sentence finding = finding(medians, longest);
-    Contrast.of(medians, SLOWED)
-        .ifPresent(
-            split ->
-                outline.conclude(
-                    Topic.STALLS,
-                    split.cause(ReplicationProtocol.IN_SYNC_SET),
-                    finding.between(
-                        "One slow follower costs "
-                            + split.high().backends()
-                            + " far more than "
-                            + split.low().backends()
-                            + ". ",
-                        "")));
-
+    Contrast.of(medians, SLOWED).ifPresent(split -> conclude(split, medians, longest, finding));
     ConditionsText setup = new ConditionsText(data);
     Chart chart =
         setup.chart(
@@ -79,6 +67,41 @@ record FollowerDelay(ReportData data, Outline outline) {
             "cluster",
             setup.rate("outageRatePerSecond"));
     outline.answer(Topic.STALLS, "What does one slow follower do?", chart);
+  }
+
+  /**
+   * Backends of different protocols also differ in their code and windows, so their gap gets no
+   * cause. The baselines differ in the acknowledgement rule alone, and show what that rule costs.
+   */
+  private void conclude(Contrast split, MetricByBackend medians, int delay, Sentence finding) {
+    Sentence words =
+        finding.between(
+            "One slow follower costs "
+                + split.high().backends()
+                + " far more than "
+                + split.low().backends()
+                + ". ",
+            "");
+    MetricByBackend baselines = medians.with(SLOW, metric(delay, ".p50.settled.baseline"));
+    Cause cause = Cause.UNKNOWN;
+    if (differOnlyInCode(medians.rows())) {
+      cause = Cause.IMPLEMENTATION;
+    } else if (baselines.all().size() == medians.all().size()) {
+      cause = Cause.NONE;
+      words.append(
+          baselines
+              .values()
+              .between(". In a minimal implementation, the acknowledgement rule alone takes ", ""));
+    }
+    outline.conclude(Topic.STALLS, cause, words);
+  }
+
+  private boolean differOnlyInCode(List<Row> rows) {
+    ReplicationProtocol protocol = data.protocol(rows.get(0).backend());
+    return protocol != ReplicationProtocol.UNDECLARED
+        && data.differences().isEmpty()
+        && rows.stream().allMatch(row -> data.protocol(row.backend()) == protocol)
+        && rows.stream().map(data::minIsr).distinct().count() == 1;
   }
 
   private static Sentence finding(MetricByBackend medians, int delay) {
