@@ -6,6 +6,7 @@ import io.rvi.bench.analysis.internal.RunData;
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.internal.experiments.distance.analysis.DistanceFigures;
+import io.rvi.bench.internal.experiments.distance.analysis.Windows;
 import io.rvi.bench.report.RunJson;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleShelf;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The distance experiment and its preset, through the command line. */
+/** The distance experiment and its presets, through the command line. */
 final class DistanceRunTest {
   private final Shell shell = new Shell();
 
@@ -40,9 +41,43 @@ final class DistanceRunTest {
     assertThat(plan.lines().filter(line -> line.contains("under distance")))
         .hasSize(6)
         .allMatch(line -> line.contains("isr-n3-none-1024") && line.contains("raft-n3-none-1024"));
-    Matcher minutes = Pattern.compile("about (\\d+) min").matcher(plan);
-    assertThat(minutes.find()).isTrue();
-    assertThat(Integer.parseInt(minutes.group(1))).isLessThanOrEqualTo(30);
+    assertThat(plan).doesNotContain("matched windows");
+    assertThat(minutes(plan)).isLessThanOrEqualTo(30);
+  }
+
+  private static int minutes(String plan) {
+    Matcher time = Pattern.compile("about (?:(\\d+) h )?(\\d+) min").matcher(plan);
+    assertThat(time.find()).as(plan).isTrue();
+    return 60 * Integer.parseInt(Objects.requireNonNullElse(time.group(1), "0"))
+        + Integer.parseInt(time.group(2));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "seed=1 | isr-n3-m2-none kafka-n3-m2-none raft-n3-group | isr-n3-m2-none",
+        "backend=isr,raft | isr-n3-m2-none raft-n3-group | isr-n3-m2-none",
+        "flush=none | isr-n3-m2-none kafka-n3-m2-none raft-n3-none | isr-n3-m2-none",
+        "replicas=5 | isr-n5-m2-none kafka-n5-m2-none raft-n5-group | isr-n5-m2-none",
+        // At this rate, Raft's client window fills too.
+        "ratePerSecond=1000 | isr-n3-m2-none kafka-n3-m2-none raft-n3-group | isr-n3-m2-none raft-n3-group"
+      })
+  void shouldPairTheDeployedDesignsWithinAHundredMinutes(
+      String property, String cells, String matched) {
+    String plan = rvi(0, "plan --preset designs-network -P " + property).replaceAll("\\s+", " ");
+
+    assertThat(found("(\\S+)-1024 (?:and|under distance)", plan))
+        .containsOnly(cells.split(" "))
+        .hasSize(6 * cells.split(" ").length);
+    assertThat(found("(\\S+)-1024 also with matched windows", plan))
+        .containsOnly(matched.split(" "));
+    assertThat(found("(under distance)", plan)).hasSize(6);
+    assertThat(minutes(plan)).isLessThan(100);
+  }
+
+  private static List<String> found(String pattern, String text) {
+    return Pattern.compile(pattern).matcher(text).results().map(one -> one.group(1)).toList();
   }
 
   @ParameterizedTest
@@ -52,6 +87,9 @@ final class DistanceRunTest {
         "roundTrips=0ms | from 0.1ms",
         "roundTrips=2ms,2000us | duplicate",
         "roundTrips=200ms | exceeds a fifth of failureDetection",
+        "distanceFollower=50us | from 0.1ms",
+        "distanceFollower=200ms | exceeds a fifth of failureDetection",
+        "deployments=raft/group | is not in this run",
         "replicas=1 | distance skips one replica",
         "backend=etcd | etcd skips distance"
       })
@@ -68,6 +106,7 @@ final class DistanceRunTest {
     rvi(
         0,
         "run --preset distance -P backend=isr -P topology=embedded -P repetitions=1 -P warmup=1s -P duration=1s -P roundTrips=60ms,0.5ms -P failureDetection=3s -P ratePerSecond=50"
+            + " -P distanceFollower=50ms -P distanceMatchedWindows=true"
             + (" -P output=" + results + " -P work=" + temp.resolve("work")));
     rvi(0, "verify -o " + results);
     Bundle bundle = Bundle.open(new BundleShelf(results).directories().get(0));
@@ -76,17 +115,27 @@ final class DistanceRunTest {
     assertThat(DistanceFigures.of(run(bundle)))
         .satisfiesExactly(
             near -> assertMedianAbove(0.3, near, bundle),
-            far -> assertMedianAbove(40, far, bundle));
+            far -> assertMedianAbove(40, far, bundle),
+            follower -> assertMedianAbove(50, follower, bundle),
+            near -> assertMedianAbove(0.3, near, bundle),
+            far -> assertMedianAbove(40, far, bundle),
+            follower -> assertMedianAbove(50, follower, bundle));
+    assertThat(DistanceFigures.of(run(bundle)).get(5).cell().settings())
+        .containsEntry("replicationWindow", "8")
+        .containsEntry("inFlight", "6");
     for (String subject : List.of("floor-n3-a2-none-1024", "floor-n3-a1-none-1024")) {
       assertThat(value(bundle, subject, "60ms.p50")).isGreaterThan(40);
       assertThat(value(bundle, subject, "0.5ms.p50")).isGreaterThan(0.3);
     }
     assertThat(bundle.validity()).isEqualTo(Validity.DEGRADED);
     assertThat(bundle.read("report/report.md"))
-        .contains("What does distance cost?", "waits for all");
+        .contains("What does distance cost?", "waits for all", "follows from the chosen jitter");
     String id = "rvi:" + bundle.digest().orElseThrow().substring(0, ResultId.HEX_DIGITS);
     assertThat(rvi(0, "cite -o " + results + " " + id + "#distance/isr-n3-none-1024/60ms.p50"))
         .contains("60 ms added to a round trip", "lognormal(30ms, 0.3) each way");
+    String ratio = "#distance/floor-n3-a2-none-1024/60ms.p50.against-majority";
+    assertThat(rvi(0, "cite -o " + results + " " + id + ratio))
+        .contains("follows from the chosen jitter");
     rvi(0, "export " + bundle.directory() + " --format omb-strict --to " + temp.resolve("omb"));
   }
 
@@ -102,7 +151,8 @@ final class DistanceRunTest {
       throws Exception {
     LoadFinding load = row.byFork().values().iterator().next();
     double medianMs = load.p50().valueNs() / 1e6;
-    FigureId id = new FigureId("distance", "isr-n3-none-1024", row.distance().label() + ".p50");
+    String metric = (row.windows() == Windows.MATCHED ? "-matched" : "") + ".p50";
+    FigureId id = new FigureId("distance", "isr-n3-none-1024", row.distance().label() + metric);
 
     assertThat(medianMs).isGreaterThan(ms);
     assertThat(bundle.figures())

@@ -21,6 +21,12 @@ public final class Floors {
    */
   public static final String JITTER = "lognormal(0.5ms, 0.3)";
 
+  /** Accompanies the ratio between the two rules wherever it was measured over delayed links. */
+  public static final String CHOSEN_JITTER = "this ratio follows from the chosen jitter";
+
+  /** The same for links that the run did not delay. */
+  public static final String OWN_JITTER = "this ratio follows from this setup's own jitter";
+
   private Floors() {}
 
   /** The floor under a cell. */

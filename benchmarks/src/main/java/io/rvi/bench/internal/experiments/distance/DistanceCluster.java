@@ -10,14 +10,17 @@ import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.TrialException;
 import io.rvi.bench.experiment.Workload;
 import io.rvi.bench.experiment.internal.marks.AuditMarks;
+import io.rvi.bench.internal.experiments.distance.analysis.Design;
 import io.rvi.bench.internal.experiments.distance.analysis.Distance;
 import io.rvi.bench.internal.experiments.distance.analysis.DistanceFinding;
+import io.rvi.bench.internal.experiments.distance.analysis.Windows;
 import io.rvi.bench.internal.trial.ClusterWarmUp;
 import io.rvi.bench.internal.trial.Clusters;
 import io.rvi.bench.internal.trial.FindingsLog;
 import io.rvi.bench.internal.trial.LoadTarget;
 import io.rvi.bench.internal.trial.LoadTrial;
 import io.rvi.bench.internal.trial.LoadedCluster;
+import io.rvi.bench.internal.trial.MatchedWindows;
 import io.rvi.bench.internal.trial.MemoryBudget;
 import io.rvi.bench.internal.trial.OpenResources;
 import io.rvi.bench.internal.trial.StepWork;
@@ -28,19 +31,24 @@ import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.DirtyPages;
 import io.rvi.bench.lab.Wiring;
+import io.rvi.bench.lab.fault.FaultKind;
+import io.rvi.bench.lab.fault.FaultSpec;
 import io.rvi.bench.lab.fault.Harm;
 import io.rvi.bench.lab.fault.Injected;
+import io.rvi.bench.lab.fault.Scene;
 import io.rvi.bench.load.warmup.WarmUpCurve;
 import io.rvi.bench.load.warmup.WarmUpLoad;
+import io.rvi.bench.result.internal.stored.RunFiles;
 import io.rvi.bench.stats.Mark;
 import io.rvi.spi.StartException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Random;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +59,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class DistanceCluster implements LoadTarget {
   private final TrialContext context;
-  private final Plan.Extra place;
+  private final Contender contender;
+  private final List<Flush> flushes;
+  private final Random followers;
   private final Map<Distance, Shape> shapes;
   private final OpenResources held = new OpenResources();
   private final List<Topic> topics = new ArrayList<>();
@@ -63,10 +73,19 @@ final class DistanceCluster implements LoadTarget {
 
   private record Topic(Distance distance, TopicClients clients, LoadTrial trial) {}
 
-  DistanceCluster(TrialContext context, Plan.Extra place, Map<Distance, Shape> shapes) {
+  /**
+   * Starts nothing yet.
+   *
+   * @param shapes the shortest distance between all nodes first
+   * @param flushes the flush classes of all clusters of the trial
+   */
+  DistanceCluster(
+      TrialContext context, Contender contender, Map<Distance, Shape> shapes, List<Flush> flushes) {
     this.context = context;
-    this.place = place;
+    this.contender = contender;
     this.shapes = shapes;
+    this.flushes = flushes;
+    this.followers = new Random(context.seed());
   }
 
   /** A cell's own cluster, as this experiment needs it. */
@@ -80,27 +99,27 @@ final class DistanceCluster implements LoadTarget {
 
   @Override
   public String name() {
-    return place.cell().backend();
+    return Design.of(contender.cell(), contender.windows()).name();
   }
 
   @Override
   public Flush flush() {
-    return place.cell().flush();
+    return contender.cell().flush();
   }
 
   @Override
   public int replicas() {
-    return place.cell().replicas();
+    return contender.cell().replicas();
   }
 
   @Override
   public MemoryBudget.Need need() {
-    return MemoryBudget.Need.of(spec(context.spec(place.cell())), place.cell());
+    return MemoryBudget.Need.of(spec(context.spec(contender.cell())), contender.cell());
   }
 
   @Override
   public void start(int set) throws StartException, TrialException, InterruptedException {
-    Cell cell = place.cell();
+    Cell cell = contender.cell();
 
     Cluster cluster = held.add(context.lab().start(spec(context.spec(cell))));
     LogClient client = held.add(cluster.connect("load", Map.of()));
@@ -144,9 +163,7 @@ final class DistanceCluster implements LoadTarget {
   @Override
   public void settle() throws StartException, TrialException, IOException, InterruptedException {
     level();
-    Injected delayed =
-        delayLinks(
-            Collections.min(shapes.keySet(), Comparator.comparingLong(Distance::roundTripMicros)));
+    Injected delayed = delayLinks(topics.get(0));
     curve = started().warmUp().apply(onAllTopics(LoadTrial::openLoop));
     delayed.heal();
   }
@@ -167,7 +184,7 @@ final class DistanceCluster implements LoadTarget {
 
   private void slice(Topic topic)
       throws StartException, TrialException, IOException, InterruptedException {
-    Injected delayed = delayLinks(topic.distance());
+    Injected delayed = delayLinks(topic);
     var unused = topic.trial().latencyRound();
     Clusters.evidence(delayed);
     delayed.heal();
@@ -175,14 +192,23 @@ final class DistanceCluster implements LoadTarget {
     LoadedCluster.awaitLevel(started().cluster(), topic.clients().topic(), "after a slice");
   }
 
-  private Injected delayLinks(Distance distance) {
-    return Harm.delayLinks(started().cluster(), distance.delay());
+  /** The slow follower is drawn for each slice, from the followers of that topic's leader. */
+  private Injected delayLinks(Topic topic) {
+    Distance distance = topic.distance();
+    Cluster cluster = started().cluster();
+    return distance.delaysAll()
+        ? Harm.delayLinks(cluster, distance.delay())
+        : FaultKind.fault(
+                new FaultSpec(
+                    "slow-link", Map.of("aim", "follower", "delay", distance.linkDelay())))
+            .inject(new Scene(cluster, topic.clients().topic(), 0, followers));
   }
 
   @Override
   public void finish() throws TrialException, IOException, InterruptedException {
+    Plan.Extra place = contender.place();
     for (Topic topic : topics) {
-      String file = topic.distance().file();
+      String file = topic.distance().file(contender.windows());
       LoadFinding found =
           topic
               .trial()
@@ -207,7 +233,21 @@ final class DistanceCluster implements LoadTarget {
   public void record(FindingsLog found, @Nullable String failure) {
     // A later failure must not hide a broken promise.
     loads.removeIf(load -> failure != null && !AuditMarks.hasLoss(load.found()));
-    context.store(place, new DistanceFinding(place.cell().name(), place.fork(), loads, failure));
+    Plan.Extra place = contender.place();
+    Map<String, String> matched =
+        contender.windows() == Windows.MATCHED
+            ? MatchedWindows.settingsOf(contender.cell())
+            : Map.of();
+    DistanceFinding finding =
+        new DistanceFinding(place.cell().name(), place.fork(), loads, failure, flushes, matched);
+    try {
+      // Full indentation would more than double the largest files of the bundle.
+      Files.writeString(
+          context.file(place, DistanceFinding.file(contender.windows())),
+          RunFiles.writeCompact(finding));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** Its part of the progress line. */

@@ -3,6 +3,7 @@ package io.rvi.bench.internal.experiments.distance;
 import io.rvi.bench.analysis.internal.Groups;
 import io.rvi.bench.config.Grid;
 import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.config.internal.FlushChoices;
 import io.rvi.bench.config.internal.KeyChecks;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
@@ -13,24 +14,30 @@ import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.internal.engine.Trial;
 import io.rvi.bench.internal.experiments.distance.analysis.Distance;
+import io.rvi.bench.internal.experiments.distance.analysis.Windows;
 import io.rvi.bench.internal.trial.Estimates;
+import io.rvi.bench.internal.trial.MatchedWindows;
 import io.rvi.bench.internal.trial.MemoryBudget;
 import io.rvi.bench.internal.trial.Slicing;
 import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Feature;
+import io.rvi.spi.ReplicationProtocol;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingType;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Append latency of the backends and both baseline rules as the round trip between nodes grows. */
 public final class DistanceExperiment implements Experiment {
@@ -43,12 +50,33 @@ public final class DistanceExperiment implements Experiment {
           "Median round trips, with jitter, that the distance experiment adds between nodes.",
           DistanceExperiment::validateRoundTrips);
 
+  private static final Setting<Duration> FOLLOWER =
+      new Setting<>(
+          Distance.FOLLOWER_KEY,
+          SettingType.DURATION,
+          "0ms",
+          "A further round trip that the distance experiment adds to one follower's links only; 0ms skips this.",
+          trip -> trip.isZero() ? "" : validateRoundTrips(List.of(trip)));
+
+  private static final Setting<Boolean> MATCHED =
+      Setting.of(
+          "distanceMatchedWindows",
+          SettingType.BOOLEAN,
+          "false",
+          "Whether the distance experiment also measures each backend with matched windows, where its own are narrower.");
+
   private static final long ROUND_TRIP_MIN_NS = 100_000;
 
   /** With fewer round trips to a failure detection, slow links look like failures. */
   private static final int TRIPS_A_DETECTION = 5;
 
   private static final int ROUNDS_MAX = 20;
+
+  /**
+   * Latency is steady only once the client's window has filled. Kafka serves its five requests one
+   * at a time, and each takes up to two round trips.
+   */
+  private static final int TRIPS_TO_FILL_WINDOW = 10;
 
   @Override
   public String name() {
@@ -68,7 +96,12 @@ public final class DistanceExperiment implements Experiment {
 
   @Override
   public List<Setting<?>> keys() {
-    return List.of(ROUND_TRIPS);
+    return List.of(ROUND_TRIPS, FOLLOWER, MATCHED);
+  }
+
+  @Override
+  public Set<String> borrowedKeys() {
+    return Set.of(FlushChoices.KEY.key());
   }
 
   private static String validateRoundTrips(List<Duration> trips) {
@@ -83,12 +116,16 @@ public final class DistanceExperiment implements Experiment {
     if (!config.value(Experiments.KEY).contains(name())) {
       return;
     }
-    Duration longest = Collections.max(config.value(ROUND_TRIPS));
+    checkDetection(config, ROUND_TRIPS, Collections.max(config.value(ROUND_TRIPS)));
+    checkDetection(config, FOLLOWER, config.value(FOLLOWER));
+  }
+
+  private static void checkDetection(RunConfig config, Setting<?> key, Duration longest) {
     for (String backend : config.grid().backends()) {
       Duration detection = config.settingsOf(backend).get(CommonSettings.FAILURE_DETECTION);
       if (longest.multipliedBy(TRIPS_A_DETECTION).compareTo(detection) > 0) {
         throw config.refusal(
-            ROUND_TRIPS,
+            key,
             Distance.of(longest).label()
                 + " exceeds a fifth of failureDetection of "
                 + backend
@@ -101,27 +138,71 @@ public final class DistanceExperiment implements Experiment {
   public void plan(PlanDraft draft) {
     RunConfig config = draft.config();
     List<Cell> cells = new ArrayList<>();
-    for (Grid.Point point : draft.points()) {
+    for (Grid.Point point : draft.deployedPoints()) {
       if (point.replicas() == 1) {
         draft.note("distance skips one replica: it has no links");
       } else if (!draft.skips(point.backend(), name(), Feature.LINK_FAULTS)) {
         cells.add(draft.cell(point, Map.of()));
       }
     }
-    Map<Distance, Shape> shapes =
-        shapes(config.value(ROUND_TRIPS), draft.shape(config.load().duration()));
+    List<Distance> distances = Distance.selected(config.value(ROUND_TRIPS), config.value(FOLLOWER));
+    Map<Distance, Shape> shapes = shapes(distances, cells, draft.shape(config.load().duration()));
     Random order = new Random(config.seed());
     for (int fork = 0; fork < config.repetitions(); fork++) {
-      for (List<Cell> group : Groups.by(cells, cell -> List.of(cell.replicas(), cell.flush()))) {
+      for (List<Cell> group : Groups.by(cells, Cell::replicas)) {
         Collections.shuffle(group, order);
-        draft.trial(group, fork, places -> task(new DistanceRun(places, shapes)));
+        draft.trial(
+            group,
+            fork,
+            places -> task(new DistanceRun(contenders(draft, places, distances), shapes)));
       }
     }
   }
 
+  private static List<Contender> contenders(
+      PlanDraft draft, List<Plan.Extra> places, List<Distance> distances) {
+    List<Contender> all = new ArrayList<>();
+    for (Plan.Extra place : places) {
+      all.add(new Contender(place, place.cell(), Windows.CONFIGURED));
+      if (draft.config().value(MATCHED)) {
+        matched(draft, place.cell(), distances)
+            .ifPresent(cell -> all.add(new Contender(place, cell, Windows.MATCHED)));
+      }
+    }
+    return all;
+  }
+
+  /** A cell with matched windows; empty, with a note, if they would change nothing. */
+  private static Optional<Cell> matched(PlanDraft draft, Cell cell, List<Distance> distances) {
+    if (!MatchedWindows.statesWindow(cell)) {
+      draft.note(MatchedWindows.skipped(cell));
+      return Optional.empty();
+    }
+    boolean hidesOneFollower =
+        cell.declaration().protocol() == ReplicationProtocol.MAJORITY && cell.replicas() > 2;
+    double awaitedMs =
+        longestMs(distances.stream().filter(one -> one.delaysAll() || !hidesOneFollower).toList());
+    double rate = draft.config().load().ratePerSecond();
+    Cell matched = MatchedWindows.of(cell, MatchedWindows.inFlight(List.of(cell), rate, awaitedMs));
+    if (MatchedWindows.haveSameWindows(cell, matched)) {
+      draft.note(cell.backend() + " skips matched windows: its own are already as wide");
+      return Optional.empty();
+    }
+    return Optional.of(matched);
+  }
+
+  private static double longestMs(List<Distance> distances) {
+    return distances.stream().mapToDouble(Distance::millis).max().orElse(0);
+  }
+
   private static Task task(DistanceRun run) {
+    String matched =
+        run.contenders().stream()
+            .filter(one -> one.windows() == Windows.MATCHED)
+            .map(one -> ", " + one.cell().name() + " also with matched windows")
+            .collect(Collectors.joining());
     return new Task(
-        run.shapes().size() + " round trips",
+        run.shapes().size() + " round trips" + matched,
         run.seconds(),
         run.scalableSeconds(),
         new Measurement(run));
@@ -135,18 +216,22 @@ public final class DistanceExperiment implements Experiment {
     }
   }
 
-  /**
-   * One producer's load at each distance, shortest first, in the rounds that the longest allows.
-   */
-  private static Map<Distance, Shape> shapes(List<Duration> roundTrips, Shape run) {
+  /** One producer's load at each distance, in the rounds that the longest allows. */
+  private static Map<Distance, Shape> shapes(
+      List<Distance> distances, List<Cell> cells, Shape run) {
+    Distance longest = Collections.max(distances, Comparator.comparingDouble(Distance::millis));
+    boolean fillsWindow =
+        !distances.stream().allMatch(Distance::delaysAll)
+            || cells.stream().anyMatch(cell -> cell.has(Cell.Trait.EXTERNAL));
+    double withFullWindow = run.warmUp().toMillis() / (TRIPS_TO_FILL_WINDOW * longest.millis());
     int rounds =
         Slicing.rounds(
-            ROUNDS_MAX,
+            fillsWindow ? (int) Math.min(ROUNDS_MAX, withFullWindow) : ROUNDS_MAX,
             run.ratePerSecond() * Estimates.seconds(run.measured()),
             run.warmUp(),
-            Optional.of(Distance.of(Collections.max(roundTrips)).delay()));
+            Optional.of(longest.delay()));
     Map<Distance, Shape> shapes = new LinkedHashMap<>();
-    for (Distance one : roundTrips.stream().sorted().map(Distance::of).toList()) {
+    for (Distance one : distances) {
       shapes.put(
           one,
           new Shape(
@@ -167,13 +252,12 @@ public final class DistanceExperiment implements Experiment {
   @Override
   public List<List<MemoryBudget.Need>> pairedSets(
       Plan plan, Trial trial, Function<Cell, ClusterSpec> specs) {
+    DistanceRun run = ((Measurement) trial.task().work()).run();
     List<MemoryBudget.Need> needs = new ArrayList<>();
-    trial.cells().forEach(cell -> needs.add(MemoryBudget.Need.of(specs.apply(cell), cell)));
-    // Each distance has a baseline of its own.
-    needs.addAll(
-        Collections.nCopies(
-            ((Measurement) trial.task().work()).run().shapes().size(),
-            MemoryBudget.Need.ofBaseline(trial.cells().get(0).replicas())));
+    run.contenders()
+        .forEach(one -> needs.add(MemoryBudget.Need.of(specs.apply(one.cell()), one.cell())));
+    run.baselines(0)
+        .forEach(one -> needs.add(MemoryBudget.Need.ofBaseline(one.widest().replicas())));
     return List.of(needs);
   }
 }

@@ -1,9 +1,8 @@
 package io.rvi.bench.internal.experiments.distance;
 
+import io.rvi.api.Flush;
 import io.rvi.bench.analysis.internal.Floors;
 import io.rvi.bench.analysis.internal.Loads;
-import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.internal.experiments.distance.analysis.Distance;
 import io.rvi.bench.internal.trial.BaselineTarget;
@@ -20,35 +19,44 @@ import java.util.Random;
 import java.util.stream.Collectors;
 
 /**
- * One repetition of cells with the same replica count and flush class. Their fresh clusters and the
- * baselines are alive together, and take slices at every distance in random order.
+ * One repetition of the designs with the same replica count. Their fresh clusters and the baselines
+ * are alive together, and take slices at every distance in random order.
  *
  * @param shapes the load at each distance; all have the same rounds
  */
-record DistanceRun(List<Plan.Extra> places, Map<Distance, Shape> shapes) {
-  private Cell first() {
-    return places.get(0).cell();
-  }
+record DistanceRun(List<Contender> contenders, Map<Distance, Shape> shapes) {
+  /** A slice lasts until its last append is acknowledged and every follower has it. */
+  private static final int ROUND_TRIPS_AFTER_SLICE = 2;
 
-  private List<SlicedBaseline> baselines(long seed) {
-    return shapes.entrySet().stream()
-        .map(
-            one ->
-                new SlicedBaseline(Floors.rules(first()), one.getValue(), false, seed)
-                    .named(one.getKey()::baseline))
+  /** One for each flush class and each distance between all nodes. */
+  List<SlicedBaseline> baselines(long seed) {
+    return contenders.stream()
+        .map(one -> Floors.rules(one.cell()))
+        .distinct()
+        .flatMap(
+            rules ->
+                shapes.entrySet().stream()
+                    .filter(one -> one.getKey().delaysAll())
+                    .map(
+                        one ->
+                            new SlicedBaseline(rules, one.getValue(), false, seed)
+                                .named(one.getKey()::baseline)))
         .toList();
   }
 
   /** Measures, and returns a progress line. */
   String run(TrialContext context, MemoryBudget memory) throws InterruptedException {
+    List<Flush> flushes =
+        contenders.stream().map(one -> one.cell().flush()).distinct().sorted().toList();
     List<DistanceCluster> clusters =
-        places.stream().map(place -> new DistanceCluster(context, place, shapes)).toList();
+        contenders.stream().map(one -> new DistanceCluster(context, one, shapes, flushes)).toList();
     List<LoadTarget> all = new ArrayList<>(clusters);
+    int fork = contenders.get(0).place().fork();
     baselines(context.seed())
-        .forEach(one -> all.add(new BaselineTarget(one, context.work(), places.get(0).fork())));
+        .forEach(one -> all.add(new BaselineTarget(one, context.work(), fork)));
     Map<LoadTarget, String> failures =
         PairedGroup.runInTurn(
-            memory.split(all, LoadTarget::need, List.of(LoadTarget::getClass)),
+            memory.split(all, LoadTarget::need, List.of(LoadTarget::getClass, LoadTarget::flush)),
             new Random(context.seed()),
             number ->
                 together -> {
@@ -69,24 +77,27 @@ record DistanceRun(List<Plan.Extra> places, Map<Distance, Shape> shapes) {
   /** The expected duration. */
   double seconds() {
     Shape shape = shape();
-    double load =
-        Estimates.READ_BACK_S
-            + Estimates.SLICE_S * Loads.rounds(shape)
-            + Estimates.seconds(shape.warmUp().plus(shape.measured()));
+    double loads = shapes.keySet().stream().mapToDouble(this::loadSeconds).sum();
     return baselines(0).stream().mapToDouble(SlicedBaseline::seconds).sum()
-        + places.stream()
-            .map(Plan.Extra::cell)
-            .mapToDouble(
-                cell ->
-                    Estimates.start(cell, 1) + Estimates.warmUp(shape, cell) + shapes.size() * load)
+        + contenders.stream()
+            .map(Contender::cell)
+            .mapToDouble(cell -> Estimates.start(cell, 1) + Estimates.warmUp(shape, cell) + loads)
             .sum();
+  }
+
+  private double loadSeconds(Distance distance) {
+    Shape shape = shape();
+    double aroundSlice = Estimates.SLICE_S + ROUND_TRIPS_AFTER_SLICE * distance.millis() / 1e3;
+    return Estimates.READ_BACK_S
+        + aroundSlice * Loads.rounds(shape)
+        + Estimates.seconds(shape.warmUp().plus(shape.measured()));
   }
 
   /** The part of {@link #seconds} that lower JIT thresholds shorten. */
   double scalableSeconds() {
-    return places.stream()
-        .filter(place -> place.fork() > 0)
-        .mapToDouble(place -> Estimates.scalableWarmUp(shape(), place.cell()))
+    return contenders.stream()
+        .filter(one -> one.place().fork() > 0)
+        .mapToDouble(one -> Estimates.scalableWarmUp(shape(), one.cell()))
         .sum();
   }
 }

@@ -19,19 +19,17 @@ public final class DistanceAnalysis implements ExperimentAnalysis {
 
   @Override
   public void judge(RunData run, RunVerdict verdict) {
-    for (DistanceFinding found : run.stored(name(), DistanceFinding.class)) {
-      CellVerdict cell = verdict.cell(name(), found.cell(), name() + ", " + found.cell());
+    for (DistanceFinding found : DistanceFinding.of(run)) {
+      CellVerdict cell = verdict.cell(name(), found.cell(), name() + ", " + found.name());
       cell.addTrial(found.failure(), null);
       cell.addAudits(found.loads().stream().map(DistanceFinding.Load::found).toList(), "loads");
     }
     List<DistanceFigures> rows = DistanceFigures.of(run);
     for (DistanceFigures row : rows) {
       verdict.addIfPreview(name(), run.plan());
-      String label = row.distance().label();
+      String where = name() + ", " + row.design().name() + ", " + row.distance().label();
       CellVerdict cell =
-          verdict
-              .cell(name(), row.cell().name(), name() + ", " + row.cell().name() + ", " + label)
-              .part(label);
+          verdict.cell(name(), row.cell().name(), where).part(row.design().part(row.distance()));
       cell.addMarks(row.p50().marks());
       cell.addIfApart(rows.stream().anyMatch(row::wasApartFrom));
       Floors.rules(row.cell()).stream()

@@ -1,9 +1,9 @@
 package io.rvi.bench.internal.experiments.distance.analysis;
 
+import io.rvi.api.Flush;
 import io.rvi.bench.analysis.internal.LoadFigures;
 import io.rvi.bench.analysis.internal.PairedRatio;
 import io.rvi.bench.analysis.internal.PairedRatio.Series;
-import io.rvi.bench.analysis.internal.Pairing;
 import io.rvi.bench.analysis.internal.RunData;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Figure;
@@ -18,42 +18,77 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** One cell at one distance, with its load in each repetition. */
+/**
+ * One design at one distance, with its load in each repetition.
+ *
+ * @param cell with the matched windows among its settings, if the design has them
+ * @param flushes see {@link DistanceFinding#flushes}
+ */
 public record DistanceFigures(
-    RunData run, Cell cell, Distance distance, SortedMap<Integer, LoadFinding> byFork) {
+    RunData run,
+    Cell cell,
+    Windows windows,
+    Distance distance,
+    List<Flush> flushes,
+    SortedMap<Integer, LoadFinding> byFork) {
   private record All(List<DistanceFigures> rows) {}
 
-  /** The rows of a run, by cell and then distance; none if it lacks the experiment. */
+  /** The rows of a run, by design and then distance; none if it lacks the experiment. */
   public static List<DistanceFigures> of(RunData run) {
     return run.derived(All.class, (plan, findings) -> new All(read(run))).rows();
   }
 
   private static List<DistanceFigures> read(RunData run) {
     Map<List<Object>, DistanceFigures> rows = new HashMap<>();
-    for (DistanceFinding found : run.stored(Distance.NAME, DistanceFinding.class)) {
-      Cell cell =
-          run.plan().extras().stream()
-              .filter(trial -> trial.experiment().equals(Distance.NAME))
-              .map(Plan.Extra::cell)
-              .filter(one -> one.name().equals(found.cell()))
-              .findFirst()
-              .orElseThrow(
-                  () ->
-                      new IllegalArgumentException(
-                          "no distances were planned for " + found.cell()));
+    for (DistanceFinding found : DistanceFinding.of(run)) {
+      Cell cell = cell(run.plan(), found);
       for (DistanceFinding.Load load : found.loads()) {
         rows.computeIfAbsent(
-                List.of(cell, load.distance()),
-                absent -> new DistanceFigures(run, cell, load.distance(), new TreeMap<>()))
+                List.of(found.cell(), found.windows(), load.distance()),
+                absent ->
+                    new DistanceFigures(
+                        run,
+                        cell,
+                        found.windows(),
+                        load.distance(),
+                        found.flushes(),
+                        new TreeMap<>()))
             .byFork()
             .put(found.fork(), load.found());
       }
     }
     return rows.values().stream()
         .sorted(
-            Comparator.comparing((DistanceFigures row) -> row.cell().name())
-                .thenComparingDouble(row -> row.distance().millis()))
+            Comparator.comparing(DistanceFigures::design, Design.ORDER)
+                .thenComparing(DistanceFigures::distance, Distance.ORDER))
         .toList();
+  }
+
+  private static Cell cell(Plan plan, DistanceFinding found) {
+    Cell planned =
+        plan.extras().stream()
+            .filter(trial -> trial.experiment().equals(Distance.NAME))
+            .map(Plan.Extra::cell)
+            .filter(one -> one.name().equals(found.cell()))
+            .findFirst()
+            .orElseThrow(
+                () ->
+                    new IllegalArgumentException("no distances were planned for " + found.cell()));
+    Map<String, String> settings = new HashMap<>(planned.settings());
+    settings.putAll(found.matched());
+    return new Cell(
+        planned.backend(),
+        planned.replicas(),
+        planned.flush(),
+        planned.recordBytes(),
+        planned.topology(),
+        settings,
+        planned.crashes(),
+        planned.declaration());
+  }
+
+  public Design design() {
+    return Design.of(cell, windows);
   }
 
   List<LoadFinding> loads() {
@@ -83,9 +118,12 @@ public record DistanceFigures(
         .toList();
   }
 
-  /** Whether it is another backend under the same conditions. */
+  /** Whether it is another design of the same trials, at the same distance. */
   boolean isCounterpart(DistanceFigures other) {
-    return distance.equals(other.distance) && Pairing.areCounterparts(cell, other.cell);
+    return distance.equals(other.distance)
+        && !design().equals(other.design())
+        && cell.replicas() == other.cell.replicas()
+        && (cell.flush() == other.cell.flush() || flushes.contains(other.cell.flush()));
   }
 
   /** Whether a counterpart was not alive together with it. */
