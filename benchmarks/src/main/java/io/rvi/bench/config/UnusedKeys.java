@@ -42,7 +42,10 @@ final class UnusedKeys {
   private void ofBackends(List<LogBackend> backends) {
     for (String name : layers.backends()) {
       if (backends.stream().noneMatch(backend -> backend.name().equals(name))) {
-        layers.keysOf(name).forEach(key -> add(key, name + " is not selected"));
+        // A preset may configure backends that it runs only on request.
+        layers.keysOf(name).stream()
+            .filter(key -> layers.origin(key).isUsers())
+            .forEach(key -> add(key, name + " is not selected"));
       }
     }
     if (!layers.value(RunKeys.ZOOKEEPER).equals(RunKeys.OWN_ZOOKEEPER)
