@@ -119,7 +119,9 @@ final class ConclusionsTest {
         .contains(
             "98.1 ms (96.0 ms where it only follows)", "86.3 ms (14.0 ms where it only follows)");
     assertThat(page.select(".findings").text())
-        .contains("100 % (the longest for 876 ms)", "33.3 % (the longest for 878 ms)");
+        .contains("survived the loss of a zone", "lost their leader for", "lost a follower")
+        .contains("876 ms on isr", "878 ms on raft");
+    assertThat(page.select(".findings, .answer").select("[data-id$=.stalled]")).isEmpty();
   }
 
   @Test
